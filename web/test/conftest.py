@@ -4,6 +4,7 @@ import itertools
 import os
 import sys
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
@@ -91,6 +92,30 @@ def people(chromium: Browser, chromium_type: BrowserType, request: pytest.Fixtur
         person.leave()
     if not failed:
         assert not problems, "\n".join(problems)
+
+
+@pytest.fixture
+def visitors(request):
+    """Like `people`: `ada = visitors("ada", server.nodes[0], Firefox)`."""
+    # Only these tests need the drivers' libraries, which load slowly.
+    from support.webdriver import Visitor
+
+    assert len(Path("/proc/net/route").read_text().splitlines()) <= 1, "there is a network: start this with test/run"
+    here: list[Visitor] = []
+    with ExitStack() as cleanup:
+
+        def come(name, node, engine) -> Visitor:
+            visitor = Visitor(f"{name}.{next(number)}", node.client, engine)
+            cleanup.callback(visitor.leave)
+            visitor.page.start()
+            here.append(visitor)
+            return visitor
+
+        yield come
+        for visitor in here:
+            if getattr(request.node, "failed", False):
+                visitor.picture(request.node.name)
+            assert not visitor.problems
 
 
 @pytest.hookimpl(hookwrapper=True)

@@ -14,7 +14,7 @@ from support.nodes import ROOT, Node
 from support.talk import ask
 from test_commands import CARD, COMMANDS
 from test_daily import PICTURE, press
-from voices import button, hears, room, sees
+from voices import button, hears, room, sees, share
 
 Screens = dict[str, Callable[[], object]]
 
@@ -131,7 +131,12 @@ def voice_screens(nia, maren) -> Screens:
 
     def showing(what: str) -> None:
         meet()
-        offered(maren, what)
+        if what == "Camera":
+            offered(maren, what)
+        else:
+            if button(maren.person, what).get_attribute("aria-pressed") != "true":
+                share(maren.person)
+            room(nia.person).locator("[data-tile$=screen]").click()
         sees(nia.person)
         expect(room(nia.person).locator("video").first).not_to_have_js_property("videoWidth", 0)
 

@@ -1,9 +1,6 @@
 """The stories of test_conversation.py in Firefox and WebKit. test/run gives them a network namespace of their own."""
 
-import itertools
 import signal
-from contextlib import ExitStack
-from pathlib import Path
 
 import pytest
 from support.nodes import wait_for
@@ -13,28 +10,6 @@ from support.webdriver import ENTER, Firefox, Visitor, WebKit
 MESSAGES = "[role=log] article:not(.system) .text p"
 WAITING = ".message.waits .text p"
 each_engine = pytest.mark.parametrize("engine", [Firefox, WebKit], ids=["firefox", "webkit"])
-number = itertools.count(1)
-
-
-@pytest.fixture
-def visitors(request):
-    """Like `people`: `ada = visitors("ada", server.nodes[0], Firefox)`."""
-    assert len(Path("/proc/net/route").read_text().splitlines()) <= 1, "there is a network: start this with test/run"
-    here: list[Visitor] = []
-    with ExitStack() as cleanup:
-
-        def come(name, node, engine) -> Visitor:
-            visitor = Visitor(f"{name}.{next(number)}", node.client, engine)
-            cleanup.callback(visitor.leave)
-            visitor.page.start()
-            here.append(visitor)
-            return visitor
-
-        yield come
-        for visitor in here:
-            if getattr(request.node, "failed", False):
-                visitor.picture(request.node.name)
-            assert not visitor.problems
 
 
 def register(visitor: Visitor) -> None:

@@ -1,5 +1,6 @@
 """Voice channels, calls and stages, with Chromium's fake devices. With `-s`, the failover tests print their gaps."""
 
+import base64
 import json
 import re
 import signal
@@ -10,7 +11,7 @@ from playwright.sync_api import expect
 from support.hands import Keys, Mouse
 from support.people import CHROMIUM, DEVICES, FLAGS
 from test_daily import look
-from voices import button, gather, hears, join, link, media_nodes, panel, room, sees, stands_still, stats
+from voices import button, gather, hears, join, link, media_nodes, panel, room, sees, share, stands_still, stats, watch
 
 keys = Keys()
 
@@ -132,7 +133,8 @@ def test_ones_own_switches_by_keyboard(two):
     page.keyboard.press("Home")
     stands_still(ada)
     look(ada, "voice-person")
-    page.keyboard.press("End")
+    for _ in range(2):
+        page.keyboard.press("PageUp")
     page.keyboard.press("Escape")
     hears(ada)
 
@@ -148,6 +150,7 @@ def test_ones_own_switches_by_keyboard(two):
     expect(page.get_by_role("meter")).not_to_have_js_property("value", 0)
     stands_still(ben)
     look(ada, "voice-settings")
+    keys.press(page.get_by_role("button", name="Stop test"))
     page.keyboard.down("t")
     hears(ben)
     page.keyboard.up("t")
@@ -305,7 +308,12 @@ def test_a_screen_with_sound_and_layers_that_follow_the_view(two):
     face = button(ben, f"Focus on {ada.name}")
     shared = button(ben, f"Focus on {ada.name}’s screen")
     expect(face.locator("video")).to_have_js_property("videoHeight", 360)
-    keys.press(button(ada, "Share your screen"))
+    share(ada, "Better text readability", keys)
+    # Nothing of a stream comes before it is opened.
+    expect(button(ben, f"Watch stream: {ada.name}")).to_be_visible()
+    look(ben, "voice-watch")
+    assert ben.page.evaluate("peers.at(-1).getTransceivers().length") == 3
+    keys.press(button(ben, f"Watch stream: {ada.name}"))
     expect(shared).to_have_attribute("aria-pressed", "true")
     expect(shared.locator("video")).to_have_js_property("videoHeight", 360)
     expect(face.locator("video")).to_have_js_property("videoHeight", 180)
@@ -317,15 +325,162 @@ def test_a_screen_with_sound_and_layers_that_follow_the_view(two):
     keys.press(button(ben, "Full screen"))
 
     link(ben, "general").click()
-    stands_still(ben, "video", "framesDecoded")
-    hears(ben)
-    panel(ben).get_by_role("link", name="Lounge").click()
+    player = ben.page.get_by_role("region", name=f"{ada.name}’s screen")
+    expect(player.locator("video")).to_be_visible()
     sees(ben)
+    look(ben, "voice-floating")
+    player.get_by_role("button", name="Pop out").click()
+    expect(player).to_have_count(0)
+    sees(ben)
+    ben.page.evaluate("document.exitPictureInPicture()")
+    player.get_by_role("button", name="Stop watching").click()
+    stands_still(ben, "video", "framesDecoded")
+    stands_still(ben, field="packetsReceived")
+    panel(ben).get_by_role("link", name="Lounge").click()
+    watch(ben, ada)
+    sees(ben)
+    hears(ben)
     button(ada, "Share your screen").click()
     expect(shared).to_have_count(0)
     button(ada, "Camera").click()
     sees(ben)
     assert len(stats(ben, kind="video")) <= 2
+
+
+def test_a_stream_is_sharp_or_smooth(two):
+    ada, ben = two
+    gather(ada, ben, sound="speech")
+    join(ada)
+    sent = """() => {
+        const sender = peers.at(-1).getSenders().find((one) => one.track?.kind === "video");
+        const { degradationPreference, encodings } = sender?.getParameters() ?? {};
+        return [sender?.track.contentHint, degradationPreference, encodings?.at(-1).maxFramerate, sender?.track.getSettings().height];
+    }"""
+    for mode, settings in ("Better text", ["detail", "maintain-resolution", 15, 1080]), ("Smoother", ["motion", "maintain-framerate", 60, 720]):
+        share(ada, mode)
+        ada.until(lambda: ada.page.evaluate(sent), settings)
+        button(ada, "Share your screen").click()
+    button(ada, "Share your screen").click()
+    look(ada, "voice-share")
+
+
+# Collects the page's audio elements as `players`, and the handlers of its media session as `actions`.
+PLAYERS = """
+  Object.assign(window, { players: [], actions: {} });
+  window.Audio = class extends Audio { constructor(...given) { super(...given); players.push(this); } };
+  const { setActionHandler } = MediaSession.prototype;
+  MediaSession.prototype.setActionHandler = function (action, handler) { setActionHandler.call(this, action, handler); actions[action] = handler; };
+"""
+# The loudness of what the page's audio elements play of live tracks.
+LOUDNESS = """async () => {
+  const audio = new AudioContext(), analyser = new AnalyserNode(audio, { fftSize: 32768 }), samples = new Float32Array(32768);
+  for (const { srcObject, muted, volume } of players)
+    if (srcObject && !muted) audio.createMediaStreamSource(srcObject).connect(new GainNode(audio, { gain: volume })).connect(analyser);
+  await new Promise((done) => setTimeout(done, 1200));
+  analyser.getFloatTimeDomainData(samples);
+  await audio.close();
+  return Math.hypot(...samples) / Math.sqrt(samples.length);
+}"""
+
+
+def test_volume_threshold_and_microphone_test(two):
+    ada, ben = two
+    for one in two:
+        one.context.add_init_script(PLAYERS)
+    gather(ada, ben, sound="music")
+    for one in two:
+        join(one)
+    hears(ben)
+    usual = ben.page.evaluate(LOUDNESS)
+    row(ben, ada).click()
+    ben.page.keyboard.press("End")
+    ben.until(lambda: round(ben.page.evaluate(LOUDNESS) / usual), 2)
+    ben.page.get_by_role("slider", name="Volume").fill("100")
+    ben.until(lambda: round(ben.page.evaluate(LOUDNESS) / usual), 1)
+
+    # The music is at about -21 dB.
+    page = ada.page
+    panel(ada).get_by_role("link", name="Voice settings").click()
+    page.get_by_role("switch", name="Automatic input sensitivity").click()
+    threshold = page.get_by_role("slider", name="Input sensitivity")
+    for decibels, check in ("-12", stands_still), ("-30", hears):
+        threshold.fill(decibels)
+        check(ben)
+    expect(page.get_by_role("meter")).not_to_have_js_property("value", 0)
+    look(ada, "voice-threshold")
+
+    button(ben, "Mute").click()
+    ada.until(lambda: page.evaluate(LOUDNESS) < 0.01, True)
+    page.get_by_role("button", name="Test microphone").click()
+    ada.until(lambda: page.evaluate(LOUDNESS) > 0.05, True)
+    stands_still(ben)
+    page.get_by_role("button", name="Stop test").click()
+    hears(ben)
+
+
+def test_the_media_session_mutes_and_hangs_up(two):
+    """A headless browser has no keys, so this calls the handlers that it has accepted."""
+    ada, ben = two
+    ada.context.add_init_script(PLAYERS)
+    gather(ada, ben, mediaKeys=True)
+    join(ada)
+    is_playing = "players.some((one) => one.loop && one.duration > 5 && !one.paused)"
+    ada.until(lambda: ada.page.evaluate(is_playing), True)
+    for action, count in ("togglemicrophone", 1), ("pause", 0), ("play", 1):
+        ada.page.evaluate(f"actions.{action}()")
+        expect(row(ben, ada).get_by_role("img", name="Muted")).to_have_count(count)
+    ada.page.evaluate("actions.hangup()")
+    expect(row(ben, ada)).to_have_count(0)
+    assert ada.page.evaluate(f"[{is_playing}, actions.pause]") == [False, None]
+
+
+def test_the_soundboard(two):
+    ada, ben = two
+    ben.context.add_init_script(PLAYERS)
+    guild, page = gather(ada, ben)["guild_id"], ada.page
+    # Empty frames of MP3, 26 ms each.
+    frame = b"\xff\xfb\x90\x00" + bytes(413)
+    ada.go(f"/channels/{guild}/settings/soundboard")
+    page.get_by_role("button", name="Upload sound").click()
+    for count, shown in (300, "Choose an MP3 or Ogg file"), (150, "Air horn.mp3"):
+        page.get_by_role("dialog").locator("[type=file]").set_input_files({"name": "Air horn.mp3", "mimeType": "audio/mpeg", "buffer": frame * count})
+        expect(page.get_by_role("dialog")).to_contain_text(shown)
+    page.get_by_role("button", name="Choose emoji").click()
+    page.get_by_label("Search emoji").fill("trumpet")
+    page.get_by_role("button", name="trumpet").first.click()
+    page.get_by_role("slider", name="Sound volume").fill("50")
+    look(ada, "voice-sound-form")
+    page.get_by_role("button", name="Save").click()
+    expect(page.get_by_role("button", name="Edit Air horn")).to_be_visible()
+    look(ada, "voice-sounds")
+
+    page.go_back()
+    for one in two:
+        join(one)
+    button(ada, "Soundboard").click()
+    ada.call("POST", f"/guilds/{guild}/soundboard-sounds", {"name": "Hush", "sound": f"data:audio/mpeg;base64,{base64.b64encode(frame).decode()}"})
+    expect(page.get_by_role("button", name="Hush", exact=True)).to_be_visible()
+    page.get_by_role("button", name="Air horn", exact=True).click()
+    expect(room(ben).get_by_text("🎺")).to_be_visible()
+    look(ada, "voice-soundboard")
+    played = "players.filter((one) => one.src.includes('/soundboard-sounds/')).map((one) => [one.volume, one.ended])"
+    ben.until(lambda: ben.page.evaluate(played), [[0.5, True]])
+    expect(room(ben).get_by_text("🎺")).to_have_count(0)
+
+
+def test_an_offer_without_a_usable_codec_ends_with_the_reason(two):
+    ada, ben = two
+    gather(ada, ben)
+    join(ada)
+    ben.page.evaluate("""() => {
+      const { send } = WebSocket.prototype;
+      WebSocket.prototype.send = function (data) { send.call(this, data.replaceAll("opus/", "other/")); };
+    }""")
+    link(ben, "Lounge").click()
+    expect(ben.page.get_by_text("sound needs Opus")).to_be_visible()
+    expect(row(ada, ben)).to_have_count(0)
+    assert (ben.page.evaluate("peers.length"), open_devices(ben)) == (1, 0)
+    expect(panel(ada)).to_contain_text("Connected")
 
 
 @pytest.mark.parametrize(("flags", "options", "reason"), [

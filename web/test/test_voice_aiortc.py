@@ -1,22 +1,31 @@
-"""Chromium and aiortc in one channel. They differ in payload types, header extensions, redundancy and feedback."""
+"""Chromium beside participants that are no browsers. They differ in payload types, header extensions, redundancy and feedback."""
 
-import subprocess
+from voices import gather, guest, hears, join, needs_guests, sees
 
-import pytest
-from support.nodes import ROOT
-from voices import gather, hears, join, sees
-
-PYTHON = ROOT / ".build/venv-features/bin/python"
+pytestmark = needs_guests
 
 
-@pytest.mark.skipif(not PYTHON.exists(), reason="Tests/System/python/features/run installs aiortc")
 def test_they_hear_and_see_each_other(server, people):
     ada = people("ada", server.nodes[0])
     lounge = gather(ada)["id"]
     join(ada, camera=True)
-    invite = ada.call("POST", f"/channels/{lounge}/invites", {})["code"]
-    command = [PYTHON, "-B", "caller.py", str(server.nodes[-1].client), invite, lounge, ada.call("GET", "/users/@me")["id"]]
-    with subprocess.Popen(command, cwd=ROOT / "Tests/System/python/features", stdin=subprocess.PIPE, stdout=subprocess.PIPE) as guest:
-        assert guest.stdout.readline() == b"hears, and sees 180 lines\n"
+    with guest("caller.py", server.nodes[-1], ada, lounge, ada.call("GET", "/users/@me")["id"]) as caller:
+        assert caller.stdout.readline() == b"hears, and sees 180 lines\n"
         hears(ada)
         sees(ada)
+
+
+def test_a_recording_bot_hears_speech_end(server, people):
+    ada = people("ada", server.nodes[0])
+    lounge = gather(ada, sound="speech")["id"]
+    join(ada)
+    with guest("udp_bot.py", server.nodes[-1], ada, lounge, "record") as bot:
+        assert bot.stdout.readline() == b"joined\n"
+        # Her microphone stays open, first in digital silence and then in a quiet room.
+        for quiet in 0, 0.001:
+            ada.page.evaluate("loudness.gain.value = 1")
+            ada.page.wait_for_timeout(1500)
+            ada.page.evaluate(f"loudness.gain.value = {quiet}")
+            sound, silence = map(int, bot.stdout.readline().split())
+            # Opus encodes digital silence as the same frame, so there may be more.
+            assert sound > 20 and (silence == 5 if quiet else silence >= 5)

@@ -1,4 +1,7 @@
-"""Voice and video on poor and closed networks. With `-s`, the tests print what they measured."""
+"""Voice and video on poor and closed networks, in Chromium and Firefox. With `-s`, the tests print what they measured.
+
+test/run gives them a network namespace of their own, whose one address is HOST.
+"""
 
 import os
 import shutil
@@ -7,20 +10,24 @@ import time
 from contextlib import ExitStack
 
 import pytest
-from playwright.sync_api import expect
 from support.media_line import MediaLine
-from support.nodes import free_port, serve
-from voices import gather, grows, hears, join, sees, stats, total
+from support.nodes import Cluster, free_port, serve
+from support.people import CHROMIUM, FLAGS
+from support.webdriver import Firefox
+from voices import button, gather, grows, guest, hears, hears_only_on_the_left, join, needs_guests, sees, share, stats, total, watch
 
-# The fake microphone is silent between its beeps, where a loss would not show. This sound never pauses.
-SING = """() => {
-  const audio = new AudioContext(), out = audio.createMediaStreamDestination();
-  const tone = new OscillatorNode(audio, { type: "sawtooth", frequency: 180 }), wobble = new OscillatorNode(audio, { frequency: 3 });
-  wobble.connect(new GainNode(audio, { gain: 50 })).connect(tone.frequency);
-  tone.connect(new GainNode(audio, { gain: 0.3 })).connect(out);
-  tone.start(), wobble.start();
-  window.song = out;
-  return peers.at(-1).getSenders().find((one) => one.track?.kind === "audio").replaceTrack(out.stream.getTracks()[0]);
+HOST = "10.77.0.1"
+each_browser = pytest.mark.parametrize("browser", ["chromium", "firefox"])
+# Notes the longest time between two frames of the incoming video, and whether the server has ever paused it.
+STALLS = """() => {
+  Object.assign(window, { stall: 0, wasPaused: false });
+  let last;
+  setInterval(async () => {
+    const [{ framesDecoded }] = await stats("inbound-rtp", "video");
+    if (framesDecoded !== last?.framesDecoded) last = { framesDecoded, at: performance.now() };
+    stall = Math.max(stall, performance.now() - last.at);
+    wasPaused ||= Boolean(document.querySelector("[aria-label*='low bandwidth']"));
+  }, 100);
 }"""
 
 
@@ -31,14 +38,29 @@ def ending():
 
 
 @pytest.fixture
-def call(ending, people):
+def node(ending):
+    """node(keys) starts a node with these voice keys."""
+
+    def start(keys):
+        server = serve(os.environ["FLUX"], 1, [word for key, value in keys.items() for word in ("--set", f"voice.{key}={value}")])
+        ending.callback(server.stop)
+        return server.nodes[0]
+
+    return start
+
+
+@pytest.fixture
+def come(node, people, visitors):
+    return lambda name, to, browser: people(name, to) if browser == "chromium" else visitors(name, to, Firefox)
+
+
+@pytest.fixture
+def call(node, come):
     """call(keys) starts a node with these voice keys. Ada and Ben talk there, and Ada shows her camera."""
 
-    def start(keys, tcp_to=None, **choices):
-        options = [word for key, value in keys.items() for word in ("--set", f"voice.{key}={value}")]
-        server = serve(os.environ["FLUX"], 1, options)
-        ending.callback(server.stop)
-        ada, ben = (people(name, server.nodes[0]) for name in ("ada", "ben"))
+    def start(keys, tcp_to=None, browsers=("chromium", "chromium"), **choices):
+        started = node(keys)
+        ada, ben = (come(name, started, browser) for name, browser in zip(("ada", "ben"), browsers))
         for one in (ada, ben):
             one.line.media = tcp_to
         gather(ada, ben, **choices)
@@ -55,8 +77,8 @@ def call(ending, people):
 @pytest.fixture
 def line(ending):
     port = free_port()
-    made = MediaLine(port)
-    made.keys = {"listen": f"127.0.0.1:{port}", "public_addresses": f"127.0.0.1:{made.port}"}
+    made = MediaLine(port, HOST)
+    made.keys = {"listen": f"127.0.0.1:{port}", "public_addresses": f"{HOST}:{made.port}"}
     ending.callback(made.close)
     return made
 
@@ -68,49 +90,189 @@ def candidate(person, side):
     return next(one for one in stats(person, f"{side}-candidate") if one["id"] == pair[f"{side}CandidateId"])
 
 
-def test_speech_is_whole_and_video_recovers_under_loss_and_delay(call, line):
+@pytest.mark.parametrize(("sender", "receiver", "sound"), [
+    ("chromium", "chromium", "speech"), ("chromium", "chromium", "music"), ("chromium", "firefox", "speech"),
+    ("chromium", "firefox", "music"), ("firefox", "chromium", "speech")])
+def test_sound_and_picture_are_whole_under_loss_and_delay(call, line, sender, receiver, sound):
     line.loss, line.delay = 0.05, 0.05
-    ada, ben = call(line.keys)
-    ada.page.evaluate(SING)
-    # The browser's buffer needs some losses to find its length.
-    grows(ben, "audio", "totalSamplesReceived", 10 * 48_000)
+    ada, ben = call(line.keys, browsers=(sender, receiver), sound=sound)
+    # The reports of the first losses have to come in, and the buffers have to grow.
+    grows(ben, "audio", "totalSamplesReceived", 12 * 48_000)
 
     def counts():
-        return [total(ben, "audio", "concealedSamples"), total(ben, "audio", "totalSamplesReceived"), total(ben, "video", "framesDecoded"),
-                sum(one.get("framesSent", 0) for one in stats(ada, "outbound-rtp", "video"))]
+        [heard], [seen] = stats(ben, kind="audio"), stats(ben, kind="video")
+        sent = sum(one.get("framesSent", 0) for one in stats(ada, "outbound-rtp", "video"))
+        shown = ben.page.evaluate("""() => {
+            const { totalVideoFrames, droppedVideoFrames } = document.querySelector(".voice-video").getVideoPlaybackQuality();
+            return totalVideoFrames - droppedVideoFrames;
+        }""")
+        return heard["concealedSamples"], heard["totalSamplesReceived"], seen["framesDecoded"], shown, sent
 
     before = counts()
-    grows(ben, "audio", "totalSamplesReceived", 20 * 48_000)
-    concealed, samples, decoded, sent = (now - then for now, then in zip(counts(), before))
-    print(f"{concealed / samples:.2%} of the sound concealed, {decoded} of {sent} frames decoded")
-    # Without repair, the two lines would take a tenth of the sound, and nearly every frame. Chromium skips a repaired frame
-    # that is late, unless others build on it.
-    assert concealed / samples < 0.03 and decoded > 0.5 * sent
-    assert total(ben, "video", "retransmittedPacketsReceived") > 0
-    expect(ben.page.get_by_role("img", name="packet loss").first).to_be_visible()
+    grows(ben, "audio", "totalSamplesReceived", 30 * 48_000)
+    concealed, samples, decoded, shown, sent = (now - then for now, then in zip(counts(), before))
+    print(f"{sender} to {receiver}, {sound}: {concealed / samples:.2%} of the sound concealed; of {sent} frames, {decoded / sent:.1%} decoded "
+          f"and {shown / sent:.1%} shown; load {os.getloadavg()[0]:.1f}")
+    # Without repair, the two lines would take a tenth of the sound, and nearly every frame.
+    assert concealed / samples < 0.03 and decoded > 0.85 * sent
+    ben.until(lambda: ben.page.evaluate("""() => document.querySelector("[aria-label*='packet loss']") !== null"""), True)
     line.loss = 1
     ben.page.wait_for_timeout(1500)
     line.loss = 0.05
     grows(ben, "video", "framesDecoded", 40)
 
 
-def test_a_receiver_gets_the_layer_that_its_line_and_its_window_can_use(call, line):
-    _, ben = call(line.keys, cameraHeight=360)
+def gets_the_whole_large_layer(person):
+    """A sender takes a while to find its own bandwidth. Until then, its large layer would fit a narrow line."""
 
-    def settles_at(height, after):
+    def bitrate():
+        before = total(person, "video", "bytesReceived")
+        person.page.wait_for_timeout(3000)
+        return (total(person, "video", "bytesReceived") - before) * 8 / 3
+
+    person.until(lambda: bitrate() > 450_000 and total(person, "video", "frameHeight"), 360)
+
+
+@pytest.mark.parametrize(("browser", "sound"), [("chromium", "speech"), ("chromium", "music"), ("firefox", "speech")])
+def test_a_receiver_gets_the_layer_that_its_line_can_carry(call, line, browser, sound):
+    line.delay = 0.02
+    _, ben = call(line.keys, browsers=("chromium", browser), sound=sound, cameraHeight=360)
+
+    def seconds_until(height):
         start = time.monotonic()
         ben.until(lambda: total(ben, "video", "frameHeight"), height)
-        print(f"{height} lines {time.monotonic() - start:.1f} s after {after}")
-        sees(ben)
-        hears(ben)
+        return time.monotonic() - start
 
-    settles_at(360, "joining")
-    line.bitrate = 320_000
-    settles_at(180, "the line narrowed")
-    line.bitrate = 1e9
-    settles_at(360, "the line widened")
+    gets_the_whole_large_layer(ben)
+    ben.page.evaluate(STALLS)
+    # The second time is long enough for the probes to slow down.
+    for frames in 100, 400:
+        line.bitrate = 320_000
+        narrowed = seconds_until(180)
+        grows(ben, "video", "framesDecoded", frames)
+        assert total(ben, "video", "frameHeight") == 180
+        line.bitrate = 1e9
+        widened = seconds_until(360)
+        print(f"{browser}, {sound}: the small layer {narrowed:.1f} s after narrowing, the large one {widened:.1f} s after widening; "
+              f"longest stall so far {ben.page.evaluate('() => stall'):.0f} ms; load {os.getloadavg()[0]:.1f}")
+        gets_the_whole_large_layer(ben)
+    assert not ben.page.evaluate("() => wasPaused")
+    hears(ben)
+
+
+def test_the_frame_rate_is_halved_before_the_size_changes(call, line):
+    ada, ben = call(line.keys, sound="speech", cameraHeight=360)
+    gets_the_whole_large_layer(ben)
+
+    def share_of_large_frames():
+        def counts():
+            return total(ben, "video", "framesDecoded"), max(one["framesSent"] for one in stats(ada, "outbound-rtp", "video") if one["rid"] == "m")
+
+        before = counts()
+        ben.page.wait_for_timeout(3000)
+        decoded, sent = (now - then for now, then in zip(counts(), before))
+        return round(2 * decoded / sent) / 2 if total(ben, "video", "frameHeight") == 360 else None
+
+    for line.bitrate, share_of_frames in (560_000, 0.5), (1e9, 1):
+        ben.until(share_of_large_frames, share_of_frames)
     ben.page.set_viewport_size({"width": 360, "height": 480})
-    settles_at(180, "the window shrank")
+    ben.until(lambda: total(ben, "video", "frameHeight"), 180)
+
+
+def codec_of(person):
+    [video] = stats(person, kind="video")
+    return next((one["mimeType"] for one in stats(person, "codec") if one["id"] == video.get("codecId")), None)
+
+
+def test_h264_gives_way_to_vp8_when_somebody_cannot_play_it(node, come):
+    """Without a way out, Firefox cannot fetch its H.264."""
+    started = node({"listen": f"{HOST}:0"})
+    ada, ben, cem = come("ada", started, "chromium"), come("ben", started, "chromium"), come("cem", started, "firefox")
+    gather(ada, ben, cem, cameraHeight=360, videoCodec="H264")
+    join(ada, camera=True)
+    join(ben)
+    ben.until(lambda: total(ben, "video", "frameHeight"), 360)
+    assert codec_of(ben) == "video/H264"
+    ben.page.set_viewport_size({"width": 360, "height": 480})
+    ben.until(lambda: total(ben, "video", "frameHeight"), 180)
+    join(cem)
+    sees(cem)
+    ben.until(lambda: codec_of(ben), "video/VP8")
+    sees(ben)
+
+
+def test_chromium_and_firefox_see_and_hear_each_other_on_a_first_start(call, monkeypatch):
+    monkeypatch.setattr(Cluster, "media_listen", None)
+    ada, ben = call({}, browsers=("firefox", "chromium"))
+    button(ben, "Camera").click()
+    sees(ada)
+
+
+@pytest.mark.parametrize(("address", "cause"), [("127.0.0.1", "cannot call a server on 127.0.0.1"), (HOST, "needs microphone access")])
+def test_firefox_is_told_why_it_cannot_call_its_own_machine(node, come, address, cause):
+    ada = come("ada", node({"listen": f"{address}:0"}), "firefox")
+    gather(ada)
+    if address == HOST:
+        ada.page.evaluate("() => { navigator.mediaDevices.getUserMedia = () => Promise.reject(new DOMException('', 'NotAllowedError')); }")
+    ada.until(lambda: bool(ada.texts("[aria-label='Search messages']")), True)
+    ada.press("Lounge")
+    ada.until(lambda: cause in "".join(ada.texts(".toasts")), True)
+
+
+def rejoin(person):
+    person.page.evaluate("() => document.querySelector('.voice-leave').click()")
+    person.until(lambda: person.page.evaluate("() => peers.at(-1).connectionState"), "closed")
+    join(person)
+
+
+@needs_guests
+@each_browser
+def test_a_bots_tone_on_the_left_arrives_on_the_left(node, come, browser):
+    started = node({"listen": f"{HOST}:0"})
+    ada = come("ada", started, browser)
+    lounge = gather(ada)["id"]
+    join(ada)
+    for _ in range(2):
+        with guest("udp_bot.py", started, ada, lounge, "play") as bot:
+            assert bot.stdout.readline() == b"joined\n"
+            hears_only_on_the_left(ada)
+            rejoin(ada)
+            hears_only_on_the_left(ada)
+        ada.until(lambda: ada.page.evaluate("() => document.querySelectorAll('.voice-tile').length"), 1)
+
+
+@pytest.fixture
+def tab_sharer(chromium_type):
+    """A Chromium without fake devices, whose picker chooses the tab called Tone."""
+    flags = [*FLAGS, "--auto-select-tab-capture-source-by-title=Tone", "--disable-features=WebRtcHideLocalIpsWithMdns"]
+    browser = chromium_type.launch(**{**CHROMIUM, "args": flags, "ignore_default_args": ["--mute-audio"]})
+    yield browser
+    browser.close()
+
+
+@each_browser
+def test_a_shared_tabs_tone_on_the_left_arrives_on_the_left(tab_sharer, node, come, people, browser):
+    started = node({"listen": f"{HOST}:0"})
+    ada, ben = people("ada", started, browser=tab_sharer), come("ben", started, browser)
+    gather(ada, ben)
+    tab = ada.context.new_page()
+    tab.set_content("<title>Tone</title>Tone")
+    tab.evaluate("""() => {
+        const audio = new AudioContext(), tone = new OscillatorNode(audio);
+        tone.connect(new GainNode(audio, { gain: 0.3 })).connect(new StereoPannerNode(audio, { pan: -1 })).connect(audio.destination);
+        tone.start();
+    }""")
+    join(ben)
+    for enter in join, rejoin:
+        ada.page.bring_to_front()
+        enter(ada)
+        share(ada)
+        watch(ben, ada)
+        hears_only_on_the_left(ben)
+        sees(ben)
+    rejoin(ben)
+    watch(ben, ada)
+    hears_only_on_the_left(ben)
 
 
 def test_media_follow_a_browser_to_a_new_address(call, line):

@@ -2,15 +2,24 @@
 
 import json
 import re
+import subprocess
 import urllib.request
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
 
+import pytest
 from playwright.sync_api import Locator, expect
 from support.hands import Mouse
-from support.nodes import Cluster, Node
+from support.nodes import ROOT, Cluster, Node
 from support.people import Person
 
+PYTHON = ROOT / ".build/venv-features/bin/python"
+needs_guests = pytest.mark.skipif(not PYTHON.exists(), reason="Tests/System/python/features/run installs their libraries")
+SOURCES = (Path(__file__).parent / "support/sources.js").read_text()
 # Collects the page's connections as `peers` and its opened devices as `captures`. Encoding is dear, so a shared screen is kept small.
-WATCH = """(choices, configuration) => {
+# With `sound`, the name of one in sources.js, the microphone never pauses and the pictures are busy.
+WATCH = """({ choices, configuration, sound }) => {""" + SOURCES + """
   if (!location.host) return;
   localStorage["flux-voice"] ??= JSON.stringify(choices);
   Object.assign(window, { peers: [], captures: [] });
@@ -26,8 +35,35 @@ WATCH = """(choices, configuration) => {
   if (!devices) return;
   const { getUserMedia, getDisplayMedia } = devices;
   const keep = (stream) => (captures.push(...stream.getTracks()), stream);
-  devices.getUserMedia = (wanted) => getUserMedia.call(devices, wanted).then(keep);
-  devices.getDisplayMedia = (wanted) => getDisplayMedia.call(devices, { ...wanted, video: { height: 360, frameRate: 5 } }).then(keep);
+  const stand = async ({ audio, video }) => {
+    // Firefox shows its addresses only to a page that has a device open.
+    if (audio && navigator.userAgent.includes("Firefox")) window.device = await getUserMedia.call(devices, { audio });
+    return audio ? sources.microphone(sound) : sources.busyPicture(video.height);
+  };
+  devices.getUserMedia = (wanted) => (sound ? stand(wanted) : getUserMedia.call(devices, wanted)).then(keep);
+  devices.getDisplayMedia = async (wanted) => {
+    window.displayOptions = wanted;
+    if (sound) return keep(sources.busyPicture(wanted.video.height.max, wanted.video.frameRate.max));
+    return keep(await getDisplayMedia.call(devices, { ...wanted, video: { height: 360, frameRate: 5 } }));
+  };
+}"""
+# The loudness of the left and the right channel of each sound that arrives and is not silent.
+SIDES = """async () => {
+  const audio = new AudioContext();
+  const tracks = peers.at(-1).getReceivers().map((one) => one.track).filter((one) => one.kind === "audio");
+  const pairs = tracks.map((track) => {
+    const sides = new ChannelSplitterNode(audio, { numberOfOutputs: 2 });
+    // Mono goes to both sides, as it does to speakers.
+    const both = new GainNode(audio, { channelCount: 2, channelCountMode: "explicit" });
+    audio.createMediaStreamSource(new MediaStream([track])).connect(both).connect(sides);
+    return [0, 1].map((side) => sides.connect(new AnalyserNode(audio, { fftSize: 8192 }), side));
+  });
+  await new Promise((done) => setTimeout(done, 800));
+  const samples = new Float32Array(8192);
+  const level = (analyser) => (analyser.getFloatTimeDomainData(samples), Math.hypot(...samples) / Math.sqrt(samples.length));
+  const levels = pairs.map((pair) => pair.map(level)).filter(([left, right]) => left + right > 0.02);
+  await audio.close();
+  return levels;
 }"""
 # The browser's processing would take the fake microphone's beep for noise.
 PLAIN_AND_SMALL = {"cameraHeight": 180, "noiseSuppression": False, "echoCancellation": False, "autoGainControl": False}
@@ -35,15 +71,25 @@ PLAIN_AND_SMALL = {"cameraHeight": 180, "noiseSuppression": False, "echoCancella
 AUDIBLE = 0.001
 
 
-def equip(person: Person, configuration: dict | None = None, **choices) -> None:
-    """Prepares pages that open later. `configuration` goes to RTCPeerConnection, and `choices` are those of voice/choices.ts."""
-    person.context.add_init_script(f"({WATCH})({json.dumps(PLAIN_AND_SMALL | choices)}, {json.dumps(configuration)})")
+def equip(person: Person, configuration: dict | None = None, sound: str | None = None, **choices) -> None:
+    """Prepares pages that open later, or in Firefox the open one. `configuration` goes to RTCPeerConnection, and `choices` are those of
+    voice/settings.ts."""
+    options = {"choices": PLAIN_AND_SMALL | choices, "configuration": configuration, "sound": sound}
+    if is_chromium(person):
+        person.context.add_init_script(f"({WATCH})({json.dumps(options)})")
+    else:
+        person.page.evaluate(WATCH, options)
+
+
+def is_chromium(person: Person) -> bool:
+    return hasattr(person, "context")
 
 
 def gather(owner: Person, *guests: Person, kind: int = 2, configuration: dict | None = None, **choices) -> dict:
     """Registers and equips everybody, and opens a new guild's text channel. Returns its voice channel, "Lounge"."""
     for person in (owner, *guests):
-        equip(person, configuration, **choices)
+        if is_chromium(person):
+            equip(person, configuration, **choices)
         person.make_account()
     guild = owner.call("POST", "/guilds", {"name": "Club"})["id"]
     text = owner.call("GET", f"/guilds/{guild}/channels")[0]["id"]
@@ -53,6 +99,8 @@ def gather(owner: Person, *guests: Person, kind: int = 2, configuration: dict | 
         guest.call("POST", f"/invites/{code}", {})
     for person in (owner, *guests):
         person.go(f"/channels/{guild}/{text}")
+        if not is_chromium(person):
+            equip(person, configuration, **choices)
     return lounge
 
 
@@ -76,10 +124,38 @@ def link(person: Person, name: str) -> Locator:
 
 
 def join(person: Person, name: str = "Lounge", *, camera: bool = False, hands=Mouse()) -> None:
+    if not is_chromium(person):
+        person.until(lambda: bool(person.texts("[aria-label='Search messages']")), True)
+        person.press(name)
+        person.sees(".voice-where b", ["Connected"])
+        return person.press(*["Camera"] * camera)
     hands.press(link(person, name))
     expect(panel(person)).to_contain_text(f"Connected{name}")
     if camera:
         hands.press(button(person, "Camera"))
+
+
+def share(person: Person, mode: str = "Smoother video", hands=Mouse()) -> None:
+    hands.press(button(person, "Share your screen"))
+    person.page.get_by_role("radio", name=mode).check()
+    hands.press(person.page.get_by_role("button", name="Go live"))
+
+
+def watch(person: Person, streamer: Person) -> None:
+    name = f"Watch stream: {streamer.name}"
+    if is_chromium(person):
+        button(person, name).click()
+    else:
+        person.press(name)
+
+
+@contextmanager
+def guest(program: str, node: Node, host: Person, channel: str, argument: str) -> Iterator[subprocess.Popen]:
+    """Runs a program of the feature tests that joins the channel, until its input ends."""
+    invite = host.call("POST", f"/channels/{channel}/invites", {})["code"]
+    command = [PYTHON, "-B", program, str(node.client), invite, channel, argument]
+    with subprocess.Popen(command, cwd=ROOT / "Tests/System/python/features", stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
+        yield process
 
 
 def stats(person: Person, of: str = "inbound-rtp", kind: str | None = None) -> list[dict]:
@@ -108,6 +184,10 @@ def grows(person: Person, kind: str, field: str, by: float) -> None:
 def hears(person: Person) -> None:
     """Waits for fresh sound."""
     grows(person, "audio", "totalAudioEnergy", AUDIBLE)
+
+
+def hears_only_on_the_left(person: Person) -> None:
+    person.until(lambda: [left > 20 * right for left, right in person.page.evaluate(SIDES)], [True])
 
 
 def sees(person: Person) -> None:

@@ -16,8 +16,9 @@ class MediaLine:
 
     QUEUE_SECONDS = 0.4
 
-    def __init__(self, target: int):
-        self.port, self.target = free_port(), target
+    def __init__(self, target: int, host: str):
+        """`target` is a port of the loopback. The relay's own are on `host`."""
+        self.host, self.port, self.target = host, free_port(), target
         self.loss, self.delay, self.bitrate = 0.0, 0.0, 1e9
         self._chance, self._selector = random.Random(1), selectors.DefaultSelector()
         self._inner, self._queues, self._is_open = {}, {}, True
@@ -38,7 +39,7 @@ class MediaLine:
     def _listen(self, port, browser):
         made = socket.socket(type=socket.SOCK_DGRAM)
         made.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 4 << 20)
-        made.bind(("127.0.0.1", port))
+        made.bind((self.host, port))
         self._selector.register(made, selectors.EVENT_READ, browser)
         return made
 

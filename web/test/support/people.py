@@ -16,8 +16,8 @@ PASSWORD = "correct horse"
 # Milliseconds. A crowded machine takes its time; what is broken takes for ever.
 TIMEOUT = 60_000
 FLAGS = ["--no-sandbox", "--disable-dev-shm-usage", "--allow-loopback-in-peer-connection"]
-# A microphone that beeps, and a camera and a screen that move. Each is granted without a question.
-DEVICES = ["--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream"]
+# A microphone that beeps, and a camera and a tab that move. Each is granted without a question.
+DEVICES = ["--use-fake-device-for-media-stream=display-media-type=browser", "--use-fake-ui-for-media-stream"]
 CHROMIUM = {"executable_path": "/usr/bin/chromium", "args": FLAGS + DEVICES}
 SCREENSHOTS = Path(__file__).parents[2] / "screenshots"
 # Messages that the browser logs by itself when tests cut the network, or about features that it has only on HTTPS.

@@ -83,6 +83,15 @@ class Firefox(Engine):
             "network.proxy.socks": '"127.0.0.1"',
             "network.proxy.socks_port": self.proxy,
             "network.proxy.allow_hijacking_localhost": "true",
+            # Its viewer of JSON would keep a script on such a page from the network.
+            "devtools.jsonview.enabled": "false",
+            # A microphone and a camera, granted without a question.
+            "media.navigator.streams.fake": "true",
+            "media.navigator.permission.disabled": "true",
+            "media.navigator.permission.fake": "true",
+            "media.autoplay.default": 0,
+            # Without speakers, no AudioContext would start.
+            "media.cubeb.force_mock_context": "true",
         }
         (self.home / "user.js").write_text("".join(f'user_pref("{key}", {value});\n' for key, value in preferences.items()))
         self._launch("firefox-esr", "--headless", "--marionette", "--no-remote", "--profile", str(self.home))

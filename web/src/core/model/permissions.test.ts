@@ -23,7 +23,7 @@ function inChannel(base: bigint, overwrites: Overwrite[], who = {}): bigint {
 }
 
 test("the sets are those of the contract", () => {
-  assert.equal(allPermissions, 0x101e_597f_ffff_ffffn);
+  assert.equal(allPermissions, 0x101e_7d7f_ffff_ffffn);
   assert.equal(defaultPermissions & directPermissions, directPermissions);
   assert.equal(
     defaultPermissions ^ directPermissions,
@@ -31,7 +31,9 @@ test("the sets are those of the contract", () => {
       Permission.changeNickname |
       Permission.sendInThreads |
       Permission.createThreads |
-      Permission.createPrivateThreads,
+      Permission.createPrivateThreads |
+      Permission.useSoundboard |
+      Permission.useOtherSounds,
   );
 });
 

@@ -41,8 +41,10 @@ export const Permission = {
   useOtherStickers: bit(37),
   sendInThreads: bit(38),
   timeOutMembers: bit(40),
+  useSoundboard: bit(42),
   createEmoji: bit(43),
   createEvents: bit(44),
+  useOtherSounds: bit(45),
   sendVoiceMessages: bit(46),
   sendPolls: bit(49),
   pinMessages: bit(51),
@@ -50,12 +52,11 @@ export const Permission = {
   publishChannels: bit(60),
 } as const;
 
-const named = [...Array(39).keys(), 40, 43, 44, 46, 49, 50, 51, 52, 60];
+const named = [...Array(39).keys(), 40, 42, 43, 44, 45, 46, 49, 50, 51, 52, 60];
 export const allPermissions = named.reduce((all, index) => all | bit(index), 0n);
-export const defaultPermissions = [0, 6, 9, 10, 11, 14, 15, 16, 18, 20, 21, 25, 26, 31, 35, 36, 37, 38, 46, 49].reduce(
-  (a, b) => a | bit(b),
-  0n,
-);
+export const defaultPermissions = [
+  0, 6, 9, 10, 11, 14, 15, 16, 18, 20, 21, 25, 26, 31, 35, 36, 37, 38, 42, 45, 46, 49,
+].reduce((a, b) => a | bit(b), 0n);
 /** The permissions of the people in a direct message. */
 export const directPermissions = [6, 9, 10, 11, 14, 15, 16, 18, 20, 21, 25, 31, 37, 46, 49].reduce(
   (a, b) => a | bit(b),

@@ -9,7 +9,9 @@ import { client } from "../../core/start";
 import { Table } from "../../core/store/table";
 import { currentPath, navigate } from "../../ui/router";
 import { toast, tryOrToast } from "../../ui/toast";
-import { camera, microphone, screen, stopVideo, voiceFlags } from "./local-media";
+import { findEfficientCodec, type VideoCodec } from "./codecs";
+import { camera, microphone, screen, stopVideo, voice, voiceFlags, voicePermissions } from "./local-media";
+import { listenToMediaKeys } from "./media-keys";
 import { type Action, type Input, Membership, type VoiceChannel } from "./membership";
 import type { DesiredMedia } from "./peer";
 import { Playback, type Sound } from "./playback";
@@ -18,6 +20,7 @@ import { myId, voiceSession, voiceStatesIn } from "./state";
 import { type TrackKey, wantedTracks } from "./tracks";
 import { type Quality, VoiceConnection } from "./voice-connection";
 import { watch } from "./watch";
+import { followTracks, poppedOut, watched } from "./watching";
 
 // The I/O around `Membership`: it performs the actions, and ties the voice connection to devices and components.
 
@@ -29,10 +32,18 @@ export const heights = new Table<number>();
 
 const membership = new Membership();
 const isVisible = new Cell(!document.hidden);
+const efficientCodec = new Cell<VideoCodec>("VP8");
 /** The codes of transient errors. */
 const retryableCodes = [0, 130_000];
 /** These errors reject only camera and screen. The call goes on. */
 const videoRefusedCodes = [30101, 50100];
+/**
+ * Firefox calls no loopback address, and from none. Until it has the microphone, it uses only the address by which it reached the page.
+ */
+const isFirefox = navigator.userAgent.includes("Firefox/");
+const isPageOnLoopback = /^(127\.[\d.]+|\[::1\]|(.+\.)?localhost)$/.test(location.hostname);
+const firefoxTimeoutMs = 5000;
+let firefoxTimer: ReturnType<typeof setTimeout> | undefined;
 let link: VoiceConnection | undefined;
 let timer: ReturnType<typeof setTimeout> | undefined;
 /** A call that this page began, and that has not rung yet. */
@@ -81,10 +92,6 @@ export function voicePath({ guild, channel }: VoiceChannel): string {
   return channelPath({ id: channel, ...(guild && { guild_id: guild }) });
 }
 
-/** Firefox pairs with no loopback address, which is where a node that listens on one takes its media. */
-const isFirefoxOnLoopback =
-  navigator.userAgent.includes("Firefox/") && /^(127\.[\d.]+|\[::1\]|(.+\.)?localhost)$/.test(location.hostname);
-
 function perform(action: Action): void {
   if (action.type === "request") {
     // The main gateway may have died with the media, and its own pauses are too long for a conversation.
@@ -92,7 +99,6 @@ function perform(action: Action): void {
     sendVoiceState(action.place.guild, action.place.channel, action.reconnect);
   } else if (action.type === "leave") sendVoiceState(action.guild, null);
   else if (action.type === "connect") connect(action.place, action.token);
-  else if (action.why === "unreachable" && isFirefoxOnLoopback) toast(getStrings(voiceStrings).loopback);
   else if (action.why !== "left" && action.why !== "refused") toast(getStrings(voiceStrings).ended[action.why]);
 }
 
@@ -108,16 +114,36 @@ function connect({ guild, channel }: VoiceChannel, token: string): void {
       desiredMedia,
       received: (tracks) => received.set(tracks),
       onQuality: (quality) => qualities.put(quality.user_id, quality),
-      onLimit: () => toast(getStrings(voiceStrings).tooMuch),
+      onLimit({ code, user_id = "" }) {
+        const t = getStrings(voiceStrings);
+        toast(code === "CODEC" ? t.noCodec(client.store.nameOf(user_id, guild ?? undefined)) : t.tooMuch);
+      },
+      onRefused: (reason) => giveUp(getStrings(voiceStrings).refused(reason)),
       connected: () => dispatch({ type: "connected" }),
       onLost: (code) => dispatch({ type: "lost", code }),
     },
   );
+  if (isFirefox) firefoxTimer = setTimeout(explainFirefox, firefoxTimeoutMs);
   if (pendingRing === channel) void ring(channel);
   pendingRing = undefined;
 }
 
+/** Ends a first connection that cannot work, with the cause. */
+function explainFirefox(): void {
+  if (membership.session?.status !== "connecting") return;
+  const t = getStrings(voiceStrings);
+  const hasNoMicrophone = microphone.error.get() || !voicePermissions.get().speaks;
+  if (link?.isOnLoopback) giveUp(t.loopback);
+  else if (isPageOnLoopback && hasNoMicrophone) giveUp(t.loopbackListener);
+}
+
+function giveUp(reason: string): void {
+  leave();
+  toast(reason);
+}
+
 function hangUp(): void {
+  clearTimeout(firefoxTimer);
   link?.close();
   link = undefined;
   received.set(new Map());
@@ -125,27 +151,33 @@ function hangUp(): void {
 }
 
 const tracksToReceive = new Computed(
-  () => wantedTracks(voiceStatesIn(voiceSession.get()?.channel ?? ""), myId()),
+  () => wantedTracks(voiceStatesIn(voiceSession.get()?.channel ?? ""), myId(), watched.get()),
   shallowEqual,
 );
 
 function desiredMedia(): DesiredMedia {
   const shared = screen.get();
+  const settings = voiceSettings.get();
+  const shown = isVisible.get() ? Object.fromEntries(heights.entries()) : {};
+  const popped = poppedOut.get();
+  if (popped) shown[popped.key] = Math.max(popped.height, shown[popped.key] ?? 0);
   return {
     send: {
-      microphone: microphone.track.get(),
+      microphone: voice.get(),
       camera: camera.track.get(),
       screen: shared?.getVideoTracks()[0],
       screen_sound: shared?.getAudioTracks()[0],
     },
     receive: tracksToReceive.get(),
-    heights: isVisible.get() ? Object.fromEntries(heights.entries()) : {},
+    heights: shown,
+    stream: settings,
+    codec: settings.videoCodec === "VP8" || settings.videoCodec === "H264" ? settings.videoCodec : efficientCodec.get(),
     bitrate: client.store.channels.get(voiceSession.get()?.channel ?? "")?.bitrate,
   };
 }
 
 function sounds(): Sound[] {
-  const own = microphone.track.get();
+  const own = voice.get();
   const { isDeaf } = voiceSettings.get();
   const others = [...received.get()]
     .filter(([, { kind }]) => kind === "audio")
@@ -154,6 +186,11 @@ function sounds(): Sound[] {
 }
 
 watch(desiredMedia, () => link?.update());
+watch(
+  () => isFirefox && isPageOnLoopback && Boolean(microphone.track.get()),
+  (isOpen) => isOpen && link && membership.session?.status === "connecting" && dispatch({ type: "lost", code: 0 }),
+);
+watch(() => received.get(), followTracks);
 watch(sounds, (all) => playback.set(all, voiceSettings.get().speaker));
 watch(
   () => JSON.stringify(voiceFlags()),
@@ -182,5 +219,7 @@ subscribe({
   },
 });
 
+listenToMediaKeys(leave);
+void findEfficientCodec().then((codec) => efficientCodec.set(codec));
 document.addEventListener("visibilitychange", () => isVisible.set(!document.hidden));
 addEventListener("pagehide", leave);

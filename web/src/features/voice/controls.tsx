@@ -1,23 +1,17 @@
 import { voiceStrings } from "strings/voice";
 import { Button, IconButton } from "../../ui/button";
+import { openDialog } from "../../ui/dialog-host";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { leave, playback } from "./call";
 import { icons } from "./icons";
-import {
-  isPushed,
-  microphone,
-  screen,
-  shareScreen,
-  stopScreen,
-  voiceFlags,
-  voicePermissions,
-  wantsCamera,
-} from "./local-media";
+import { isPushed, microphone, screen, stopScreen, voiceFlags, voicePermissions, wantsCamera } from "./local-media";
 import { toggleDeaf, toggleMute, voiceSettings } from "./preferences";
+import { ShareDialog } from "./share-dialog";
+import { SoundboardButton } from "./soundboard";
 import { ownState } from "./state";
 
-/** The switches of a call. `compact` leaves out camera and screen while they are off. */
+/** The switches of a call. `compact` leaves out the soundboard, and camera and screen while they are off. */
 export function Controls({ compact }: { compact?: boolean }) {
   const t = useStrings(voiceStrings);
   const { speaks, streams } = useValue(() => voicePermissions.get(), []);
@@ -59,9 +53,10 @@ export function Controls({ compact }: { compact?: boolean }) {
           icon="screen"
           label={t.share}
           aria-pressed={self_stream}
-          onClick={() => (screen.get() ? stopScreen() : shareScreen())}
+          onClick={() => (screen.get() ? stopScreen() : openDialog((close) => <ShareDialog onClose={close} />))}
         />
       )}
+      {!compact && <SoundboardButton />}
       <IconButton icon={icons.hangUp} label={t.leave} className="voice-leave" onClick={hangUp} />
     </>
   );

@@ -11,10 +11,11 @@ export function tileWidth(count: number, width: number, height: number, gap: num
   return Math.floor(best);
 }
 
-/** The large tile of the speaker view: the chosen one, else another's screen, else whoever spoke last, else anybody else. */
+/** The large tile of the speaker view: the chosen one, else the stream that was opened last, else whoever spoke last, else anybody else. */
 export function featuredTile(
   states: readonly VoiceState[],
   me: Id,
+  watched: readonly Id[],
   chosen?: TrackKey,
   spoke?: Id,
 ): TrackKey | undefined {
@@ -22,7 +23,7 @@ export function featuredTile(
   const others = states.filter(({ user_id }) => user_id !== me).flatMap(tilesOf);
   return (
     tiles.find((key) => key === chosen) ??
-    others.find((key) => key.endsWith("screen")) ??
+    others.find((key) => key === `${watched.at(-1)} screen`) ??
     others.find((key) => key === `${spoke} camera`) ??
     others[0] ??
     tiles[0]

@@ -5,3 +5,5 @@ export { Panel, PhonePanel } from "./panel";
 export { VoiceMembers } from "./participants";
 export { Room } from "./room";
 export { VoicePage } from "./settings-page";
+export { SoundsPage } from "./sounds-page";
+export { StreamPlayer } from "./stream-player";

@@ -6,14 +6,20 @@ import { batch, Cell, Computed } from "../../core/reactive";
 import { client } from "../../core/start";
 import { toast } from "../../ui/toast";
 import { Capture } from "./capture";
+import { Gate } from "./effects";
 import { toggleDeaf, toggleMute, updateVoiceSettings, voiceSettings } from "./preferences";
 import { cameraConstraints, microphoneConstraints } from "./settings";
 import { ownState, voiceSession } from "./state";
+import { displayOptions, wouldEcho } from "./stream";
 import { watch } from "./watch";
 
 // The person's own microphone, camera and screen.
 
 export const microphone = new Capture();
+/** The microphone as the others hear it. */
+export const voice = new Cell<MediaStreamTrack | undefined>(undefined);
+/** The person listens to their own microphone, and the call must not. */
+export const isTesting = new Cell(false);
 export const camera = new Capture();
 export const wantsCamera = new Cell(false);
 export const screen = new Cell<MediaStream | undefined>(undefined);
@@ -52,16 +58,20 @@ export function voiceFlags() {
 
 export async function shareScreen(): Promise<void> {
   const { channel } = voicePermissions.get();
-  const options = {
-    video: { height: { max: 1080 }, frameRate: { max: 30 } },
-    audio: { echoCancellation: false, noiseSuppression: false, autoGainControl: false },
-    // Both would send the call's own sound back into it.
-    selfBrowserSurface: "exclude",
-    systemAudio: "exclude",
-  };
+  const quality = voiceSettings.get();
   try {
-    const stream = await navigator.mediaDevices.getDisplayMedia(options);
-    stream.getVideoTracks()[0]?.addEventListener("ended", stopScreen);
+    const canRestrict = "restrictOwnAudio" in navigator.mediaDevices.getSupportedConstraints();
+    const stream = await navigator.mediaDevices.getDisplayMedia(displayOptions(quality, canRestrict));
+    const [[video], [audio]] = [stream.getVideoTracks(), stream.getAudioTracks()];
+    if (!video) return;
+    video.addEventListener("ended", stopScreen);
+    video.contentHint = quality.streamMode === "text" ? "detail" : "motion";
+    if (audio) audio.contentHint = "music";
+    if (audio && wouldEcho(video.getSettings(), audio.getSettings() as object)) {
+      audio.stop();
+      stream.removeTrack(audio);
+      toast(getStrings(voiceStrings).noStreamSound);
+    }
     batch(() => {
       stopScreen();
       screen.set(stream);
@@ -121,10 +131,30 @@ watch(
 watch(
   () => ({
     track: microphone.track.get(),
-    isOpen: !voiceFlags().self_mute && !ownState()?.mute && (!voiceSettings.get().pushToTalk || isPushed.get()),
+    isOpen:
+      !voiceFlags().self_mute &&
+      !ownState()?.mute &&
+      !isTesting.get() &&
+      (!voiceSettings.get().pushToTalk || isPushed.get()),
   }),
   ({ track, isOpen }) => {
     if (track) track.enabled = isOpen;
+  },
+);
+
+let gate: Gate | undefined;
+watch(
+  () => {
+    const { autoSensitivity, pushToTalk, threshold } = voiceSettings.get();
+    return { track: microphone.track.get(), isGated: !autoSensitivity && !pushToTalk, threshold };
+  },
+  ({ track, isGated, threshold }, previous) => {
+    if (track !== previous.track || isGated !== previous.isGated) {
+      gate?.close();
+      gate = track && isGated ? new Gate(track) : undefined;
+    }
+    if (gate) gate.threshold = threshold;
+    voice.set(gate?.track ?? track);
   },
 );
 

@@ -1,5 +1,5 @@
-let context: AudioContext | undefined;
-let meters = 0;
+import { meterContext } from "./audio-context";
+
 /** About a tenth of a second, so that a sample every `meterIntervalMs` misses little. */
 const samples = new Float32Array(4096);
 
@@ -11,9 +11,7 @@ export class Meter {
   readonly #analyser: AnalyserNode;
 
   constructor(track: MediaStreamTrack) {
-    context ??= new AudioContext({ latencyHint: "playback" });
-    meters += 1;
-    void context.resume();
+    const context = meterContext.acquire();
     this.#analyser = new AnalyserNode(context, { fftSize: samples.length });
     this.#source = context.createMediaStreamSource(new MediaStream([track]));
     this.#source.connect(this.#analyser);
@@ -29,7 +27,6 @@ export class Meter {
 
   close(): void {
     this.#source.disconnect();
-    meters -= 1;
-    if (meters === 0) void context?.suspend();
+    meterContext.release();
   }
 }

@@ -18,6 +18,8 @@ const IncomingCall = lazy(async () => (await load()).IncomingCall);
 const Panel = lazy(async () => (await load()).Panel);
 const PhonePanel = lazy(async () => (await load()).PhonePanel);
 const Room = lazy(async () => (await load()).Room);
+const SoundsPage = lazy(async () => (await load()).SoundsPage);
+const StreamPlayer = lazy(async () => (await load()).StreamPlayer);
 const VoiceMembers = lazy(async () => (await load()).VoiceMembers);
 const VoicePage = lazy(async () => (await load()).VoicePage);
 
@@ -48,6 +50,19 @@ mount("channel-link", VoiceMembers, ({ channel }) => isVoice(channel) && voiceSt
 mount("side", Panel, () => voiceSession.get());
 mount("strip", PhonePanel, () => voiceSession.get());
 mount("over", IncomingCall, incomingCall);
+mount("over", StreamPlayer, () => voiceSession.get());
+contribute("guild-settings", ({ guild }) => [
+  Boolean(client.store.permissions({ guild }) & (Permission.createEmoji | Permission.manageEmoji)) && {
+    id: "soundboard",
+    label: getStrings(voiceEntryStrings).soundboard,
+    icon: icons.soundboard,
+    view: () => (
+      <Boundary>
+        <SoundsPage guild={guild} />
+      </Boundary>
+    ),
+  },
+]);
 contribute("settings", () => [
   {
     id: "voice",

@@ -13,7 +13,7 @@ import { AudioWarning, Controls, TalkButton } from "./controls";
 import { QualityIndicator } from "./indicators";
 import { myId, voiceSession } from "./state";
 
-function useIsElsewhere(): boolean {
+export function useIsElsewhere(): boolean {
   return useValue(() => !currentPath.get().includes(`/${voiceSession.get()?.channel}`), []);
 }
 

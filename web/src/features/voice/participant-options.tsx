@@ -11,6 +11,8 @@ import { icons } from "./icons";
 import { useName, useQuality } from "./indicators";
 import { changeMember, changeSpeaker } from "./moderation";
 import { volumes } from "./preferences";
+import { maxVolume } from "./settings";
+import { VolumeSlider } from "./slider";
 import { myId } from "./state";
 import type { TrackKey } from "./tracks";
 
@@ -75,17 +77,12 @@ export function ParticipantOptions({ state, at, onClose }: { state: VoiceState; 
 }
 
 function Volume({ label, track }: { label: string; track: TrackKey }) {
-  const percent = Math.round(useValue(() => volumes.get()[track] ?? 1, [track]) * 100);
   return (
-    <label className="voice-volume">
-      {label}
-      <small aria-hidden="true">{percent} %</small>
-      <input
-        type="range"
-        step={5}
-        value={percent}
-        onChange={({ target }) => volumes.update((all) => ({ ...all, [track]: target.valueAsNumber / 100 }))}
-      />
-    </label>
+    <VolumeSlider
+      label={label}
+      value={useValue(() => volumes.get()[track] ?? 1, [track])}
+      max={maxVolume}
+      onChange={(volume) => volumes.update((all) => ({ ...all, [track]: volume }))}
+    />
   );
 }

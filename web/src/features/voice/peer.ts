@@ -1,3 +1,6 @@
+import { setCodecs, type VideoCodec, withStereo } from "./codecs";
+import { JitterTarget } from "./jitter";
+import type { StreamQuality } from "./stream";
 import {
   assignSections,
   type Kind,
@@ -17,6 +20,8 @@ export interface DesiredMedia {
   readonly heights: Readonly<Record<string, number>>;
   /** The channel's bits a second for the microphone. */
   readonly bitrate: number | undefined;
+  readonly stream: StreamQuality;
+  readonly codec: VideoCodec;
 }
 
 export interface PeerDeps {
@@ -30,6 +35,7 @@ export interface PeerDeps {
 
 /** A browser calls a connection disconnected after seconds of silence. It gets this long to recover. */
 const recoveryTimeoutMs = 1000;
+const statsIntervalMs = 2000;
 
 /** One RTCPeerConnection, brought in line with the latest wishes, one offer at a time. */
 export class Peer {
@@ -39,6 +45,11 @@ export class Peer {
   readonly #senders = new Map<Source, RTCRtpTransceiver>();
   readonly #receivers: RTCRtpTransceiver[] = [];
   #sections: Section[] = [];
+  /** The sources with a receiver who cannot play H.264. */
+  readonly #needsVP8 = new Set<Source>();
+  readonly #statsTimer = setInterval(() => this.#adjustBuffers(), statsIntervalMs);
+  /** By SSRC. */
+  #targets = new Map<number, JitterTarget>();
   #next: DesiredMedia | undefined;
   #isBusy = false;
   #offered = "";
@@ -78,17 +89,24 @@ export class Peer {
     }
   }
 
+  /** Takes effect with the next update. */
+  fallBackToVP8(source: Source): void {
+    this.#needsVP8.add(source);
+  }
+
   close(): void {
+    clearInterval(this.#statsTimer);
     clearTimeout(this.#recovery);
     this.#connection.close();
   }
 
-  async #send({ send, bitrate = this.#bitrate }: DesiredMedia): Promise<void> {
+  async #send({ send, stream, bitrate = this.#bitrate }: DesiredMedia): Promise<void> {
     for (const source of Object.keys(send) as Source[]) {
       const track = send[source] ?? null;
       const kind = kindOf(source);
       const { width = 0, height = 0 } = track?.getSettings() ?? {};
-      const sendEncodings = kind === "video" ? layersOf(source, width * height) : [{ maxBitrate: bitrate }];
+      const sound = source === "microphone" ? { maxBitrate: bitrate } : {};
+      const sendEncodings = kind === "video" ? layersOf(source, width * height, stream) : [sound];
       // A listener has the microphone's section too, because an offer needs one.
       if (!this.#senders.has(source) && (track || source === "microphone")) {
         this.#senders.set(source, this.#add(kind, { direction: "sendonly", sendEncodings }));
@@ -99,19 +117,24 @@ export class Peer {
       if (!track) continue;
       const parameters = sender.getParameters();
       const encodings = parameters.encodings.map((one, index) => ({ ...one, ...sendEncodings[index] }));
-      if (JSON.stringify(encodings) !== JSON.stringify(parameters.encodings))
-        await sender.setParameters({ ...parameters, encodings });
+      const wanted = { ...parameters, encodings };
+      if (source === "screen")
+        wanted.degradationPreference = stream.streamMode === "text" ? "maintain-resolution" : "maintain-framerate";
+      if (JSON.stringify(wanted) !== JSON.stringify(parameters)) await sender.setParameters(wanted);
     }
   }
 
-  async #negotiate({ receive }: DesiredMedia): Promise<void> {
+  async #negotiate({ receive, codec }: DesiredMedia): Promise<void> {
     this.#sections = assignSections(this.#sections, receive);
-    const plan = JSON.stringify([this.#senders.size, this.#sections]);
+    const codecOf = (source: Source) => (this.#needsVP8.has(source) || kindOf(source) === "audio" ? "VP8" : codec);
+    const plan = JSON.stringify([[...this.#senders.keys()].map(codecOf), this.#sections]);
     if (plan === this.#offered) return;
     this.#offered = plan;
     for (const { kind } of this.#sections.slice(this.#receivers.length))
       this.#receivers.push(this.#add(kind, { direction: "recvonly" }));
-    await this.#connection.setLocalDescription();
+    for (const [source, transceiver] of this.#senders) setCodecs(transceiver, kindOf(source), codecOf(source));
+    const offer = await this.#connection.createOffer();
+    await this.#connection.setLocalDescription({ type: "offer", sdp: withStereo(offer.sdp ?? "") });
     const sdp = await this.#deps.offer(this.#connection.localDescription?.sdp ?? "", [
       ...[...this.#senders].map(([source, { mid }]) => ({ mid, source })),
       ...this.#incoming().map(([key, { mid }]) => ({ mid, ...parseTrackKey(key) })),
@@ -136,13 +159,28 @@ export class Peer {
     });
   }
 
-  /** Offers only the codecs that the server forwards, which keeps a full room's offer small. */
+  async #adjustBuffers(): Promise<void> {
+    if (this.#connection.connectionState !== "connected") return;
+    const stats: RTCStats[] = [];
+    (await this.#connection.getStats().catch(() => undefined))?.forEach((one) => void stats.push(one));
+    const pair = (stats as RTCIceCandidatePairStats[]).find((one) => one.nominated && one.currentRoundTripTime);
+    const roundTripMs = 1000 * (pair?.currentRoundTripTime ?? 0.1);
+    const targets = new Map<number, JitterTarget>();
+    for (const one of stats.filter(({ type }) => type === "inbound-rtp") as RTCInboundRtpStreamStats[]) {
+      const receiver = this.#receivers.find(({ receiver }) => receiver.track.id === one.trackIdentifier)?.receiver;
+      if (!receiver) continue;
+      const target = this.#targets.get(one.ssrc) ?? new JitterTarget(one.kind as Kind);
+      targets.set(one.ssrc, target);
+      const lost = (one.kind === "video" ? one.nackCount : one.packetsLost) ?? 0;
+      const wanted = target.update({ received: one.packetsReceived ?? 0, lost }, roundTripMs, Date.now());
+      if (receiver.jitterBufferTarget !== wanted) receiver.jitterBufferTarget = wanted;
+    }
+    this.#targets = targets;
+  }
+
   #add(kind: Kind, init: RTCRtpTransceiverInit): RTCRtpTransceiver {
     const transceiver = this.#connection.addTransceiver(kind, init);
-    const codecs = RTCRtpReceiver.getCapabilities(kind)?.codecs ?? [];
-    transceiver.setCodecPreferences?.(
-      codecs.filter(({ mimeType }) => /^(audio\/(opus|red)|video\/(vp8|rtx))$/i.test(mimeType)),
-    );
+    setCodecs(transceiver, kind, "VP8");
     return transceiver;
   }
 }

@@ -1,6 +1,7 @@
 import type { Id } from "../../core/model/types";
 import { Cell } from "../../core/reactive";
 import { Table } from "../../core/store/table";
+import { Amplifier } from "./effects";
 import { Meter, meterIntervalMs } from "./meter";
 import { parseTrackKey } from "./tracks";
 
@@ -15,6 +16,8 @@ interface Playing {
   readonly track: MediaStreamTrack;
   readonly element: HTMLAudioElement | undefined;
   readonly meter: Meter | undefined;
+  /** Plays the track in the element's place, above 100 %. */
+  boost?: { amplifier: Amplifier; element: HTMLAudioElement } | undefined;
   loudAt: number;
 }
 
@@ -22,6 +25,15 @@ interface Playing {
 const speechLevel = 0.25;
 /** The speaking indicator stays on through the pauses between words. */
 const speakingHoldMs = 400;
+
+export function elementFor(track: MediaStreamTrack): HTMLAudioElement {
+  return Object.assign(new Audio(), { srcObject: new MediaStream([track]) });
+}
+
+/** A device that is gone leaves the system's in use. */
+export function setSpeaker(element: HTMLAudioElement, device: string): void {
+  if (element.sinkId !== device) element.setSinkId?.(device).catch(() => {});
+}
 
 /** Plays the call's sounds on whatever screen the person is, and finds who speaks. */
 export class Playback {
@@ -35,21 +47,25 @@ export class Playback {
 
   set(sounds: readonly Sound[], device: string): void {
     const tracks = new Map(sounds.map(({ key, track }) => [key, track]));
-    for (const [key, { track, element, meter }] of this.#playing) {
-      if (tracks.get(key) === track) continue;
+    for (const [key, playing] of this.#playing) {
+      if (tracks.get(key) === playing.track) continue;
       this.#playing.delete(key);
-      if (element) element.srcObject = null;
-      meter?.close();
+      this.#boost(playing, 0);
+      if (playing.element) playing.element.srcObject = null;
+      if (!playing.meter) continue;
+      playing.meter.close();
       this.speaking.delete(parseTrackKey(key).user_id);
     }
     for (const sound of sounds) {
-      const { element } = this.#playing.get(sound.key) ?? this.#start(sound);
-      if (!element) continue;
-      element.volume = sound.volume ?? 0;
+      const playing = this.#playing.get(sound.key) ?? this.#start(sound);
+      const { volume = 0 } = sound;
+      if (!playing.element) continue;
+      this.#boost(playing, volume);
+      // Chromium gives Web Audio a remote track only while an element plays it.
+      playing.element.volume = playing.boost ? 0 : volume;
       // iOS ignores the volume.
-      element.muted = !sound.volume;
-      // A device that is gone leaves the system's in use.
-      if (element.sinkId !== device) element.setSinkId?.(device).catch(() => {});
+      playing.element.muted = !volume || Boolean(playing.boost);
+      setSpeaker(playing.boost?.element ?? playing.element, device);
     }
     if (sounds.length > 0) {
       this.#timer ??= setInterval(() => this.#measure(), meterIntervalMs);
@@ -61,12 +77,29 @@ export class Playback {
 
   unblock(): void {
     this.isBlocked.set(false);
-    for (const { element } of this.#playing.values()) this.#play(element);
+    for (const { element, boost } of this.#playing.values()) {
+      this.#play(element);
+      this.#play(boost?.element);
+    }
+  }
+
+  #boost(playing: Playing, volume: number): void {
+    if (volume > 1) {
+      if (!playing.boost) {
+        const amplifier = new Amplifier(playing.track);
+        playing.boost = { amplifier, element: elementFor(amplifier.track) };
+        this.#play(playing.boost.element);
+      }
+      playing.boost.amplifier.gain = volume;
+    } else if (playing.boost) {
+      playing.boost.amplifier.close();
+      playing.boost.element.srcObject = null;
+      playing.boost = undefined;
+    }
   }
 
   #start({ key, track, volume }: Sound): Playing {
-    const element =
-      volume === undefined ? undefined : Object.assign(new Audio(), { srcObject: new MediaStream([track]) });
+    const element = volume === undefined ? undefined : elementFor(track);
     const meter = parseTrackKey(key).source === "microphone" ? new Meter(track) : undefined;
     const playing = { track, element, meter, loudAt: 0 };
     this.#playing.set(key, playing);

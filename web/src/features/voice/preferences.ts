@@ -3,7 +3,7 @@ import { defaultVoiceSettings, parseVoiceSettings, parseVolumes, type VoiceSetti
 
 export const voiceSettings = persisted<VoiceSettings>("voice", defaultVoiceSettings, parseVoiceSettings);
 
-/** The volumes that were turned down, by track key. */
+/** The volumes that were changed, by track key. */
 export const volumes = persisted("volumes", {}, parseVolumes);
 
 export function updateVoiceSettings(change: Partial<VoiceSettings>): void {

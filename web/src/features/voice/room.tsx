@@ -15,6 +15,7 @@ import { Audience, SpeakButton, StageTopic } from "./stage";
 import { myId, voiceSession, voiceStatesIn } from "./state";
 import { Tiles } from "./tiles";
 import type { TrackKey } from "./tracks";
+import { startWatching, watched } from "./watching";
 
 /** A voice channel, a stage or a call, above the channel's messages. */
 export function Room({ channel }: { channel: Channel }) {
@@ -32,12 +33,12 @@ function OneRoom({ channel }: { channel: Channel }) {
   const isStage = channel.type === ChannelType.stage;
 
   const [view, setView] = useState<{ isSpeaker: boolean; pressed?: TrackKey }>();
-  // Until the person chooses a view, a shared screen is shown large.
-  const isSpeaker =
-    Boolean(status) && (view?.isSpeaker ?? speakers.some((one) => one.self_stream && one.user_id !== myId()));
+  const streams = useValue(() => watched.get(), []);
+  // Until the person chooses a view, a stream that they watch is shown large.
+  const isSpeaker = Boolean(status) && (view?.isSpeaker ?? streams.length > 0);
   const large = useValue(
-    () => (isSpeaker ? featuredTile(speakers, myId(), view?.pressed, playback.speaker.get()) : undefined),
-    [isSpeaker, speakers, view],
+    () => (isSpeaker ? featuredTile(speakers, myId(), streams, view?.pressed, playback.speaker.get()) : undefined),
+    [isSpeaker, speakers, streams, view],
   );
   // A pressed tile may be drawn anew in another row.
   useEffect(() => element.current?.querySelector<HTMLElement>(`[data-tile="${view?.pressed}"]`)?.focus(), [view]);
@@ -74,6 +75,11 @@ function OneRoom({ channel }: { channel: Channel }) {
           states={speakers}
           large={large}
           onChoose={(pressed) => setView({ isSpeaker: pressed !== large, pressed })}
+          onWatch={(user) => {
+            join(channel);
+            startWatching(user);
+            setView(undefined);
+          }}
         />
       ) : (
         <p className="voice-empty">{isStage ? t.noSpeaker : !status && t.nobody}</p>

@@ -5,8 +5,11 @@ import { Field, Select, Switch } from "../../ui/field";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { Capture } from "./capture";
+import { Gate } from "./effects";
 import { icons } from "./icons";
+import { isTesting, microphone } from "./local-media";
 import { Meter, meterIntervalMs } from "./meter";
+import { elementFor, setSpeaker } from "./playback";
 import { updateVoiceSettings, voiceSettings } from "./preferences";
 import { cameraConstraints, microphoneConstraints } from "./settings";
 import { Video } from "./video";
@@ -17,6 +20,9 @@ export function VoicePage() {
   const chosen = useValue(() => voiceSettings.get(), []);
   const sound = useDeviceTest(microphoneConstraints(chosen));
   const picture = useDeviceTest(cameraConstraints(chosen));
+  const inCall = useValue(() => microphone.track.get(), []);
+  const hasThreshold = !chosen.autoSensitivity && !chosen.pushToTalk;
+  useMonitor(sound.track, hasThreshold ? chosen.threshold : undefined, chosen.speaker);
   const devices = useDevices(`${sound.track?.id} ${picture.track?.id}`);
   const select = (name: "microphone" | "speaker" | "camera", kind: MediaDeviceKind, error?: string) => (
     <Select
@@ -30,6 +36,17 @@ export function VoicePage() {
       ]}
     />
   );
+  const toggle = (
+    name: "autoSensitivity" | "noiseSuppression" | "echoCancellation" | "autoGainControl" | "mediaKeys" | "pushToTalk",
+  ) => (
+    <Switch
+      key={name}
+      label={t[name]}
+      hint={t[`${name}Hint`]}
+      checked={chosen[name]}
+      onChange={(isOn) => updateVoiceSettings({ [name]: isOn })}
+    />
+  );
   return (
     <div className="sheet">
       <section>
@@ -38,20 +55,27 @@ export function VoicePage() {
           <Button kind="plain" icon={icons.microphone} onClick={sound.toggle}>
             {sound.isOn ? t.endTest : t.testMicrophone}
           </Button>
-          <Level track={sound.track} />
+          <div className="voice-sensitivity">
+            <Level track={sound.track ?? inCall} threshold={hasThreshold ? chosen.threshold : -60} />
+            {hasThreshold && (
+              <input
+                type="range"
+                min={-60}
+                max={0}
+                aria-label={t.sensitivity}
+                aria-valuetext={`${chosen.threshold} dB`}
+                value={chosen.threshold}
+                onChange={({ target }) => updateVoiceSettings({ threshold: target.valueAsNumber })}
+              />
+            )}
+          </div>
         </div>
+        <p className="voice-note">{t.testMicrophoneHint}</p>
+        {!chosen.pushToTalk && <div className="options">{toggle("autoSensitivity")}</div>}
       </section>
       {"setSinkId" in HTMLMediaElement.prototype && select("speaker", "audiooutput")}
       <div className="options">
-        {(["noiseSuppression", "echoCancellation", "autoGainControl", "pushToTalk"] as const).map((name) => (
-          <Switch
-            key={name}
-            label={t[name]}
-            hint={t[`${name}Hint`]}
-            checked={chosen[name]}
-            onChange={(isOn) => updateVoiceSettings({ [name]: isOn })}
-          />
-        ))}
+        {(["noiseSuppression", "echoCancellation", "autoGainControl", "mediaKeys", "pushToTalk"] as const).map(toggle)}
       </div>
       {chosen.pushToTalk && (
         <div className="short">
@@ -77,6 +101,17 @@ export function VoicePage() {
           value={String(chosen.cameraHeight)}
           onChange={(height) => updateVoiceSettings({ cameraHeight: Number(height) })}
           options={["720", "360", "180"].map((value) => ({ value, label: `${value}p` }))}
+        />
+        <Select
+          label={t.videoCodec}
+          hint={t.videoCodecHint}
+          value={chosen.videoCodec}
+          onChange={(videoCodec) => updateVoiceSettings({ videoCodec })}
+          options={[
+            { value: "", label: t.automatic },
+            { value: "VP8", label: "VP8" },
+            { value: "H264", label: "H.264" },
+          ]}
         />
         <div className="start-line">
           <Button kind="plain" icon={icons.camera} onClick={picture.toggle}>
@@ -104,6 +139,29 @@ function useDeviceTest(constraints: MediaStreamConstraints) {
   return { isOn, track, trouble, toggle: () => setOn(!isOn) };
 }
 
+/** Plays a microphone back as the others would hear it, and keeps it out of the call meanwhile. */
+function useMonitor(track: MediaStreamTrack | undefined, threshold: number | undefined, speaker: string): void {
+  const gate = useRef<Gate>();
+  const isGated = threshold !== undefined;
+  useEffect(() => {
+    if (!track) return;
+    gate.current = isGated ? new Gate(track) : undefined;
+    const element = elementFor(gate.current?.track ?? track);
+    setSpeaker(element, speaker);
+    element.play().catch(() => {});
+    isTesting.set(true);
+    return () => {
+      element.srcObject = null;
+      gate.current?.close();
+      gate.current = undefined;
+      isTesting.set(false);
+    };
+  }, [track, isGated, speaker]);
+  useEffect(() => {
+    if (gate.current && threshold !== undefined) gate.current.threshold = threshold;
+  });
+}
+
 function useDevices(opened: string): MediaDeviceInfo[] {
   const [devices, setDevices] = useState<MediaDeviceInfo[]>([]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a browser names devices only after one was opened
@@ -119,7 +177,8 @@ function useDevices(opened: string): MediaDeviceInfo[] {
   return devices;
 }
 
-function Level({ track }: { track: MediaStreamTrack | undefined }) {
+/** The bar changes its colour at the threshold, which is in decibels. */
+function Level({ track, threshold }: { track: MediaStreamTrack | undefined; threshold: number }) {
   const element = useRef<HTMLMeterElement>(null);
   useEffect(() => {
     const bar = element.current;
@@ -134,5 +193,13 @@ function Level({ track }: { track: MediaStreamTrack | undefined }) {
       bar.value = 0;
     };
   }, [track]);
-  return <meter ref={element} className="voice-level" aria-label={useStrings(voiceStrings).level} />;
+  return (
+    <meter
+      ref={element}
+      low={1 + threshold / 60}
+      optimum={1}
+      className="voice-level"
+      aria-label={useStrings(voiceStrings).level}
+    />
+  );
 }

@@ -9,6 +9,17 @@ export const defaultVoiceSettings = {
   autoGainControl: true,
   pushToTalk: false,
   talkKey: "F8",
+  /** Otherwise the microphone is sent only above `threshold`, in decibels. */
+  autoSensitivity: true,
+  threshold: -45,
+  mediaKeys: false,
+  soundboardVolume: 1,
+  /** "motion" or "text". */
+  streamMode: "motion",
+  streamHeight: 720,
+  streamFrameRate: 60,
+  /** "VP8", "H264", or "" for the one that the hardware encodes. */
+  videoCodec: "",
   isMuted: false,
   isDeaf: false,
 };
@@ -25,9 +36,13 @@ export function parseVoiceSettings(stored: unknown): VoiceSettings {
   return Object.fromEntries(entries);
 }
 
+export const maxVolume = 2;
+
 export function parseVolumes(stored: unknown): Readonly<Record<string, number>> {
   const entries = Object.entries<number>(Object(stored));
-  return Object.fromEntries(entries.filter(([, volume]) => typeof volume === "number" && volume >= 0 && volume < 1));
+  return Object.fromEntries(
+    entries.filter(([, volume]) => typeof volume === "number" && volume >= 0 && volume <= maxVolume),
+  );
 }
 
 export function microphoneConstraints({

@@ -1,30 +1,35 @@
 import { useLayoutEffect, useRef } from "react";
 import { voiceStrings } from "strings/voice";
-import type { VoiceState } from "../../core/model/types";
+import type { Id, VoiceState } from "../../core/model/types";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
+import { EmojiGlyph } from "../emoji/glyph";
 import { received } from "./call";
 import { useName, useSpeaking, VoiceAvatar } from "./indicators";
 import { tilesOf, tileWidth } from "./layout";
 import { camera, screen } from "./local-media";
 import { Participant } from "./participants";
+import { playedEmoji } from "./sounds";
 import { myId, voiceSession } from "./state";
+import { StreamTools } from "./stream-player";
 import type { TrackKey } from "./tracks";
 import { Video } from "./video";
+import { watched } from "./watching";
 
 interface TilesProps {
   states: readonly VoiceState[];
   /** The large tile of the speaker view. Without one, all stand in a grid. */
   large: TrackKey | undefined;
   onChoose(key: TrackKey): void;
+  onWatch(user: Id): void;
 }
 
 const gap = 8;
 
-export function Tiles({ states, large, onChoose }: TilesProps) {
+export function Tiles({ states, large, ...handlers }: TilesProps) {
   const element = useRef<HTMLDivElement>(null);
   const tiles = states.flatMap((state) =>
-    tilesOf(state).map((key) => <Tile key={key} id={key} state={state} isLarge={key === large} onChoose={onChoose} />),
+    tilesOf(state).map((key) => <Tile key={key} id={key} state={state} isLarge={key === large} {...handlers} />),
   );
   const main = tiles.filter(({ key }) => !large || key === large);
   const count = main.length;
@@ -52,7 +57,8 @@ function Tile({
   state,
   isLarge,
   onChoose,
-}: Pick<TilesProps, "onChoose"> & { id: TrackKey; state: VoiceState; isLarge: boolean }) {
+  onWatch,
+}: Pick<TilesProps, "onChoose" | "onWatch"> & { id: TrackKey; state: VoiceState; isLarge: boolean }) {
   const t = useStrings(voiceStrings);
   const name = useName(state);
   const isSpeaking = useSpeaking(state);
@@ -64,19 +70,32 @@ function Tile({
     return received.get().get(id);
   }, [id, state.channel_id]);
   const title = isScreen ? t.screenOf(name) : name;
+  const isWatched = useValue(() => isScreen && watched.get().includes(state.user_id), [id]);
+  const isClosed = isScreen && !isOwn && !isWatched;
+  const emoji = useValue(() => (isScreen ? undefined : playedEmoji.get(state.user_id)), [id]);
   return (
     <div className="voice-tile" data-speaking={isScreen ? undefined : isSpeaking}>
       <button
         type="button"
         className="voice-picture"
         data-tile={id}
-        aria-label={t.enlarge(title)}
-        aria-pressed={isLarge}
-        onClick={() => onChoose(id)}
+        aria-label={isClosed ? `${t.watch}: ${name}` : t.enlarge(title)}
+        aria-pressed={isClosed ? undefined : isLarge}
+        onClick={() => (isClosed ? onWatch(state.user_id) : onChoose(id))}
       >
-        <VoiceAvatar state={state} size="big" />
+        {isClosed ? <span className="button main">{t.watch}</span> : <VoiceAvatar state={state} size="big" />}
         {track && <Video track={track} reportAs={id} isMirrored={isOwn && !isScreen} />}
       </button>
+      {isWatched && (
+        <div className="voice-stream-tools">
+          <StreamTools user={state.user_id} />
+        </div>
+      )}
+      {emoji && (
+        <span className="voice-effect">
+          <EmojiGlyph emoji={emoji} />
+        </span>
+      )}
       {isScreen ? (
         <span className="voice-person">
           <bdi>{title}</bdi>

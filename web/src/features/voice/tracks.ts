@@ -1,4 +1,5 @@
 import type { Id, VoiceState } from "../../core/model/types";
+import { type StreamQuality, streamBitrate } from "./stream";
 
 export type Source = "microphone" | "camera" | "screen" | "screen_sound";
 export type Kind = "audio" | "video";
@@ -15,14 +16,17 @@ export function kindOf(source: Source): Kind {
   return source === "camera" || source === "screen" ? "video" : "audio";
 }
 
-/** The tracks to receive. Muted people are included, so that their first word needs no negotiation. An audience costs nothing. */
-export function wantedTracks(states: readonly VoiceState[], me: Id): TrackKey[] {
+/**
+ * The tracks to receive. Muted people are included, so that their first word needs no negotiation. An audience costs nothing, and
+ * neither does a stream that is not `watched`.
+ */
+export function wantedTracks(states: readonly VoiceState[], me: Id, watched: readonly Id[]): TrackKey[] {
   const keys: TrackKey[] = [];
   for (const { user_id: user, suppress, self_video, self_stream } of states) {
     if (user === me) continue;
     if (!suppress) keys.push(`${user} microphone`);
     if (self_video) keys.push(`${user} camera`);
-    if (self_stream) keys.push(`${user} screen`, `${user} screen_sound`);
+    if (self_stream && watched.includes(user)) keys.push(`${user} screen`, `${user} screen_sound`);
   }
   return keys;
 }
@@ -49,14 +53,18 @@ export function assignSections(sections: readonly Section[], wanted: readonly Tr
  * The simulcast layers for a picture of so many pixels, lowest first. Browsers drop the top layers of a small picture, so there the full
  * size moves down to a layer that is sent.
  */
-export function layersOf(source: Source, pixels: number): RTCRtpEncodingParameters[] {
+export function layersOf(source: Source, pixels: number, stream: StreamQuality): RTCRtpEncodingParameters[] {
   const rids = source === "screen" ? ["l", "h"] : ["l", "m", "h"];
   const count = Math.min(rids.length, pixels >= 960 * 540 ? 3 : pixels >= 480 * 270 ? 2 : 1);
-  const bitrates = source === "screen" ? [400_000, 2_500_000] : [150_000, 500_000, 1_500_000];
+  const bitrates =
+    source === "screen"
+      ? [count > 1 ? 500_000 : streamBitrate(stream), streamBitrate(stream)]
+      : [150_000, 500_000, 1_500_000];
   return rids.map((rid, index) => ({
     rid,
     active: index < count,
     scaleResolutionDownBy: 2 ** Math.max(0, count - 1 - index),
     maxBitrate: bitrates[index] ?? 0,
+    ...(source === "screen" && { maxFramerate: Math.min(stream.streamFrameRate, index < count - 1 ? 30 : 60) }),
   }));
 }

@@ -1,6 +1,8 @@
 import { type Payload, parsePayloads } from "../../core/gateway/payloads";
 import type { Id } from "../../core/model/types";
+import { hasOnlyLoopback } from "./codecs";
 import { type DesiredMedia, Peer, type PeerDeps } from "./peer";
+import type { Source } from "./tracks";
 
 const Op = {
   identify: 0,
@@ -13,8 +15,11 @@ const Op = {
   heights: 100,
   quality: 101,
   limit: 102,
+  codec: 103,
 } as const;
 const answerTimeoutMs = 15_000;
+/** The server cannot use what this browser sent, so a retry would fail the same way. */
+const refusedCloseCode = 4002;
 
 export interface Quality {
   readonly user_id: Id;
@@ -25,13 +30,17 @@ export interface Quality {
 interface VoiceConnectionDeps extends Pick<PeerDeps, "received" | "connected"> {
   desiredMedia(): DesiredMedia;
   onQuality(quality: Quality): void;
-  onLimit(): void;
+  onLimit(limit: { code: string; user_id?: Id }): void;
+  /** Instead of `onLost`. */
+  onRefused(reason: string): void;
   /** Called once at most. Media may go on flowing until `close`. */
   onLost(code: number): void;
 }
 
 /** One connection to the voice gateway, with its media. A lost one is replaced, never resumed. */
 export class VoiceConnection {
+  /** The server has named no address but the loopback. */
+  isOnLoopback = false;
   // Every node relays, and the page's own origin is the one that is known to be reachable.
   readonly #socket = new WebSocket(`${location.origin.replace(/^http/, "ws")}/voice/?v=8`);
   readonly #deps: VoiceConnectionDeps;
@@ -46,7 +55,7 @@ export class VoiceConnection {
   constructor(identity: { server_id: Id; user_id: Id; session_id: string; token: string }, deps: VoiceConnectionDeps) {
     this.#deps = deps;
     this.#socket.onopen = () => (this.#isClosed ? this.#socket.close() : this.#post(Op.identify, identity));
-    this.#socket.onclose = ({ code }) => this.#fail(code);
+    this.#socket.onclose = ({ code, reason }) => this.#fail(code, reason);
     this.#socket.onmessage = ({ data }) => {
       if (!this.#isClosed) for (const payload of parsePayloads(String(data))) this.#onPayload(payload);
     };
@@ -73,10 +82,16 @@ export class VoiceConnection {
     else if (op === Op.ready) this.#start(d as { bitrate: number });
     else if (op === Op.answer) {
       clearTimeout(this.#answerTimer);
-      this.#answer?.((d as { sdp: string }).sdp);
+      const { sdp } = d as { sdp: string };
+      this.isOnLoopback = hasOnlyLoopback(sdp);
+      this.#answer?.(sdp);
     } else if (op === Op.quality) this.#deps.onQuality(d as Quality);
     else if (op === Op.gone) this.#deps.onQuality({ ...(d as { user_id: Id }), quality: "good", reason: null });
-    else if (op === Op.limit) this.#deps.onLimit();
+    else if (op === Op.limit) this.#deps.onLimit(d as { code: string });
+    else if (op === Op.codec) {
+      this.#peer?.fallBackToVP8((d as { source: Source }).source);
+      this.update();
+    }
   }
 
   #start({ ice_servers = [], bitrate }: { ice_servers?: RTCIceServer[]; bitrate: number }): void {
@@ -106,10 +121,11 @@ export class VoiceConnection {
     if (this.#socket.readyState === WebSocket.OPEN) this.#socket.send(JSON.stringify({ op, d }));
   }
 
-  #fail(code: number): void {
+  #fail(code: number, reason = ""): void {
     if (this.#isClosed) return;
     this.#hangUp();
-    this.#deps.onLost(code);
+    if (code === refusedCloseCode) this.#deps.onRefused(reason);
+    else this.#deps.onLost(code);
   }
 
   #hangUp(): void {

@@ -1,0 +1,78 @@
+import { voiceStrings } from "strings/voice";
+import { getStrings } from "../../core/i18n/strings";
+import { playChime } from "../../core/notifications/sound";
+import { voiceFlags, voicePermissions, wantsCamera } from "./local-media";
+import { toggleMute, voiceSettings } from "./preferences";
+import { voiceSession } from "./state";
+import { watch } from "./watch";
+
+// The call's switches outside the window: the browser's call controls, and the buttons of headsets and keyboards (Media Session).
+
+/** TypeScript does not know the parts for calls. */
+interface CallSession {
+  setActionHandler(action: string, handler: (() => void) | null): void;
+  setMicrophoneActive?(isActive: boolean): Promise<void> | undefined;
+  setCameraActive?(isActive: boolean): Promise<void> | undefined;
+}
+
+let silence: HTMLAudioElement | undefined;
+
+/** Browsers give the play key only to a page that plays a file of over five seconds. */
+function silentFile(): string {
+  const [rate, seconds] = [8000, 10];
+  const size = 2 * rate * seconds;
+  const numbers = (...values: number[]) => new Uint32Array(values);
+  // Uncompressed, one channel, 16 bits a sample.
+  const format = numbers(16, 0x1_0001, rate, 2 * rate, 0x10_0002);
+  const parts = ["RIFF", numbers(36 + size), "WAVEfmt ", format, "data", numbers(size), new Uint8Array(size)];
+  return URL.createObjectURL(new Blob(parts, { type: "audio/wav" }));
+}
+
+/** Nobody sees the page, so an open microphone must be heard of. */
+function toggleAloud(): void {
+  toggleMute();
+  if (!voiceFlags().self_mute) playChime();
+}
+
+export function listenToMediaKeys(leave: () => void): void {
+  if (!("mediaSession" in navigator)) return;
+  const session = navigator.mediaSession as CallSession;
+  const handle = (action: string, handler: false | (() => void)) => {
+    try {
+      session.setActionHandler(action, handler || null);
+    } catch {
+      // This browser does not know the action.
+    }
+  };
+  watch(
+    () => JSON.stringify([voiceSession.get()?.channel, voicePermissions.get(), voiceSettings.get().mediaKeys]),
+    () => {
+      const isIn = Boolean(voiceSession.get());
+      const { speaks, streams } = voicePermissions.get();
+      const hasKeys = isIn && speaks && voiceSettings.get().mediaKeys;
+      handle("togglemicrophone", isIn && speaks && toggleAloud);
+      handle("togglecamera", isIn && streams && (() => wantsCamera.update((isOn) => !isOn)));
+      handle("hangup", isIn && leave);
+      for (const action of ["play", "pause"]) handle(action, hasKeys && toggleAloud);
+      navigator.mediaSession.metadata = hasKeys ? new MediaMetadata({ title: getStrings(voiceStrings).room }) : null;
+      if (hasKeys) {
+        silence ??= Object.assign(new Audio(silentFile()), { loop: true });
+        silence.play().catch(() => {});
+      } else if (silence) {
+        // A paused file would keep the keys from other players.
+        URL.revokeObjectURL(silence.src);
+        silence.removeAttribute("src");
+        silence.load();
+        silence = undefined;
+      }
+    },
+  );
+  watch(
+    () => voiceSession.get() && JSON.stringify(voiceFlags()),
+    (isIn) => {
+      if (!isIn) return;
+      session.setMicrophoneActive?.(!voiceFlags().self_mute)?.catch(() => {});
+      session.setCameraActive?.(voiceFlags().self_video)?.catch(() => {});
+    },
+  );
+}

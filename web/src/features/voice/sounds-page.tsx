@@ -1,0 +1,70 @@
+import { soundboardStrings } from "strings/soundboard";
+import { errorMessage } from "../../core/i18n/error-messages";
+import { Permission } from "../../core/model/permissions";
+import type { Id } from "../../core/model/types";
+import { client } from "../../core/start";
+import { Button, IconButton } from "../../ui/button";
+import { ConfirmDialog } from "../../ui/dialog";
+import { openDialog } from "../../ui/dialog-host";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
+import { useValue } from "../../ui/value";
+import { EmojiGlyph } from "../emoji/glyph";
+import { SoundForm } from "./sound-form";
+import { emojiOf, preview, type SoundboardSound, useSounds } from "./sounds";
+import { myId } from "./state";
+
+/** A community's soundboard, in its settings. */
+export function SoundsPage({ guild }: { guild: Id }) {
+  const t = useStrings(soundboardStrings);
+  const { data: sounds, error } = useSounds(guild);
+  const manages = useValue(() => Boolean(client.store.permissions({ guild }) & Permission.manageEmoji), [guild]);
+  const edit = (sound?: SoundboardSound) =>
+    openDialog((close) => <SoundForm guild={guild} sound={sound} onClose={close} />);
+  const remove = ({ sound_id, name }: SoundboardSound) =>
+    openDialog((close) => (
+      <ConfirmDialog
+        title={t.remove(name)}
+        confirmLabel={t.removeAnswer}
+        danger
+        onClose={close}
+        onConfirm={() =>
+          tryOrToast(t.notRemoved, () => client.api.delete(`/guilds/${guild}/soundboard-sounds/${sound_id}`))
+        }
+      >
+        <p>{t.removeText}</p>
+      </ConfirmDialog>
+    ));
+  return (
+    <div className="sheet">
+      <p>{t.about}</p>
+      <div className="start-line">
+        <Button icon="add" onClick={() => edit()}>
+          {t.upload}
+        </Button>
+      </div>
+      {!sounds && error ? <p role="alert">{`${t.notLoaded}: ${errorMessage(error)}`}</p> : null}
+      {sounds?.length === 0 && <p>{t.none}</p>}
+      {sounds && sounds.length > 0 && (
+        <ul className="options">
+          {sounds.map((sound) => (
+            <li key={sound.sound_id} className="option">
+              <span dir="auto">
+                <b>
+                  <EmojiGlyph emoji={emojiOf(sound.emoji_id, sound.emoji_name)} /> {sound.name}
+                </b>
+              </span>
+              <IconButton icon="sound" label={t.preview(sound.name)} onClick={() => preview(sound)} />
+              {(manages || sound.user?.id === myId()) && (
+                <>
+                  <IconButton icon="edit" label={t.edit(sound.name)} onClick={() => edit(sound)} />
+                  <IconButton icon="delete" label={t.remove(sound.name)} onClick={() => remove(sound)} />
+                </>
+              )}
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,82 @@
+import { type PointerEvent, useRef, useState } from "react";
+import { voiceStrings } from "strings/voice";
+import type { Id } from "../../core/model/types";
+import { client } from "../../core/start";
+import { IconButton } from "../../ui/button";
+import { navigate } from "../../ui/router";
+import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
+import { useValue } from "../../ui/value";
+import { received, voicePath } from "./call";
+import { icons } from "./icons";
+import { useIsElsewhere } from "./panel";
+import { voiceSession } from "./state";
+import { Video } from "./video";
+import { popOut, poppedOut, stopWatching, watched } from "./watching";
+
+/** The buttons on a stream that is being watched. */
+export function StreamTools({ user }: { user: Id }) {
+  const t = useStrings(voiceStrings);
+  const key = `${user} screen` as const;
+  const track = useValue(() => received.get().get(key), [key]);
+  return (
+    <>
+      {track && document.pictureInPictureEnabled && (
+        <IconButton
+          icon={icons.popOut}
+          label={t.popOut}
+          onClick={() => void tryOrToast(t.notDone, () => popOut(key, track))}
+        />
+      )}
+      <IconButton icon="close" label={t.stopWatching} onClick={() => stopWatching(user)} />
+    </>
+  );
+}
+
+/** The stream that was opened last, above whatever else the person reads. */
+export function StreamPlayer() {
+  const user = useValue(() => (poppedOut.get() ? undefined : watched.get().at(-1)), []);
+  return useIsElsewhere() && user ? <Player user={user} /> : null;
+}
+
+function Player({ user }: { user: Id }) {
+  const t = useStrings(voiceStrings);
+  const key = `${user} screen` as const;
+  const here = useValue(() => voiceSession.get(), []);
+  const track = useValue(() => received.get().get(key), [key]);
+  const title = t.screenOf(useValue(() => client.store.nameOf(user, here?.guild ?? undefined), [user, here]));
+  const { place, ...drag } = useDrag();
+  return (
+    <section className="voice-tile voice-floating" style={place} aria-label={title} {...drag}>
+      {track && <Video track={track} reportAs={key} />}
+      <span className="voice-person">
+        <bdi>{title}</bdi>
+      </span>
+      <div className="voice-stream-tools">
+        <IconButton icon={icons.fullScreen} label={t.backToCall} onClick={() => here && navigate(voicePath(here))} />
+        <StreamTools user={user} />
+      </div>
+    </section>
+  );
+}
+
+/** The styles keep the player within the window. */
+function useDrag() {
+  const grip = useRef<{ x: number; y: number }>();
+  const [place, setPlace] = useState<object>();
+  return {
+    place,
+    onPointerDown({ target, currentTarget, pointerId, clientX, clientY }: PointerEvent<HTMLElement>) {
+      if ((target as Element).closest("button")) return;
+      const { left, top } = currentTarget.getBoundingClientRect();
+      grip.current = { x: clientX - left, y: clientY - top };
+      currentTarget.setPointerCapture(pointerId);
+    },
+    onPointerMove({ clientX, clientY }: PointerEvent) {
+      if (grip.current) setPlace({ "--x": `${clientX - grip.current.x}px`, "--y": `${clientY - grip.current.y}px` });
+    },
+    onLostPointerCapture() {
+      grip.current = undefined;
+    },
+  };
+}

@@ -1,0 +1,61 @@
+import type { Id } from "../../core/model/types";
+import { Cell, Computed, shallowEqual } from "../../core/reactive";
+import { voiceSession, voiceStatesIn } from "./state";
+import type { TrackKey } from "./tracks";
+import { watch } from "./watch";
+
+/** The people whose streams the person has opened, the latest last. No other stream is received. */
+export const watched = new Cell<readonly Id[]>([]);
+/** The stream in the browser's own picture-in-picture window, which stays in sight while the page is hidden. */
+export const poppedOut = new Cell<{ key: TrackKey; height: number } | undefined>(undefined);
+let popOutVideo: HTMLVideoElement | undefined;
+
+export function startWatching(user: Id): void {
+  watched.update((all) => [...all.filter((one) => one !== user), user]);
+}
+
+export function stopWatching(user: Id): void {
+  watched.update((all) => all.filter((one) => one !== user));
+}
+
+/** The element is no part of the page, so the window outlasts a change of channels. */
+export async function popOut(key: TrackKey, track: MediaStreamTrack): Promise<void> {
+  const video = document.createElement("video");
+  video.muted = true;
+  video.srcObject = new MediaStream([track]);
+  await video.play();
+  const frame = await video.requestPictureInPicture();
+  const report = () => poppedOut.set({ key, height: frame.height * devicePixelRatio });
+  popOutVideo = video;
+  report();
+  frame.onresize = report;
+  video.onleavepictureinpicture = () => {
+    frame.onresize = null;
+    video.srcObject = null;
+    if (popOutVideo === video) poppedOut.set(undefined);
+  };
+}
+
+/** Lets the window go on after a reconnection, which brings new tracks. */
+export function followTracks(tracks: ReadonlyMap<TrackKey, MediaStreamTrack>): void {
+  const key = poppedOut.get()?.key;
+  const track = key && tracks.get(key);
+  if (!popOutVideo || !track || (popOutVideo.srcObject as MediaStream | null)?.getTracks().includes(track)) return;
+  popOutVideo.srcObject = new MediaStream([track]);
+  popOutVideo.play().catch(() => {});
+}
+
+const streamers = new Computed(
+  () => voiceStatesIn(voiceSession.get()?.channel ?? "").flatMap((one) => (one.self_stream ? one.user_id : [])),
+  shallowEqual,
+);
+
+// Somebody's next stream is not opened by itself.
+watch(
+  () => streamers.get(),
+  (all) => watched.update((now) => now.filter((user) => all.includes(user))),
+);
+watch(
+  () => Boolean(poppedOut.get()) && !watched.get().some((user) => poppedOut.get()?.key === `${user} screen`),
+  (isOver) => isOver && document.exitPictureInPicture().catch(() => {}),
+);
