@@ -31,7 +31,8 @@ extension GuildOperation: WireCodable {
         case newMembers
         case setPublished
         // Since version 9.
-        case imports = 80
+        case sound
+        case imports
     }
 
     public func encode(to writer: inout WireWriter) {
@@ -111,6 +112,10 @@ extension GuildOperation: WireCodable {
             writer.require(ImportOperation.since)
             writer.byte(operation.rawValue)
             writer.optional(id)
+        case .sound(let operation, let id):
+            writer.require(SoundOperation.since)
+            writer.byte(operation.rawValue)
+            writer.value(id)
         case .newMembers(let operation, let id):
             writer.require(NewMemberOperation.since)
             writer.byte(operation.rawValue)
@@ -185,6 +190,7 @@ extension GuildOperation: WireCodable {
             self = .scheduledEvent(try Self.numbered(&reader), try reader.optional(), exception: try reader.optional())
         case .integration: self = .integration(try reader.value())
         case .sticker: self = .sticker(try reader.value())
+        case .sound: self = .sound(try Self.numbered(&reader), try reader.value())
         case .newMembers: self = .newMembers(try Self.numbered(&reader), request: try reader.optional())
         case .imports: self = .imports(try Self.numbered(&reader), member: try reader.optional())
         case .addMember: self = .addMember(try reader.value())
@@ -264,6 +270,7 @@ extension GuildOperation: WireCodable {
         case .scheduledEvent: .scheduledEvent
         case .integration: .integration
         case .sticker: .sticker
+        case .sound: .sound
         case .newMembers: .newMembers
         case .imports: .imports
         case .role: .role

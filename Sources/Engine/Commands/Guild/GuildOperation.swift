@@ -108,6 +108,7 @@ public enum GuildOperation: Sendable, Equatable {
     case scheduledEvent(ScheduledEventOperation, Snowflake? = nil, exception: Snowflake? = nil)
     case integration(IntegrationOperation)
     case sticker(StickerOperation)
+    case sound(SoundOperation, Snowflake)
     case newMembers(NewMemberOperation, request: Snowflake? = nil)
     case imports(ImportOperation, member: UserID? = nil)
 }
@@ -143,6 +144,7 @@ extension GuildOperation: CommandOperation {
         case .setPublished(_, true): WireVersion(rawValue: 8)
         case .imports(.add, _): ImportOperation.since
         case .sticker(.create): StickerOperation.since
+        case .sound(.create, _): SoundOperation.since
         case .integration(.follow): CrosspostOperation.since
         case .setIncidentActions, .countPrune, .prune, .bulkBan: WireVersion(rawValue: 7)
         default: nil
@@ -167,6 +169,7 @@ extension GuildOperation: CommandOperation {
         case .scheduledEvent(let operation, _, _): operation.isRead
         case .voice(let operation, _): operation.isRead
         case .sticker(let operation): operation.isRead
+        case .sound(let operation, _): operation.isRead
         case .newMembers(let operation, _): operation.isRead
         case .get, .summary, .listChannels, .channel, .member, .listMembers, .searchMembers, .listBans, .getBan,
             .listRoles, .listEmojis, .emoji, .invite, .listInvites, .access, .publish, .preview, .countPrune, .role,
