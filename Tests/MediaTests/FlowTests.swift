@@ -119,6 +119,16 @@ import Testing
         #expect(heard.map(\.sequence) == Array(1...90))
     }
 
+    @Test func timestampsGoOnAfterASenderHasPaused() {
+        var (gate, heard) = (SpeechGate(), [SpeechGate.Packet]())
+        for number in 1...3 {
+            let sound = AudioFrame(timestamp: UInt32(960 * number), sound: ByteBuffer(string: "sound"))
+            heard += gate.take(sound, sequence: number, level: nil, at: number * 1_000_000)
+            heard += gate.tick(at: number * 1_000_000 + 500_000)
+        }
+        #expect(heard.map(\.frame.timestamp) == (1...18).map { UInt32(960 * $0) })
+    }
+
     @Test func aNewRoomGoesToTheThreadWithTheFewestSeats() {
         var placement = RoomPlacement(shards: 2)
         func seat(_ room: UInt64, _ user: UInt64) -> MediaSeat {

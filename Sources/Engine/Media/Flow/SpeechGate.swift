@@ -13,6 +13,8 @@ struct SpeechGate {
 
     private var isOpen = false
     private var offset = 0
+    /// The frames of silence take time that the sender may not have counted.
+    private var delay: UInt32 = 0
     /// Bots send such frames themselves, and so does Opus for digital silence.
     private var owedSilence = 0
     private var newest: Packet = (AudioFrame(timestamp: 0, sound: ByteBuffer()), 0)
@@ -36,11 +38,14 @@ struct SpeechGate {
                 packets.insert(former, at: 0)
             }
             (isOpen, onset, offset) = (true, nil, newest.sequence + 1 - packets[0].sequence)
+            let overlap = Int32(bitPattern: newest.frame.timestamp &+ 960 &- packets[0].frame.timestamp &- delay)
+            if (1...4_800).contains(overlap) { delay &+= UInt32(overlap) }
         } else if now - loudAt > Self.hold {
             return close()
         }
         for index in packets.indices {
             packets[index].sequence += offset
+            packets[index].frame.timestamp &+= delay
             guard packets[index].sequence > newest.sequence else { continue }
             newest = packets[index]
             owedSilence = newest.frame.sound == Self.silence ? max(0, owedSilence - 1) : 5

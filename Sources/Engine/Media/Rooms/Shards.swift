@@ -18,6 +18,8 @@ final class Shards: Sendable {
     let count: Int
     /// The addresses that clients are told.
     let addresses = NIOLockedValueBox<[SocketAddress]>([])
+    /// A room that has emptied may begin again on another switchboard.
+    let formerPaths = NIOLockedValueBox(FormerPaths())
     private let owners = NIOLockedValueBox<[Path: Int]>([:])
     private let loads: NIOLockedValueBox<[Load]>
 

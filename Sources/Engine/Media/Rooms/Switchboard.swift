@@ -15,7 +15,6 @@ final class Switchboard {
     private var bySSRC: [UInt32: Participant] = [:]
     private var byUsername: [String: BrowserPeer] = [:]
     private var byPath: [Path: BrowserPeer] = [:]
-    private var formerPaths = FormerPaths()
 
     init(_ configuration: MediaConfiguration, shard: Int, of shards: Shards, turn: MediaTurn) throws(TLSError) {
         (self.configuration, self.shard, self.shards, self.turn) = (configuration, shard, shards, turn)
@@ -59,7 +58,9 @@ final class Switchboard {
     }
 
     func remove(_ participant: Participant) {
-        if let path = participant.bot?.path { formerPaths.note(path, of: participant.seat, at: turn.now) }
+        if let path = participant.bot?.path {
+            shards.formerPaths.withLockedValue { $0.note(path, of: participant.seat, at: turn.now) }
+        }
         forgetConnection(of: participant)
         bySSRC[participant.ssrc] = nil
         participant.room.remove(participant)
@@ -177,7 +178,8 @@ final class Switchboard {
         guard let (path, port) = participant.discovery else { return }
         let address = path.remote.ipAddress ?? ""
         turn.send(AddressDiscovery.answer(ssrc: participant.ssrc, address: address, port: port), on: path)
-        if let former = formerPaths.take(of: participant.seat, at: turn.now), former != path {
+        let former = shards.formerPaths.withLockedValue { $0.take(of: participant.seat, at: turn.now) }
+        if let former, former != path {
             turn.send(ByteBuffer(), on: former)
         }
     }
