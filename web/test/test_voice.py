@@ -426,7 +426,7 @@ def test_the_media_session_mutes_and_hangs_up(two):
     join(ada)
     is_playing = "players.some((one) => one.loop && one.duration > 5 && !one.paused)"
     ada.until(lambda: ada.page.evaluate(is_playing), True)
-    for action, count in ("togglemicrophone", 1), ("pause", 0), ("play", 1):
+    for action, count in ("togglemicrophone", 1), ("pause", 1), ("play", 0), ("pause", 1), ("play", 0):
         ada.page.evaluate(f"actions.{action}()")
         expect(row(ben, ada).get_by_role("img", name="Muted")).to_have_count(count)
     ada.page.evaluate("actions.hangup()")

@@ -45,19 +45,24 @@ export function listenToMediaKeys(leave: () => void): void {
     }
   };
   watch(
-    () => JSON.stringify([voiceSession.get()?.channel, voicePermissions.get(), voiceSettings.get().mediaKeys]),
+    () => JSON.stringify([voiceSession.get()?.channel, voicePermissions.get(), voiceSettings.get()]),
     () => {
       const isIn = Boolean(voiceSession.get());
       const { speaks, streams } = voicePermissions.get();
+      const isMuted = voiceSettings.get().isMuted || voiceSettings.get().isDeaf;
       const hasKeys = isIn && speaks && voiceSettings.get().mediaKeys;
       handle("togglemicrophone", isIn && speaks && toggleAloud);
       handle("togglecamera", isIn && streams && (() => wantsCamera.update((isOn) => !isOn)));
       handle("hangup", isIn && leave);
-      for (const action of ["play", "pause"]) handle(action, hasKeys && toggleAloud);
+      // Systems also pause when a headset is taken off, which must never open the microphone.
+      handle("pause", hasKeys && (() => isMuted || toggleAloud()));
+      handle("play", hasKeys && (() => isMuted && toggleAloud()));
       navigator.mediaSession.metadata = hasKeys ? new MediaMetadata({ title: getStrings(voiceStrings).room }) : null;
       if (hasKeys) {
         silence ??= Object.assign(new Audio(silentFile()), { loop: true });
-        silence.play().catch(() => {});
+        // The file's state decides which of the two the one key sends next.
+        if (isMuted) silence.pause();
+        else silence.play().catch(() => {});
       } else if (silence) {
         // A paused file would keep the keys from other players.
         URL.revokeObjectURL(silence.src);

@@ -23,6 +23,11 @@ export function VoicePage() {
   const inCall = useValue(() => microphone.track.get(), []);
   const hasThreshold = !chosen.autoSensitivity && !chosen.pushToTalk;
   useMonitor(sound.track, hasThreshold ? chosen.threshold : undefined, chosen.speaker);
+  // Also while the test's microphone opens or has failed.
+  useEffect(() => {
+    isTesting.set(sound.isOn);
+    return () => isTesting.set(false);
+  }, [sound.isOn]);
   const devices = useDevices(`${sound.track?.id} ${picture.track?.id}`);
   const select = (name: "microphone" | "speaker" | "camera", kind: MediaDeviceKind, error?: string) => (
     <Select
@@ -139,7 +144,7 @@ function useDeviceTest(constraints: MediaStreamConstraints) {
   return { isOn, track, trouble, toggle: () => setOn(!isOn) };
 }
 
-/** Plays a microphone back as the others would hear it, and keeps it out of the call meanwhile. */
+/** Plays a microphone back as the others would hear it. */
 function useMonitor(track: MediaStreamTrack | undefined, threshold: number | undefined, speaker: string): void {
   const gate = useRef<Gate>();
   const isGated = threshold !== undefined;
@@ -149,12 +154,10 @@ function useMonitor(track: MediaStreamTrack | undefined, threshold: number | und
     const element = elementFor(gate.current?.track ?? track);
     setSpeaker(element, speaker);
     element.play().catch(() => {});
-    isTesting.set(true);
     return () => {
       element.srcObject = null;
       gate.current?.close();
       gate.current = undefined;
-      isTesting.set(false);
     };
   }, [track, isGated, speaker]);
   useEffect(() => {

@@ -65,6 +65,8 @@ function play(player: string, sound: Id, volume: number, emoji = ""): void {
   playing.set(player, stop);
   if (emoji) playedEmoji.put(player, emoji);
   element.volume = Math.min(1, Math.max(0, volume * soundboardVolume));
+  // iOS ignores the volume.
+  element.muted = volume * soundboardVolume <= 0;
   element.onended = stop;
   setSpeaker(element, speaker);
   element.play().then(() => setTimeout(stop, maxSoundSeconds * 1000), stop);

@@ -68,3 +68,6 @@ export function layersOf(source: Source, pixels: number, stream: StreamQuality):
     ...(source === "screen" && { maxFramerate: Math.min(stream.streamFrameRate, index < count - 1 ? 30 : 60) }),
   }));
 }
+
+/** In the device's pixels, and rounded up, so that resizing a window sends few messages. */
+export const reportedHeight = (height: number): number => Math.ceil((height * devicePixelRatio) / 90) * 90;

@@ -1,9 +1,6 @@
 import { useEffect, useRef } from "react";
 import { heights } from "./call";
-import type { TrackKey } from "./tracks";
-
-/** Heights are rounded up to this, so that resizing a window sends few messages. */
-const step = 90;
+import { reportedHeight, type TrackKey } from "./tracks";
 
 /** Shows a track. With `reportAs`, the server learns how large it is shown, and pauses it while it is out of sight. */
 export function Video({
@@ -28,8 +25,7 @@ export function Video({
     const video = element.current;
     if (!video || !reportAs) return;
     let isSeen = true;
-    const report = () =>
-      heights.put(reportAs, isSeen ? Math.ceil((video.clientHeight * devicePixelRatio) / step) * step : 0);
+    const report = () => heights.put(reportAs, isSeen ? reportedHeight(video.clientHeight) : 0);
     const watchers = [
       new ResizeObserver(report),
       new IntersectionObserver((entries) => {

@@ -1,7 +1,7 @@
 import type { Id } from "../../core/model/types";
 import { Cell, Computed, shallowEqual } from "../../core/reactive";
 import { voiceSession, voiceStatesIn } from "./state";
-import type { TrackKey } from "./tracks";
+import { reportedHeight, type TrackKey } from "./tracks";
 import { watch } from "./watch";
 
 /** The people whose streams the person has opened, the latest last. No other stream is received. */
@@ -25,7 +25,10 @@ export async function popOut(key: TrackKey, track: MediaStreamTrack): Promise<vo
   video.srcObject = new MediaStream([track]);
   await video.play();
   const frame = await video.requestPictureInPicture();
-  const report = () => poppedOut.set({ key, height: frame.height * devicePixelRatio });
+  const report = () => {
+    const [height, known] = [reportedHeight(frame.height), poppedOut.get()];
+    if (known?.key !== key || known.height !== height) poppedOut.set({ key, height });
+  };
   popOutVideo = video;
   report();
   frame.onresize = report;
