@@ -256,7 +256,9 @@ class Discord:
             case ["members"]:
                 return page(list(self.members.values())) if self.flags & MEMBERS_INTENT else MISSING_ACCESS
             case ["members", user]:
-                return 200, self.members[user]
+                return (200, self.members[user]) if user in self.members else (404, {"message": "Unknown Member", "code": 10007})
+            case ["bans", user]:
+                return next(((200, one) for one in self.bans if one["user"]["id"] == user), (404, {"message": "Unknown Ban", "code": 10026}))
             case ["bans"]:
                 return page(self.bans)
             case ["threads", "active"]:
@@ -308,6 +310,8 @@ class Discord:
             return 413, {"message": "Request entity too large", "code": 40005}
         if method == "PATCH":
             if message := self.histories[webhook["channel_id"]].get(int(parts[3])):
+                kept = [one["id"] for one in body.get("attachments", message["attachments"])]
+                message["attachments"] = [one for one in message["attachments"] if one["id"] in kept]
                 self.edit_message(message, body["content"])
             return (200, message) if message else UNKNOWN_MESSAGE
         named = {file["filename"]: files[f"files[{file['id']}]"] for file in body.get("attachments", [])}

@@ -24,15 +24,16 @@ final class MoveReport {
     func problem(_ place: String, _ text: String, kind: String? = nil) {
         problemCount += 1
         let line = "\(place): \(text)"
-        let isFirst = tally.add(kind ?? text, example: line)
-        if let details { Self.write(line, to: details) }
-        if isFirst || details == nil { say(line) }
+        tally.add(kind ?? text, example: line)
+        if let details { Self.write(line, to: details) } else { say(line) }
     }
 
-    /// Counts the problems that were not shown, and says where they are.
+    /// Shows a line for each kind of problem, and says where all are listed.
     func summarize() {
         guard problemCount > 0 else { return }
-        for kind in kinds where kind.count > 1 { say("\(kind.count) in all: \(kind.name)") }
+        for kind in kinds where details != nil {
+            say(kind.example + (kind.count > 1 ? " (and \(kind.count - 1) more like it)" : ""))
+        }
         let place = detailsPath.flatMap { details == nil ? nil : "in \($0)" } ?? "above"
         say("Skipped or changed: \(problemCount), listed \(place)")
     }

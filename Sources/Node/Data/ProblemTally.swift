@@ -12,14 +12,11 @@ struct ProblemTally {
 
     private(set) var kinds: [Kind] = []
 
-    /// Returns whether this is the first of a kind that is shown.
-    mutating func add(_ name: String, example: String) -> Bool {
+    mutating func add(_ name: String, example: String) {
         if let index = kinds.firstIndex(where: { $0.name == name }) {
             kinds[index].count += 1
-            return false
+        } else if kinds.count < Self.kindLimit {
+            kinds.append(Kind(name: name, example: String(example.unicodeScalars.prefix(500))))
         }
-        guard kinds.count < Self.kindLimit else { return false }
-        kinds.append(Kind(name: name, example: String(example.unicodeScalars.prefix(500))))
-        return true
     }
 }

@@ -28,6 +28,15 @@ package struct AuthorRights: Sendable, Equatable {
         }
     }
 
+    /// Takes what Discord says about a member.
+    package mutating func take(member: JSON) {
+        roles = member.elements("roles").compactMap(\.snowflakeValue)
+        nick = member["nick"]?.stringValue.flatMap { $0.isEmpty ? nil : String($0.unicodeScalars.prefix(32)) }
+        timedOutUntil = member["communication_disabled_until"]?.stringValue.flatMap { Timestamp(iso8601: $0) }
+        // Who has not accepted the rules yet comes in like a stranger.
+        isMember = member["pending"] != true
+    }
+
     package var json: JSON {
         let listed = overwrites.sorted { $0.key < $1.key }.map { channel, overwrite in
             JSON.written { overwrite.write(to: &$0) }.overlaid(with: ["channel_id": JSON(channel)])

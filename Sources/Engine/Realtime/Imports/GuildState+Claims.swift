@@ -65,6 +65,9 @@ extension GuildState {
             GuildChange.threadLeft($0, id)
         }
         if let old = members[id]?.member {
+            guard id == actor.userID || hierarchy.mayAct(on: place(of: old), from: actor.place) else {
+                throw .missingPermissions
+            }
             for role in gained.roles.filter(old.roles.contains).compactMap({ roles[$0] }) {
                 guard hierarchy.mayManage(role, from: actor.place) else { throw .missingPermissions }
             }

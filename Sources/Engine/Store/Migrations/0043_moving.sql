@@ -89,9 +89,12 @@ ALTER TABLE imported_authors
     ADD COLUMN is_proven       boolean  NOT NULL DEFAULT false,
     -- What the claim gave (`AuthorRights`); null until the guild has given it.
     ADD COLUMN granted         json,
+    -- The claimant's account is deleted. Nothing shows any more whose it was.
+    ADD COLUMN is_forgotten    boolean  NOT NULL DEFAULT false,
     -- Whose claim was undone last.
     ADD COLUMN former_claimant bigint;
-CREATE INDEX imported_authors_claimant ON imported_authors (guild_id, claimed_by) WHERE claimed_by IS NOT NULL;
+CREATE INDEX imported_authors_claimed ON imported_authors (guild_id) WHERE claimed_by IS NOT NULL;
+CREATE INDEX imported_authors_claimant ON imported_authors (claimed_by, guild_id) WHERE claimed_by IS NOT NULL;
 
 -- The placeholders that claims have replaced.
 ALTER TABLE messages ADD COLUMN former_author bigint, ADD COLUMN former_mentions bigint[];
@@ -188,6 +191,16 @@ CREATE TABLE bridged_channels (
     error         text
 );
 CREATE INDEX bridged_channels_guild ON bridged_channels (guild_id);
+
+-- The token, and the names in a move's problems, do not wait for the purge.
+CREATE FUNCTION forget_moves() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    DELETE FROM bridges WHERE guild_id = NEW.id;
+    DELETE FROM moves WHERE guild_id = NEW.id;
+    RETURN NULL;
+END $$;
+CREATE TRIGGER forget_moves AFTER UPDATE OF deleted_at ON guilds FOR EACH ROW
+    WHEN (NEW.deleted_at IS NOT NULL) EXECUTE FUNCTION forget_moves();
 
 -- Both ids of each message. They outlast the bridge, so that a later import knows them.
 CREATE TABLE bridged_messages (

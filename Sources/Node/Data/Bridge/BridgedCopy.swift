@@ -39,6 +39,16 @@ struct BridgedCopy {
         return body.overlaid(with: edit)
     }
 
+    /// The files on Discord that the message still has here. Discord may change a file's name or its size.
+    func remaining(of files: [JSON]) -> [JSON] {
+        files.filter { file in
+            files.count <= message.attachments.count
+                || message.attachments.contains {
+                    file["filename"] == .string($0.filename) || file["size"]?.intValue == Int($0.size)
+                }
+        }.map { ["id": $0["id"] ?? .null] }
+    }
+
     /// Text beyond the limit goes on in an embed, so that a message has one copy.
     var edit: JSON {
         let text = self.text.unicodeScalars

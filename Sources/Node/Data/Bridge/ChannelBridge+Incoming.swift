@@ -113,7 +113,7 @@ extension ChannelBridge {
             let names = original.elements("attachments").compactMap { $0["filename"]?.stringValue.map(FileName.clean) }
             let inside = stored.filesInside
             message.attachments += stored.attachments.filter { file in
-                !inside.contains(file.id) && names.contains { file.filename.hasSuffix($0) }
+                !inside.contains(file.id) && names.contains(where: file.isCopy)
             }
         }
         guard !message.isEmpty else { return }
@@ -131,7 +131,7 @@ extension ChannelBridge {
         let question = json["poll"]?["question"]?.label("text", limit: 300).map { "📊 \($0)" }
         let files = json.elements("attachments").filter { file in
             let name = FileName.clean(file["filename"]?.stringValue ?? "")
-            return stored?.attachments.contains { $0.filename.hasSuffix(name) } != true
+            return stored?.attachments.contains { $0.isCopy(of: name) } != true
         }
         return json.overlaid(with: [
             "embeds": .array(json.elements("embeds").filter { $0["type"]?.stringValue ?? "rich" == "rich" }),
@@ -142,6 +142,10 @@ extension ChannelBridge {
             "attachments": .array(files), "reactions": [], "tts": false,
         ])
     }
+}
+
+extension Attachment {
+    fileprivate func isCopy(of name: String) -> Bool { filename == name || filename == "SPOILER_" + name }
 }
 
 extension Message {

@@ -74,10 +74,15 @@ extension ChannelBridge {
             }
             return
         }
-        guard pair.isOutgoing, copy.message.editedAt != nil, state.webhook != nil else { return }
+        guard pair.isOutgoing, state.webhook != nil else { return }
         do {
+            // An administrator's removal of a file is no edit.
+            let there = try await client.get("/channels/\(state.id)/messages/\(pair.remote)").elements("attachments")
+            let kept = copy.remaining(of: there)
+            guard copy.message.editedAt != nil || kept.count < there.count else { return }
             try await client.send(
-                .PATCH, "\(webhookPath())/messages/\(pair.remote)", json: copy.edit, patience: .nothing)
+                .PATCH, "\(webhookPath())/messages/\(pair.remote)",
+                json: copy.edit.overlaid(with: ["attachments": .array(kept)]), patience: .nothing)
         } catch let error as DiscordError where error.status == 404 || error.status == 400 {}
     }
 

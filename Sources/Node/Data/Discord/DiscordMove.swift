@@ -36,6 +36,10 @@ struct DiscordMove {
             throw CommandFailure(.failure, "The bot is not in this guild. Invite it: \(preview.inviteURL)")
         }
         if channels == nil { for problem in preview.problems { report.problem("Discord", problem) } }
+        if channels == nil, try await Bridges(of: found.id, in: server.database).load() != nil {
+            report.problem(
+                "Discord", "new messages of bridged channels are left to the bridge; move again after ending it")
+        }
         var progress = Progress(messages: earlierCount)
         try await show(progress)
         let survey = DiscordSurvey(found, client: client, report: report)

@@ -39,7 +39,10 @@ struct ExportSummary {
         let source = try folder.source(of: file)
         var scanner = ExportScanner(source)
         guard let head = try scanner.readHead() else {
-            throw ExportFolder.Unusable(reason: Self.advice(on: try source(0..<64), line: scanner.place.line))
+            let start = try source(0..<64)
+            // A Lottie sticker among the media.
+            if start.starts(with: #"{"v":""#.utf8) { return }
+            throw ExportFolder.Unusable(reason: Self.advice(on: start, line: scanner.place.line))
         }
         let exportedAt = head.moment("exportedAt") ?? Timestamp(microseconds: 0)
         let (survey, channel) = try add(head, of: file, exportedAt: exportedAt)
@@ -109,6 +112,8 @@ struct ExportSummary {
     /// Tells by a file's first bytes how to get one that can be read.
     private static func advice(on start: [UInt8], line: Int) -> String {
         if start.starts(with: "PK".utf8) { return "a ZIP archive; import it by itself, or unpack it first" }
+        if start.isEmpty { return "it is empty; export or download it again" }
+        if start.starts(with: [0x1F, 0x8B]) { return "a gzip archive; unpack it first" }
         if start.prefix(4).contains(0) { return "not UTF-8; save it as UTF-8" }
         return switch start.first(where: { $0 > 0x20 && $0 < 0x80 }).map(Unicode.Scalar.init) {
         case "{": "no list of messages was found up to line \(line); it is invalid, or not from DiscordChatExporter"

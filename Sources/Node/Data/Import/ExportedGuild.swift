@@ -104,10 +104,7 @@ final class ExportedGuild {
     func add(member: JSON, as person: JSON) {
         guard let id = person["id"]?.snowflakeValue else { return }
         add(person: person, in: layoutFile)
-        people[id]?.author.rights.nick = member.label("nick", limit: 32)
-        people[id]?.author.rights.timedOutUntil = member.moment("communication_disabled_until")
-        // Who has not accepted the rules yet comes in like a stranger.
-        people[id]?.author.rights.isMember = member["pending"] != true
+        people[id]?.author.rights.take(member: member)
     }
 
     private func count(_ id: Snowflake, in channel: ChannelID) {

@@ -18,23 +18,62 @@ struct LaterImport {
     /// - Parameter addsParts: false if only messages are wanted.
     mutating func prepare(_ job: GuildImport, addsParts: Bool) async throws {
         guard let here = try await GuildLoading(job.database).load(job.guildID) else { throw APIError.unknownGuild }
-        if addsParts { try await addParts(job, to: here) }
+        let closed = addsParts ? Self.closedAtSource(job, here) : []
+        if addsParts { try await addParts(job, to: here, without: closed) }
         bridgeWebhooks = try await job.run.known(.webhook)
         channels = try await job.run.existing(channels: Array(job.survey.layout.channels.keys)).own
             .subtracting(here.channels.filter { !$0.kind.holdsMessages }.map(\.id))
+            .subtracting(closed)
+        if addsParts { try await markStarters(job) }
     }
 
-    private func addParts(_ job: GuildImport, to here: LoadedGuild) async throws {
+    /// Settings here stay, so a channel that has become private at the source must not go on filling an open one.
+    /// - Returns: those channels and their threads.
+    private static func closedAtSource(_ job: GuildImport, _ here: LoadedGuild) -> Set<ChannelID> {
+        func isOpen(_ channel: Channel, to everyone: Role?) -> Bool {
+            let own = channel.overwrites.first { $0.id == job.guildID }
+            return (everyone?.permissions ?? []).subtracting(own?.deny ?? []).union(own?.allow ?? [])
+                .contains(.viewChannel)
+        }
+        let (layout, everyone) = (job.survey.layout, here.roles.first(where: \.isEveryone))
+        var closed: Set<ChannelID> = []
+        for channel in here.channels where !channel.kind.isThread && channel.kind != .category {
+            guard let source = layout.channels[channel.id], layout.knowsPermissions(of: source.id),
+                isOpen(channel, to: everyone), !isOpen(source, to: layout.roles[job.guildID])
+            else { continue }
+            closed.insert(channel.id)
+            let text = "new messages skipped: it is private at the source; make it private here, and import again"
+            job.report.problem("#\(channel.name)", text)
+        }
+        return closed.union(layout.channels.values.filter { $0.parentID.map(closed.contains) == true }.map(\.id))
+    }
+
+    /// A message that is here already links to the thread that has begun at it since.
+    private func markStarters(_ job: GuildImport) async throws {
+        let threads = channels.compactMap { job.survey.layout.channels[$0] }.filter(\.kind.isThread)
+        for case (let parent?, let threads) in Dictionary(grouping: threads, by: \.parentID)
+        where channels.contains(parent) {
+            guard let newest = try await HistoryAdditions(in: parent, job.database).markStarters(threads.map(\.id))
+            else { continue }
+            try await actors.announceHistory(upTo: newest, in: parent)
+        }
+    }
+
+    private func addParts(_ job: GuildImport, to here: LoadedGuild, without closed: Set<ChannelID>) async throws {
         let (layout, run, parts) = (job.survey.layout, job.run, job.parts)
         let existing = try await run.existing(channels: Array(layout.channels.keys))
         let present = existing.own.union(here.roles.map(\.id) + here.rules.map(\.id))
-        let known = try await run.known(.part).union(present).union(existing.taken)
+        let known = try await run.known(.part).union(present).union(existing.taken).union(closed)
         // An earlier export did not tell their permissions, and this source does.
         let waiting = try await ImportedGuild.find(job.guildID, in: job.database).map {
             $0.closedChannels + $0.blankRoles
         }
         let settled = Set(waiting ?? []).filter { layout.knowsPermissions(of: $0) }
-        let claimants = try await ImportedAuthors(of: job.guildID, in: job.database).claimants(among: nil)
+        let claimed = try await ImportedAuthors(of: job.guildID, in: job.database)
+            .claimed(matching: "", limit: Int(Int32.max))
+        let claims = Dictionary(uniqueKeysWithValues: claimed.compactMap { one in one.claim.map { (one.user.id, $0) } })
+        let claimants = claims.mapValues(\.user)
+        var granted = claims.compactMapValues(\.granted)
         let members = Set(here.members.map(\.user.id))
 
         var additions = GuildAdditions()
@@ -47,6 +86,7 @@ struct LaterImport {
                     !channel.overwrites.contains(where: { $0.id == claimant })
                 {
                     channel.overwrites[index].id = claimant
+                    granted[overwrite.id]?.overwrites[channel.id] = overwrite
                 }
             }
             if channel.kind.isThread {
@@ -65,17 +105,23 @@ struct LaterImport {
             additions.bans.append(ban)
         }
         let newRoles = Set(additions.roles.map(\.id)).subtracting(known)
-        for (author, claimant) in claimants {
+        // A claim by hand proves nothing, and nobody has confirmed these roles.
+        for (author, claim) in claims where claim.isProven {
             let gained = job.survey.people[author]?.author.roles.filter(newRoles.contains) ?? []
-            if !gained.isEmpty { additions.memberRoles[claimant, default: []] += gained }
+            if !gained.isEmpty { additions.memberRoles[claim.user, default: []] += gained }
+            granted[author]?.roles += gained
         }
         if here.guild.icon == nil { additions.icon = try await parts.picture(layout.guild.icon, of: layout.guild.name) }
 
-        // Listed before they exist, so that an interruption leaves none without its review.
+        // Listed before they exist, so that an interruption leaves none without its review, or beyond a claim's undo.
         let open = layout.unknownPermissions.subtracting(known)
-        try await run.write([
-            run.review(adding: (Array(open), Array(layout.unknownRoles.subtracting(known))), removing: [])
-        ])
+        let gains = granted.compactMap { author, rights in
+            claims[author].flatMap {
+                $0.granted == rights ? nil : ImportedAuthors.setGranted(rights, to: $0.user, in: job.guildID)
+            }
+        }
+        try await run.write(
+            gains + [run.review(adding: (Array(open), Array(layout.unknownRoles.subtracting(known))), removing: [])])
         var skipped: Set<Snowflake> = []
         for piece in additions.pieces {
             skipped.formUnion(

@@ -32,7 +32,7 @@ struct Placeholders {
                     continue
                 }
                 if author.user.id != ExportFormat.deletedUser { authors.append(author) }
-                guard user?.avatar == nil else { continue }
+                guard user?.avatar == nil, user?.isPlaceholder != false else { continue }
                 let avatar = try await media.image(picture, of: author.name)
                 if user == nil || avatar != nil { statements += ImportRun.putPlaceholder(author.user, avatar: avatar) }
             }

@@ -11,6 +11,7 @@ import httpx
 import pytest
 from client import Client, until
 from discord_mock import PNG, options
+from machine import log_in
 from moving import administrator, download, finished, history, move, newcomer, prove, texts
 from test_search import sql
 
@@ -71,7 +72,7 @@ def test_messages_files_replies_edits_and_deletions_go_both_ways(target, discord
     # A later run knows what the bridge has carried.
     discord.add_message(talk, bridged.ada, "after the bridge")
     move(owner, discord)
-    assert [text for text in bridged.here() if text != "banned"] == ["last", "after the bridge"] and discord.violations == 0
+    assert bridged.here() == ["banned", "last", "after the bridge"] and discord.violations == 0
 
 
 @pytest.mark.standalone
@@ -113,12 +114,56 @@ def test_the_bot_gives_a_one_time_link(target, discord, bridged):
     member.delete(f"{bridged.place}/bridge")
 
 
+@pytest.mark.standalone
+def test_a_removed_file_goes_on_the_other_side_too(discord, bridged):
+    owner, talk = bridged.owner, bridged.talk
+
+    def names(message):
+        return [file["filename"] for file in message["attachments"]]
+
+    theirs = discord.add_message(talk, bridged.ada, "theirs", {"a.png": PNG, "data.png": PNG})
+    until(lambda: bridged.here() == ["theirs"])
+    ours = owner.post(f"/channels/{talk}/messages", files={"files[0]": ("a.txt", b"one"), "files[1]": ("b.txt", b"other")})
+    sent = until(lambda: discord.messages(talk)[3:])[0]
+    owner.patch(f"/channels/{talk}/messages/{ours['id']}", {"attachments": [{"id": ours["attachments"][1]["id"]}]})
+    del theirs["attachments"][1]
+    discord.edit_message(theirs, "theirs")
+    until(lambda: names(sent) == ["b.txt"] and names(history(owner, talk)[2]) == ["a.png"])
+
+
+@pytest.mark.standalone
+def test_a_sign_in_asks_the_bridge_s_bot_what_has_changed(target, discord, bridged):
+    owner, wardens = bridged.owner, discord.add_role("Wardens")
+    demoted, troll = (discord.add_member(name, [wardens]) for name in ("demoted", "troll"))
+    assert "left to the bridge" in str(move(owner, discord)["problems"])
+    discord.members[demoted["id"]]["roles"] = []
+    discord.bans.append({"user": discord.members.pop(troll["id"])["user"], "reason": None})
+    assert "banned" in Client(owner.url).request("POST", f"{bridged.place}/proof", {"access_token": discord.sign_in(troll)}).text
+    member = prove(newcomer(target), discord, demoted)
+    assert member.get(f"{bridged.place}/members/{member.id}")["roles"] == []
+    # A token that was reset for a later move also goes to the bridge.
+    discord.token += "2"
+    discord.add_message(bridged.talk, bridged.ada, "after the reset")
+    move(owner, discord)
+    until(lambda: bridged.here() == ["after the reset"])
+    owner.delete(bridged.place)
+    assert sql(target, "SELECT guild_id FROM bridges UNION ALL SELECT guild_id FROM moves").count(discord.id) == 0
+
+
+def renew(client):
+    """An access token lasts 15 minutes."""
+    client.token = log_in(client.url, client.name, client.password).token
+
+
 def send_surely(client, channel, number, text):
     """Repeats until the server has it. The nonce makes that one message."""
     while True:
         try:
-            if client.request("POST", f"/channels/{channel}/messages", {"content": text, "nonce": number, "enforce_nonce": True}).is_success:
+            answer = client.request("POST", f"/channels/{channel}/messages", {"content": text, "nonce": number, "enforce_nonce": True})
+            if answer.is_success:
                 return
+            if answer.status_code == 401:
+                renew(client)
         except httpx.TransportError:
             pass
         time.sleep(0.2)
@@ -126,7 +171,7 @@ def send_surely(client, channel, number, text):
 
 @pytest.mark.long
 def test_nothing_is_lost_or_doubled_through_restarts_of_both_sides(own_cluster):
-    """FLUX_BRIDGE_MESSAGES=10000 is the full size. It takes five minutes, at Discord's 50 requests a second."""
+    """FLUX_BRIDGE_MESSAGES=10000 is the full size."""
     count, source = int(os.environ.get("FLUX_BRIDGE_MESSAGES", "600")), own_cluster(1)
     founder = newcomer(source)
     guild = founder.post("/guilds", {"name": "Club"})["id"]
@@ -159,7 +204,7 @@ def test_nothing_is_lost_or_doubled_through_restarts_of_both_sides(own_cluster):
 
     with ThreadPoolExecutor(2) as pool:
         try:
-            writers = [pool.submit(write, Client(founder.url, founder.token), "there"), pool.submit(write, heir, "here")]
+            writers = [pool.submit(write, founder, "there"), pool.submit(write, heir, "here")]
             for step, node in enumerate([source.nodes[0], *fresh.nodes, source.nodes[0], *fresh.nodes], 1):
                 reach(count * step // 8)
                 node.end(signal.SIGKILL)
@@ -169,6 +214,7 @@ def test_nothing_is_lost_or_doubled_through_restarts_of_both_sides(own_cluster):
             stopped.set()
     assert [writer.result() for writer in writers] == [None, None]
     for client in founder, heir:
+        renew(client)
         read = texts(client, talk)
         for word in "here", "there":
             assert [text for text in read if text.startswith(word)] == [f"{word} {number}" for number in range(count)]

@@ -219,3 +219,20 @@ def test_a_move_that_is_killed_twice_keeps_permissions_and_messages(cluster, own
             assert effective(moved, guild, one) == effective(member, guild, one), one
             for request in ("GET", f"/channels/{one}/messages"), ("POST", f"/channels/{one}/messages", {"content": "try"}):
                 assert moved.request(*request).status_code == member.request(*request).status_code, request
+
+
+@pytest.mark.standalone
+def test_a_second_run_links_new_threads_and_keeps_private_words_out(target, discord):
+    owner, ada, talk, plans = administrator(target), discord.add_member("ada"), discord.add_channel("talk"), discord.add_channel("plans")
+    starter = discord.add_message(talk, ada, "starter")
+    move(owner, discord)
+    until(lambda: owner.request("GET", f"/guilds/{discord.id}").is_success)
+    assert history(owner, talk)[0]["flags"] == 0
+    discord.add_thread("thread", talk, id=starter["id"])
+    discord.channels[plans]["permission_overwrites"] = [{"id": discord.id, "type": 0, "allow": "0", "deny": "1024"}]
+    discord.add_message(plans, ada, "private")
+    assert "private at the source" in str(move(owner, discord)["problems"])
+    assert (history(owner, talk)[0]["flags"], texts(owner, plans)) == (32, [])
+    owner.put(f"/channels/{plans}/permissions/{discord.id}", {"type": 0, "deny": "1024"})
+    move(owner, discord)
+    assert texts(owner, plans) == ["private"]

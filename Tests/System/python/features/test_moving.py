@@ -146,7 +146,7 @@ def test_repeated_problems_are_counted(cluster, person, tmp_path):
     files = [message(second, ada, "see", attachments=[{"url": f"https://cdn.invalid/{name}", "fileName": name}]) for second, name in enumerate("abcdef")]
     write(tmp_path / "a.json", snowflake(), channel("talk"), files + [message(10 + second, ada, "") for second in range(30)])
     said = bring(cluster, tmp_path, person())
-    assert "6 in all: file skipped" in said and "30 in all: empty message" in said and "Message Content" in said, said
+    assert "--media (and 5 more like it)" in said and "intent (and 29 more like it)" in said and said.count("Message Content") == 1, said
     assert len(said.splitlines()) <= 10 and len(details(said).splitlines()) == 36
 
 

@@ -99,3 +99,36 @@ def test_claims_are_confirmed_in_bulk(target, discord):
     assert members[0].refusal("POST", f"{place}/author-claims/confirm", body) == (403, 50013)
     assert owner.post(f"{place}/author-claims/confirm", body) == {"confirmed": [user["id"] for user in authors[:2]], "failed": [authors[2]["id"]]}
     until(lambda: [one["author"]["id"] for one in history(owner, talk)] == [members[0].id, members[1].id, authors[2]["id"]])
+
+
+def test_an_undo_covers_later_imports_and_respects_rank(target, discord):
+    owner, place, talk = administrator(target), f"/guilds/{discord.id}", discord.add_channel("talk")
+    admins = discord.add_role("Admins", permissions=8)
+    founder, admin, ada, bob, gone = (discord.add_member(name, [admins] if name == "admin" else []) for name in ("founder", "admin", "ada", "bob", "gone"))
+    move(owner, discord)
+    proven, by_hand, deputy, leaver = prove(newcomer(target), discord, ada), newcomer(target), *(prove(newcomer(target), discord, one) for one in (admin, gone))
+    prove(owner, discord, founder)
+    assert deputy.refusal("DELETE", f"{place}/imported-authors/{founder['id']}/claim") == (403, 50013)
+    owner.invite(by_hand, talk)
+    by_hand.put(f"{place}/imported-authors/{bob['id']}/claims/@me")
+    owner.post(f"{place}/imported-authors/{bob['id']}/claims/{by_hand.id}/confirm")
+
+    role = discord.add_role("New")
+    for user in ada, bob:
+        discord.members[user["id"]]["roles"] = [role]
+    secret = discord.add_channel("secret", permission_overwrites=[
+        {"id": discord.id, "type": 0, "allow": "0", "deny": "1024"}, *({"id": one["id"], "type": 1, "allow": "1024", "deny": "0"} for one in (ada, bob))])
+    move(owner, discord)
+
+    def rights(member):
+        return member.get(f"{place}/members/{member.id}")["roles"], member.request("GET", f"/channels/{secret}").is_success
+
+    assert (rights(proven), rights(by_hand)) == (([role], True), ([], True))
+    for user in ada, bob:
+        owner.delete(f"{place}/imported-authors/{user['id']}/claim")
+    assert rights(proven) == rights(by_hand) == ([], False)
+
+    # Nothing says whose a deleted account was.
+    leaver.post("/users/@me/delete", {"password": leaver.password})
+    until(lambda: {one["name"] for one in owner.get(f"{place}/imported-authors?claimed=true")} == {"founder", "admin"})
+    assert owner.refusal("DELETE", f"{place}/imported-authors/{gone['id']}/claim") == (400, 910041)

@@ -37,6 +37,7 @@ extension Statement {
             factor AS (DELETE FROM second_factors WHERE user_id = $1),
             factor_flag AS (UPDATE users SET mfa_enabled = false WHERE id = $1),
             identities AS (DELETE FROM identities WHERE user_id = $1),
+            claims AS (UPDATE imported_authors SET is_forgotten = true WHERE claimed_by = $1),
             calendar AS (DELETE FROM calendar_feeds WHERE user_id = $1),
             email AS (DELETE FROM verified_emails WHERE user_id = $1),
             tickets AS (DELETE FROM account_tickets WHERE holder = $1::text),

@@ -40,6 +40,11 @@ package struct HistoryAdditions: Sendable {
         try await database.run(Statement(Queries.replyCount, [.id(channel), .id(last)])).first?.integer(0) ?? 0
     }
 
+    /// Gives these messages the flag HAS_THREAD. Returns the newest that lacked it.
+    package func markStarters(_ ids: [MessageID]) async throws(StoreError) -> MessageID? {
+        try await database.run(Statement(Queries.markStarters, [.id(channel), .ids(ids)])).first?.optionalID(0)
+    }
+
     /// The actor's own statements. They also outdate the channel's public pages, which notice only new messages by themselves.
     package static func reserve(upTo id: MessageID, in channel: ChannelID) -> [Statement] {
         [
@@ -109,6 +114,15 @@ package struct HistoryAdditions: Sendable {
             "historyAdditions.replyCount",
             "SELECT count(*) FROM messages WHERE channel_id = $1 AND id <= $2 AND id <> $1 AND deleted_seq IS NULL",
             [.int8, .int8])
+
+        static let markStarters = PreparedQuery(
+            "historyAdditions.markStarters",
+            """
+            WITH marked AS (
+                UPDATE messages SET flags = flags | 32
+                WHERE channel_id = $1 AND id = ANY ($2) AND flags & 32 = 0 AND deleted_seq IS NULL RETURNING id)
+            SELECT max(id) FROM marked
+            """, [.int8, .int8Array])
 
         /// An older node cannot read such a channel's head or log, so it refuses to start from now on.
         static let requireReaders = PreparedQuery(

@@ -12,11 +12,13 @@ public struct ImportedAuthor: Sendable {
     package var hasRights = true
     package var claim: Claim?
     package var isBanned = false
+    /// Their messages are changing hands.
+    package var isMoving = false
 
     /// A confirmed claim.
     package struct Claim: Sendable {
         package let user: UserID
-        /// Nil if an earlier version has confirmed it, which kept no way back.
+        /// Nil if there is no way back: an earlier version has confirmed it, or the account is deleted.
         package let time: Timestamp?
         package let isProven: Bool
         /// Nil until the guild has given them.
@@ -40,6 +42,7 @@ public struct ImportedAuthor: Sendable {
             try row.optionalText("nick"), try row.optionalTimestamp("timed_out_until")
         )
         (rights.threads, rights.isMember) = (try row.ids("threads"), try row.bool("is_member"))
+        isMoving = try row.bool("is_moving")
         guard let claimant = try row.optionalID("claimed_by") else { return }
         claim = Claim(
             user: claimant, time: try row.optionalTimestamp("claimed_at"), isProven: try row.bool("is_proven"),
@@ -74,11 +77,10 @@ public struct ImportedAuthors: Sendable {
         try await read(Self.claimed, .text(text), .int(limit))
     }
 
-    /// The confirmed claims in which one of `ids` is the author or the claimant; all of them for nil.
-    package func claimants(among ids: [UserID]?) async throws(StoreError) -> [UserID: UserID] {
+    /// The confirmed claims in which one of `ids` is the author or the claimant.
+    package func claimants(among ids: [UserID]) async throws(StoreError) -> [UserID: UserID] {
         var claimants: [UserID: UserID] = [:]
-        let statement =
-            ids.map { Statement(Self.someClaimants, [guild, .ids($0)]) } ?? Statement(Self.claimants, [guild])
+        let statement = Statement(Self.claimants, [guild, .ids(ids)])
         for row in try await database.run(statement) { claimants[try row.id(0)] = try row.id(1) }
         return claimants
     }
@@ -114,6 +116,11 @@ public struct ImportedAuthors: Sendable {
             Statement(Self.noteGranted, [guild, .id(rights.authorID), .id(claimant), .json(rights.json.encoded())]))
     }
 
+    /// Replaces what a claim has given, after a later import has given more.
+    package static func setGranted(_ rights: AuthorRights, to claimant: UserID, in guild: GuildID) -> Statement {
+        Statement(setGrantedQuery, [.id(guild), .id(rights.authorID), .id(claimant), .json(rights.json.encoded())])
+    }
+
     /// Frees the author. `AuthorMove` gives the messages back.
     package func undo(_ author: UserID, by claimant: UserID) async throws(StoreError) {
         try await database.run(Statement(Self.undo, [guild, .id(author), .id(claimant)]))
@@ -142,7 +149,8 @@ public struct ImportedAuthors: Sendable {
     private static let isBanned = "EXISTS (SELECT FROM bans b WHERE b.guild_id = $1 AND b.user_id = a.user_id)"
     private static let columns = """
         \(UserRow.columns), a.name AS former_name, a.roles, a.message_count, a.nick, a.timed_out_until, a.threads, a.is_member,
-        a.claimed_by, a.claimed_at, a.is_proven, a.granted, \(isBanned) AS is_banned
+        a.claimed_by, CASE WHEN NOT a.is_forgotten THEN a.claimed_at END AS claimed_at, a.is_proven, a.granted,
+        a.is_moving, \(isBanned) AS is_banned
         """
     private static let authors = "imported_authors a JOIN users u ON u.id = a.user_id AND a.guild_id = $1"
     private static let isFree = "a.claimed_by IS NULL AND NOT u.is_bot AND NOT \(isBanned)"
@@ -161,19 +169,16 @@ public struct ImportedAuthors: Sendable {
     private static let claimed = PreparedQuery(
         "importedAuthors.claimed",
         """
-        SELECT \(columns) FROM \(authors) WHERE a.claimed_by IS NOT NULL AND \(matches)
+        SELECT \(columns) FROM \(authors) WHERE a.claimed_by IS NOT NULL AND NOT a.is_forgotten AND \(matches)
         ORDER BY a.claimed_at DESC NULLS LAST, a.user_id LIMIT $3
         """, [.int8, .text, .int4])
 
     private static let claimants = PreparedQuery(
         "importedAuthors.claimants",
-        "SELECT user_id, claimed_by FROM imported_authors WHERE guild_id = $1 AND claimed_by IS NOT NULL", [.int8])
-
-    private static let someClaimants = PreparedQuery(
-        "importedAuthors.someClaimants",
         """
         SELECT user_id, claimed_by FROM imported_authors WHERE guild_id = $1 AND user_id = ANY ($2) AND claimed_by IS NOT NULL
-        UNION SELECT user_id, claimed_by FROM imported_authors WHERE guild_id = $1 AND claimed_by = ANY ($2)
+            AND NOT is_forgotten
+        UNION SELECT user_id, claimed_by FROM imported_authors WHERE guild_id = $1 AND claimed_by = ANY ($2) AND NOT is_forgotten
         """, [.int8, .int8Array])
 
     private static let claims = PreparedQuery(
@@ -214,6 +219,11 @@ public struct ImportedAuthors: Sendable {
         UPDATE imported_authors SET granted = $4, is_moving = true
         WHERE guild_id = $1 AND user_id = $2 AND claimed_by = $3 AND granted IS NULL
         """, [.int8, .int8, .int8, .json], repeatable: true)
+
+    private static let setGrantedQuery = PreparedQuery(
+        "importedAuthors.setGranted",
+        "UPDATE imported_authors SET granted = $4 WHERE guild_id = $1 AND user_id = $2 AND claimed_by = $3",
+        [.int8, .int8, .int8, .json], repeatable: true)
 
     private static let undo = PreparedQuery(
         "importedAuthors.undo",

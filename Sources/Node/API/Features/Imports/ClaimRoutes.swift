@@ -124,7 +124,8 @@ struct ClaimRoutes: Sendable {
         guard let claim = try await authors.find(id)?.claim else { throw APIError.notFound }
         guard claim.time != nil else {
             throw APIError(
-                status: 400, code: 910_041, message: "An earlier version confirmed this claim, so it cannot be undone.")
+                status: 400, code: 910_041,
+                message: "This claim cannot be undone: an earlier version confirmed it, or its account is deleted.")
         }
         if let granted = claim.granted {
             _ = try await imports.services.guildReply(

@@ -68,6 +68,10 @@ package struct ImportServices: Sendable {
         -> Bool
     {
         let authors = ImportedAuthors(of: guild, in: database)
+        if let author = try await authors.find(authorID), author.claim == nil, author.isMoving {
+            throw APIError(
+                status: 409, code: 910_045, message: "An earlier claim is still being undone. Try again in a moment.")
+        }
         guard let author = try await authors.confirm(authorID, by: claimant, isProven: isProven),
             let claim = author.claim
         else { return false }

@@ -66,6 +66,7 @@ struct MoveRoutes: Sendable {
         }
         if try await GuildLoading(imports.database).preview(guild.id) != nil {
             try await imports.requireOwner(of: guild.id, request)
+            try await renewBridge(of: guild.id, token: token)
         }
         guard
             try await moves.start(
@@ -74,6 +75,15 @@ struct MoveRoutes: Sendable {
             let move = try await moves.find(guild.id)
         else { throw APIError.moveIsRunning }
         return .json(move.json, status: 201)
+    }
+
+    /// Discord shows a token once, so people reset it for a later move. That ends the bridge's token.
+    private func renewBridge(of guild: GuildID, token: String) async throws {
+        let bridges = Bridges(of: guild, in: imports.database)
+        guard let bridge = try await bridges.load(), bridge.token != token else { return }
+        do { _ = try await imports.client("Bot \(bridge.token)").get("/users/@me") } catch DiscordError.wrongToken {
+            try await bridges.put(token: token, channels: bridge.channels.map { ($0.id, $0.start, $0.localSeq) })
+        } catch is DiscordError {}
     }
 }
 

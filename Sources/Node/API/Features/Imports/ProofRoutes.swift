@@ -131,10 +131,29 @@ struct ProofRoutes: Sendable {
         else {
             throw refusal
         }
+        try await DiscordError.refusing(field: "access_token") { try await refresh(user, in: guild) }
         var response = APIResponse.json([
             "code": .string(try await ProofLinks(imports.database).issue(for: user, in: guild))
         ])
         response.headers[.cacheControl] = "no-store"
         return response
+    }
+
+    /// While a bridge runs, its bot can tell who has been banned or has lost roles since the last move.
+    private func refresh(_ id: UserID, in guild: GuildID) async throws {
+        guard let token = try await Bridges(of: guild, in: imports.database).load()?.token,
+            var author = try await ImportedAuthors(of: guild, in: imports.database).find(id)
+        else { return }
+        let bot = imports.client("Bot \(token)")
+        do {
+            author.rights.take(member: try await bot.get("/guilds/\(guild)/members/\(id)"))
+        } catch DiscordError.wrongToken {
+            return
+        } catch let error as DiscordError where error.status != nil {
+            guard error.code == APIError.unknownMember.code else { return }
+            guard try await bot.getIfAllowed("/guilds/\(guild)/bans/\(id)") == .none else { throw ProofLinks.banned }
+            author.rights = AuthorRights(authorID: id)
+        }
+        try await imports.database.run(ImportedAuthors.put([author], in: guild, knowsMembers: true))
     }
 }

@@ -137,6 +137,11 @@ package struct TemplateFeature: Feature {
     private func found(_ request: APIRequest, _ body: JSON, from template: JSON) async throws -> APIResponse {
         var reader = BodyReader(template)
         let source = reader.require("serialized_source_guild", reader.object("serialized_source_guild")) ?? .null
+        if !source.isNull, source["roles"]?.arrayValue == nil || source["channels"]?.arrayValue == nil {
+            reader.refuse(
+                "serialized_source_guild", code: "BASE_TYPE_REQUIRED", message: "Must have lists of roles and channels."
+            )
+        }
         try reader.finish()
         let founding = GuildTemplate.founding(from: source).overlaid(with: body.keeping(["name", "icon"]))
         return try await services.perform(.create, on: services.owners.mintID(), request, body: founding)
