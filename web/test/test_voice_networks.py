@@ -13,7 +13,7 @@ import pytest
 from support.media_line import MediaLine
 from support.nodes import Cluster, free_port, serve
 from support.people import CHROMIUM, FLAGS
-from support.webdriver import Firefox
+from support.webdriver import FirefoxWithSpeakers
 from voices import button, gather, grows, guest, hears, hears_only_on_the_left, join, needs_guests, sees, share, stats, total, watch
 
 HOST = "10.77.0.1"
@@ -51,7 +51,7 @@ def node(ending):
 
 @pytest.fixture
 def come(node, people, visitors):
-    return lambda name, to, browser: people(name, to) if browser == "chromium" else visitors(name, to, Firefox)
+    return lambda name, to, browser: people(name, to) if browser == "chromium" else visitors(name, to, FirefoxWithSpeakers)
 
 
 @pytest.fixture
@@ -103,8 +103,8 @@ def test_sound_and_picture_are_whole_under_loss_and_delay(call, line, sender, re
         [heard], [seen] = stats(ben, kind="audio"), stats(ben, kind="video")
         sent = sum(one.get("framesSent", 0) for one in stats(ada, "outbound-rtp", "video"))
         shown = ben.page.evaluate("""() => {
-            const { totalVideoFrames, droppedVideoFrames } = document.querySelector(".voice-video").getVideoPlaybackQuality();
-            return totalVideoFrames - droppedVideoFrames;
+            const video = document.querySelector(".voice-video"), { totalVideoFrames, droppedVideoFrames } = video.getVideoPlaybackQuality();
+            return video.mozPaintedFrames ?? totalVideoFrames - droppedVideoFrames;
         }""")
         return heard["concealedSamples"], heard["totalSamplesReceived"], seen["framesDecoded"], shown, sent
 

@@ -90,11 +90,9 @@ class Firefox(Engine):
             "media.navigator.permission.disabled": "true",
             "media.navigator.permission.fake": "true",
             "media.autoplay.default": 0,
-            # Without speakers, no AudioContext would start.
-            "media.cubeb.force_mock_context": "true",
         }
         (self.home / "user.js").write_text("".join(f'user_pref("{key}", {value});\n' for key, value in preferences.items()))
-        self._launch("firefox-esr", "--headless", "--marionette", "--no-remote", "--profile", str(self.home))
+        self._launch("firefox-esr", "--headless", "--marionette", "--no-remote", "--profile", str(self.home), PULSE_SERVER=f"unix:{self.home}/pulse")
         self._driver = Marionette("127.0.0.1", port, socket_timeout=2 * SECONDS)
         self._driver.start_session(timeout=SECONDS)
         self._driver.set_window_rect(width=1280, height=900)
@@ -114,6 +112,17 @@ class Firefox(Engine):
 
     def _execute(self, script: str, argument: object) -> dict:
         return self._driver.execute_async_script(script, [argument], sandbox=None)
+
+
+class FirefoxWithSpeakers(Firefox):
+    """Without speakers, Firefox starts no AudioContext. Its own mock of them runs too slowly for a call."""
+
+    def start(self) -> None:
+        socket = self.home / "pulse"
+        modules = "-L", "module-null-sink rate=48000", "-L", f"module-native-protocol-unix auth-anonymous=1 socket={socket}"
+        self._launch("pulseaudio", "-n", "--exit-idle-time=-1", "--use-pid-file=no", *modules, XDG_RUNTIME_DIR=str(self.home))
+        wait_for("PulseAudio", socket.exists)
+        super().start()
 
 
 class WebKit(Engine):
