@@ -108,8 +108,12 @@ def test_sound_and_picture_are_whole_under_loss_and_delay(call, line, sender, re
         }""")
         return heard["concealedSamples"], heard["totalSamplesReceived"], seen["framesDecoded"], shown, sent
 
-    before = counts()
+    def connections():
+        return [one.page.evaluate("() => peers.length") for one in (ada, ben)]
+
+    before, first_connections = counts(), connections()
     grows(ben, "audio", "totalSamplesReceived", 30 * 48_000)
+    assert connections() == first_connections
     concealed, samples, decoded, shown, sent = (now - then for now, then in zip(counts(), before))
     print(f"{sender} to {receiver}, {sound}: {concealed / samples:.2%} of the sound concealed; of {sent} frames, {decoded / sent:.1%} decoded "
           f"and {shown / sent:.1%} shown; load {os.getloadavg()[0]:.1f}")

@@ -92,7 +92,7 @@ class Firefox(Engine):
             "media.autoplay.default": 0,
         }
         (self.home / "user.js").write_text("".join(f'user_pref("{key}", {value});\n' for key, value in preferences.items()))
-        self._launch("firefox-esr", "--headless", "--marionette", "--no-remote", "--profile", str(self.home), PULSE_SERVER=f"unix:{self.home}/pulse")
+        self._launch("firefox-esr", "--headless", "--marionette", "--no-remote", "--profile", str(self.home), PULSE_SERVER=f"unix:{self.home}/speakers")
         self._driver = Marionette("127.0.0.1", port, socket_timeout=2 * SECONDS)
         self._driver.start_session(timeout=SECONDS)
         self._driver.set_window_rect(width=1280, height=900)
@@ -118,7 +118,7 @@ class FirefoxWithSpeakers(Firefox):
     """Without speakers, Firefox starts no AudioContext. Its own mock of them runs too slowly for a call."""
 
     def start(self) -> None:
-        socket = self.home / "pulse"
+        socket = self.home / "speakers"
         modules = "-L", "module-null-sink rate=48000", "-L", f"module-native-protocol-unix auth-anonymous=1 socket={socket}"
         self._launch("pulseaudio", "-n", "--exit-idle-time=-1", "--use-pid-file=no", *modules, XDG_RUNTIME_DIR=str(self.home))
         wait_for("PulseAudio", socket.exists)

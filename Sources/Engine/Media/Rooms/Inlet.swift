@@ -31,6 +31,7 @@ final class Inlet {
     /// Frames that were held back on purpose. Receivers must not take them for lost.
     private var withheld = 0
     private var gate = SpeechGate()
+    private var hasRedundancy = false
 
     init(from sender: Participant, into feed: Feed) {
         (self.sender, self.feed) = (sender, feed)
@@ -57,7 +58,7 @@ final class Inlet {
         }
         let loudness = 127 - Int((level ?? 25) & 0x7F)
         if loudness > fadedPeak(at: now) { peak = (loudness, now) }
-        newest = (header.timestamp, now)
+        (newest, hasRedundancy) = ((header.timestamp, now), isRedundant)
         guard isRedundant else {
             return take(AudioFrame(timestamp: header.timestamp, sound: packet.payload), header, age: 0, level: level)
         }
@@ -155,6 +156,10 @@ final class Inlet {
         let loss = Double(block.fractionLost) / 256
         sender.line.note(upwardLoss: loss)
         sender.turn.metrics.upwardLoss.record(loss)
+        if feed.track.source == .microphone, !hasRedundancy, reception.unmendedLoss > 0.01 {
+            // Without RED, only Opus's own error correction helps. Opus adds it to every kind of sound only above 8% loss.
+            block.fractionLost = max(block.fractionLost, 26)
+        }
         return .receiverReport(block)
     }
 

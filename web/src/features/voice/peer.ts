@@ -33,7 +33,7 @@ export interface PeerDeps {
   failed(): void;
 }
 
-/** A browser calls a connection disconnected after seconds of silence. It gets this long to recover. */
+/** A disconnected connection is replaced when nothing has arrived on it for this long. */
 const recoveryTimeoutMs = 1000;
 const statsIntervalMs = 2000;
 
@@ -65,7 +65,7 @@ export class Peer {
       const state = this.#connection.connectionState;
       if (state === "connected") deps.connected();
       else if (state === "failed") deps.failed();
-      else if (state === "disconnected") this.#recovery = setTimeout(deps.failed, recoveryTimeoutMs);
+      else if (state === "disconnected") void this.#awaitRecovery();
     };
   }
 
@@ -159,10 +159,25 @@ export class Peer {
     });
   }
 
-  async #adjustBuffers(): Promise<void> {
-    if (this.#connection.connectionState !== "connected") return;
+  async #stats(): Promise<RTCStats[]> {
     const stats: RTCStats[] = [];
     (await this.#connection.getStats().catch(() => undefined))?.forEach((one) => void stats.push(one));
+    return stats;
+  }
+
+  /** Firefox calls a connection disconnected after one lost check, while its media still flow. */
+  async #awaitRecovery(formerBytes?: number): Promise<void> {
+    const pairs = (await this.#stats()).filter(({ type }) => type === "candidate-pair") as RTCIceCandidatePairStats[];
+    const bytes = pairs.reduce((sum, { bytesReceived = 0 }) => sum + bytesReceived, 0);
+    if (this.#connection.connectionState !== "disconnected") return;
+    clearTimeout(this.#recovery);
+    if (formerBytes !== undefined && bytes <= formerBytes) this.#deps.failed();
+    else this.#recovery = setTimeout(() => this.#awaitRecovery(bytes), recoveryTimeoutMs);
+  }
+
+  async #adjustBuffers(): Promise<void> {
+    if (this.#connection.connectionState !== "connected") return;
+    const stats = await this.#stats();
     const pair = (stats as RTCIceCandidatePairStats[]).find((one) => one.nominated && one.currentRoundTripTime);
     const roundTripMs = 1000 * (pair?.currentRoundTripTime ?? 0.1);
     const targets = new Map<number, JitterTarget>();
