@@ -30,14 +30,15 @@ extension MediaServer {
             configuration.relays = voice.turnSecret.map { TURNServers(urls: voice.turnURLs, secret: $0.exposed) }
             return try await MediaServer(configuration, on: Array(group.makeIterator()))
         }
-        if let listen = voice.listen {
-            do { return try await open(port: listen.port) } catch {
-                throw CommandFailure(listeningOn: "voice.listen \(listen)", error)
-            }
-        }
         // A free UDP port may be taken for TCP, so there are several tries.
-        for port in [VoiceSettings.usualPort, 0, 0, 0, 0, 0] {
-            if let server = try? await open(port: port) { return server }
+        let freePorts = [Int](repeating: 0, count: 20)
+        let ports = voice.listen.map { $0.port == 0 ? freePorts : [$0.port] } ?? [VoiceSettings.usualPort] + freePorts
+        var failure: (any Error)?
+        for port in ports {
+            do { return try await open(port: port) } catch { failure = error }
+        }
+        if let listen = voice.listen, let failure {
+            throw CommandFailure(listeningOn: "voice.listen \(listen)", failure)
         }
         logger.error("voice is off, because no media port can be opened; set voice.listen to see the reason")
         return nil
