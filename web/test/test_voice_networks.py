@@ -1,6 +1,6 @@
 """Voice and video on poor and closed networks, in Chromium and Firefox. With `-s`, the tests print what they measured.
 
-test/run gives them a network namespace of their own, whose one address is HOST.
+test/run gives them a network namespace of their own, whose addresses are HOST and HOST_V6.
 """
 
 import os
@@ -16,7 +16,7 @@ from support.people import CHROMIUM, FLAGS
 from support.webdriver import FirefoxWithSpeakers
 from voices import button, gather, grows, guest, hears, hears_only_on_the_left, join, needs_guests, sees, share, stats, total, watch
 
-HOST = "10.77.0.1"
+HOST, HOST_V6 = "10.77.0.1", "fd77::1"
 each_browser = pytest.mark.parametrize("browser", ["chromium", "firefox"])
 # Notes the longest time between two frames of the incoming video, and whether the server has ever paused it.
 STALLS = """() => {
@@ -293,8 +293,8 @@ def test_tcp_carries_the_media_where_udp_is_closed(call, line):
 
 
 def test_ipv6(call):
-    _, ben = call({"listen": "[::1]:0"})
-    assert "::1" in candidate(ben, "remote")["address"]
+    _, ben = call({"listen": f"[{HOST_V6}]:0"})
+    assert HOST_V6 in candidate(ben, "remote")["address"]
 
 
 @pytest.mark.skipif(not shutil.which("turnserver"), reason="coturn is not installed")

@@ -14,7 +14,7 @@ class Line:
 
     def __init__(self, target: int):
         self.target = target
-        # The port for connections that ask for 127.0.0.1, as media over TCP do. Without it they go to `target`, and fail.
+        # The port for connections that ask for this machine's address, as media over TCP do. Without it they go to `target`, and fail.
         self.media: int | None = None
         self._open = True
         self._flowing = asyncio.Event()
@@ -37,7 +37,7 @@ class Line:
             writer.transport.abort()
             return
         try:
-            is_media = await self._greet(reader, writer) == b"127.0.0.1"
+            is_media = await self._greet(reader, writer) in (b"127.0.0.1", b"10.77.0.1")
             far_reader, far_writer = await asyncio.open_connection("127.0.0.1", is_media and self.media or self.target)
         except (OSError, EOFError):
             writer.transport.abort()
