@@ -1,6 +1,6 @@
 """Voice and video on poor and closed networks, in Chromium and Firefox. With `-s`, the tests print what they measured.
 
-test/run gives them a network namespace of their own, whose one address is HOST.
+test/run gives them a network namespace of their own, whose addresses are HOST and HOST_V6.
 """
 
 import os
@@ -13,10 +13,10 @@ import pytest
 from support.media_line import MediaLine
 from support.nodes import Cluster, free_port, serve
 from support.people import CHROMIUM, FLAGS
-from support.webdriver import Firefox
+from support.webdriver import FirefoxWithSpeakers
 from voices import button, gather, grows, guest, hears, hears_only_on_the_left, join, needs_guests, sees, share, stats, total, watch
 
-HOST = "10.77.0.1"
+HOST, HOST_V6 = "10.77.0.1", "fd77::1"
 each_browser = pytest.mark.parametrize("browser", ["chromium", "firefox"])
 # Notes the longest time between two frames of the incoming video, and whether the server has ever paused it.
 STALLS = """() => {
@@ -51,7 +51,7 @@ def node(ending):
 
 @pytest.fixture
 def come(node, people, visitors):
-    return lambda name, to, browser: people(name, to) if browser == "chromium" else visitors(name, to, Firefox)
+    return lambda name, to, browser: people(name, to) if browser == "chromium" else visitors(name, to, FirefoxWithSpeakers)
 
 
 @pytest.fixture
@@ -103,13 +103,17 @@ def test_sound_and_picture_are_whole_under_loss_and_delay(call, line, sender, re
         [heard], [seen] = stats(ben, kind="audio"), stats(ben, kind="video")
         sent = sum(one.get("framesSent", 0) for one in stats(ada, "outbound-rtp", "video"))
         shown = ben.page.evaluate("""() => {
-            const { totalVideoFrames, droppedVideoFrames } = document.querySelector(".voice-video").getVideoPlaybackQuality();
-            return totalVideoFrames - droppedVideoFrames;
+            const video = document.querySelector(".voice-video"), { totalVideoFrames, droppedVideoFrames } = video.getVideoPlaybackQuality();
+            return video.mozPaintedFrames ?? totalVideoFrames - droppedVideoFrames;
         }""")
         return heard["concealedSamples"], heard["totalSamplesReceived"], seen["framesDecoded"], shown, sent
 
-    before = counts()
+    def connections():
+        return [one.page.evaluate("() => peers.length") for one in (ada, ben)]
+
+    before, first_connections = counts(), connections()
     grows(ben, "audio", "totalSamplesReceived", 30 * 48_000)
+    assert connections() == first_connections
     concealed, samples, decoded, shown, sent = (now - then for now, then in zip(counts(), before))
     print(f"{sender} to {receiver}, {sound}: {concealed / samples:.2%} of the sound concealed; of {sent} frames, {decoded / sent:.1%} decoded "
           f"and {shown / sent:.1%} shown; load {os.getloadavg()[0]:.1f}")
@@ -289,8 +293,8 @@ def test_tcp_carries_the_media_where_udp_is_closed(call, line):
 
 
 def test_ipv6(call):
-    _, ben = call({"listen": "[::1]:0"})
-    assert "::1" in candidate(ben, "remote")["address"]
+    _, ben = call({"listen": f"[{HOST_V6}]:0"})
+    assert HOST_V6 in candidate(ben, "remote")["address"]
 
 
 @pytest.mark.skipif(not shutil.which("turnserver"), reason="coturn is not installed")
