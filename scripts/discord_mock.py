@@ -310,7 +310,7 @@ class Discord:
             return 413, {"message": "Request entity too large", "code": 40005}
         if method == "PATCH":
             if message := self.histories[webhook["channel_id"]].get(int(parts[3])):
-                kept = [one["id"] for one in body.get("attachments", message["attachments"])]
+                kept = [one["id"] for one in (body if "attachments" in body else message)["attachments"]]
                 message["attachments"] = [one for one in message["attachments"] if one["id"] in kept]
                 self.edit_message(message, body["content"])
             return (200, message) if message else UNKNOWN_MESSAGE
