@@ -9,7 +9,9 @@ extension GuildState {
         if operation == .add {
             return add(try GuildAdditions(json: request.body, guildID: guild.id, at: request.now), request)
         }
-        guard let rights = AuthorRights(json: request.body) else { throw .internalFailure }
+        guard let rights = AuthorRights(json: request.body) else {
+            throw .form(["author_id"], code: "BASE_TYPE_REQUIRED", message: "This field is required")
+        }
         if operation == .grantProven { return try grant(proven: rights, request) }
         let actor = try actor(of: request)
         try actor.require(.administrator)
@@ -20,7 +22,8 @@ extension GuildState {
 
     private func add(_ additions: GuildAdditions, _ request: GuildRequest) -> GuildPlan {
         var skipped: [Snowflake] = []
-        let newRoles = additions.roles.filter { roles[$0.id] == nil }
+        var seen: Set<RoleID> = []
+        let newRoles = additions.roles.filter { roles[$0.id] == nil && seen.insert($0.id).inserted }
         var changes = roleChanges(
             new: newRoles.fitting(GuildLimits.roles - roles.count, \.id, &skipped), known: additions.roles)
         changes += channelChanges(additions.channels, skipped: &skipped)
@@ -45,7 +48,7 @@ extension GuildState {
         changes += departure(of: banned.map(\.userID).filter(isMember), keepingRestrictionsFrom: request.now)
         for (id, given) in additions.memberRoles.sorted(by: { $0.key < $1.key }) {
             guard var member = members[id]?.member else { continue }
-            let gained = given.filter { roles[$0] != nil && !member.roles.contains($0) }
+            let gained = Set(given).subtracting(member.roles + [guild.id]).filter { roles[$0] != nil }.sorted()
             member.roles += gained
             if !gained.isEmpty { changes.append(.memberUpdated(member)) }
         }

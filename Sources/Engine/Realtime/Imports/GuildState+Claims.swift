@@ -30,7 +30,7 @@ extension GuildState {
         -> GuildPlan
     {
         var (member, gained) = (old, AuthorRights(authorID: rights.authorID))
-        gained.roles = rights.roles.filter { id in
+        gained.roles = Set(rights.roles).sorted().filter { id in
             id != guild.id && !old.roles.contains(id) && roles[id].map { !$0.managed && mayGive($0) } == true
         }
         member.roles += gained.roles
