@@ -140,7 +140,7 @@ import Testing
         // Who answers must be who was asked for, and choose a version that was offered.
         for (identity, version, refusal) in [
             (expectation(3).identity, WireVersion.current, LinkRefusal.wrongNode),
-            (expectation(2).identity, WireVersion(rawValue: 9), .version(.own)),
+            (expectation(2).identity, WireVersion(rawValue: WireVersion.current.rawValue + 1), .version(.own)),
         ] {
             var dialler = dialler()
             _ = dialler.begin()

@@ -107,8 +107,13 @@ def test_requests_for_sounds_and_channel_info(club, person):
         socket.send(json.dumps({"op": 31, "d": {"guild_ids": [foreign, club.guild]}}))
         socket.send(json.dumps({"op": 43, "d": {"guild_id": club.guild, "fields": ["voice_start_time"]}}))
         event(socket, "READY")
-        assert event(socket, "SOUNDBOARD_SOUNDS") == {"guild_id": club.guild, "soundboard_sounds": []}
-        first, second = event(socket, "CHANNEL_INFO")["channels"]
+        # Each asks the guild, so the answers come in any order.
+        answers = {}
+        while not {"SOUNDBOARD_SOUNDS", "CHANNEL_INFO"} <= answers.keys():
+            payload = json.loads(socket.recv(TIMEOUT))
+            answers.setdefault(payload["t"], payload["d"])
+        assert answers["SOUNDBOARD_SOUNDS"] == {"guild_id": club.guild, "soundboard_sounds": []}
+        first, second = answers["CHANNEL_INFO"]["channels"]
         assert first["id"] == room and first["voice_start_time"] >= (int(room) >> 22) // 1000 + 1420070400 - 300
         assert second == {"id": empty, "voice_start_time": None}
     talker.send(4, {"guild_id": club.guild, "channel_id": None})
