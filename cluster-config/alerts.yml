@@ -74,6 +74,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "New messages cannot be found yet. Check the load on Postgres."
+      - alert: FluxBackupOverdue
+        expr: time() - max by (job) (flux_backup_last_success_seconds > 0) > 2 * max by (job) (flux_backup_interval_seconds)
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "No backup has succeeded for two intervals. flux doctor names the last one."
       - alert: FluxJobFails
         # FluxDiskFull reports a full disk.
         expr: flux_job_consecutive_failures{name!="files.free_space"} > 1

@@ -88,6 +88,35 @@ storage:
     # A file that contains it, instead of secret_key. Allowed: a path, or unset.
     secret_key_file:
 
+# The master key of the secrets in Postgres.
+secrets:
+  # The same on every node. Default: derived from identity.json. Allowed: 32 or more random characters, or
+  # unset.
+  key:
+  # A file that contains it, instead of key. Allowed: a path, or unset.
+  key_file:
+  # Needed for one start after key was changed or removed. Allowed: a former key, or unset.
+  previous_key:
+  # A file that contains it, instead of previous_key. Allowed: a path, or unset.
+  previous_key_file:
+
+# Scheduled and encrypted backups.
+backup:
+  # Where this node keeps scheduled backups. If unset, it makes none. Allowed: a path, or unset.
+  directory:
+  # The time between backups. The doctor and the alert warn after twice as long. Allowed: a duration from 1m to
+  # 31d (ms, s, m, h or d).
+  interval: 1d
+  # The hour in UTC from which intervals count. Allowed: a whole number from 0 to 23.
+  hour: 3
+  # How many backups are kept. Allowed: a whole number from 1 to 10000.
+  keep: 7
+  # Encrypts backups. Keep a copy elsewhere: nothing can be restored without it. Allowed: 12 or more characters,
+  # or unset.
+  passphrase:
+  # A file that contains it, instead of passphrase. Allowed: a path, or unset.
+  passphrase_file:
+
 # The web client, which is served at the root of the client port.
 web:
   # The build of the web client; it is read once, at startup. Default: ../share/flux/web beside the program, or

@@ -22,6 +22,8 @@ public enum ConfigurationSchema {
         Section(
             name: "tls", summary: "TLS on the client port: both files or none. SIGHUP reloads them.", keys: tls),
         Section(name: "storage", summary: "Where uploaded files are stored.", keys: storage),
+        Section(name: "secrets", summary: "The master key of the secrets in Postgres.", keys: secrets),
+        Section(name: "backup", summary: "Scheduled and encrypted backups.", keys: backup),
         Section(name: "web", summary: "The web client, which is served at the root of the client port.", keys: web),
         Section(name: "public_pages", summary: "Channels that visitors read without an account.", keys: publicPages),
         Section(name: "voice", summary: "Voice, camera and screen share.", keys: voice),

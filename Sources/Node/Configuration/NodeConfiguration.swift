@@ -53,6 +53,8 @@ public struct NodeConfiguration: Sendable, Equatable {
     public var voice = VoiceSettings()
     /// Link previews.
     public var previews = Previews()
+    package var secrets = SecretsSettings()
+    package var backup = BackupSettings()
     /// The GIF provider.
     public var gifs = GIFSettings()
     public var discord = DiscordSettings()

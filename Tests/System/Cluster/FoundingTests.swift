@@ -44,6 +44,12 @@ import Testing
                 try node.relaunch()
                 #expect(try await node.process.waitForEnd() == .exit(13))
 
+                // The secrets are sealed under the lost identity. One that was set aside still opens them.
+                let keyless = try await initialise(in: node.directory, database: postgres.url, ["--anew"])
+                #expect(keyless.ending == .exit(78))
+                #expect(keyless.errors.contains("--lose-secrets"), "\(keyless.errors)")
+                try former.write(to: URL(fileURLWithPath: node.directory.file("identity-former.json")))
+
                 // Twice: each makes a new one, the last counts.
                 var lines: Set<String> = []
                 for number in 2...3 {

@@ -86,8 +86,13 @@ public struct BackupStore: Sendable {
         [.int2])
 
     // Nobody dials a node that has left. A restored copy must not reach the original cluster, which would take it for a member.
+    // Nor does sealing wait for nodes that may never come back.
     private static let stopNodes = PreparedQuery(
-        "backup.stopNodes", "UPDATE nodes SET state = 'left' WHERE state <> 'removed'")
+        "backup.stopNodes",
+        """
+        UPDATE nodes SET state = 'left', heartbeat_at = least(heartbeat_at, now() - \(SealingStore.absence))
+        WHERE state <> 'removed'
+        """)
 
     // Nodes that come back then offer each other all their files again.
     private static let forgetCopies = PreparedQuery("backup.forgetCopies", "TRUNCATE file_copies, file_stores")

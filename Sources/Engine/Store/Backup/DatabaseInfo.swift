@@ -37,3 +37,12 @@ public struct DatabaseInfo: Sendable {
     private static let content = PreparedQuery(
         "survey.content", "SELECT max(number), (SELECT id FROM cluster) FROM schema_migrations")
 }
+
+extension Database {
+    private static let findTable = PreparedQuery("survey.table", "SELECT to_regclass($1) IS NOT NULL", [.text])
+
+    /// For commands that may meet an older schema.
+    func hasTable(_ name: String) async throws(StoreError) -> Bool {
+        try await run(Statement(Self.findTable, [.text(name)])).first?.bool(0) == true
+    }
+}

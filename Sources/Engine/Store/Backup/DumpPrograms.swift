@@ -44,13 +44,32 @@ public struct DumpPrograms: Sendable {
         try await run(programs.dump, ["--format=custom", "--file=\(file)"])
     }
 
+    /// Passes one snapshot through a pipe. `read` runs on a thread of its own, and has to read to the end or throw.
+    package func dump(through read: @escaping @Sendable (FileHandle) throws -> Void) async throws {
+        let pipe = Pipe()
+        async let reading = onThread("pg-dump-reader") { () throws(StoreError) -> Result<Void, any Error> in
+            // This ends the program after a failure.
+            defer { try? pipe.fileHandleForReading.close() }
+            return Result { try read(pipe.fileHandleForReading) }
+        }
+        var failure: StoreError?
+        do throws(StoreError) {
+            try await run(programs.dump, ["--format=custom"], output: pipe.fileHandleForWriting.fileDescriptor)
+        } catch {
+            failure = error
+        }
+        try? pipe.fileHandleForWriting.close()
+        try await reading.get()
+        if let failure { throw failure }
+    }
+
     /// Loads a dump into the empty database, wholly or not at all.
     public func restore(_ file: String) async throws(StoreError) {
         try await run(
             programs.restore, ["--single-transaction", "--no-owner", "--no-privileges", "--no-comments", file])
     }
 
-    private func run(_ program: String, _ arguments: [String]) async throws(StoreError) {
+    private func run(_ program: String, _ arguments: [String], output: Int32? = nil) async throws(StoreError) {
         let visible = connection.values.filter { !$0.key.hasSuffix("password") }.map { keyword, value in
             "\(keyword)='\(value.replacing("\\", with: "\\\\").replacing("'", with: "\\'"))'"
         }
@@ -59,6 +78,7 @@ public struct DumpPrograms: Sendable {
             command.environment[name] = value
         }
         if let password = connection.values["password"] { command.environment["PGPASSWORD"] = password }
+        command.standardOutput = output
         try await Self.run(command)
     }
 

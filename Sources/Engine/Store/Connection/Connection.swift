@@ -22,6 +22,7 @@ final class Connection {
     }
 
     private let handle: OpaquePointer
+    private let sealer: Sealer
     private var prepared: [String: PreparedQuery] = [:]
     private var isCancelling = true
     private(set) var isUsable = true
@@ -56,6 +57,7 @@ final class Connection {
         let connected = parameters.withPointers { keywords, values in PQconnectdbParams(keywords, values, 0) }
         guard let connected else { throw .unavailable("out of memory") }
         handle = connected
+        sealer = configuration.sealer
         guard PQstatus(handle) == CONNECTION_OK else { throw abandon() }
         // Notices would go to standard error.
         PQsetNoticeProcessor(handle, { _, _ in }, nil)
@@ -113,7 +115,7 @@ final class Connection {
             let query = statement.query
             let known = prepared[query.name] ?? named.updateValue(query, forKey: query.name) ?? query
             guard known == query else { throw .invalid("two queries are named \(query.name)") }
-            encoded.append(try EncodedParameters(statement))
+            encoded.append(try EncodedParameters(statement, sealer: sealer))
         }
 
         var steps: [Step] = []
@@ -178,7 +180,7 @@ final class Connection {
         guard let answer = try next(until: deadline) else { throw lost("an answer is missing") }
         switch PQresultStatus(answer) {
         case PGRES_COMMAND_OK, PGRES_TUPLES_OK:
-            let storage = ResultStorage(owning: answer)
+            let storage = ResultStorage(owning: answer, sealer: sealer)
             switch step {
             case .prepare(let index): prepared[statements[index].query.name] = statements[index].query
             case .execute: result.rows.append(Rows(storage: storage))

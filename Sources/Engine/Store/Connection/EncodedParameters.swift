@@ -5,7 +5,7 @@ struct EncodedParameters {
     private var ranges: [Range<Int>?] = []
 
     /// Throws `StoreError.invalid` when a value does not fit the type that the query declares.
-    init(_ statement: Statement) throws(StoreError) {
+    init(_ statement: Statement, sealer: Sealer) throws(StoreError) {
         let types = statement.query.parameterTypes
         guard types.count == statement.parameters.count else {
             throw .invalid("\(statement.query.name) takes \(types.count) parameters, not \(statement.parameters.count)")
@@ -16,6 +16,8 @@ struct EncodedParameters {
                 ranges.append(nil)
                 continue
             }
+            var value = value
+            if case .sealed(let secret) = value { value = try sealer.resolve(secret) }
             let start = buffer.count
             guard BinaryFormat.append(value, as: type, to: &buffer) else {
                 throw .invalid("\(statement.query.name): parameter $\(ranges.count + 1) does not fit \(type)")

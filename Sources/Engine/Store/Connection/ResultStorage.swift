@@ -7,6 +7,7 @@ import CPostgres
 /// is left, frees it.
 final class ResultStorage: @unchecked Sendable {
     private let result: OpaquePointer
+    let sealer: Sealer
     let rowCount: Int
     /// Rows that an INSERT, UPDATE or DELETE touched, or that a SELECT returned.
     let affectedCount: Int
@@ -14,7 +15,8 @@ final class ResultStorage: @unchecked Sendable {
     private let columnTypes: [UInt32]
 
     /// Takes over `result`, which nobody else may use or free from here on.
-    init(owning result: OpaquePointer) {
+    init(owning result: OpaquePointer, sealer: Sealer) {
+        self.sealer = sealer
         self.result = result
         rowCount = Int(PQntuples(result))
         let columns = PQnfields(result)

@@ -22,6 +22,8 @@ public enum SQLValue: Sendable, Hashable {
     case bytesArray([[UInt8]?])
     case timestampArray([Timestamp?])
     case jsonArray([[UInt8]?])
+    /// A value of a `SealedColumn`.
+    indirect case sealed(SecretParameter)
 }
 
 extension SQLValue {

@@ -38,6 +38,7 @@ extension SQLValue {
         case .int, .double, .timestamp: 12
         case .text(let text): 4 + text.utf8.count
         case .bytes(let bytes), .json(let bytes): 5 + bytes.count
+        case .sealed(let secret): 64 + 2 * secret.bytes.count
         case .boolArray(let values): 20 + 5 * values.count
         case .intArray(let values): 20 + 12 * values.count
         case .optionalIntArray(let values): 20 + 12 * values.count

@@ -57,6 +57,8 @@ public final class Database: Sendable {
         }
     }
 
+    package var sealer: Sealer { pool.configuration.sealer }
+
     /// Calls that were made since the start: round trips, each of one statement or of many in one pipeline.
     public var callCount: Int { calls.load(ordering: .relaxed) }
 

@@ -21,6 +21,8 @@ public struct DatabaseConfiguration: Sendable {
     /// First pause before a connection is made again; doubles up to `longestBackoff`, each with jitter.
     public var shortestBackoff: Duration = .milliseconds(50)
     public var longestBackoff: Duration = .seconds(2)
+    /// It has no key at first. Copies of a configuration share it.
+    package var sealer = Sealer()
 
     /// The database at `url`, with defaults for the rest.
     public init(url: String, applicationName: String = "flux", connections: Int = 4) {

@@ -66,5 +66,6 @@ public struct Migration: Sendable {
         Migration(42, "public_pages", PackageResources._042_public_pages_sql, oldestReader: 11),
         Migration(43, "moving", PackageResources._043_moving_sql, oldestReader: 11),
         Migration(44, "soundboard", PackageResources._044_soundboard_sql, oldestReader: 11),
+        Migration(45, "sealing", PackageResources._045_sealing_sql, oldestReader: 11),
     ]
 }

@@ -12,6 +12,8 @@ package struct ProgramCall: Sendable {
     package var environment = ["PATH": "/usr/local/bin:/usr/bin:/bin", "LC_ALL": "C", "TZ": "UTC"]
     /// Whether it stays in our process group after all, to end with us on Ctrl-C.
     var hearsTerminal = false
+    /// The descriptor that gets its standard output, in place of `Outcome.output`.
+    var standardOutput: Int32?
 
     /// How a program ended and what it wrote to standard output and standard error.
     package struct Outcome: Sendable {
@@ -49,7 +51,7 @@ package struct ProgramCall: Sendable {
         posix_spawn_file_actions_init(&actions)
         defer { posix_spawn_file_actions_destroy(&actions) }
         posix_spawn_file_actions_addopen(&actions, 0, "/dev/null", O_RDONLY, 0)
-        posix_spawn_file_actions_adddup2(&actions, output, 1)
+        posix_spawn_file_actions_adddup2(&actions, standardOutput ?? output, 1)
         posix_spawn_file_actions_adddup2(&actions, output, 2)
         InheritedDescriptors.close(in: &actions)
 

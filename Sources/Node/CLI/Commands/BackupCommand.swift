@@ -11,11 +11,14 @@ struct BackupCommand: AsyncParsableCommand {
         abstract: "Copy database, files, identity and configuration into a new directory.",
         discussion: """
             The nodes may keep running. In a cluster, run it on any one node. The backup contains all of the server's keys: \
-            keep it private. \(ConfigurationOptions.installedHelp)
+            keep it private, or encrypt it with a passphrase. \(ConfigurationOptions.installedHelp)
             """)
 
-    @Argument(help: "The directory to create.", completion: .directory)
-    var directory: String
+    @Argument(help: "The directory to create. Default: a new one in backup.directory.", completion: .directory)
+    var directory: String?
+
+    @Option(help: "Add a backup inside the directory, copy only new files, and keep this many backups.")
+    var keep: Int?
 
     @Flag(help: "Succeed even if files are missing, or only other nodes have them.")
     var skipMissingFiles = false
@@ -23,16 +26,36 @@ struct BackupCommand: AsyncParsableCommand {
     @Flag(help: "Print one JSON object.")
     var json = false
 
+    @OptionGroup var passphrase: PassphraseOption
     @OptionGroup var options: ConfigurationOptions
 
+    func validate() throws {
+        guard let keep, !BackupSettings.keepRange.contains(keep) else { return }
+        throw ValidationError("--keep: expected a number from 1 to \(BackupSettings.keepRange.upperBound)")
+    }
+
     func run() async throws {
-        let backup = Backup(installation: try options.installation(), skipsMissingFiles: skipMissingFiles)
-        let manifest = try await CommandFailure.explaining { try await backup.write(to: BackupFolder(directory)) }
-        print(
-            json
-                ? String(decoding: manifest.json.encoded(), as: UTF8.self)
-                : "\(directory) contains the database as of \(manifest.begunAt.iso8601) and \(manifest.fileCount) files"
-        )
+        var installation = try options.installation()
+        if let keep { installation.configuration.backup.keep = keep }
+        if let given = try passphrase.read() { installation.configuration.backup.passphrase = given }
+        if let problem = installation.configuration.backup.problems.first {
+            throw CommandFailure(.usage, problem.message)
+        }
+        guard let path = directory ?? installation.configuration.backup.directory else {
+            throw CommandFailure(.usage, "specify a directory, or set backup.directory")
+        }
+        let isSeries = directory == nil || keep != nil
+        let backup = Backup(installation: installation, skipsMissingFiles: skipMissingFiles)
+        let made = try await CommandFailure.explaining {
+            try await isSeries ? BackupSeries(path, of: backup).add() : backup.write(to: path)
+        }
+        let manifest = made.manifest
+        var report = manifest.json.objectValue ?? JSONObject([])
+        report["path"] = .string(made.path)
+        report["copied_files"] = JSON(made.copiedCount)
+        let content = "contains the database as of \(manifest.begunAt.iso8601) and \(manifest.fileCount) files"
+        let text = isSeries ? "\(made.path) \(content), \(made.copiedCount) of them new" : "\(path) \(content)"
+        print(json ? String(decoding: JSON.object(report).encoded(), as: UTF8.self) : text)
         if let missing = manifest.missingFileCount, missing > 0 {
             AdminOptions.advise(["The backup is missing \(missing) files that the database refers to."])
         }

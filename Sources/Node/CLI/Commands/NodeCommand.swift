@@ -60,10 +60,18 @@ struct NodeCommand: ParsableCommand {
                 cluster keeps all data, including accounts; the old nodes and join tokens become invalid. This node's old \
                 identity is saved as identity-CLUSTER.json. Each run creates another cluster, but an interrupted run is \
                 resumed.
+
+                The secrets in the database are sealed under secrets.key, or else under a key in identity.json. If that is \
+                lost, stop all nodes and add --lose-secrets. Webhooks and applications get new tokens and keys; invites, push \
+                subscriptions, moves and bridges end; people with an authenticator app need a backup code. Accounts, \
+                logins, bots and messages stay.
                 """)
 
         @Flag(help: "Replace a lost or copied cluster with a new one, and keep its data.")
         var anew = false
+
+        @Flag(help: "Give up the sealed secrets if their key is missing.")
+        var loseSecrets = false
 
         @Flag(help: "Print one JSON object.")
         var json = false
@@ -72,7 +80,9 @@ struct NodeCommand: ParsableCommand {
 
         func run() async throws {
             let (configuration, logger) = try NodeCommand.load(options)
-            let member = try await NodeFounding(configuration: configuration, isAnew: anew, logger: logger).run()
+            let member = try await NodeFounding(
+                configuration: configuration, isAnew: anew, losesSecrets: loseSecrets, logger: logger
+            ).run()
             let made: JSON = [
                 "cluster": .string(member.cluster.description), "name": .string(member.name),
                 "id": JSON(Int(member.node.rawValue)),

@@ -10,7 +10,7 @@ struct RestoreCommand: AsyncParsableCommand {
         commandName: "restore",
         abstract: "Restore a server from a backup, while its nodes are stopped.",
         discussion: """
-            A damaged or newer backup (status 78), or one from another server (13), is rejected before anything changes. \
+            A wrong passphrase, a damaged or newer backup (status 78), or one from another server (13), changes nothing. \
             \(ConfigurationOptions.installedHelp) If the file is missing, it is created from the backup and the options, \
             with a private Postgres and a directory for files unless the options say otherwise.
             """)
@@ -27,11 +27,12 @@ struct RestoreCommand: AsyncParsableCommand {
     @Flag(help: "Print one JSON object.")
     var json = false
 
+    @OptionGroup var passphrase: PassphraseOption
     @OptionGroup var options: ConfigurationOptions
 
     func run() async throws {
-        let folder = BackupFolder(directory)
         let manifest = try await CommandFailure.explaining {
+            let folder = try BackupFolder(directory).unlocked { try passphrase.read() ?? configuredPassphrase() }
             let backup = try folder.verify()
             let missing = try await folder.missingFileCount(of: backup)
             let complaint = "is missing \(missing) files that its database refers to"
@@ -50,16 +51,28 @@ struct RestoreCommand: AsyncParsableCommand {
                 : "the backup of \(manifest.begunAt.iso8601) with \(manifest.fileCount) files \(outcome)")
     }
 
+    /// The configuration file, if it has yet to be written.
+    private var newFile: String? {
+        options.installedFile.flatMap { FileManager.default.fileExists(atPath: $0) ? nil : $0 }
+    }
+
+    private func configuredPassphrase() throws -> Secret? {
+        var options = options
+        if newFile != nil { options.config = "" }
+        return try (newFile == nil ? options.installation().configuration : options.load().configuration).backup
+            .passphrase
+    }
+
     private func restore(_ backup: BackupFolder.Verified, from folder: BackupFolder) async throws {
-        let newFile = options.installedFile.flatMap { FileManager.default.fileExists(atPath: $0) ? nil : $0 }
-        let installation =
-            try newFile.map { try options.installation(toBeWrittenTo: $0, from: folder.path(of: .configuration)) }
-            ?? options.installation()
+        let newFile = newFile
+        let installation = try await folder.withPlainFile(.configuration) { saved in
+            try newFile.map { try options.installation(toBeWrittenTo: $0, from: saved) } ?? options.installation()
+        }
         let others = try await Restore(installation: installation, folder: folder, backup: backup, replaces: replace)
             .run()
         if let newFile {
             try installation.writeConfiguration(to: newFile)
-            AdminOptions.advise(["Wrote \(newFile). Check its addresses and certificates."])
+            AdminOptions.advise(["Wrote \(newFile). Check its addresses and certificates, and set backup.directory."])
         }
         guard !others.isEmpty else { return }
         AdminOptions.advise([

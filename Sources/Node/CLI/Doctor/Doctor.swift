@@ -150,6 +150,9 @@ struct Doctor {
                 var findings = try await settings(survey, of: database)
                 findings.append(.clock(offset: clock.offset, roundTrip: clock.roundTrip))
                 guard let identity else { return findings }
+                findings += try await RecoveryCheck(
+                    configuration: configuration, identity: identity, database: database
+                ).run()
                 if survey.schema >= FilesInUse.firstSchema { findings.append(await files(of: identity, in: database)) }
                 for member in try await ClusterStore(database).members() where member.node.name != identity.name {
                     findings.append(await peer(member.node))

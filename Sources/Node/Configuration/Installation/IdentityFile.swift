@@ -1,3 +1,4 @@
+import Foundation
 import Logging
 
 /// `identity.json` in a node's data directory, and the key of a join that has no answer yet.
@@ -39,6 +40,14 @@ package struct IdentityFile: Sendable {
         let aside = PrivateFile(path: directory.file("identity-\(member.cluster).json"))
         try aside.write(member.encoded())
         return aside.path
+    }
+
+    /// The readable identities that were set aside in a data directory.
+    static func setAside(in directory: String) -> [MemberIdentity] {
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
+        return names.filter { $0.hasPrefix("identity-") && $0.hasSuffix(".json") }.compactMap {
+            try? MemberIdentity(parsing: PrivateFile(path: "\(directory)/\($0)").read() ?? [])
+        }
     }
 
     /// Takes back what was written by a node that did not become a member.

@@ -105,6 +105,7 @@ package struct Installation {
                 guard info.cluster == identity.cluster.bytes else {
                     throw CommandFailure(.wrongCluster, "the database is not this node's: check database.url")
                 }
+                try await MasterKeys(configuration, identity: identity).unlock(database)
                 return try await work(database, url, info)
             }
         }

@@ -26,6 +26,8 @@ package struct ServiceUser {
         try SystemProgram.run(["chown", "-R", "--from=0", "\(user):\(group)", "--", directory + "/"])
     }
 
+    package func take(descriptor: Int32) { fchown(descriptor, user, group) }
+
     func allowReading(_ file: String) throws {
         try FileManager.default.setAttributes(
             [.groupOwnerAccountID: group, .posixPermissions: 0o640], ofItemAtPath: file)

@@ -123,6 +123,12 @@ struct ConfigurationDraft {
             "voice.turn_secret", given: voice.turnSecret, file: voice.turnSecretFile)
         let gifs = configuration.gifs
         configuration.gifs.key = secret("gifs.api_key", given: gifs.key, file: gifs.keyFile)
+        let (secrets, backup) = (configuration.secrets, configuration.backup)
+        configuration.secrets.key = secret("secrets.key", given: secrets.key, file: secrets.keyFile)
+        configuration.secrets.previousKey = secret(
+            "secrets.previous_key", given: secrets.previousKey, file: secrets.previousKeyFile)
+        configuration.backup.passphrase = secret(
+            "backup.passphrase", given: backup.passphrase, file: backup.passphraseFile)
     }
 
     /// The secret of a key, or the content of the file that its `_file` twin names. Where both are set, the source
@@ -173,6 +179,9 @@ struct ConfigurationDraft {
             report("cluster_advertise: needs a port", at: "cluster_advertise")
         }
         checkStorage()
+        for (key, message) in configuration.secrets.problems + configuration.backup.problems {
+            report(message, at: key)
+        }
         let gifs = configuration.gifs.problems(hasImageProxy: configuration.proxiesImages)
         for (key, message) in configuration.signIn.problems + configuration.voice.problems + gifs
             + configuration.discord.problems

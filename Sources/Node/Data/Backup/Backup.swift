@@ -9,6 +9,15 @@ import Foundation
 /// A file is stored before the message that shows it, and none is removed meanwhile. Copying the files after the dump therefore finds
 /// every file that the dump names.
 package struct Backup {
+    package struct Outcome {
+        package let path: String
+        package let manifest: BackupManifest
+        /// The files that no earlier backup had.
+        package let copiedCount: Int
+    }
+
+    package static let busy = CommandFailure(.unavailable, "another backup is running")
+    static let draftSuffix = ".partial"
     /// How long copies from other nodes may make no progress.
     private static let copyTimeout = Duration.seconds(30)
 
@@ -21,56 +30,77 @@ package struct Backup {
     }
 
     /// The directory gets its name only when the backup is whole and on the disk.
-    package func write(to folder: BackupFolder) async throws -> BackupManifest {
-        let identity = try installation.requireIdentity()
-        guard !FileManager.default.fileExists(atPath: folder.path) else {
-            throw CommandFailure(.cannotCreate, "\(folder.path) already exists; specify a new directory")
+    /// - Parameter earlier: a backup whose files are linked instead of copied, if it has the same passphrase.
+    package func write(to path: String, after earlier: BackupFolder? = nil) async throws -> Outcome {
+        let (identity, settings) = (try installation.requireIdentity(), installation.configuration.backup)
+        let path = BackupFolder(path).path
+        guard !FileManager.default.fileExists(atPath: path) else {
+            throw CommandFailure(
+                .cannotCreate, "\(path) already exists; specify a new directory, or add --keep to hold several in it")
         }
-        let draft = BackupFolder(folder.path + ".partial")
-        guard mkdir(draft.path, 0o700) == 0 else {
-            throw CommandFailure(.cannotCreate, "\(draft.path): cannot be created: \(String(cString: strerror(errno)))")
-        }
+        var earlier = try? earlier?.unlocked { settings.passphrase }
+        var draft = BackupFolder(path + Self.draftSuffix)
+        draft.cipher = try earlier?.cipher ?? settings.passphrase.map { try BackupCipher(passphrase: $0) }
+        if earlier?.cipher?.header != draft.cipher?.header { earlier = nil }
+        guard mkdir(draft.path, 0o700) == 0 else { throw CommandFailure.cannotCreate(draft.path) }
         defer { try? FileManager.default.removeItem(atPath: draft.path) }
-        let manifest = try await fill(draft, as: identity)
-        try SystemProgram.run(["sync", "--file-system", draft.path])
-        try FileManager.default.moveItem(atPath: draft.path, toPath: folder.path)
-        try SystemProgram.run(["sync", "--file-system", folder.path])
-        return manifest
+        return try await installation.withDatabase(of: identity) { database, url, survey in
+            let (manifest, copiedCount) = try await fill(draft, after: earlier, as: identity, database, url, survey)
+            try SystemProgram.run(["sync", "--file-system", draft.path])
+            try FileManager.default.moveItem(atPath: draft.path, toPath: path)
+            try SystemProgram.run(["sync", "--file-system", path])
+            let last = LastBackup(
+                begunAt: manifest.begunAt, place: "\(identity.name):\(path)",
+                missingFileCount: manifest.missingFileCount ?? 0, intervalSeconds: settings.interval.components.seconds)
+            do {
+                try await last.record(in: database)
+            } catch {
+                installation.logger.warning("the backup is whole, but Postgres did not record it: \(error)")
+            }
+            return Outcome(path: path, manifest: manifest, copiedCount: copiedCount)
+        }
     }
 
-    private func fill(_ folder: BackupFolder, as identity: MemberIdentity) async throws -> BackupManifest {
-        try await installation.withDatabase(of: identity) { database, url, survey in
-            let begunAt = Timestamp.now()
-            let store = BackupStore(database, schema: survey.schema)
-            try requireFiles(at: await store.placeOfFiles(of: identity.node.rawValue))
-            guard try await store.holdFiles() else { throw CommandFailure(.unavailable, "another backup is running") }
-            try await DumpPrograms(url: url, serverVersion: survey.serverVersion).dump(to: folder.path(of: .database))
-            let storage = try installation.storageToRead()
-            let named = survey.schema >= FilesInUse.firstSchema ? try await FilesInUse(database).all() : nil
-            if !skipsMissingFiles { try await awaitCopies(store, node: identity.node.rawValue, in: storage) }
-            let files = try await copyFiles(of: storage, to: folder)
-            let missing = try await MissingFiles(database: database, node: identity.node.rawValue)
-                .stillInUse(named?.subtracting(files.compactMap(\.key?.description)) ?? [])
-            guard missing.isEmpty || skipsMissingFiles else {
-                throw CommandFailure(
-                    .unavailable,
-                    """
-                    \(MissingFiles.describe(missing, of: named?.count ?? 0, in: installation.storagePlace)). \
-                    \(MissingFiles.remedy) To back up the rest, add --skip-missing-files
-                    """)
-            }
-            guard try await store.releaseFiles(), try await DatabaseInfo(database).schema == survey.schema else {
-                throw CommandFailure(.unavailable, "Postgres was unavailable or upgraded during the backup; try again")
-            }
-            let manifest = BackupManifest(
-                begunAt: begunAt, schema: survey.schema, postgres: survey.serverVersion, fileCount: files.count,
-                missingFileCount: named == nil ? nil : missing.count)
-            try PrivateFile(path: folder.path(of: .manifest)).write(manifest.json.encoded())
-            try PrivateFile(path: folder.path(of: .identity)).write(identity.withoutDatabaseURL.encoded())
-            try PrivateFile(path: folder.path(of: .configuration)).write(Array(portableConfiguration.utf8))
-            try folder.seal(files: files)
-            return manifest
+    private func fill(
+        _ folder: BackupFolder, after earlier: BackupFolder?, as identity: MemberIdentity, _ database: Database,
+        _ url: String, _ survey: DatabaseInfo
+    ) async throws -> (BackupManifest, copiedCount: Int) {
+        let begunAt = Timestamp.now()
+        let store = BackupStore(database, schema: survey.schema)
+        try requireFiles(at: await store.placeOfFiles(of: identity.node.rawValue))
+        guard try await store.holdFiles() else { throw Self.busy }
+        var parts = [try await folder.addDump(by: DumpPrograms(url: url, serverVersion: survey.serverVersion))]
+        if let key = try await MasterKeys(installation.configuration, identity: identity).unlock(database) {
+            parts.append(try folder.add(key.bytes, named: BackupEntry.keyName))
         }
+        let storage = try installation.storageToRead()
+        let named = survey.schema >= FilesInUse.firstSchema ? try await FilesInUse(database).all() : nil
+        if !skipsMissingFiles { try await awaitCopies(store, node: identity.node.rawValue, in: storage) }
+        let (files, copiedCount) = try await copyFiles(of: storage, to: folder, after: earlier)
+        let missing = try await MissingFiles(database: database, node: identity.node.rawValue)
+            .stillInUse(named?.subtracting(files.compactMap(\.key?.description)) ?? [])
+        guard missing.isEmpty || skipsMissingFiles else {
+            throw CommandFailure(
+                .unavailable,
+                """
+                \(MissingFiles.describe(missing, of: named?.count ?? 0, in: installation.storagePlace)). \
+                \(MissingFiles.remedy) To back up the rest, add --skip-missing-files
+                """)
+        }
+        guard try await store.releaseFiles(), try await DatabaseInfo(database).schema == survey.schema else {
+            throw CommandFailure(.unavailable, "Postgres was unavailable or upgraded during the backup; try again")
+        }
+        let manifest = BackupManifest(
+            begunAt: begunAt, schema: survey.schema, postgres: survey.serverVersion, fileCount: files.count,
+            missingFileCount: named == nil ? nil : missing.count, cluster: identity.cluster.description,
+            encryption: folder.cipher?.header)
+        let small: [(BackupEntry.Part, [UInt8])] = [
+            (.manifest, manifest.json.encoded()), (.identity, identity.withoutDatabaseURL.encoded()),
+            (.configuration, Array(portableConfiguration.utf8)),
+        ]
+        parts += try small.map { try folder.add($1, named: $0.rawValue) }
+        try folder.finish(parts + files)
+        return (manifest, copiedCount)
     }
 
     /// A command that lacks the node's options would otherwise copy an empty directory and report success.
@@ -90,6 +120,7 @@ package struct Backup {
         var configuration = installation.configuration
         configuration.dataDirectory = NodeConfiguration().dataDirectory
         configuration.database.url = nil
+        configuration.backup.directory = nil
         configuration.storage = NodeConfiguration.Storage()
         configuration.storage.keepFreeBytes = installation.configuration.storage.keepFreeBytes
         return ConfigurationPrinter.file(configuration)
@@ -119,16 +150,27 @@ package struct Backup {
         }
     }
 
-    private func copyFiles(of storage: any ListedStorage, to folder: BackupFolder) async throws -> [BackupEntry] {
+    /// A key's content never changes, so an earlier backup's copy is as good as a new one.
+    private func copyFiles(of storage: any ListedStorage, to folder: BackupFolder, after earlier: BackupFolder?)
+        async throws -> ([BackupEntry], copiedCount: Int)
+    {
+        let known = Dictionary(uniqueKeysWithValues: ((try? earlier?.entries()) ?? []).map { ($0.name, $0) })
         var entries: [BackupEntry] = []
+        var copiedCount = 0
         try await storage.list { keys in
             for key in keys where key.segments[0] != ObjectKey.probeFolder {
+                try Task.checkCancellation()
+                if let earlier, let entry = known[BackupEntry.name(of: key)], try folder.link(entry, from: earlier) {
+                    entries.append(entry)
+                    continue
+                }
                 // A removal that began before the backup may still finish.
                 guard let object = try await storage.open(key, range: nil) else { continue }
                 entries.append(try await folder.add(object, at: key))
+                copiedCount += 1
             }
         }
-        return entries
+        return (entries, copiedCount)
     }
 }
 

@@ -12,6 +12,8 @@ package struct BackupEntry: Equatable {
     }
 
     static let listName = "SHA256SUMS"
+    /// The data key of the sealed secrets, so that a restore needs no master key.
+    static let keyName = "data.key"
     static let filesFolder = "files/"
     private static let digestLength = 64
 
@@ -20,6 +22,8 @@ package struct BackupEntry: Equatable {
     let digest: String
 
     var line: String { "\(digest)  \(name)\n" }
+
+    static func name(of key: ObjectKey) -> String { filesFolder + key.description }
 
     /// The key of an uploaded file; nil for the other parts.
     var key: ObjectKey? {
@@ -34,7 +38,9 @@ package struct BackupEntry: Equatable {
             let entry = BackupEntry(
                 name: String(decoding: line.dropFirst(digestLength + 2), as: UTF8.self),
                 digest: String(decoding: line.prefix(digestLength), as: UTF8.self))
-            guard Part(rawValue: entry.name) != nil || entry.key != nil, names.insert(entry.name).inserted else {
+            guard Part(rawValue: entry.name) != nil || entry.name == keyName || entry.key != nil,
+                names.insert(entry.name).inserted
+            else {
                 throw .damagedBackup("line \(entries.count + 1) of \(listName) is invalid")
             }
             entries.append(entry)

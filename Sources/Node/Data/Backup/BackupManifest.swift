@@ -1,10 +1,12 @@
 import FluxConfiguration
 import FluxCore
+import FluxSecurity
 import FluxStore
 
 /// The description of a backup, in its `backup.json`.
 package struct BackupManifest: Equatable {
-    static let format = 1
+    /// Format 2 is the encrypted one.
+    static let format = 2
 
     /// The version of Flux that made the backup.
     var version = FluxVersion.text
@@ -15,12 +17,16 @@ package struct BackupManifest: Equatable {
     package var fileCount: Int
     /// The files that the database names and the backup lacks; nil if the build that made it did not count them.
     package var missingFileCount: Int?
+    /// Nil if the build that made it did not say.
+    var cluster: String?
+    var encryption: BackupCipher.Header?
 
     package var json: JSON {
         [
-            "format": JSON(Self.format), "flux": .string(version), "begun_at": .string(begunAt.iso8601),
+            "format": JSON(encryption == nil ? 1 : 2), "flux": .string(version), "begun_at": .string(begunAt.iso8601),
             "schema": JSON(schema), "postgres": JSON(postgres), "files": JSON(fileCount),
             "missing_files": missingFileCount.map { JSON($0) } ?? .null,
+            "cluster": cluster.map(JSON.string) ?? .null, "encryption": encryption?.json ?? .null,
         ]
     }
 }
@@ -39,13 +45,27 @@ extension BackupManifest {
         guard schema <= Migration.all.count else { throw Self.newer("schema \(schema)", than: Migration.all.count) }
         self.init(
             version: version, begunAt: begunAt, schema: schema, postgres: postgres, fileCount: fileCount,
-            missingFileCount: json["missing_files"]?.intValue)
+            missingFileCount: json["missing_files"]?.intValue, cluster: json["cluster"]?.stringValue)
+        if format == 2 { encryption = try BackupCipher.Header(json["encryption"]) }
     }
 
     private static func newer(_ found: String, than known: Int) -> CommandFailure {
         CommandFailure(
             .configuration, "the backup is from a newer Flux (\(found); this one supports \(known)); upgrade Flux first"
         )
+    }
+}
+
+extension BackupCipher.Header {
+    fileprivate var json: JSON {
+        ["salt": .string(Hexadecimal.encode(salt)), "check": .string(Hexadecimal.encode(check))]
+    }
+
+    fileprivate init(_ json: JSON?) throws(CommandFailure) {
+        guard let salt = Hexadecimal.decode(json?["salt"]?.stringValue ?? ""), salt.count == BackupCipher.saltLength,
+            let check = Hexadecimal.decode(json?["check"]?.stringValue ?? "")
+        else { throw .damagedBackup("backup.json does not describe its encryption") }
+        self.init(salt: salt, check: check)
     }
 }
 

@@ -3,6 +3,7 @@ import FluxConfiguration
 import FluxSecurity
 import FluxStore
 import Foundation
+import NIOConcurrencyHelpers
 import NIOCore
 
 /// Puts a verified backup into a node that does not run. Every refusal comes before the first change.
@@ -53,12 +54,17 @@ package struct Restore {
         let survey = try await installation.withDatabase(at: url) { try await DatabaseInfo($0) }
         try admit(survey, isPrivate: server != nil)
         let programs = try DumpPrograms(url: url, serverVersion: survey.serverVersion)
-        try await copyFiles(spool: UploadSpool(directory: directory.file("uploads")))
-        let dump = folder.path(of: .database)
-        if let server { try await server.restore(dump) } else { try await programs.restore(dump) }
+        try await folder.withPlainFile(.database) { dump in
+            try await copyFiles(spool: UploadSpool(directory: directory.file("uploads")))
+            if let server { try await server.restore(dump) } else { try await programs.restore(dump) }
+        }
         return try await installation.withDatabase(at: url) { database in
             let store = BackupStore(database, schema: backup.manifest.schema)
             try await store.settle(node: identity.node.rawValue, configured: installation.configuration.sharedValues)
+            if let key = backup.dataKey {
+                try await SealingStore(database).replace(
+                    MasterKeys(installation.configuration, identity: identity).seal(key))
+            }
             if server == nil {
                 try await LeaseStore(database).raiseEveryEpoch()
                 try await store.analyse()
@@ -95,21 +101,20 @@ package struct Restore {
     private func copyFiles(spool: UploadSpool) async throws {
         let storage = try installation.storage()
         for key in backup.files {
-            let reader = FileReader(file: try FileHandle(forReadingFrom: URL(fileURLWithPath: folder.path(of: key))))
+            let reader = FileReader(file: NIOLockedValueBox(try folder.reader(of: BackupEntry.name(of: key))))
             try await storage.put(spool.collect(reader), at: key, contentType: "application/octet-stream")
         }
     }
 
     /// Reads a file of the backup. A `DirectoryStorage` would write into a backup, which may be read-only.
     private struct FileReader: ObjectReader {
-        let file: FileHandle
+        let file: NIOLockedValueBox<BackupFileReader>
 
         func next() throws(StorageError) -> ByteBuffer? {
             do {
-                guard let piece = try file.read(upToCount: 1 << 20), !piece.isEmpty else { return nil }
-                return ByteBuffer(bytes: piece)
+                return try file.withLockedValue { try $0.next() }.map { ByteBuffer(bytes: $0) }
             } catch {
-                throw .unavailable(error.localizedDescription)
+                throw .unavailable(CommandFailure(explaining: error).message)
             }
         }
     }

@@ -7,11 +7,14 @@ package struct NodeFounding: Sendable {
     let configuration: NodeConfiguration
     /// Whether a cluster that is there, of the database or of the data directory, is over.
     let isAnew: Bool
+    /// Whether sealed secrets are given up if their key is missing.
+    let losesSecrets: Bool
     let logger: Logger
 
-    package init(configuration: NodeConfiguration, isAnew: Bool, logger: Logger) {
+    package init(configuration: NodeConfiguration, isAnew: Bool, losesSecrets: Bool = false, logger: Logger) {
         self.configuration = configuration
         self.isAnew = isAnew
+        self.losesSecrets = losesSecrets
         self.logger = logger
     }
 
@@ -26,7 +29,7 @@ package struct NodeFounding: Sendable {
         let opened = try await NodeDatabase.open(
             configuration, file: IdentityFile(in: directory, logger: logger),
             address: configuration.clusterAdvertise ?? configuration.clusterListen, in: directory,
-            isAnew: isAnew, logger: logger)
+            isAnew: isAnew, losesSecrets: losesSecrets, logger: logger)
         try await withCleanup(
             { try await fill(opened.control, directory) }, cleanup: { await opened.close(logger: logger) })
         return opened.identity

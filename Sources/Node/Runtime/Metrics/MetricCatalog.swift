@@ -19,6 +19,10 @@ public enum MetricCatalog {
         MetricDefinition(
             "flux_gateway_slow_consumers_total", .counter, "Connections closed because their client did not read."),
         MetricDefinition(
+            "flux_backup_last_success_seconds", .gauge,
+            "Start of the cluster's last successful backup, in seconds since 1970; 0 if none."),
+        MetricDefinition("flux_backup_interval_seconds", .gauge, "The backup.interval of that backup."),
+        MetricDefinition(
             "flux_search_lag_seconds", .gauge, "How far the search index may be behind. Take the maximum of all nodes."),
         MetricDefinition("flux_lane_rows", .gauge, "Changes that wait for their commit, by lane."),
         MetricDefinition("flux_lane_bytes", .gauge, "Bytes of the changes that wait, by lane."),

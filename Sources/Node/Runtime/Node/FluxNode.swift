@@ -219,6 +219,10 @@ public final class FluxNode: Sendable {
     ) async throws {
         try await edge.accounts.refresh()
         do { try await edge.copier.register() } catch { throw CommandFailure(error) }
+        let sealing = NodeSealing(configuration: configuration, database: store.search, logger: logger)
+        let backups = BackupJobs(configuration: configuration, database: store.database, logger: logger)
+        await jobs.start([sealing.job(node: store.identity.node.rawValue)])
+        await jobs.start(backups.jobs)
         await jobs.start(edge.jobs + followAddresses(of: engine.media, card, in: directory))
         let server = try await RunningServer.start(named: "listen \(card.listen)", logger: quietLogger) { onListening in
             try edge.server(quietLogger: self.quietLogger, onListening: onListening)

@@ -21,9 +21,10 @@ package struct NodeDatabase: Sendable {
     /// - Parameters:
     ///   - address: where other nodes will reach this one.
     ///   - isAnew: a cluster that is there is over, and this node is the first of a new one.
+    ///   - losesSecrets: sealed secrets are given up if their key is missing.
     package static func open(
         _ configuration: NodeConfiguration, file: IdentityFile, address: Endpoint, in directory: DataDirectory,
-        isAnew: Bool = false, logger: Logger
+        isAnew: Bool = false, losesSecrets: Bool = false, logger: Logger
     ) async throws(CommandFailure) -> NodeDatabase {
         let known = try file.read()
         var server: PrivatePostgres?
@@ -43,10 +44,22 @@ package struct NodeDatabase: Sendable {
         do throws(CommandFailure) {
             let control = try await connect(url, logger: logger)
             do throws(CommandFailure) {
+                let sealing = NodeSealing(configuration: configuration, database: control, logger: logger)
+                try await requiringOwnership {
+                    try await ServerCheck(control).requireDurability()
+                    if !losesSecrets { try await sealing.check(known, isAnew: isAnew) }
+                    let applied = try await Migrator().migrate(control, logger: logger)
+                    if !applied.isEmpty {
+                        logger.notice("schema brought up to date", metadata: ["migrations": "\(applied)"])
+                    }
+                }
                 let check = MembershipCheck(
                     configuration: configuration, address: address, file: file, store: ClusterStore(control),
                     logger: logger)
                 let identity = isAnew ? try await check.beginAnew(known) : try await check.establish(known)
+                try await CommandFailure.explaining {
+                    try await sealing.unlock(as: identity, losesSecrets: losesSecrets)
+                }
                 return NodeDatabase(server: server, url: url, control: control, identity: identity)
             } catch {
                 await control.close()
@@ -66,22 +79,20 @@ package struct NodeDatabase: Sendable {
         do throws(StoreError) {
             // Problems with the database are reported before anything is created in it.
             try await DatabaseInspection(url: url, logger: logger).run()
-            let control = try Database(configuration: settings, logger: logger)
-            do throws(StoreError) {
-                try await ServerCheck(control).requireDurability()
-                let applied = try await Migrator().migrate(control, logger: logger)
-                if !applied.isEmpty {
-                    logger.notice("schema brought up to date", metadata: ["migrations": "\(applied)"])
-                }
-                return control
-            } catch {
-                await control.close()
-                guard case .refused("42501", let message) = error else { throw error }
-                throw StoreError.unusable(
-                    "the database's user lacks a privilege: \(message); it must own Flux's tables")
-            }
+            return try Database(configuration: settings, logger: logger)
         } catch {
             throw CommandFailure(error)
+        }
+    }
+
+    private static func requiringOwnership(_ work: () async throws -> Void) async throws(CommandFailure) {
+        do {
+            try await work()
+        } catch StoreError.refused("42501", let message) {
+            throw CommandFailure(
+                .configuration, "the database's user lacks a privilege: \(message); it must own Flux's tables")
+        } catch {
+            throw CommandFailure(explaining: error)
         }
     }
 

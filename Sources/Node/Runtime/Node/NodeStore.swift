@@ -53,12 +53,15 @@ struct NodeStore: Sendable {
         let registration = try await LeaseStore(opened.control).register(
             node: opened.identity.node.rawValue, name: opened.identity.name, lanes: configuration.database.lanes,
             at: .now())
-        let settings = DatabaseConfiguration(
+        try await SealingStore(opened.control).announce(registration.identity)
+        var settings = DatabaseConfiguration(
             url: opened.url, applicationName: registration.identity.applicationName("query"),
             connections: configuration.database.connections)
-        let leases = DatabaseConfiguration(
+        settings.sealer = opened.control.sealer
+        var leases = DatabaseConfiguration(
             url: opened.url, applicationName: registration.identity.applicationName("leases"),
             connections: leaseConnections)
+        leases.sealer = settings.sealer
         var search = settings
         search.connections = 2
         search.waitingLimit = 256

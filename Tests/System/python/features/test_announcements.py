@@ -116,7 +116,8 @@ def test_who_gets_no_copy(cluster, press):
     assert list(map(press.texts, (press.feed, late, left, tidy))) == [["first, edited", "second"], ["second"], ["first, edited"], ["second"]]
     assert until(lambda: found(fan, f"/guilds/{press.fan_guild}", "edited")) == ["first, edited"] * 2
     assert download(first.attachments[0]["url"]) == b"a", "the file went with a copy"
-    token = sql(cluster, f"SELECT token FROM webhooks WHERE id = {hook}")
+    token = "t" * 68
+    sql(cluster, f"UPDATE webhooks SET token = '{token}' WHERE id = {hook}")
     assert Client(fan.url).refusal("POST", f"/webhooks/{hook}/{token}", {"content": "forged"}) == (401, 50027)
 
     rule = f"/channels/{press.news}/permissions/{press.guild}"

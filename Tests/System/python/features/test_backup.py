@@ -112,7 +112,7 @@ def test_files_that_the_storage_lacks_are_reported(tmp_path, capfd):
     ("files/attachments/*/*/*", lambda old: old + b"x", "checksum"),
     ("identity.json", None, "missing"),
     ("backup.json", None, "not a Flux backup"),
-    ("backup.json", lambda old: old.replace(b'"format":1', b'"format":2'), "newer"),
+    ("backup.json", lambda old: old.replace(b'"format":1', b'"format":3'), "newer"),
     ("backup.json", lambda old: old.replace(b'"schema":', b'"schema":9'), "newer"),
     ("SHA256SUMS", lambda old: b"".join(old.splitlines(True)[:-1]), "lists"),
     ("SHA256SUMS", lambda old: old.replace(b"files/", b"files/../"), "invalid"),

@@ -59,6 +59,9 @@ def test_messages_files_replies_edits_and_deletions_go_both_ways(target, discord
     owner.delete(f"/channels/{talk}/messages/{copy['id']}")
     until(lambda: bridged.here() == bridged.there() == ["a reply"])
 
+    tokens = sql(target, "SELECT token FROM bridges UNION SELECT webhook_token FROM bridged_channels").split()
+    assert len(tokens) >= 2 and all(token.startswith("sealed1:") for token in tokens)
+
     # A ban here keeps somebody's messages out.
     owner.put(f"{bridged.place}/bans/{bob['id']}", {})
     discord.add_message(talk, bob, "banned")

@@ -127,6 +127,7 @@ def test_a_cancelled_move_leaves_no_messages_and_no_token(target, discord):
     owner.post("/moves", {"token": discord.token, "guild_id": discord.id})
     rows = f"SELECT count(*) FROM messages WHERE channel_id = {talk}"
     until(lambda: sql(target, rows) == "100")
+    assert sql(target, f"SELECT token FROM moves WHERE guild_id = {discord.id}").startswith("sealed1:")
     assert newcomer(target).refusal("DELETE", f"/moves/{discord.id}")[0] == 404
     owner.delete(f"/moves/{discord.id}")
     until(lambda: sql(target, f"SELECT count(*) FROM moves WHERE guild_id = {discord.id}") == "0")

@@ -17,7 +17,7 @@ public struct Applications: Sendable {
             Statement(
                 Queries.insert,
                 Self.parameters(application) + [
-                    .timestamp(application.createdAt), application.signingKey.map(SQLValue.bytes) ?? .null,
+                    .timestamp(application.createdAt), .secret(application.signingKey, in: .applicationKey),
                     .textArray(application.redirectURIs), .bool(application.isPublicClient),
                 ]),
         ])
@@ -44,7 +44,8 @@ public struct Applications: Sendable {
 
     /// Gives an application a pair of keys, unless it has one.
     public func setKeys(signing: [UInt8], verify: String, of id: ApplicationID) async throws(StoreError) {
-        try await database.run(Statement(Queries.setKeys, [.id(id), .bytes(signing), .text(verify)]))
+        try await database.run(
+            Statement(Queries.setKeys, [.id(id), .secret(signing, in: .applicationKey), .text(verify)]))
     }
 
     /// Removes an application, its token and its grants. Its bot user stays, because messages name it.
@@ -101,7 +102,7 @@ public struct Applications: Sendable {
             id: try row.id(0), name: try row.text(3), description: try row.text(4), icon: try row.optionalText(5),
             ownerID: try row.id(1), isPublic: try row.bool(2), verifyKey: try row.text(6),
             interactionsEndpointURL: try row.optionalText(7), createdAt: try row.timestamp(8))
-        application.signingKey = try row.optionalBytes(9)
+        application.signingKey = try row.optionalSecretBytes(9, of: .applicationKey)
         application.redirectURIs = try row.texts(10)
         application.isPublicClient = try row.bool(11)
         application.secretHash = try row.optionalBytes(12)

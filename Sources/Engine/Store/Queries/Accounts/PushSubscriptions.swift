@@ -43,21 +43,27 @@ public struct PushSubscriptions: Sendable {
 
     /// The server's private key. The first proposal becomes it.
     public func serverKey(proposing pem: String) async throws(StoreError) -> String {
-        try await database.run(Statement(Queries.key, [.text(pem)])).first?.text(0) ?? pem
+        try await database.run(Statement(Queries.key, [.secret(pem, in: .pushKey)])).first?.secretText(0, of: .pushKey)
+            ?? pem
     }
 
     /// Sets a login's subscription. Another login loses the same endpoint, because the device has changed hands.
     public func set(_ subscription: PushSubscription, of login: LoginID, _ user: UserID) async throws(StoreError) {
-        let owner: [SQLValue] = [.id(login), .id(user), .text(subscription.endpoint)]
+        let owner: [SQLValue] = [.id(login), .id(user)]
+        let device: [SQLValue] = [
+            .secret(subscription.endpoint, in: .pushEndpoint), .bytes(subscription.publicKey),
+            .secret(subscription.authSecret, in: .pushSecret),
+        ]
         try await database.transaction([
-            Statement(Queries.turn, [.id(user)]), Statement(Queries.makeRoom, owner),
-            Statement(Queries.insert, owner + [.bytes(subscription.publicKey), .bytes(subscription.authSecret)]),
+            Statement(Queries.turn, [.id(user)]),
+            Statement(Queries.makeRoom, owner + [.storedForms(of: subscription.endpoint, in: .pushEndpoint)]),
+            Statement(Queries.insert, owner + device),
         ])
     }
 
     /// Removes a login's subscription; with an endpoint, only if it is still that one.
     public func remove(of login: LoginID, endpoint: String? = nil) async throws(StoreError) {
-        try await database.run(Statement(Queries.remove, [.id(login), .text(endpoint)]))
+        try await database.run(Statement(Queries.remove, [.id(login), .storedForms(of: endpoint, in: .pushEndpoint)]))
     }
 
     /// A login's subscription; nil if the login has ended, or if its person has read the message.
@@ -66,7 +72,9 @@ public struct PushSubscriptions: Sendable {
     ) async throws(StoreError) -> PushSubscription? {
         guard let row = try await database.run(Statement(Queries.find, [.id(login), .id(channel), .id(message)])).first
         else { return nil }
-        return PushSubscription(endpoint: try row.text(0), publicKey: try row.bytes(1), authSecret: try row.bytes(2))
+        return PushSubscription(
+            endpoint: try row.secretText(0, of: .pushEndpoint), publicKey: try row.bytes(1),
+            authSecret: try row.secretBytes(2, of: .pushSecret))
     }
 
     /// The subscribed people whom these messages call, but for authors, those who have blocked them, and recipients of
@@ -96,17 +104,17 @@ public struct PushSubscriptions: Sendable {
         static let makeRoom = PreparedQuery(
             "push.makeRoom",
             """
-            DELETE FROM push_subscriptions WHERE login_id = $1 OR endpoint = $3 OR login_id = ANY (ARRAY(
+            DELETE FROM push_subscriptions WHERE login_id = $1 OR endpoint = ANY ($3) OR login_id = ANY (ARRAY(
                 SELECT login_id FROM push_subscriptions WHERE user_id = $2 AND login_id <> $1
                 ORDER BY created_at DESC OFFSET \(limit - 1)))
-            """, [.int8, .int8, .text])
+            """, [.int8, .int8, .textArray])
         static let insert = PreparedQuery(
             "push.insert",
             "INSERT INTO push_subscriptions SELECT id, $2, $3, $4, $5 FROM logins WHERE id = $1 ON CONFLICT DO NOTHING",
             [.int8, .int8, .text, .bytea, .bytea])
         static let remove = PreparedQuery(
-            "push.remove", "DELETE FROM push_subscriptions WHERE login_id = $1 AND ($2 IS NULL OR endpoint = $2)",
-            [.int8, .text])
+            "push.remove", "DELETE FROM push_subscriptions WHERE login_id = $1 AND ($2 IS NULL OR endpoint = ANY ($2))",
+            [.int8, .textArray])
         static let find = PreparedQuery(
             "push.find",
             """

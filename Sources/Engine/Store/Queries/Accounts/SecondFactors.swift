@@ -13,7 +13,8 @@ public struct SecondFactors: Sendable {
     /// Gives a person a second factor. False if they have one.
     public func add(secret: [UInt8], step: Int64, codes: [[UInt8]], of userID: UserID) async throws(StoreError) -> Bool
     {
-        try await changes(Queries.add, [.id(userID), .bytes(secret), .int(step), .bytesArray(codes)])
+        try await changes(
+            Queries.add, [.id(userID), .secret(secret, in: .secondFactor), .int(step), .bytesArray(codes)])
     }
 
     /// Takes the second factor away, if there is one.
@@ -23,7 +24,7 @@ public struct SecondFactors: Sendable {
 
     /// Counts a try and returns the secret. Nil without a second factor, and during a pause.
     public func beginTry(of userID: UserID) async throws(StoreError) -> [UInt8]? {
-        try await database.run(Statement(Queries.beginTry, [.id(userID)])).first?.bytes(0)
+        try await database.run(Statement(Queries.beginTry, [.id(userID)])).first?.secretBytes(0, of: .secondFactor)
     }
 
     /// Spends a time step. False if it or a later one is spent.

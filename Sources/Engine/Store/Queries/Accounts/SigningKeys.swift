@@ -1,6 +1,6 @@
 import FluxCore
 
-/// A key that signs access tokens, as it lies in the store: raw, because the store knows no cryptography.
+/// A key that signs access tokens, as raw bytes, because the store knows no cryptography.
 public struct StoredSigningKey: Sendable, Equatable {
     public var keyID: String
     public var privateKey: [UInt8]
@@ -31,7 +31,8 @@ public struct SigningKeys: Sendable {
         for row in try await database.run(Statement(Queries.inUse, [.timestamp(now)])) {
             keys.append(
                 StoredSigningKey(
-                    keyID: try row.text(0), privateKey: try row.bytes(1), createdAt: try row.timestamp(2),
+                    keyID: try row.text(0), privateKey: try row.secretBytes(1, of: .signingKey),
+                    createdAt: try row.timestamp(2),
                     signsFrom: try row.timestamp(3), checksUntil: try row.timestamp(4)))
         }
         return keys
@@ -43,7 +44,8 @@ public struct SigningKeys: Sendable {
             Statement(
                 Queries.insert,
                 [
-                    .text(key.keyID), .bytes(key.privateKey), .timestamp(key.createdAt), .timestamp(key.signsFrom),
+                    .text(key.keyID), .secret(key.privateKey, in: .signingKey), .timestamp(key.createdAt),
+                    .timestamp(key.signsFrom),
                     .timestamp(key.checksUntil),
                 ]))
     }

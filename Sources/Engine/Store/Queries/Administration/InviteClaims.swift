@@ -6,26 +6,27 @@ public struct InviteClaims: Sendable {
 
     /// Claims one use. False if the invite is unknown, spent or paused, or if its inviter is locked.
     public func claim(_ code: String) async throws(StoreError) -> Bool {
-        try await database.run(Statement(Self.claim, [.text(code)])).first != nil
+        try await database.run(Statement(Self.claim, [.storedForms(of: code, in: .inviteCode)])).first != nil
     }
 
     /// Gives a use back, after a registration that was refused.
     public func release(_ code: String) async throws(StoreError) {
-        try await database.run(Statement(Self.release, [.text(code)]))
+        try await database.run(Statement(Self.release, [.storedForms(of: code, in: .inviteCode)]))
     }
 
     private static let claim = PreparedQuery(
         "inviteClaims.claim",
         """
         UPDATE invites i SET claimed_uses = greatest(i.claimed_uses, i.uses) + 1 FROM guilds g
-        WHERE i.code = $1 AND g.id = i.guild_id AND g.deleted_at IS NULL AND 'INVITES_DISABLED' <> ALL (g.features)
+        WHERE i.code = ANY ($1) AND g.id = i.guild_id AND g.deleted_at IS NULL AND 'INVITES_DISABLED' <> ALL (g.features)
             AND (i.expires_at IS NULL OR i.expires_at > now())
             AND (i.max_uses = 0 OR greatest(i.claimed_uses, i.uses) < i.max_uses)
             AND NOT EXISTS (SELECT FROM account_locks l WHERE l.user_id = i.inviter_id)
             AND NOT EXISTS (SELECT FROM guild_safety s WHERE s.guild_id = g.id AND s.body ->> 'lockdown_from' IS NOT NULL)
         RETURNING i.code
-        """, [.text])
+        """, [.textArray])
 
     private static let release = PreparedQuery(
-        "inviteClaims.release", "UPDATE invites SET claimed_uses = claimed_uses - 1 WHERE code = $1", [.text])
+        "inviteClaims.release", "UPDATE invites SET claimed_uses = claimed_uses - 1 WHERE code = ANY ($1)", [.textArray]
+    )
 }

@@ -3,11 +3,14 @@ import FluxCore
 extension Statement {
     /// Written in the mutation that carries the command out.
     public static func insertPerformedCommand(_ command: PerformedCommand) -> Statement {
-        Statement(
+        let body = command.body
+        let hasSecret = SealedColumn.secretFields.contains { body.firstRange(of: $0.utf8) != nil }
+        return Statement(
             Queries.insert,
             [
                 .id(command.targetKey), .int(Int64(bitPattern: command.idempotencyKey)),
-                .timestamp(command.performedAt), .int(command.status), .bytes(command.body),
+                .timestamp(command.performedAt), .int(command.status),
+                hasSecret ? .secret(body, in: .reply) : .bytes(body),
             ])
     }
 

@@ -13,7 +13,7 @@ public struct PerformedCommands: Sendable {
         guard let row = rows.first else { return nil }
         return PerformedCommand(
             targetKey: targetKey, idempotencyKey: idempotencyKey, performedAt: try row.timestamp(0),
-            status: try row.integer(1), body: try row.bytes(2))
+            status: try row.integer(1), body: try row.secretBytes(2, of: .reply))
     }
 
     enum Queries {

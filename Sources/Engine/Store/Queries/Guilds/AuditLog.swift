@@ -19,7 +19,9 @@ public struct AuditLog: Sendable {
         var entries: [JSON] = []
         let filters: [SQLValue] = [.id(userID), .int(action), .int(limit), .text(targetID?.description)]
         for row in try await database.run(Statement(query, range + filters)) {
-            guard let entry = try? JSON.parse(row.json(0)) else { throw .corrupt("audit entry") }
+            guard let entry = try? JSON.parse(row.secretBytes(0, of: .auditEntry)) else {
+                throw .corrupt("audit entry")
+            }
             entries.append(entry)
         }
         return entries
@@ -71,7 +73,8 @@ extension Statement {
             AuditLog.Queries.insert,
             [
                 .id(entry.guildID), .id(entry.id), .id(entry.userID), .int(entry.action.rawValue),
-                .json(entry.encoded()),
+                SealedColumn.inviteActions.contains(Int(entry.action.rawValue))
+                    ? .secret(entry.encoded(), in: .auditEntry) : .json(entry.encoded()),
             ])
     }
 }

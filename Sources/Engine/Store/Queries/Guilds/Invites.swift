@@ -11,7 +11,8 @@ public struct Invites: Sendable {
 
     /// The invite of a code, spent or not, unless its guild is gone.
     public func find(_ code: String) async throws(StoreError) -> Invite? {
-        guard let row = try await database.run(Statement(Queries.find, [.text(code)])).first else { return nil }
+        guard let row = try await database.run(Statement(Queries.find, [.storedForms(of: code, in: .inviteCode)])).first
+        else { return nil }
         return try Self.read(row)
     }
 
@@ -26,7 +27,8 @@ public struct Invites: Sendable {
 
     private static func read(_ row: Row) throws(StoreError) -> Invite {
         Invite(
-            code: try row.text(0), guildID: try row.id(1), channelID: try row.id(2), inviterID: try row.optionalID(3),
+            code: try row.secretText(0, of: .inviteCode), guildID: try row.id(1), channelID: try row.id(2),
+            inviterID: try row.optionalID(3),
             uses: try row.integer(4), maxUses: try row.integer(5), maxAge: try row.integer(6),
             temporary: try row.bool(7), createdAt: try row.timestamp(8))
     }
@@ -40,8 +42,8 @@ public struct Invites: Sendable {
             "invites.find",
             """
             SELECT \(columns) FROM invites i JOIN guilds g ON g.id = i.guild_id AND g.deleted_at IS NULL
-            WHERE i.code = $1
-            """, [.text])
+            WHERE i.code = ANY ($1)
+            """, [.textArray])
 
         static let list = PreparedQuery(
             "invites.list",

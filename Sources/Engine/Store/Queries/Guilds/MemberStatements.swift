@@ -34,7 +34,8 @@ extension Statement {
         Statement(
             Queries.insertInvite,
             [
-                .text(invite.code), .id(invite.guildID), .id(invite.channelID), .id(invite.inviterID),
+                .secret(invite.code, in: .inviteCode), .id(invite.guildID), .id(invite.channelID),
+                .id(invite.inviterID),
                 .int(invite.maxAge), .int(invite.maxUses), .int(invite.uses), .bool(invite.temporary),
                 .timestamp(invite.createdAt), .timestamp(invite.expiresAt),
             ])
@@ -42,12 +43,12 @@ extension Statement {
 
     /// Somebody came in by an invite. Whether it still lets people in is the guild's to know.
     public static func useInvite(_ code: String) -> Statement {
-        Statement(Queries.useInvite, [.text(code)])
+        Statement(Queries.useInvite, [.storedForms(of: code, in: .inviteCode)])
     }
 
     /// An invite is withdrawn.
     public static func deleteInvite(_ code: String) -> Statement {
-        Statement(Queries.deleteInvite, [.text(code)])
+        Statement(Queries.deleteInvite, [.storedForms(of: code, in: .inviteCode)])
     }
 
     private static func memberParameters(_ member: Member) -> [SQLValue] {
@@ -114,8 +115,9 @@ extension Statement {
             """, [.text, .int8, .int8, .int8, .int4, .int4, .int4, .bool, .timestamptz, .timestamptz])
 
         static let useInvite = PreparedQuery(
-            "invites.use", "UPDATE invites SET uses = uses + 1 WHERE code = $1", [.text])
+            "invites.use", "UPDATE invites SET uses = uses + 1 WHERE code = ANY ($1)", [.textArray])
 
-        static let deleteInvite = PreparedQuery("invites.delete", "DELETE FROM invites WHERE code = $1", [.text])
+        static let deleteInvite = PreparedQuery(
+            "invites.delete", "DELETE FROM invites WHERE code = ANY ($1)", [.textArray])
     }
 }

@@ -40,13 +40,14 @@ package struct Bridges: Sendable {
         let answers = try await database.transaction([head, Statement(Queries.channels, [guild])])
         guard let row = answers[0].first else { return nil }
         let channels = try answers[1].map { row throws(StoreError) in
-            let (id, token) = (try row.optionalID(5), try row.optionalText(6))
+            let (id, token) = (try row.optionalID(5), try row.optionalSecretText(6, of: .bridgeWebhook))
             return BridgedChannel(
                 id: try row.id(0), start: MessageID(try row.integer(1)), remoteCursor: MessageID(try row.integer(2)),
                 localSeq: try row.int(3), pending: try row.optionalID(4), webhook: id.map { ($0, token ?? "") },
                 error: try row.optionalText(7))
         }
-        return Bridge(token: try row.text(0), error: try row.optionalText(1), channels: channels)
+        return Bridge(
+            token: try row.secretText(0, of: .bridgeToken), error: try row.optionalText(1), channels: channels)
     }
 
     /// Sets the token and the channels. A new channel begins at its heads, and the others go on.
@@ -55,7 +56,8 @@ package struct Bridges: Sendable {
     {
         let ids = SQLValue.ids(channels.map(\.id))
         try await database.transaction([
-            Statement(Queries.put, [guild, .int(run), .text(token)]), Statement(Queries.dropOthers, [guild, ids]),
+            Statement(Queries.put, [guild, .int(run), .secret(token, in: .bridgeToken)]),
+            Statement(Queries.dropOthers, [guild, ids]),
             Statement(
                 Queries.add, [guild, ids, .ids(channels.map(\.remoteHead)), .intArray(channels.map(\.localHead))]),
         ])
@@ -72,7 +74,8 @@ package struct Bridges: Sendable {
             [
                 guild, .int(run), .id(channel.id), .id(channel.remoteCursor), .int(channel.localSeq),
                 .id(channel.pending),
-                .id(channel.webhook?.id), .text(channel.webhook?.token), .text(channel.error), .id(sent?.remote),
+                .id(channel.webhook?.id), .secret(channel.webhook?.token, in: .bridgeWebhook), .text(channel.error),
+                .id(sent?.remote),
                 .id(sent?.local),
             ])
         guard try await database.run(state).first != nil else { throw .fenced }

@@ -52,7 +52,7 @@ package struct Moves: Sendable {
             }
             return Move(
                 guild: try row.id(0), user: try row.id(1), state: state, name: try row.text(3),
-                token: try row.optionalText(4), readsReactors: try row.bool(5),
+                token: try row.optionalSecretText(4, of: .moveToken), readsReactors: try row.bool(5),
                 channels: try row.isNull(6) ? nil : try row.ids(6), progress: progress)
         }
     }
@@ -63,7 +63,8 @@ package struct Moves: Sendable {
         channels: [ChannelID]?
     ) async throws(StoreError) -> Bool {
         let values: [SQLValue] = [
-            .id(guild), .id(user), .int(Int64.random(in: 1 ... .max)), .bool(readsReactors), .text(name), .text(token),
+            .id(guild), .id(user), .int(Int64.random(in: 1 ... .max)), .bool(readsReactors), .text(name),
+            .secret(token, in: .moveToken),
             channels.map { .ids($0) } ?? .null,
         ]
         return try await database.run(Statement(Queries.start, values)).affectedCount > 0

@@ -18,7 +18,8 @@ package struct PublicContent: Sendable {
         guard let row = try await database.run(Statement(Queries.channel, [.id(id)])).first else { return nil }
         var channel = PublicChannel(
             id: id, isForum: try row.bool(0), name: try row.text(1), topic: try row.optionalText(2),
-            afterID: try row.id(3), publishedAt: try row.timestamp(4), inviteCode: try row.optionalText(5),
+            afterID: try row.id(3), publishedAt: try row.timestamp(4),
+            inviteCode: try row.optionalSecretText(5, of: .inviteCode),
             guildID: try row.id(6), guildName: try row.text(7), guildIcon: try row.optionalText(8),
             locale: try row.text(9))
         let forum = try row.optionalJSON(10).flatMap { try? JSON.parse($0) }

@@ -8,7 +8,7 @@ extension Statement {
             putPublication,
             [
                 .id(channelID), .timestamp(publication.publishedAt), .bool(publication.includesPast),
-                .text(publication.inviteCode),
+                .secret(publication.inviteCode, in: .publishedInvite),
             ])
     }
 
@@ -41,7 +41,8 @@ enum PublicationRow {
             let id = try row.id(0)
             guard let index = channels.firstIndex(where: { $0.id == id }) else { continue }
             channels[index].publication = Publication(
-                publishedAt: try row.timestamp(1), includesPast: try row.bool(2), inviteCode: try row.optionalText(3))
+                publishedAt: try row.timestamp(1), includesPast: try row.bool(2),
+                inviteCode: try row.optionalSecretText(3, of: .publishedInvite))
         }
     }
 }

@@ -43,7 +43,8 @@ public struct Webhooks: Sendable {
             var webhook = Webhook(
                 id: try row.id(0), guildID: try row.id(1), channelID: try row.id(2),
                 creator: try UserRow.read(row, from: 8),
-                face: WebhookProfile(name: try row.text(3), avatar: try row.optionalText(4)), token: try row.text(5))
+                face: WebhookProfile(name: try row.text(3), avatar: try row.optionalText(4)),
+                token: try row.secretText(5, of: .webhookToken))
             webhook.grantedTo = try row.optionalID(6)
             webhook.sourceChannelID = try row.optionalID(7)
             return webhook
@@ -99,7 +100,8 @@ extension Statement {
             Webhooks.Queries.insert,
             [
                 .id(webhook.id), .id(webhook.guildID), .id(webhook.channelID), .id(webhook.creator.id),
-                .text(webhook.face.name), .text(webhook.face.avatar), .text(webhook.token), .id(webhook.grantedTo),
+                .text(webhook.face.name), .text(webhook.face.avatar), .secret(webhook.token, in: .webhookToken),
+                .id(webhook.grantedTo),
                 .id(webhook.sourceChannelID),
             ])
     }

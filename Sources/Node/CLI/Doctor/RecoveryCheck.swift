@@ -1,0 +1,54 @@
+import FluxConfiguration
+import FluxCore
+import FluxStore
+
+/// Checks that a recent backup exists, that the secrets are sealed, and that this node has their key.
+struct RecoveryCheck {
+    let configuration: NodeConfiguration
+    let identity: MemberIdentity
+    let database: Database
+
+    func run() async throws -> [Finding] { [try await lastBackup(), try await secrets()] }
+
+    private func lastBackup() async throws -> Finding {
+        let (check, now) = ("last backup", Timestamp.now())
+        let isScheduled = configuration.backup.directory != nil
+        let remedy =
+            isScheduled
+            ? "Look for the job backup.make in the node's log, or run `flux backup`."
+            : "Set backup.directory for scheduled backups, or run `flux backup DIRECTORY`."
+        guard let last = try await LastBackup.read(from: database) else {
+            let isNew = try await LastBackup.firstNeeded(in: database) ?? now > now.adding(seconds: -86_400)
+            return isNew && !isScheduled
+                ? Finding(check, .ok, "none yet, on the server's first day; backup.directory schedules them")
+                : Finding(check, .warning, "none is recorded", remedy: remedy)
+        }
+        let text = "\(last.begunAt.iso8601.prefix(16).replacing("T", with: " ")) UTC, in \(last.place)"
+        if last.begunAt.adding(seconds: 2 * last.intervalSeconds) < now {
+            return Finding(check, .warning, text + "; the next is overdue", remedy: remedy)
+        }
+        guard last.missingFileCount > 0 else { return Finding(check, .ok, text) }
+        return Finding(
+            check, .warning, text + ", without \(last.missingFileCount) files",
+            remedy: "Bring the files back, and back up again.")
+    }
+
+    private func secrets() async throws -> Finding {
+        let store = SealingStore(database)
+        guard let state = try await store.state() else {
+            return Finding("secrets", .warning, "not sealed yet", remedy: "Restart the node with this version.")
+        }
+        do {
+            _ = try MasterKeys(configuration, identity: identity).open(state.key)
+        } catch {
+            return Finding("secrets", failed: error, remedy: "The node cannot start without the key.")
+        }
+        if state.isOn {
+            return Finding("secrets", .ok, "sealed under \(state.key.isConfigured ? "secrets.key" : "identity.json")")
+        }
+        return Finding(
+            "secrets", .warning,
+            "not sealed yet; older nodes: \(try await store.awaitedNodes().joined(separator: ", "))",
+            remedy: "Upgrade or remove them.")
+    }
+}

@@ -1,0 +1,68 @@
+import FluxConfiguration
+import FluxCore
+import Foundation
+
+/// A directory of one server's backups, each named by its time. Whatever else lies there is left alone.
+package struct BackupSeries {
+    private let path: String
+    private let backup: Backup
+    private let cluster: String
+
+    private var settings: BackupSettings { backup.installation.configuration.backup }
+
+    package init(_ path: String, of backup: Backup) throws {
+        self.path = URL(fileURLWithPath: path).path
+        self.backup = backup
+        cluster = try backup.installation.requireIdentity().cluster.description
+    }
+
+    package var isDue: Bool { settings.isDue(at: .now(), after: members().map(\.manifest.begunAt)) }
+
+    /// Adds a backup that shares its files with the last one. Only after that has succeeded are the oldest deleted.
+    package func add() async throws -> Backup.Outcome {
+        // Not its parents: they may be a disk that is not mounted.
+        guard mkdir(path, 0o700) == 0 || errno == EEXIST else { throw CommandFailure.cannotCreate(path) }
+        let owner = ServiceUser(owning: path)
+        let lock = open(path + "/.lock", O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0o600)
+        guard lock >= 0 else { throw CommandFailure.cannotCreate(path + "/.lock") }
+        defer { close(lock) }
+        owner?.take(descriptor: lock)
+        guard flock(lock, LOCK_EX | LOCK_NB) == 0 else { throw Backup.busy }
+        for name in Self.names(in: path, suffix: Backup.draftSuffix) {
+            try? FileManager.default.removeItem(atPath: "\(path)/\(name)")
+        }
+        if FileManager.default.fileExists(atPath: newPath) { try await Task.sleep(for: .seconds(1)) }
+        let earlier = members()
+        let made = try await backup.write(to: newPath, after: earlier.last?.folder)
+        try owner?.take(made.path)
+        for index in Self.expired(earlier.map(\.manifest) + [made.manifest], keep: settings.keep) {
+            // Renamed first, so that half a backup never looks like one.
+            let old = earlier[index].folder.path
+            try FileManager.default.moveItem(atPath: old, toPath: old + Backup.draftSuffix)
+            try FileManager.default.removeItem(atPath: old + Backup.draftSuffix)
+        }
+        return made
+    }
+
+    /// The positions of the backups to delete, among all from the oldest on. The last one that has every file always stays.
+    static func expired(_ manifests: [BackupManifest], keep: Int) -> [Int] {
+        let complete = manifests.lastIndex { $0.missingFileCount ?? 0 == 0 }
+        return manifests.indices.dropLast(keep).filter { $0 != complete }
+    }
+
+    /// The names like `flux-2030-01-31T030000Z`, the oldest first.
+    static func names(in path: String, suffix: String = "") -> [String] {
+        let all = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
+        return all.filter { String($0.map { $0.isNumber ? "0" : $0 }) == "flux-0000-00-00T000000Z" + suffix }.sorted()
+    }
+
+    private var newPath: String { "\(path)/flux-\(Timestamp.now().iso8601.prefix(19).filter { $0 != ":" })Z" }
+
+    private func members() -> [(folder: BackupFolder, manifest: BackupManifest)] {
+        Self.names(in: path).compactMap { name in
+            let folder = BackupFolder("\(path)/\(name)")
+            guard let manifest = try? folder.manifest(), manifest.cluster == cluster else { return nil }
+            return (folder, manifest)
+        }
+    }
+}

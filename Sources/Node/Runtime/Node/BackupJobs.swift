@@ -1,0 +1,71 @@
+import Dispatch
+import FluxAPI
+import FluxConfiguration
+import FluxCore
+import FluxData
+import FluxStore
+import Logging
+import Metrics
+import NIOConcurrencyHelpers
+
+/// Makes a node's scheduled backups, and shows the cluster's last one in the metrics.
+struct BackupJobs: Sendable {
+    /// A dump is too much work to retry every minute.
+    private static let retryDelay = Duration.seconds(1_800)
+
+    let configuration: NodeConfiguration
+    let database: Database
+    let logger: Logger
+
+    var jobs: [Job] {
+        let observing = Job("backup.observe", every: .seconds(60)) { try await observe() }
+        guard let directory = configuration.backup.directory else { return [observing] }
+        let failed = NIOLockedValueBox<(error: CommandFailure, retryAt: ContinuousClock.Instant)?>(nil)
+        let executor = BlockingExecutor()
+        let making = Job("backup.make", every: .seconds(30)) {
+            if let last = failed.withLockedValue({ $0 }), .now < last.retryAt { throw last.error }
+            do {
+                try await withTaskExecutorPreference(executor) { try await makeIfDue(in: directory) }
+            } catch {
+                let failure = CommandFailure(explaining: error)
+                failed.withLockedValue { $0 = (failure, .now + min(Self.retryDelay, configuration.backup.interval)) }
+                throw failure
+            }
+        }
+        return [observing, making]
+    }
+
+    private func makeIfDue(in directory: String) async throws {
+        let backup = Backup(installation: Installation(configuration: configuration), skipsMissingFiles: false)
+        let series = try BackupSeries(directory, of: backup)
+        guard series.isDue else { return }
+        do {
+            let made = try await series.add()
+            logger.notice(
+                "made a backup",
+                metadata: [
+                    "path": "\(made.path)", "files": "\(made.manifest.fileCount)", "copied": "\(made.copiedCount)",
+                ])
+            try await observe()
+        } catch let failure as CommandFailure where failure.message == Backup.busy.message {
+            // Nodes with the same schedule take turns.
+        }
+    }
+
+    private func observe() async throws {
+        let last = try await LastBackup.read(from: database)
+        Gauge(label: "flux_backup_last_success_seconds").record(last?.begunAt.seconds ?? 0)
+        Gauge(label: "flux_backup_interval_seconds").record(last?.intervalSeconds ?? 0)
+    }
+}
+
+/// Runs a task that waits for disks, so that it holds none of the threads that requests share.
+private final class BlockingExecutor: TaskExecutor {
+    private let queue = DispatchQueue(label: "flux.backup")
+
+    func enqueue(_ job: consuming ExecutorJob) {
+        let job = UnownedJob(job)
+        // The closure keeps the executor alive while its unowned reference is in use.
+        queue.async { job.runSynchronously(on: self.asUnownedTaskExecutor()) }
+    }
+}

@@ -1,0 +1,217 @@
+"""Secrets are sealed in Postgres. FLUX_FORMER names a build from before that, for the tests of upgrades."""
+import os
+import re
+import signal
+import time
+
+import pytest
+from client import Client, until
+from keep import KEPT
+from machine import Machine, new_channel, run, sql
+from nodes import Cluster, Node
+from test_accounts import add_second_factor
+from test_push import PATH as PUSH, Device
+
+FORMER = os.environ.get("FLUX_FORMER")
+needs_former = pytest.mark.skipif(not FORMER, reason="needs FLUX_FORMER")
+LOOPBACK = {"allowed_networks": ["127.0.0.1"]}
+# The keys that no route shows.
+SERVER_KEYS = """SELECT encode(private_key, 'hex') FROM signing_keys UNION SELECT split_part(pem, E'\\n', 2) FROM push_key
+    UNION SELECT encode(signing_key, 'hex') FROM applications"""
+
+
+def dump(database):
+    return re.sub(r"(?m)^\\(un)?restrict .*", "", run("pg_dump", "--exclude-table", "web_files", database).stdout)
+
+
+def found(database, secrets):
+    text = dump(database)
+    return [secret for secret in secrets if secret in text or secret.encode().hex() in text]
+
+
+class Holder:
+    """A person with one secret of each kind."""
+
+    def __init__(self, url):
+        self.person = person = Client(url).register()
+        self.channel = new_channel(person)
+        self.guild = person.get(f"/channels/{self.channel}")["guild_id"]
+        self.hook = person.post(f"/channels/{self.channel}/webhooks", {"name": "hook"})
+        self.invite = person.post(f"/channels/{self.channel}/invites", {})["code"]
+        self.bot = person.make_bot(self.guild)
+        self.verify_key = self.bot.get("/applications/@me")["verify_key"]
+        with Device() as device:
+            person.put(PUSH, device.subscription)
+        self.push = person.get(PUSH)
+        self.app, self.codes = add_second_factor(person)
+        self.secrets = [self.hook["token"], self.invite, self.app.byte_secret().hex(), device.secret.hex(), self.push["endpoint"]]
+
+    def log_in(self, url, code):
+        ticket = Client(url).post("/auth/login", {"login": self.person.name, "password": self.person.password})["ticket"]
+        return Client(url).request("POST", "/auth/mfa/totp", {"ticket": ticket, "code": code, "return_token": True})
+
+    def call_hook(self, url, token=None):
+        return Client(url).request("POST", f"/webhooks/{self.hook['id']}/{token or self.hook['token']}", {"content": "hello"})
+
+    def check(self, url, database):
+        person = Client(url, self.person.token)
+        # A code works once, and the next is 30 s away.
+        sql(database, f"UPDATE second_factors SET last_step = 0 WHERE user_id = {self.person.id}")
+        assert self.log_in(url, self.app.now()).is_success and self.call_hook(url).is_success
+        assert person.get(PUSH) == self.push and Client(url, self.bot.token).get("/applications/@me")["verify_key"] == self.verify_key
+        assert self.invite in str(person.get(f"/guilds/{self.guild}/audit-logs?action_type=40"))
+        Client(url).register().post(f"/invites/{self.invite}", {})
+
+
+def test_a_dump_lets_nobody_in(cluster):
+    holder, url, database = Holder(cluster.nodes[0].url), cluster.nodes[-1].url, cluster.database
+    holder.check(url, database)
+    assert found(database, [*holder.secrets, "PRIVATE KEY", holder.person.name]) == [holder.person.name]
+    assert all(bytes.fromhex(key).startswith(b"sealed1:") for key in sql(database, SERVER_KEYS).split())
+    assert holder.call_hook(url, sql(database, f"SELECT token FROM webhooks WHERE id = {holder.hook['id']}")).status_code == 401
+    stored = sql(database, f"SELECT code FROM invites WHERE guild_id = {holder.guild}")
+    assert Client(url).register().refusal("POST", f"/invites/{stored}", {})[0] == 404
+    holder.person.delete(PUSH)
+
+
+def test_the_secrets_of_an_earlier_backup_are_sealed(tmp_path):
+    run("tar", "-xf", KEPT / "schema-28.tar.xz", "-C", tmp_path)
+    rows = run("pg_restore", "-af-", "-t", "signing_keys", "-t", "applications", tmp_path / "database.dump").stdout
+    keys = re.findall(r"\\x([0-9a-f]{64})", rows)
+    assert len(keys) >= 2
+    with Machine() as machine:
+        machine.configure().flux("restore", tmp_path)
+        machine.start()
+        until(lambda: not found(machine.database, keys))
+        assert sql(machine.database, "SELECT oldest_reader = number FROM schema_migrations WHERE name = 'sealing'") == "t"
+
+
+@pytest.fixture
+def served(cluster):
+    """A node on a database that outlasts it, and a `Holder` there. `machine.keyed(...)` stops it and sets its `secrets`."""
+    suffix = "_" + os.urandom(4).hex()
+    sql(cluster.database, f"CREATE DATABASE flux{suffix}")
+    with Machine() as machine:
+        def keyed(**secrets):
+            machine.stop()
+            return machine.configure(database={"url": machine.database}, outgoing=LOOPBACK, secrets=secrets)
+
+        machine.database, machine.keyed = cluster.database + suffix, keyed
+        yield machine, Holder(keyed().start().url)
+
+
+def refusal(machine, *words):
+    before = dump(machine.database), {path: path.read_bytes() for path in machine.data.glob("identity*")}
+    [sentence] = machine.flux(*words, "--set", "logging.level=error", status=78).stderr.splitlines()
+    assert (dump(machine.database), {path: path.read_bytes() for path in machine.data.glob("identity*")}) == before
+    return sentence
+
+
+@pytest.mark.long
+def test_the_operators_key_is_set_changed_and_removed(served, tmp_path):
+    (machine, holder), first, second = served, "1" * 32, "2" * 32
+    (tmp_path / "key").write_text(first + "\n")
+    assert "openssl rand" in refusal(machine.keyed(key="short"), "node", "run")
+    holder.check(machine.keyed(key_file=str(tmp_path / "key")).start().url, machine.database)
+    assert machine.doctor("ok")["secrets"] == "sealed under secrets.key"
+    machine.flux("backup", tmp_path / "backup")
+    for words in ("node", "run"), ("node", "init", "--anew"), ("backup", tmp_path / "refused"):
+        assert "secrets.key, which is not set" in refusal(machine.keyed(), *words)
+        assert "another secrets.key" in refusal(machine.keyed(key=second), *words)
+    assert "another secrets.key" in machine.doctor("problem")["secrets"]
+    machine.keyed(key=second, previous_key=first).flux("node", "init")
+    assert "another secrets.key" in refusal(machine.keyed(key=first), "node", "run")
+    machine.keyed(key=second)
+    (machine.data / "identity.json").unlink()
+    machine.flux("node", "init", "--anew")
+    machine.keyed(previous_key=second).flux("node", "init")
+    holder.check(machine.keyed().start().url, machine.database)
+    with Machine() as other:
+        other.configure().flux("restore", tmp_path / "backup")
+        holder.check(other.start().url, other.database)
+
+
+@pytest.mark.long
+def test_a_server_goes_on_without_its_key(served):
+    machine, holder = served
+    machine.keyed().flux("node", "init", "--anew", "--lose-secrets")
+    holder.check(machine.start().url, machine.database)
+    machine.stop()
+    for path in machine.data.glob("identity*"):
+        path.unlink()
+    assert "--lose-secrets" in refusal(machine, "node", "init", "--anew")
+    machine.flux("node", "init", "--anew", "--lose-secrets")
+    url = machine.start().url
+    assert holder.log_in(url, holder.app.at(time.time() + 30)).status_code == 400 and holder.call_hook(url).status_code == 401
+    person = Client(url, holder.log_in(url, holder.codes[0]).json()["token"])
+    [hook] = person.get(f"/channels/{holder.channel}/webhooks")
+    assert holder.call_hook(url, hook["token"]).is_success and holder.bot.send(holder.channel, "still here")
+    assert person.get(f"/guilds/{holder.guild}/invites") == [] and person.get(f"/guilds/{holder.guild}/audit-logs")["audit_log_entries"]
+    assert person.get(PUSH)["public_key"] != holder.push["public_key"] and holder.bot.get("/applications/@me")["verify_key"] != holder.verify_key
+    until(lambda: not found(machine.database, [hook["token"]]))
+
+
+@pytest.fixture
+def former():
+    started = Cluster(3, ["--rate-limits", "off", "--set", "outgoing.allowed_networks=127.0.0.1"], program=FORMER)
+    yield started
+    started.stop()
+
+
+def restart(node, program):
+    assert node.end(signal.SIGTERM) == 0
+    node.program = program
+    node.start()
+
+
+@needs_former
+@pytest.mark.long
+def test_a_cluster_and_its_backup_are_upgraded(former, tmp_path):
+    database, holders = former.database, [Holder(node.url) for node in former.nodes]
+    keys = sql(database, SERVER_KEYS).split()
+
+    def secrets():
+        return keys + [secret for holder in holders for secret in holder.secrets]
+
+    run(FORMER, "backup", tmp_path / "backup", *former.nodes[0].options)
+    with Machine() as machine:
+        machine.flux("restore", tmp_path / "backup")
+        machine.start()
+        until(lambda: not found(machine.database, secrets()))
+        for holder in holders:
+            holder.check(machine.url, machine.database)
+
+    for node in former.nodes:
+        restart(node, FORMER)
+        assert found(database, secrets()) == secrets()
+        restart(node, os.environ["FLUX"])
+        former.wait_until_whole()
+        holders += [Holder(one.url) for one in (former.nodes[0], former.nodes[-1])]
+        for one in former.nodes:
+            for holder in holders[0], *holders[-2:]:
+                holder.check(one.url, database)
+    until(lambda: not found(database, secrets()))
+    former.program = os.environ["FLUX"]
+    former.nodes.append(Node(former, 4))
+    former.nodes[-1].start()
+    for number, holder in enumerate(holders):
+        holder.check(former.nodes[number % 4].url, database)
+    with pytest.raises(RuntimeError, match="ended with 78"):
+        restart(former.nodes[1], FORMER)
+
+
+@needs_former
+@pytest.mark.long
+def test_an_older_node_that_was_cut_off_ends(former):
+    holder, (*others, absent) = Holder(former.nodes[0].url), former.nodes
+    for node in others:
+        restart(node, os.environ["FLUX"])
+    assert "older nodes: node3" in run(os.environ["FLUX"], "doctor", *others[0].options, status=None).stdout
+    absent.process.send_signal(signal.SIGSTOP)
+    former.wait_until_whole([node.name for node in others])
+    sql(former.database, "UPDATE nodes SET heartbeat_at = now() - interval '1 hour' WHERE name = 'node3'")
+    until(lambda: not found(former.database, holder.secrets))
+    assert absent.end(signal.SIGCONT) == 1
+    absent.program = os.environ["FLUX"]
+    absent.start()
+    holder.check(absent.url, former.database)
