@@ -45,7 +45,12 @@ package struct Backup {
         guard mkdir(draft.path, 0o700) == 0 else { throw CommandFailure.cannotCreate(draft.path) }
         defer { try? FileManager.default.removeItem(atPath: draft.path) }
         return try await installation.withDatabase(of: identity) { database, url, survey in
-            let (manifest, copiedCount) = try await fill(draft, after: earlier, as: identity, database, url, survey)
+            let (manifest, copiedCount): (BackupManifest, Int)
+            do {
+                (manifest, copiedCount) = try await fill(draft, after: earlier, as: identity, database, url, survey)
+            } catch let error as CocoaError where error.code == .fileWriteOutOfSpace {
+                throw CommandFailure(.cannotCreate, "\(path): the disk is full; make room, or back up to another one")
+            }
             try SystemProgram.run(["sync", "--file-system", draft.path])
             try FileManager.default.moveItem(atPath: draft.path, toPath: path)
             try SystemProgram.run(["sync", "--file-system", path])
