@@ -231,6 +231,16 @@ def test_push_is_switched_on_and_shown(server, people):
         return found
 
     ada.until(deliver, [["Ben · #talk", "hi", "/channels/1/2/3"]])
+
+    # The push service replaces the endpoint after the access cookie has expired.
+    replaced = page.evaluate("async () => (await (await navigator.serviceWorker.ready).pushManager.subscribe()).toJSON()")
+    replaced["endpoint"] += "/new"
+    ada.context.clear_cookies(name="flux_access")
+    ada.context.service_workers[0].evaluate("""(json) => new Promise((waitUntil) => {
+        PushManager.prototype.subscribe = async () => ({ toJSON: () => json });
+        dispatchEvent(Object.assign(new Event("pushsubscriptionchange"), { waitUntil }));
+    })""", replaced)
+    assert ada.call("GET", "/users/@me/push")["endpoint"] == replaced["endpoint"]
     page.get_by_role("switch", name="Notify this device").click()
     ada.until(lambda: ada.call("GET", "/users/@me/push")["endpoint"], None)
 

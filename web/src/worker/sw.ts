@@ -1,4 +1,5 @@
 import { reminderNotification } from "../core/reminders";
+import { resubscribe } from "./resubscribe";
 
 declare const self: ServiceWorkerGlobalScope;
 /** Both are filled in by the build: every file of dist/, and a digest of them. */
@@ -40,6 +41,7 @@ self.addEventListener("push", (event) => {
     push.reminder ? self.registration.showNotification(...reminderNotification(push.reminder)) : notify(push),
   );
 });
+self.addEventListener("pushsubscriptionchange", (event) => event.waitUntil(resubscribe(self.registration.pushManager)));
 
 /** Shows a push (docs/api/push.md). Each one shows something, because browsers end the subscriptions of silent workers. */
 function notify(push: Readonly<Record<string, string | null>>): Promise<void> {
