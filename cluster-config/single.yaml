@@ -253,7 +253,7 @@ mail:
   port:
   # How the connection is encrypted. Allowed: one of starttls, tls, plain.
   security: starttls
-  # The sender's address. Allowed: an email address, or unset.
+  # The sender's address, with or without a name. Allowed: an email address, or unset.
   from:
   # The SMTP username. Allowed: a username, or unset.
   username:
@@ -261,6 +261,11 @@ mail:
   password:
   # A file that contains it, instead of password. Allowed: a path, or unset.
   password_file:
+
+# Push notifications.
+push:
+  # Where push services can reach you. Default: public_url. Allowed: a mailto: or https:// URL, or unset.
+  contact:
 
 # The search of the GIF picker.
 gifs:

@@ -1,9 +1,19 @@
+import FluxConfiguration
 import FluxCore
 import Testing
 
 @testable import FluxCLI
 
 struct FindingTests {
+    @Test func admittingEverybodyOfAPublicProviderIsAWarning() {
+        var configuration = NodeConfiguration()
+        configuration.signIn.admitsAll = true
+        for (issuer, count) in [("https://accounts.google.com", 1), ("https://id.example.org", 0)] {
+            configuration.signIn.issuer = issuer
+            #expect(SignInCheck(configuration: configuration, origin: "").admission().count == count)
+        }
+    }
+
     @Test func eachMeasurementPassesWarnsAndFails() {
         let now = Timestamp(milliseconds: 1_800_000_000_000)
         let series: [[Finding]] = [

@@ -254,6 +254,9 @@ public final class Realtime: SessionService, Sendable {
                 completion: completion))
     }
 
+    /// Whether Postgres has lately refused a write for lack of disk space.
+    public var isDiskFull: Bool { services.lanes.isDiskFull }
+
     /// Counts the objects that the engine holds right now, for the metrics.
     public func census() async -> RealtimeCensus {
         var census = RealtimeCensus()

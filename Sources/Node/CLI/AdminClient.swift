@@ -69,6 +69,11 @@ struct AdminClient: Sendable {
         }
     }
 
+    /// Whether the node knows that Postgres's disk is full.
+    func isDiskFull() async -> Bool {
+        (try? await call(.GET, "/diskz", within: .seconds(2)))?["full"]?.boolValue == true
+    }
+
     /// Posts a body and hands over the answer piece by piece. An answer other than 200 becomes a failure with its text.
     /// - Parameter limit: how long the node may be silent, before the answer and in it.
     func post(

@@ -22,6 +22,12 @@ extension ConfigurationSchema {
             "Any user of the provider may create an account, regardless of auth.registration."),
     ]
 
+    static let push: [ConfigurationKey] = [
+        ConfigurationKey(
+            "push.contact", optional: .text("a mailto: or https:// URL"), \.signIn.pushContact,
+            "Where push services can reach you. Default: public_url.")
+    ]
+
     static let mail: [ConfigurationKey] = [
         ConfigurationKey(
             "mail.host", optional: .text("a host name"), \.signIn.mailHost,
@@ -31,7 +37,9 @@ extension ConfigurationSchema {
             "mail.port", optional: .number(1...65_535), \.signIn.mailPort,
             "Its port. Default: 587 for starttls, 465 for tls, 25 for plain."),
         ConfigurationKey("mail.security", .choice(), \.signIn.mailSecurity, "How the connection is encrypted."),
-        ConfigurationKey("mail.from", optional: .text("an email address"), \.signIn.sender, "The sender's address."),
+        ConfigurationKey(
+            "mail.from", optional: .text("an email address"), \.signIn.sender,
+            "The sender's address, with or without a name."),
         ConfigurationKey(
             "mail.username", optional: .text("a username"), \.signIn.mailUsername, "The SMTP username."),
         ConfigurationKey(

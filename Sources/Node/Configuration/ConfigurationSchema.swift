@@ -35,6 +35,7 @@ public enum ConfigurationSchema {
             name: "auth", summary: "Accounts. Access tokens expire after 15 minutes, logins after 30 days without use.",
             keys: authentication + provider),
         Section(name: "mail", summary: "Mail that verifies addresses and resets passwords.", keys: mail),
+        Section(name: "push", summary: "Push notifications.", keys: push),
         Section(name: "gifs", summary: "The search of the GIF picker.", keys: gifs),
         Section(name: "discord", summary: "The server that guilds move from by a bot token.", keys: discord),
         Section(name: "outgoing", summary: "Requests that the node makes to other servers.", keys: outgoing),

@@ -1,6 +1,6 @@
 import FluxAPI
 
-/// The keys of the optional services for accounts: an OpenID provider and a mail server.
+/// The keys of the optional services for accounts: an OpenID provider, a mail server and push.
 public struct SignInSettings: Sendable, Equatable {
     package var issuer: String?
     package var clientID: String?
@@ -17,6 +17,8 @@ public struct SignInSettings: Sendable, Equatable {
     package var mailPassword: Secret?
     var mailPasswordFile: String?
 
+    package var pushContact: String?
+
     /// The broken rules, each with the key at which it is reported.
     var problems: [(key: String, message: String)] {
         var found: [(key: String, message: String)] = []
@@ -30,7 +32,14 @@ public struct SignInSettings: Sendable, Equatable {
         if let issuer, OpenIDProvider.trustedAddress(issuer) == nil {
             refuse("auth.oidc.issuer", "needs an https:// URL; http:// is for this machine only")
         }
-        if let sender, Mailbox(sender) == nil { refuse("mail.from", "needs a bare address, such as flux@example.org") }
+        if let sender, MailSender(sender) == nil {
+            refuse("mail.from", "needs an address, such as flux@example.org or Chess Club <flux@example.org>")
+        }
+        if let pushContact, WebAddress(pushContact)?.isSecure != true,
+            !pushContact.hasPrefix("mailto:") || Mailbox(String(pushContact.dropFirst(7))) == nil
+        {
+            refuse("push.contact", "needs a URL, such as mailto:admin@example.org or https://example.org")
+        }
         if mailPassword != nil, mailSecurity == .plain {
             refuse("mail.security", "plain would send mail.password unencrypted; use starttls or tls")
         }

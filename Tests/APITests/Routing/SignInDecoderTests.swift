@@ -64,6 +64,10 @@ struct SignInDecoderTests {
             if let mailbox = Mailbox(text("ada@example.org")) {
                 #expect(Set(mailbox.text.utf8).isDisjoint(with: "\0\r\n <>,;\"".utf8))
             }
+            if let sender = MailSender(text("Club <ada@example.org>")) {
+                let unfolded = sender.header.replacing("\r\n ", with: " ")
+                #expect(unfolded.utf8.allSatisfy { (32..<127).contains($0) })
+            }
             await Task.yield()
         }
     }

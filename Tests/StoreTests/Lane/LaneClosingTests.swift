@@ -37,6 +37,17 @@ struct LaneClosingTests {
         #expect(lane.next() == .finish)
     }
 
+    @Test func abandoningClaimsNothingAboutABatchOfUnknownFate() throws {
+        let lane = LaneDriver(owning: [1: 1])
+        try lane.create(1)
+        _ = lane.next()
+        try lane.create(2)
+        lane.disconnected()
+        lane.abandon()
+        #expect(lane.next() == .finish)
+        #expect(lane.outcomes() == told(1, 2, result: .lost))
+    }
+
     @Test func closingWithoutPostgresEndsWhenAllIsWithdrawn() throws {
         let lane = LaneDriver()
         try lane.statement(1)

@@ -82,6 +82,8 @@ final class LaneDriver {
     func fenced() { lane.fenced() }
     func superseded() { lane.superseded() }
     func close() { lane.close() }
+    func abandon() { lane.abandon() }
+    func foundDiskFull() { lane.foundDiskFull() }
     func failed() { lane.failed(at: now, jitter: 1) }
     func hasten(_ slot: UInt16) -> Bool { lane.hasten(Slot(rawValue: slot)!, at: now) }
     func withdrawOverdue() { lane.withdrawOverdue(at: now) }

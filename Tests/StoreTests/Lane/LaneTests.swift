@@ -63,6 +63,21 @@ struct LaneTests {
         #expect(lane.next() == .commit(["m1"]))
     }
 
+    @Test func aFullDiskShortensTheWaitUntilTheNextCommit() throws {
+        let lane = LaneDriver(owning: [1: 1])
+        try lane.create(1)
+        _ = lane.next()
+        lane.foundDiskFull()
+        lane.failed()
+        lane.now = .seconds(4)
+        _ = lane.next()
+        #expect(lane.outcomes() == told(1, result: .withdrawn))
+        lane.committed()
+        try lane.create(2)
+        lane.now = .seconds(20)
+        #expect(lane.next() == .commit(["m2"]))
+    }
+
     // MARK: The fence
 
     @Test func theFenceRefusedBecauseTheBatchIsIn() throws {

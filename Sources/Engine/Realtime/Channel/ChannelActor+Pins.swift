@@ -11,7 +11,7 @@ extension ChannelActor {
     func pins(before: Timestamp?, limit: Int, legacy: Bool, _ command: ChannelCommand) async throws -> CommandReply {
         try require(.readMessageHistory, of: command.caller)
         try requireMessages()
-        await settle()
+        try await settleForReading()
         let listed: [Pins.Pin]
         do {
             listed = try await services.pins.list(

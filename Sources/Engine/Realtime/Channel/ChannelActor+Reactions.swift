@@ -98,7 +98,7 @@ extension ChannelActor {
     ) async throws -> CommandReply {
         try require(.readMessageHistory, of: command.caller)
         try requireMessages()
-        await settle()
+        try await settleForReading()
         let users: [User]
         do {
             guard try await services.messages.find(id, in: channelID, guildID: state.guildID) != nil else {

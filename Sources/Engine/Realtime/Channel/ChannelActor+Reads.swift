@@ -32,12 +32,12 @@ extension ChannelActor {
         _ page: ChannelOperation.Page, limit: Int, _ command: ChannelCommand
     ) async throws -> CommandReply {
         try requireHistory(of: command.caller)
-        await settle()
+        try await settleForReading()
         // While Postgres is away, the newest page still comes from memory.
         if services.database.connectedCount > 0, (try? await holdsLease()) == false { throw SlotLoss.notBegun }
         let acceptsIDs = command.body == MessageOutline.accepted
         let listing: Messages.Listing
-        if case .newest = page, let newest = state.tail.newest(limit) {
+        if case .newest = page, mayReadTail, let newest = state.tail.newest(limit) {
             listing = Messages.Listing(ids: newest.map(\.id), messages: newest)
         } else {
             do {
@@ -68,9 +68,9 @@ extension ChannelActor {
 
     /// A message as it stands once the changes that are in flight are final.
     func settledMessage(_ id: MessageID) async throws -> Message {
-        await settle()
+        try await settleForReading()
         let found: Message?
-        if let message = state.tail[id] {
+        if mayReadTail, let message = state.tail[id] {
             found = message
         } else {
             do { found = try await services.messages.find(id, in: channelID, guildID: state.guildID) } catch {
@@ -87,7 +87,7 @@ extension ChannelActor {
     ) async throws -> CommandReply {
         try requireHistory(of: command.caller)
         let settled = state.lastSequence
-        await settle()
+        try await settleForReading(log: true)
         guard try await holdsLease() else { throw SlotLoss.notBegun }
         let read =
             if let epoch, let held = state.page(after: after, seenIn: epoch, limit: limit) {

@@ -31,6 +31,8 @@ distributed actor ChannelActor: KeyedActor {
     let postTurns = AsyncLock()
     var limits: ChannelRateLimits
     var slowmode: SlowmodeClock
+    /// The last final seq when a read found that nothing commits.
+    var stalledAt: SequenceNumber?
     /// How many times a DM began to read whether its people block one another.
     private var blockingReads: UInt64 = 0
 

@@ -179,6 +179,7 @@ package struct ChannelState {
 
     /// The oldest correction that was queued is in the lane, under this number. Its fate must be told to `correctionSettled`.
     mutating func correctionPublished(by sequence: SequenceNumber) {
+        settlement.markCorrection(sequence)
         guard case .reaction(let change) = queuedCorrections.removeFirst() else { return }
         pendingReactions.decided(change, sequence, from: change.isAdded)
     }

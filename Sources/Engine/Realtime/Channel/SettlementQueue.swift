@@ -5,7 +5,7 @@ import FluxCore
 ///
 /// Reads wait here, so that no answer shows what may still be taken back (I5).
 package struct SettlementQueue {
-    private var unsettled: Deque<(sequence: SequenceNumber, isSettled: Bool)> = []
+    private var unsettled: Deque<(sequence: SequenceNumber, isSettled: Bool, isCorrection: Bool)> = []
     private var waiters: Deque<(sequence: SequenceNumber, resume: () -> Void)> = []
     /// Every change up to here is final: committed, or a void.
     package private(set) var finalSequence: SequenceNumber
@@ -19,7 +19,18 @@ package struct SettlementQueue {
     package mutating func began(_ sequence: SequenceNumber) {
         precondition(
             sequence == (unsettled.last?.sequence ?? finalSequence) + 1, "seqs of a channel are dense")
-        unsettled.append((sequence, false))
+        unsettled.append((sequence, false, false))
+    }
+
+    /// The change of this number only announces what stands, so its fate alters no message.
+    package mutating func markCorrection(_ sequence: SequenceNumber) {
+        guard let index = unsettled.lastIndex(where: { $0.sequence == sequence }) else { return }
+        unsettled[index].isCorrection = true
+    }
+
+    /// Whether a change up to this number, other than a correction, has no outcome yet.
+    package func hasOpenChange(upTo sequence: SequenceNumber) -> Bool {
+        unsettled.first { !$0.isSettled && !$0.isCorrection }.map { $0.sequence <= sequence } ?? false
     }
 
     /// The change that began last never left: its number is free again.

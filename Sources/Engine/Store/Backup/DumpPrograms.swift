@@ -17,7 +17,8 @@ public struct DumpPrograms: Sendable {
         guard let programs = ServerPrograms.clients(atLeast: serverVersion) else {
             throw .unusable(
                 "pg_dump \(serverVersion) or newer was not found; install it (Debian, Ubuntu: apt-get install "
-                    + "postgresql-client-\(serverVersion))")
+                    + "postgresql-client-\(serverVersion), from PostgreSQL's own apt repository if the system lacks it)"
+            )
         }
         return programs
     }

@@ -53,7 +53,7 @@ final class Connection {
         } else {
             parameters.requireWriter()
         }
-        if !isForLooking { parameters.presetSettings(Connection.settings(configuration) + settings) }
+        parameters.presetSettings((isForLooking ? [] : Connection.settings(configuration)) + settings)
         let connected = parameters.withPointers { keywords, values in PQconnectdbParams(keywords, values, 0) }
         guard let connected else { throw .unavailable("out of memory") }
         handle = connected

@@ -56,13 +56,19 @@ public struct DatabaseInspection: Sendable {
     }
 
     private func look() throws(StoreError) -> Facts {
-        let connection = try Connection(configuration, isForLooking: true)
+        let connection: Connection
+        do throws(StoreError) {
+            connection = try Connection(configuration, settings: [("flux.inspection", "on")], isForLooking: true)
+        } catch .unavailable(let reason) where reason.contains("unsupported startup parameter") {
+            throw Self.pooler
+        }
         let result = try connection.run([Statement(Self.facts)], until: .now + .seconds(5))
         if let failure = result.failure { throw failure.error }
         guard let rows = result.rows.first, !rows.isEmpty else {
             throw .corrupt("the server did not report its settings")
         }
         let row = rows[0]
+        guard try row.bool("has_setting") else { throw Self.pooler }
         return Facts(
             version: try row.integer("version"), versionName: try row.text("version_name"),
             database: try row.text("database"), user: try row.text("user"), encoding: try row.text("encoding"),
@@ -109,13 +115,20 @@ public struct DatabaseInspection: Sendable {
         }
     }
 
+    /// A pooler refuses or drops the settings that a session starts with.
+    private static let pooler = StoreError.unusable(
+        "database.url leads to a connection pooler such as PgBouncer, which drops Flux's session settings; "
+            + "use the Postgres server's own host and port")
+
+    /// Unnamed, because a name would stay taken on a pooler's connection.
     private static let facts = PreparedQuery(
-        "inspection.facts",
+        "",
         """
         SELECT current_setting('server_version_num')::int AS version, current_setting('server_version') AS version_name,
             pg_is_in_recovery() OR current_setting('transaction_read_only') = 'on' AS is_read_only,
             current_setting('server_encoding') AS encoding, to_regclass('schema_migrations') IS NOT NULL AS has_schema,
             coalesce(has_schema_privilege(current_schema(), 'CREATE'), false) AS may_create,
+            coalesce(current_setting('flux.inspection', true) = 'on', false) AS has_setting,
             current_database()::text AS database, current_user::text AS user
         """)
 

@@ -73,6 +73,11 @@ extension StoreError {
         if case .unavailable = self { true } else { false }
     }
 
+    /// Whether the server has no room for the change.
+    var isFullDisk: Bool {
+        if case .refused("53100", _) = self { true } else { false }
+    }
+
     /// Whether the server did nothing because it is a standby or was made read-only.
     var isFromReadOnlyServer: Bool {
         if case .refused("25006", _) = self { true } else { false }

@@ -57,7 +57,7 @@ public struct Lane: ~Copyable {
         /// Able to commit, not before then.
         case ready(notBefore: Duration)
         case committing(LaneBatch)
-        /// Another incarnation has removed the lane.
+        /// Another incarnation has removed the lane, or it was abandoned.
         case superseded
     }
 
@@ -84,6 +84,8 @@ public struct Lane: ~Copyable {
     private var isClosed = false
     private var isWaiting = false
     private var failures = 0
+    /// Whether the server has lacked room since the last commit.
+    private var isDiskFull = false
     private let limits: LaneLimits
 
     /// Mutations that wait or are in flight.
@@ -144,7 +146,7 @@ public struct Lane: ~Copyable {
 
     /// Withdraws what has waited too long. `next` does so too; a shell that waits long for an answer calls this meanwhile.
     public mutating func withdrawOverdue(at now: Duration) {
-        let limit = limits.withdrawal
+        let limit = withdrawalTime
         func isOver(_ entry: LaneEntry) -> Bool { !entry.isOrphan && now - entry.admittedAt >= limit }
         guard let oldestWaiting, now - oldestWaiting >= limit else { return }
         var withdrawn: [LaneEntry] = []
@@ -252,11 +254,18 @@ public struct Lane: ~Copyable {
         dropWhatIsNotOwned()
     }
 
+    /// Closes the lane and ends everything as lost, as a crash would. None of it was acknowledged (I3).
+    public mutating func abandon() {
+        close()
+        superseded()
+    }
+
     /// The batch in flight is durable.
     public mutating func committed() {
         guard case .committing(let batch) = state else { return }
         batchNumber = batch.number
         failures = 0
+        isDiskFull = false
         statistics.batches += 1
         state = .ready(notBefore: .zero)
         finish(batch.entries, .committed)
@@ -302,7 +311,14 @@ public struct Lane: ~Copyable {
         }
     }
 
+    /// The server has no room. Until the next commit, mutations are withdrawn sooner.
+    public mutating func foundDiskFull() { isDiskFull = true }
+
     // MARK: Machinery
+
+    private var withdrawalTime: Duration {
+        isDiskFull ? min(limits.withdrawal, limits.withdrawalOnFullDisk) : limits.withdrawal
+    }
 
     private var isSuperseded: Bool {
         if case .superseded = state { true } else { false }
@@ -321,7 +337,7 @@ public struct Lane: ~Copyable {
 
     private mutating func wait(until time: Duration?) -> Action {
         isWaiting = true
-        let withdrawal = oldestWaiting.map { $0 + limits.withdrawal }
+        let withdrawal = oldestWaiting.map { $0 + withdrawalTime }
         return .wait(until: [time, withdrawal].compactMap { $0 }.min())
     }
 

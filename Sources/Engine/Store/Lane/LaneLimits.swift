@@ -8,6 +8,10 @@ public struct LaneLimits: Sendable, Hashable {
     public var age: Duration = .seconds(30)
     /// A mutation that has waited this long and is in no batch in flight is withdrawn.
     public var withdrawal: Duration = .seconds(30)
+    /// The same while the server's disk is full. That seldom passes soon, and readers wait for the outcome. Longer than a retry's pause.
+    public var withdrawalOnFullDisk: Duration = .seconds(4)
+    /// How long a closed lane goes on trying. What is left then ends as lost.
+    public var drain: Duration = .seconds(30)
     /// One batch: enough to spread the cost of a commit, few enough that a commit stays within a few milliseconds.
     public var batchRows: Int = 512
     public var batchBytes: Int = 2 << 20

@@ -8,7 +8,7 @@ public struct LaneOutcome: Sendable, Equatable {
         case refused(StoreError)
         /// It waited 30 s and was taken back: it is not durable and will never be. Its number becomes a void entry.
         case withdrawn
-        /// The slot's lease is gone, or is of a later epoch. Whether an earlier copy of it is durable is not for this
+        /// The slot's lease is gone, or is of a later epoch, or the node stops without Postgres. Whether an earlier copy of it is durable is not for this
         /// node to say: the sender asks the new owner, under the same nonce.
         case lost
     }

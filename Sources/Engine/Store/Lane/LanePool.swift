@@ -49,8 +49,7 @@ public final class LanePool: Sendable {
     }
 
     /// Accepts nothing more and returns when every mutation has had its outcome and the threads have ended. While
-    /// Postgres is away that takes until everything has been withdrawn, and for a batch of unknown fate until Postgres
-    /// is back.
+    /// Postgres is away that takes `LaneLimits.drain`, and the rest of a call that is then running.
     public func drain() async {
         for writer in writers { writer.close() }
         await withCheckedContinuation { continuation in
@@ -64,6 +63,9 @@ public final class LanePool: Sendable {
 
     /// Mutations that have had no outcome yet, in all lanes.
     public var rowCount: Int { writers.reduce(0) { $0 + $1.load.rows } }
+
+    /// Whether Postgres has lately refused a batch for lack of disk space.
+    public var isDiskFull: Bool { writers.contains(where: \.isDiskFull) }
 
     /// How many lanes there are.
     public var count: Int { writers.count }

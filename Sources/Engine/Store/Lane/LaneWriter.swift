@@ -12,6 +12,9 @@ final class LaneWriter: Sendable {
     private let onOutcomes: LanePool.OutcomeHandler
     private let metrics: LaneMetrics
     private let logger: Logger
+    private let drainTime: Duration
+    private let closing = Locked<(since: Duration, isLogged: Bool)?>(nil)
+    private let lastFullDisk = Locked<Duration?>(nil)
 
     /// A commit that has had no answer for this long is given up, and its fate read over a new connection. Longer than
     /// any stall that is worth waiting for; a dead network is noticed long before (`unacknowledgedTimeout`).
@@ -26,6 +29,7 @@ final class LaneWriter: Sendable {
         self.configuration = configuration
         fence = LaneFence(identity: identity, lane: number)
         lane = Locked(Lane(limits: limits))
+        drainTime = limits.drain
         wakeup = try Wakeup()
         metrics = LaneMetrics(lane: number)
         self.origin = origin
@@ -60,6 +64,8 @@ final class LaneWriter: Sendable {
 
     /// Accepts nothing more; the thread ends when all has had its outcome.
     func close() {
+        let now = now
+        closing.withLock { $0 = $0 ?? (now, false) }
         lane.withLock { $0.close() }
         wakeup.wake()
     }
@@ -70,6 +76,9 @@ final class LaneWriter: Sendable {
         return lane.withLock { ($0.rowCount, $0.byteCount, $0.oldest.map { now - $0 } ?? .zero) }
     }
 
+    /// Whether the server has lacked room in the last 30 s. Small writes may succeed in between.
+    var isDiskFull: Bool { lastFullDisk.withLock { $0 }.map { now - $0 < .seconds(30) } ?? false }
+
     // MARK: The thread
 
     private var now: Duration { ContinuousClock.now - origin }
@@ -77,6 +86,7 @@ final class LaneWriter: Sendable {
     private func work() {
         var connection: Connection?
         while true {
+            if checkDrain() { abandon() }
             let action = step { $0.next(at: $1) }
             switch action {
             case .connect:
@@ -91,6 +101,36 @@ final class LaneWriter: Sendable {
             case .finish:
                 return
             }
+        }
+    }
+
+    /// Logs once that a closed lane is waiting. Returns whether its time is up.
+    @discardableResult
+    private func checkDrain() -> Bool {
+        guard let (since, isLogged) = closing.withLock({ $0 }) else { return false }
+        if !isLogged, now - since > .seconds(2) {
+            closing.withLock { $0 = (since, true) }
+            logger.warning(
+                "lane \(fence.lane): waiting up to \(drainTime.components.seconds) s for Postgres to commit",
+                metadata: ["writes": "\(load.rows)"])
+        }
+        return now - since > drainTime
+    }
+
+    private func abandon() {
+        logger.error(
+            "lane \(fence.lane): giving up on Postgres; the remaining writes were never acknowledged",
+            metadata: ["writes": "\(load.rows)"])
+        step { lane, _ in lane.abandon() }
+    }
+
+    private func retry(after error: StoreError) {
+        step { lane, now in
+            if error.isFullDisk {
+                lastFullDisk.withLock { $0 = now }
+                lane.foundDiskFull()
+            }
+            lane.failed(at: now, jitter: Double.random(in: 0...1))
         }
     }
 
@@ -115,7 +155,10 @@ final class LaneWriter: Sendable {
             // It must not wait for its row for ever.
             let connection = try Connection(configuration, settings: [("lock_timeout", "5s")])
             // The thread waits for answers, for up to its timeout; what waits in the lane must not age unseen meanwhile.
-            connection.whileWaiting = { [self] in step { $0.withdrawOverdue(at: $1) } }
+            connection.whileWaiting = { [self] in
+                checkDrain()
+                step { $0.withdrawOverdue(at: $1) }
+            }
             step { lane, _ in lane.connected() }
             return connection
         } catch {
@@ -179,7 +222,7 @@ final class LaneWriter: Sendable {
         }
         guard failure.error.isPermanentRefusal else {
             logger.warning("lane \(fence.lane): \(failure.error); the batch is tried again")
-            return step { $0.failed(at: $1, jitter: Double.random(in: 0...1)) }
+            return retry(after: failure.error)
         }
         let suspects = plan.steps.indices.contains(position) ? plan.steps[position].mutations : []
         logger.error(
@@ -196,6 +239,6 @@ final class LaneWriter: Sendable {
         }
         guard connection?.isUsable == true else { return lose(&connection, "\(error)") }
         logger.warning("lane \(fence.lane): \(error)")
-        step { $0.failed(at: $1, jitter: Double.random(in: 0...1)) }
+        retry(after: error)
     }
 }

@@ -20,6 +20,14 @@ public struct ServerCheck: Sendable {
         }
     }
 
+    /// Why a fail-over would lose acknowledged writes. Nil if commits wait for a standby, or if nothing points to one.
+    public func failoverRisk(url: String) async throws(StoreError) -> String? {
+        guard let row = try await database.run(Statement(ServerCheck.replication)).first else { return nil }
+        let (namesSeveral, hasStandby) = (try ConnectionString(url).namesSeveral, try row.bool("has_standby"))
+        guard namesSeveral || hasStandby, try !row.bool("is_synchronous") else { return nil }
+        return "no standby is synchronous, so a fail-over can lose acknowledged messages"
+    }
+
     /// How far the server's clock is ahead of `clock` (negative: behind). The error is at most half the returned round
     /// trip.
     public func clockOffset(
@@ -41,6 +49,15 @@ public struct ServerCheck: Sendable {
         """
         SELECT name, setting FROM pg_settings
         WHERE name IN ('fsync', 'full_page_writes', 'synchronous_commit') ORDER BY name
+        """)
+
+    /// An ordinary user sees the rows of `pg_stat_replication`, but not their `sync_state`.
+    private static let replication = PreparedQuery(
+        "server.replication",
+        """
+        SELECT EXISTS (SELECT FROM pg_stat_replication) AS has_standby,
+            current_setting('synchronous_standby_names') <> ''
+                AND current_setting('synchronous_commit') NOT IN ('local', 'off') AS is_synchronous
         """)
 
     private static let time = PreparedQuery("server.time", "SELECT clock_timestamp() AS time")

@@ -19,6 +19,8 @@ public final class PrivatePostgres: Sendable {
         /// Whether this process takes descendants that lose their parent as its children, so that a server that was
         /// killed is started again whatever process 1 does. It holds for the whole process and is never taken back.
         public var adoptsOrphans: Bool
+        /// Whether it prepares for a full disk: it keeps a `Ballast`, and its checkpoints need no new file.
+        public var guardsAgainstFullDisk = false
 
         public init(dataDirectory: String, port: Int? = nil, adoptsOrphans: Bool = false) {
             self.dataDirectory = dataDirectory
@@ -44,6 +46,7 @@ public final class PrivatePostgres: Sendable {
         var isStopping = false
         var isRunning = false
         var restarts = 0
+        var isDiskFull = false
     }
 
     /// - Parameter given: the programs to run, where they are not to follow from the data.
@@ -67,6 +70,7 @@ public final class PrivatePostgres: Sendable {
         try await onThread("pg-start") { () throws(StoreError) in
             if configuration.adoptsOrphans { Orphans.adopt() }
             let server = try PrivatePostgres(configuration, logger: logger)
+            server.releaseBallast(keeping: 0)
             try server.prepare()
             try server.launch()
             try server.createDatabase()
@@ -145,6 +149,33 @@ public final class PrivatePostgres: Sendable {
         }
     }
 
+    // MARK: A full disk
+
+    /// Whether its disk had too little room at the last check.
+    public var isDiskFull: Bool { supervision.withLock { $0.isDiskFull } }
+
+    /// If the disk is full, frees the ballast, so that Postgres can commit a deletion.
+    public func makeRoom() async {
+        try? await onThread("pg-ballast") { [self] () throws(StoreError) in releaseBallast(keeping: 0) }
+        wakeup.wake()
+    }
+
+    private var ballast: Ballast { Ballast(directory: place.root) }
+
+    private func releaseBallast(keeping kept: Int) {
+        let freed = ballast.release(keeping: kept)
+        if freed > 0 { logger.warning("the disk is full: freed \(freed >> 20) MiB of ballast in \(place.root)") }
+    }
+
+    private func checkDisk(nextFill: inout ContinuousClock.Instant) {
+        let isFull = ballast.isDiskFull
+        if isFull, !isDiskFull { logger.error("the disk of \(place.root) is full; free space, or writes will fail") }
+        supervision.withLock { $0.isDiskFull = isFull }
+        guard nextFill <= .now else { return }
+        nextFill = .now + .seconds(10)
+        ballast.fill(for: user)
+    }
+
     // MARK: Making
 
     private var port: Int { configuration.port ?? PrivatePostgres.defaultPort }
@@ -162,17 +193,35 @@ public final class PrivatePostgres: Sendable {
         try PrivatePostgres.makeDirectory(place.root, mode: 0o700, of: user)
         try PrivatePostgres.makeDirectory(place.sockets, mode: 0o700, of: user)
         if password == nil { try write(PrivatePostgres.randomPassword() + "\n", to: place.password) }
-        if !FileManager.default.fileExists(atPath: place.data + "/PG_VERSION") {
-            logger.info("making a private Postgres in \(place.data)")
-            try run(
-                programs.initdb,
-                [
-                    "--pgdata=\(place.data)", "--username=\(PrivatePostgres.name)", "--pwfile=\(place.password)",
-                    "--auth-local=trust", "--auth-host=scram-sha-256", "--encoding=UTF8", "--locale=C",
-                    "--data-checksums",
-                ])
-        }
+        if !FileManager.default.fileExists(atPath: place.data + "/PG_VERSION") { try initialize() }
+        // Kubernetes's fsGroup makes it writable for the group at each mount, which Postgres refuses.
+        var status = stat()
+        if stat(place.data, &status) == 0, status.st_mode & 0o027 != 0 { chmod(place.data, 0o700) }
         try writeSettings()
+    }
+
+    private func initialize() throws(StoreError) {
+        logger.info("making a private Postgres in \(place.data)")
+        let arguments = [
+            "--pgdata=\(place.data)", "--username=\(PrivatePostgres.name)", "--pwfile=\(place.password)",
+            "--auth-local=trust", "--auth-host=scram-sha-256", "--encoding=UTF8", "--locale=C", "--data-checksums",
+        ]
+        guard !user.hasEntry else {
+            try run(programs.initdb, arguments)
+            return
+        }
+        // Only initdb insists on a name for its user. nss_wrapper gives it one.
+        let users = place.root + "/passwd"
+        try write("flux:x:\(user.userID):\(user.groupID)::/:/bin/false\n", to: users)
+        defer { unlink(users) }
+        let wrapper = ["LD_PRELOAD=libnss_wrapper.so", "NSS_WRAPPER_PASSWD=\(users)", "NSS_WRAPPER_GROUP=/etc/group"]
+        do throws(StoreError) {
+            try run("/usr/bin/env", wrapper + [programs.initdb] + arguments)
+        } catch .cannotStart(let reason) where reason.contains("could not look up effective user ID") {
+            throw .unusable(
+                "user \(user.userID) has no entry in /etc/passwd, which initdb needs; add one, or install nss_wrapper "
+                    + "(Debian, Ubuntu: apt-get install libnss-wrapper)")
+        }
     }
 
     private func writeSettings() throws(StoreError) {
@@ -186,6 +235,11 @@ public final class PrivatePostgres: Sendable {
             "jit": "off",
             "logging_collector": "off",
         ]
+        // With replication origins, each checkpoint writes a new file, and the server ends if that fails.
+        let slots = try? FileManager.default.contentsOfDirectory(atPath: place.data + "/pg_replslot")
+        if configuration.guardsAgainstFullDisk, slots?.isEmpty == true, let major = programs.major {
+            settings[major < 18 ? "max_replication_slots" : "max_active_replication_origins"] = "0"
+        }
         settings.merge(configuration.settings) { $1 }
         let lines = settings.sorted { $0.key < $1.key }.map { name, value in
             "\(name) = '\(value.replacingOccurrences(of: "'", with: "''"))'\n"
@@ -260,7 +314,9 @@ public final class PrivatePostgres: Sendable {
     /// Starts the server again whenever it has died, until `stop`.
     private func supervise() {
         var backoff = Duration.milliseconds(250)
+        var nextFill = ContinuousClock.now
         while !supervision.withLock({ $0.isStopping }) {
+            if configuration.guardsAgainstFullDisk { checkDisk(nextFill: &nextFill) }
             wakeup.wait(orReadable: nil, for: backoff)
             if configuration.adoptsOrphans { Orphans.reap() }
             if process != nil {
@@ -269,6 +325,8 @@ public final class PrivatePostgres: Sendable {
             }
             guard !supervision.withLock({ $0.isStopping }) else { return }
             logger.warning("the private Postgres has died and is started again; see \(place.log)")
+            // The other half is for the command that frees space.
+            releaseBallast(keeping: Ballast.size / 2)
             do throws(StoreError) {
                 try launch()
                 supervision.withLock { $0.restarts += 1 }
@@ -304,7 +362,8 @@ public final class PrivatePostgres: Sendable {
         guard let user else { return }
         try user.own(path)
         guard chmod(path, mode) == 0 else {
-            throw .cannotStart("\(path) cannot be protected: \(String(cString: strerror(errno)))")
+            let reason = String(cString: strerror(errno))
+            throw .cannotStart("\(path) cannot be protected: \(reason); user \(user.userID) must own it and its files")
         }
     }
 

@@ -35,6 +35,15 @@ struct ServerUser: Sendable, Equatable {
         return ServerUser(name: name, userID: entry.pw_uid, groupID: entry.pw_gid, isForeign: true)
     }
 
+    /// Whether the system knows this user's number. A container may run under any.
+    var hasEntry: Bool {
+        var entry = passwd()
+        var buffer = [CChar](repeating: 0, count: 16384)
+        // Only compared with nil.
+        var found: UnsafeMutablePointer<passwd>?
+        return getpwuid_r(userID, &entry, &buffer, buffer.count, &found) == 0 && found != nil
+    }
+
     /// `executable` with `arguments`, to be run as this user. Switching is left to `setpriv`, which does it after the
     /// exec, where no thread of ours runs any more; our working directory may be closed to this user.
     func command(_ executable: String, _ arguments: [String]) -> ProgramCall {

@@ -141,7 +141,7 @@ public struct OutgoingHTTP: Sendable {
             let reasons = error.connectionErrors.map { reason($0.error) }
             return reasons.first { $0 != .privateAddress } ?? reasons.first ?? .failed("the host name is unknown")
         default:
-            return .failed(String(describing: error))
+            return .failed(ConnectionFailure.reason(of: error))
         }
     }
 }

@@ -18,6 +18,9 @@ enum Failure {
         case StoreError.unavailable, StoreError.timedOut, is CancellationError:
             logger.warning("request refused: the store did not answer", metadata: ["error": "\(error)"])
             return .serviceUnavailable
+        case StoreError.refused(sqlState: "53100", message: _):
+            logger.warning("request refused: Postgres's disk is full")
+            return .serviceUnavailable
         case StorageError.full:
             return .diskFull
         case StorageError.unavailable(let reason):

@@ -43,19 +43,9 @@ struct Dialer: Sendable {
         } catch {
             opened?.channel.close(promise: nil)
             notices.tell(
-                .proxy, "your proxy \(proxy.host) did not connect to \(address.host): \(Self.reason(of: error))")
+                .proxy,
+                "your proxy \(proxy.host) did not connect to \(address.host): \(ConnectionFailure.reason(of: error))")
             throw error
-        }
-    }
-
-    /// Why a connection failed, for people.
-    static func reason(of error: any Error) -> String {
-        switch error {
-        case let error as NIOConnectionError:
-            error.connectionErrors.first.map { reason(of: $0.error) } ?? "unknown host"
-        case let error as IOError: String(cString: strerror(error.errnoCode))
-        case ChannelError.connectTimeout: "timed out"
-        default: "\(error)"
         }
     }
 

@@ -106,7 +106,7 @@ final class LocalProxy: Sendable {
     private func connectToServer() async throws -> Handshake {
         notices.suppress(.silence)
         do { return try await dialer.connect(to: server) } catch {
-            notices.tell(.server, "cannot reach \(server.origin): \(Dialer.reason(of: error))")
+            notices.tell(.server, "cannot reach \(server.origin): \(ConnectionFailure.reason(of: error))")
             throw error
         }
     }

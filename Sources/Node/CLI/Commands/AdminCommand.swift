@@ -25,8 +25,8 @@ struct AdminCommand: ParsableCommand {
                 valid for 15 minutes. Run it again with the same prefix and numbers to get new tokens for the same accounts.
                 """)
 
-        @Option(help: "The node's admin port (or FLUX_ADMIN).")
-        var admin = AdminOptions.presetAddress
+        @Option(help: AdminOptions.adminHelp)
+        var admin: String?
 
         @Option(help: "Number of accounts.")
         var users = 1
@@ -62,7 +62,7 @@ struct AdminCommand: ParsableCommand {
         }
 
         func run() async throws {
-            let client = try AdminClient(admin)
+            let client = try AdminClient(admin ?? AdminOptions.presetAddress)
             let file = try Self.open(out)
             var tail = ByteBuffer()
             try await client.post("/admin/v1/provision", body: request.encoded(), within: Self.timeout) { piece in

@@ -8,16 +8,27 @@ struct AdminOptions: ParsableArguments {
     /// The admin port that is asked unless another one is named.
     static var presetAddress: String {
         let given = ProcessInfo.processInfo.environment["FLUX_ADMIN"]?.normalized ?? ""
-        return given.isEmpty ? "http://127.0.0.1:9400" : given
+        return given.isEmpty ? installedAddress ?? "http://127.0.0.1:9400" : given
     }
 
-    @Option(help: ArgumentHelp("The node's admin port (or FLUX_ADMIN).", valueName: "url"))
-    var admin = AdminOptions.presetAddress
+    /// `admin_listen` of this machine's node; nil if its configuration cannot be read.
+    private static var installedAddress: String? {
+        guard let installation = try? ConfigurationOptions.parse([]).installation() else { return nil }
+        let address = installation.configuration.adminListen
+        return address.port == 0 ? installation.card?.admin : address.description
+    }
+
+    static let adminHelp = ArgumentHelp(
+        "The node's admin port (or FLUX_ADMIN). Default: admin_listen of this machine's node, or 127.0.0.1:9400.",
+        valueName: "url")
+
+    @Option(help: AdminOptions.adminHelp)
+    var admin: String?
 
     @Flag(help: "Print one JSON object.")
     var json = false
 
-    func client() throws(CommandFailure) -> AdminClient { try AdminClient(admin) }
+    func client() throws(CommandFailure) -> AdminClient { try AdminClient(admin ?? Self.presetAddress) }
 
     /// Prints the answer: as it came, or as the lines that are made of it.
     func show(_ answer: JSON, _ lines: (JSON) -> [String]) {

@@ -8,7 +8,7 @@ struct DoctorCommand: AsyncParsableCommand {
         commandName: "doctor",
         abstract: "Check this machine's node for common problems, and suggest fixes.",
         discussion: """
-            Checks clock, disk, file descriptors, Postgres, bucket, certificate, proxy and the ports of other nodes. Exits \
+            Checks clock, disk, file descriptors, Postgres, bucket, certificate, proxy, mail, OpenID and the ports of other nodes. Exits \
             with status 1 if it finds a problem; warnings do not count. \(ConfigurationOptions.installedHelp)
             """)
 

@@ -21,6 +21,8 @@ struct Doctor {
         findings += await bucket()
         findings += await database(identity)
         findings += timeService()
+        let origin = installation.card?.url ?? configuration.publicURL ?? "http://\(configuration.listen)"
+        findings += await SignInCheck(configuration: configuration, origin: origin).run()
         if let card = installation.card, let identity {
             findings += await AddressCheck(origin: card.url, cluster: identity.cluster, configuration: configuration)
                 .run()
@@ -35,10 +37,16 @@ struct Doctor {
     private func node() async -> Finding {
         let remedy = "Read its log: journalctl -u flux, or node.log in the data directory."
         guard let card = installation.card else {
+            if let process = DataDirectory.holder(of: installation.dataDirectory) {
+                return Finding("node", .problem, "process \(process) is starting or stopping", remedy: remedy)
+            }
             return Finding(
                 "node", .problem, "no node is running in \(installation.dataDirectory)", remedy: "Start it. " + remedy)
         }
         do {
+            if try await AdminClient(card.admin).isDiskFull() {
+                return Finding("node", .problem, "Postgres's disk is full, so writes fail", remedy: Finding.diskRemedy)
+            }
             let status = try await AdminClient(card.admin).call(.GET, ClusterRoutes.root + "/status")
             let reasons = status["reasons"]?.arrayValue?.compactMap(\.stringValue) ?? []
             guard reasons.isEmpty else {
@@ -149,6 +157,7 @@ struct Doctor {
                 let clock = try await ServerCheck(database).clockOffset()
                 var findings = try await settings(survey, of: database)
                 findings.append(.clock(offset: clock.offset, roundTrip: clock.roundTrip))
+                findings += try await DataLossCheck(database: database, url: url).run()
                 guard let identity else { return findings }
                 findings += try await RecoveryCheck(
                     configuration: configuration, identity: identity, database: database
@@ -160,7 +169,10 @@ struct Doctor {
                 return findings
             }
         } catch {
-            return [Finding("postgres", failed: error, remedy: "Check database.url, and that the server is running.")]
+            let isFromJoin = configuration.database.url == nil && identity?.databaseURL != nil
+            let remedy =
+                isFromJoin ? Installation.joinedURLRemedy : "Check database.url, and that the server is running."
+            return [Finding("postgres", failed: error, remedy: remedy)]
         }
     }
 

@@ -50,12 +50,14 @@ struct Finding: Equatable {
             remedy: "Run NTP on both machines: timedatectl set-ntp true")
     }
 
+    static let diskRemedy = "Enlarge the disk, or see what fills it: du -x, flux admin file usage"
+
     static func disk(_ path: String, free: Int, total: Int) -> Finding {
         let isTight = free < total / 10
         return Finding(
             "disk", !isTight ? .ok : free < 1 << 30 ? .problem : .warning,
             "\(free >> 20) of \(total >> 20) MiB free in \(path)",
-            remedy: "Enlarge the disk, or see who uses it: flux admin file")
+            remedy: diskRemedy)
     }
 
     static func descriptors(open: Int, limit: Int) -> Finding {

@@ -88,6 +88,8 @@ struct SetupQuestions {
                 throw CommandFailure(
                     .wrongCluster, "the database belongs to another server; `flux node join` adds a node to that one")
             }
+            let warnings = try await DataLossCheck(database: database, url: url).run()
+            if !warnings.isEmpty { dialogue.say(Finding.table(warnings)) }
         }
         configuration.database.url = Secret(url)
     }

@@ -19,11 +19,22 @@ package final class DataDirectory: Sendable {
         }
         lock = open(self.path + "/node.lock", O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
         guard lock >= 0 else {
-            throw CommandFailure(.cannotCreate, "data_dir \(path): not writable by this user")
+            let reason = String(cString: strerror(errno))
+            throw CommandFailure(.cannotCreate, "data_dir \(path): not writable by user \(geteuid()): \(reason)")
         }
         guard flock(lock, LOCK_EX | LOCK_NB) == 0 else {
             throw CommandFailure(.unavailable, "data_dir \(path): another node is running in it")
         }
+    }
+
+    /// The node's process that holds a directory. It does not try the lock, because that could turn a starting node away.
+    package static func holder(of path: String) -> pid_t? {
+        var status = stat()
+        guard stat(path + "/node.lock", &status) == 0, let locks = try? TextFile.read("/proc/locks") else { return nil }
+        // 1: FLOCK ADVISORY WRITE PROCESS MAJOR:MINOR:INODE 0 EOF
+        let rows: [[Substring]] = locks.split(separator: "\n").map { $0.split(separator: " ") }
+        return rows.filter { $0.count > 5 && $0[5].hasSuffix(":\(status.st_ino)") }
+            .compactMap { pid_t($0[4]) }.first(where: SystemProgram.isNode)
     }
 
     /// A path inside.

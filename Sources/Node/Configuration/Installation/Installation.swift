@@ -11,6 +11,10 @@ package struct Installation {
     package static let systemFile = "/etc/flux/node.yaml"
     package static let systemData = "/var/lib/flux"
 
+    /// For a joined node that the database refuses.
+    package static let joinedURLRemedy =
+        "This node uses the database URL from its join. If that has changed, set database.url on every node."
+
     package var configuration: NodeConfiguration
 
     package init(configuration: NodeConfiguration) {

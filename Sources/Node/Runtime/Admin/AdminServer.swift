@@ -31,6 +31,8 @@ package struct AdminServer: Sendable {
     let cluster: @Sendable () -> ClusterAdministration?
     /// Answers the routes that the client port serves to administrators; nil while the node does not serve.
     var administration: @Sendable () -> APIResponder? = { nil }
+    /// Nil while the node does not serve.
+    var disk: @Sendable () -> DatabaseDisk? = { nil }
 
     /// The HTTP application, not running yet. `onRunning` is told the address that was bound.
     func application(
@@ -60,6 +62,10 @@ package struct AdminServer: Sendable {
         router.get("/readyz") { [readiness] _, _ in
             Self.json(readiness.isReady ? .ok : .serviceUnavailable, readiness.encoded())
         }
+        router.get("/diskz") { [disk] _, _ in
+            let report: JSON = ["full": .bool(disk()?.isFull == true)]
+            return Self.json(.ok, report.encoded())
+        }
         router.post("/admin/v1/provision") { request, _ in
             try await self.provision(request)
         }
@@ -79,6 +85,8 @@ package struct AdminServer: Sendable {
         guard let responder = administration() else {
             return Self.refusal(.serviceUnavailable, "the node is starting or stopping; see /readyz")
         }
+        await disk()?.prepare(
+            for: request.method, request.uri.path, hasPostgres: !readiness.current.contains(.postgres))
         var head = request.head
         head.path = "/api/admin" + (head.path ?? "").dropFirst(Self.root.count)
         return try await responder.answer(Request(head: head, body: .init(buffer: body)), peer: ClientAddress(nil))

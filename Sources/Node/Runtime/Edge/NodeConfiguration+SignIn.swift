@@ -5,7 +5,7 @@ import NIOCore
 
 extension NodeConfiguration {
     /// Nil where none is configured.
-    func openIDProvider(origin: PublicOrigin, http: OutgoingHTTP) -> OpenIDProvider? {
+    package func openIDProvider(origin: PublicOrigin, http: OutgoingHTTP) -> OpenIDProvider? {
         guard let issuer = signIn.issuer, let clientID = signIn.clientID else { return nil }
         let settings = OpenIDProvider.Settings(
             issuer: issuer, clientID: clientID, clientSecret: signIn.clientSecret?.exposed, name: signIn.providerName,
@@ -14,8 +14,8 @@ extension NodeConfiguration {
     }
 
     /// Nil where none is configured.
-    func mailServer(on group: any EventLoopGroup) throws(CommandFailure) -> MailServer? {
-        guard let host = signIn.mailHost, let sender = signIn.sender.flatMap(Mailbox.init) else { return nil }
+    package func mailServer(on group: any EventLoopGroup) throws(CommandFailure) -> MailServer? {
+        guard let host = signIn.mailHost, let sender = signIn.sender.flatMap(MailSender.init) else { return nil }
         let usualPort =
             switch signIn.mailSecurity {
             case .starttls: 587

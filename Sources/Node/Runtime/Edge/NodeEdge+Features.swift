@@ -25,7 +25,8 @@ extension NodeEdge {
                 services: services, queue: queue, outgoing: outgoing, userAgent: configuration.previews.userAgent,
                 logger: logger)
         }
-        let push = WebPushClient(database, http: outgoing, contact: origin)
+        let push = WebPushClient(
+            database, http: outgoing, contact: configuration.signIn.pushContact ?? origin, logger: logger)
         let resizer = ImageResizer(cache: copier.storage.images, logger: logger)
         let events = ScheduledEventFeature(services: services, database: database)
         let features: [any Feature] = [

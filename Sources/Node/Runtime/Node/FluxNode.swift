@@ -20,6 +20,7 @@ public final class FluxNode: Sendable {
     private struct Serving {
         var edge: NodeEdge
         var provisioner: Provisioner
+        var disk: DatabaseDisk
     }
 
     /// How long a stopping node tries to give its slots away before it leaves with them.
@@ -115,7 +116,8 @@ public final class FluxNode: Sendable {
                 try await provisioner?.run(request, writer)
             },
             cluster: { [cluster] in cluster.withLockedValue(\.self) },
-            administration: { [serving] in serving.withLockedValue { $0?.edge.operatorResponder } })
+            administration: { [serving] in serving.withLockedValue { $0?.edge.operatorResponder } },
+            disk: { [serving] in serving.withLockedValue { $0?.disk } })
         let (listen, group, logger) = (place.admin, place.group, quietLogger)
         let server = try await RunningServer.start(named: "admin_listen \(listen)", logger: logger) { onListening in
             admin.application(on: listen, group: group, logger: logger) { _ in onListening() }
@@ -234,7 +236,8 @@ public final class FluxNode: Sendable {
             let realtime = engine.realtime
             let provisioner = Provisioner(
                 database: store.database, mintID: { try realtime.mintID() }, issue: edge.accounts.accessToken)
-            self.serving.withLockedValue { $0 = Serving(edge: edge, provisioner: provisioner) }
+            let disk = DatabaseDisk(realtime: realtime, server: store.privateServer)
+            self.serving.withLockedValue { $0 = Serving(edge: edge, provisioner: provisioner, disk: disk) }
             self.readiness.set(.starting, false)
             self.serviceManager.tell(.ready)
             self.logger.notice(

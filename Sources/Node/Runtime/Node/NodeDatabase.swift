@@ -33,8 +33,9 @@ package struct NodeDatabase: Sendable {
             url = given.exposed
         } else {
             do throws(StoreError) {
-                let started = try await PrivatePostgres.start(
-                    PrivatePostgres.Configuration(dataDirectory: directory.path, adoptsOrphans: true), logger: logger)
+                var settings = PrivatePostgres.Configuration(dataDirectory: directory.path, adoptsOrphans: true)
+                settings.guardsAgainstFullDisk = true
+                let started = try await PrivatePostgres.start(settings, logger: logger)
                 server = started
                 url = started.url
             } catch {
@@ -42,11 +43,13 @@ package struct NodeDatabase: Sendable {
             }
         }
         do throws(CommandFailure) {
+            try await inspect(url, isFromJoin: server == nil && configuration.database.url == nil, logger: logger)
             let control = try await connect(url, logger: logger)
             do throws(CommandFailure) {
                 let sealing = NodeSealing(configuration: configuration, database: control, logger: logger)
                 try await requiringOwnership {
                     try await ServerCheck(control).requireDurability()
+                    if let risk = try? await ServerCheck(control).failoverRisk(url: url) { logger.warning("\(risk)") }
                     if !losesSecrets { try await sealing.check(known, isAnew: isAnew) }
                     let applied = try await Migrator().migrate(control, logger: logger)
                     if !applied.isEmpty {
@@ -71,14 +74,23 @@ package struct NodeDatabase: Sendable {
         }
     }
 
+    /// Reports problems with the database before anything is created in it.
+    private static func inspect(_ url: String, isFromJoin: Bool, logger: Logger) async throws(CommandFailure) {
+        do throws(StoreError) {
+            try await DatabaseInspection(url: url, logger: logger).run()
+        } catch {
+            let failure = CommandFailure(error)
+            guard isFromJoin else { throw failure }
+            throw CommandFailure(failure.status, "\(failure.message). \(Installation.joinedURLRemedy)")
+        }
+    }
+
     private static func connect(_ url: String, logger: Logger) async throws(CommandFailure) -> Database {
         var settings = DatabaseConfiguration(url: url, applicationName: "flux/control", connections: 1)
         settings.callTimeout = timeout
         // After an outage, a node that returns much later than the others loses its slots to them.
         settings.longestBackoff = .milliseconds(250)
         do throws(StoreError) {
-            // Problems with the database are reported before anything is created in it.
-            try await DatabaseInspection(url: url, logger: logger).run()
             return try Database(configuration: settings, logger: logger)
         } catch {
             throw CommandFailure(error)

@@ -26,6 +26,8 @@ struct NodeStore: Sendable {
 
     /// For heartbeats, which must not wait behind anything else.
     var control: Database { opened.control }
+    /// Nil unless Postgres is the node's own.
+    var privateServer: PrivatePostgres? { opened.server }
     /// The node's identity.
     var identity: MemberIdentity { opened.identity }
     /// How other nodes reach the database; nil for a server of the node's own, which they do not.

@@ -131,7 +131,12 @@ def test_mail_and_openid_are_off_by_default(cluster):
 
 
 class Inbox(queue.Queue):
+    # The replies to the next mails.
+    refusals = ()
+
     async def handle_DATA(self, _server, session, envelope):
+        if self.refusals:
+            return self.refusals.pop(0)
         if not session.authenticated or envelope.rcpt_tos == ["full@example.org"]:
             return "552 refused"
         self.put(email.message_from_bytes(envelope.content, policy=email.policy.strict))
@@ -158,7 +163,7 @@ def mail(tmp_path, monkeypatch, request):
         protection = {"starttls": {"tls_context": context, "require_starttls": True},
                       "tls": {"ssl_context": context, "auth_require_tls": False, "auth_exclude_mechanism": ["PLAIN"]}}[security]
         server = Controller(Inbox(), "127.0.0.1", free_port(), ready_timeout=TIMEOUT, **protection,
-                            authenticator=lambda *call: AuthResult(success=tuple(call[-1]) == (b"flux", b"mail secret")))
+                            authenticator=lambda *call: AuthResult(success=tuple(call[-1]) == (b"flux", b"mail secret"), handled=False))
         server.start()
         request.addfinalizer(server.stop)
         keys = {"host": "localhost", "port": server.port, "security": security, "from": "flux@example.org", "username": "flux",

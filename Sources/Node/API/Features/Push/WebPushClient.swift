@@ -1,6 +1,7 @@
 import FluxCore
 import FluxSecurity
 import FluxStore
+import Logging
 
 /// Encrypts a payload for a device and posts it to the device's push service (RFC 8030).
 public actor WebPushClient {
@@ -21,15 +22,19 @@ public actor WebPushClient {
     let subscriptions: PushSubscriptions
     private let http: OutgoingHTTP
     private let contact: String
+    private let logger: Logger
+    /// The push services whose failure was logged in the current minute.
+    private var logged: (minute: Int, services: Set<String>) = (0, [])
     private var knownKey: P256PrivateKey?
     /// By push service.
     private var authorizations = GenerationCache<String, (text: String, renewal: Timestamp)>(generationLimit: 128)
 
-    /// - Parameter contact: the server's public origin, where a push service finds its operator.
-    public init(_ database: Database, http: OutgoingHTTP, contact: String) {
+    /// - Parameter contact: a mailto: or https: URL, where a push service finds the operator.
+    public init(_ database: Database, http: OutgoingHTTP, contact: String, logger: Logger) {
         subscriptions = PushSubscriptions(database)
         self.http = http
         self.contact = contact
+        self.logger = logger
     }
 
     /// The cluster's key, which is made at its first use.
@@ -56,12 +61,20 @@ public actor WebPushClient {
             response = try await http.send(
                 OutgoingRequest(.POST, address, headers: headers, body: body, chosenBy: .user, sizeLimit: 64 << 10))
         } catch {
+            warn("\(error)", of: address)
             switch error {
             case .privateAddress, .tooLarge: return .refused("\(error)")
             case .timedOut, .failed: return .failed("\(error)")
             }
         }
         let reason = "the push service answered \(response.status)"
+        if response.status >= 300, ![404, 410].contains(response.status) {
+            // Only the log gets the body: a person must not read what an address of their choice answers.
+            let sent = headers[0].1.split { " ,=".contains($0) } + address.target.split { "/?&=".contains($0) }
+            var words = String(decoding: response.body.prefix(4_096), as: UTF8.self)
+            for secret in sent where secret.count >= 12 { words = words.replacing(secret, with: "***") }
+            warn("\(reason) \(String(words.unicodeScalars.prefix(200)))", of: address)
+        }
         switch response.status {
         case 200..<300: return .sent
         case 404, 410:
@@ -72,6 +85,14 @@ public actor WebPushClient {
                 reason, backoff: min(3_600, response.headers["retry-after"].first.flatMap { Int64($0) } ?? 0))
         default: return .refused(reason)
         }
+    }
+
+    /// Logs one failure a minute for each of at most 16 services, because people choose the addresses.
+    private func warn(_ reason: String, of address: WebAddress) {
+        let minute = Int(Timestamp.now().seconds / 60)
+        if logged.minute != minute { logged = (minute, []) }
+        guard logged.services.count < 16, logged.services.insert(address.origin).inserted else { return }
+        logger.warning("a push was not sent: \(reason)", metadata: ["service": "\(address.origin)"])
     }
 
     /// One token serves for hours, so that a push service can remember that it has checked it.

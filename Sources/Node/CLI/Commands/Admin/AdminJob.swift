@@ -22,8 +22,15 @@ extension AdminJob {
         guard !path.contains("") else { throw CommandFailure(.usage, "a name or id is empty") }
         let pairs = query.compactMap { name, value in value.map { "\(name)=\(PercentEncoding.encode($0))" } }
         let target = ([AdminServer.root] + path.map(PercentEncoding.encode)).joined(separator: "/")
-        return try await options.client().call(
-            method, pairs.isEmpty ? target : "\(target)?\(pairs.joined(separator: "&"))", body: body)
+        let client = try options.client()
+        do {
+            return try await client.call(
+                method, pairs.isEmpty ? target : "\(target)?\(pairs.joined(separator: "&"))", body: body)
+        } catch let failure as CommandFailure where [.noNode, .unavailable].contains(failure.status) {
+            guard await client.isDiskFull() else { throw failure }
+            throw CommandFailure(
+                .unavailable, "Postgres's disk is full; stop what fills it, free 64 MiB or enlarge it, and try again")
+        }
     }
 
     /// Prints all fields of the answer.

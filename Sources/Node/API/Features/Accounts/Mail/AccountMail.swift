@@ -1,5 +1,6 @@
 import FluxCore
 import FluxStore
+import NIOConcurrencyHelpers
 
 /// Mails the links that verify an address and reset a password.
 public struct AccountMail: Sendable {
@@ -10,9 +11,16 @@ public struct AccountMail: Sendable {
         case reset(login: String)
     }
 
+    private struct Outgoing: Sendable {
+        let message: MailMessage
+        /// The ticket in its link, if it has one.
+        var ticket: (text: String, purpose: AccountTickets.Purpose)?
+    }
+
     private let system: AccountSystem
     private let server: MailServer
     private let queue = AsyncStream.makeStream(of: Pending.self, bufferingPolicy: .bufferingOldest(256))
+    private let retries = NIOLockedValueBox(MailRetries<Outgoing>())
 
     public init(system: AccountSystem, server: MailServer) {
         self.system = system
@@ -25,7 +33,7 @@ public struct AccountMail: Sendable {
         if case .enqueued = queue.continuation.yield(mail) { true } else { false }
     }
 
-    var jobs: [Job] { [Job("mail.send") { await deliver() }] }
+    var jobs: [Job] { [Job("mail.send") { await deliver() }, Job("mail.retry", every: .seconds(5)) { await retry() }] }
 
     /// Sends the queued mails one by one, until its task is cancelled.
     private func deliver() async {
@@ -41,7 +49,7 @@ public struct AccountMail: Sendable {
         }
     }
 
-    /// Throws 400 without a usable address, 429 within a minute of the last such mail, and 424 if the server does not take it.
+    /// Throws 400 without a usable address, 429 within a minute of the last such mail, and 424 if the server refuses it for good.
     func send(_ purpose: AccountTickets.Purpose, to user: User) async throws {
         guard let recipient = user.email.flatMap(Mailbox.init) else {
             throw APIError.form(
@@ -53,13 +61,39 @@ public struct AccountMail: Sendable {
         // Behind the #, the ticket reaches no proxy's log.
         let link = "\(system.origin.text)/login/\(isReset ? "reset" : "verify")#\(ticket)"
         let words = Self.words(isReset: isReset, isGerman: user.locale.hasPrefix("de"), name: user.username)
-        do {
-            try await server.send(
-                MailMessage(recipient: recipient, subject: words.subject, text: "\(words.text)\n\n\(link)\n"))
-        } catch {
-            system.logger.warning("a mail was not sent: \(error)")
+        let message = MailMessage(recipient: recipient, subject: words.subject, text: "\(words.text)\n\n\(link)\n")
+        guard await attempt(Outgoing(message: message, ticket: (ticket, purpose))) else {
             throw APIError(status: 424, code: 0, message: "The mail server did not take the mail.")
         }
+    }
+
+    /// Whether the mail was sent, or will be retried.
+    @discardableResult
+    private func attempt(_ mail: Outgoing, failures: Int = 0) async -> Bool {
+        do throws(MailFailure) {
+            try await server.send(mail.message)
+            return true
+        } catch {
+            let isRetried =
+                error.isTemporary && retries.withLockedValue { $0.add(mail, failures: failures + 1, at: system.now()) }
+            system.logger.warning("a mail was not sent\(isRetried ? " and will be retried" : ""): \(error)")
+            return isRetried
+        }
+    }
+
+    private func retry() async {
+        while !Task.isCancelled, let (mail, failures) = retries.withLockedValue({ $0.takeDue(at: system.now()) }) {
+            if await !isOutdated(mail) { await attempt(mail, failures: failures) }
+        }
+    }
+
+    /// A newer mail, another address or the account's deletion voids the link.
+    private func isOutdated(_ mail: Outgoing) async -> Bool {
+        guard let (text, purpose) = mail.ticket else { return false }
+        do {
+            _ = try await system.tickets.user(of: text, purpose, spending: false)
+            return false
+        } catch { return error as? APIError == .badTicket }
     }
 
     private static func words(isReset: Bool, isGerman: Bool, name: String) -> (subject: String, text: String) {

@@ -13,14 +13,14 @@ public struct MailServer: Sendable {
     private let host: String
     private let port: Int
     private let security: Security
-    private let sender: Mailbox
+    private let sender: MailSender
     private let account: (name: String, password: String)?
     private let tls: TLSContext
     private let group: any EventLoopGroup
 
     /// Connects to nothing yet. The server's certificate must lead to one of the system's authorities.
     public init(
-        host: String, port: Int, security: Security, sender: Mailbox, account: (name: String, password: String)?,
+        host: String, port: Int, security: Security, sender: MailSender, account: (name: String, password: String)?,
         group: any EventLoopGroup
     ) throws(TLSError) {
         self.host = host
@@ -33,7 +33,22 @@ public struct MailServer: Sendable {
     }
 
     /// Returns when the server has taken the letter.
-    func send(_ letter: MailMessage) async throws {
+    func send(_ letter: MailMessage) async throws(MailFailure) {
+        do { try await converse(sending: letter) } catch { throw failure(error) }
+    }
+
+    /// Connects, signs in and names the sender, but sends no mail.
+    package func check() async throws {
+        do { try await converse(sending: nil) } catch { throw failure(error) }
+    }
+
+    private func failure(_ error: any Error) -> MailFailure {
+        if let failure = error as? MailFailure { return failure }
+        let isMisconfigured = if case TLSError.handshakeFailed = error { true } else { false }
+        return MailFailure("\(host):\(port): \(ConnectionFailure.reason(of: error))", isTemporary: !isMisconfigured)
+    }
+
+    private func converse(sending letter: MailMessage?) async throws {
         let connection = try await ClientBootstrap(group: group).connectTimeout(.seconds(10)).connect(
             host: host, port: port
         ) { channel in
@@ -50,7 +65,8 @@ public struct MailServer: Sendable {
             try await connection.executeThenClose { inbound, outbound in
                 var dialogue = SMTPDialogue(inbound: inbound.makeAsyncIterator(), outbound: outbound)
                 try await open(&dialogue, on: channel)
-                try await hand(letter, to: &dialogue)
+                try await dialogue.say("MAIL FROM:<\(sender.mailbox.text)>", expecting: 250)
+                if let letter { try await hand(letter, to: &dialogue) }
                 isTaken = true
                 try await dialogue.say("QUIT", expecting: 221)
             }
@@ -61,11 +77,11 @@ public struct MailServer: Sendable {
 
     private func open(_ dialogue: inout SMTPDialogue, on channel: any Channel) async throws {
         try await dialogue.expect(220)
-        var abilities = try await dialogue.say("EHLO \(sender.domain)", expecting: 250)
+        var abilities = try await dialogue.say("EHLO \(sender.mailbox.domain)", expecting: 250)
         if security == .starttls {
             try await dialogue.say("STARTTLS", expecting: 220)
             try await channel.eventLoop.submit { try addTLS(to: channel) }.get()
-            abilities = try await dialogue.say("EHLO \(sender.domain)", expecting: 250)
+            abilities = try await dialogue.say("EHLO \(sender.mailbox.domain)", expecting: 250)
         }
         guard let (name, password) = account else { return }
         func encoded(_ text: String) -> String { Data(text.utf8).base64EncodedString() }
@@ -79,7 +95,6 @@ public struct MailServer: Sendable {
     }
 
     private func hand(_ letter: MailMessage, to dialogue: inout SMTPDialogue) async throws {
-        try await dialogue.say("MAIL FROM:<\(sender.text)>", expecting: 250)
         try await dialogue.say("RCPT TO:<\(letter.recipient.text)>", expecting: 250)
         try await dialogue.say("DATA", expecting: 354)
         let date = HTTPDate().text(at: Int(Date().timeIntervalSince1970)).replacing("GMT", with: "+0000")
@@ -113,8 +128,9 @@ private struct SMTPDialogue {
             guard let reply = try SMTPReply.read(bytes) else { continue }
             if reply.code / 100 == code / 100 { return reply }
             let text = isSecret ? "to mail.username and mail.password" : reply.lines.joined(separator: " ")
-            throw MailFailure("the server answered \(reply.code) \(text.prefix(200))")
+            throw MailFailure(
+                "the server answered \(reply.code) \(text.prefix(200))", isTemporary: reply.code / 100 == 4)
         }
-        throw MailFailure("the server closed the connection or did not answer; check mail.security")
+        throw MailFailure("the server closed the connection or did not answer; check mail.security", isTemporary: true)
     }
 }

@@ -34,6 +34,11 @@ struct SMTPReply: Equatable {
 /// The reason, for the operator, why a mail was not sent. It holds no secret.
 struct MailFailure: Error, CustomStringConvertible {
     let description: String
+    /// Whether a later try may work: after a 4xx reply (RFC 5321, 4.2.1), or a connection that failed.
+    let isTemporary: Bool
 
-    init(_ description: String) { self.description = description }
+    init(_ description: String, isTemporary: Bool = false) {
+        self.description = description
+        self.isTemporary = isTemporary
+    }
 }

@@ -9,7 +9,7 @@ struct IdentityToken {
 
     let subject: String
     /// A suggestion for the name of a new account.
-    let name: String
+    var name: String
 
     init(_ text: String, issuer: String, clientID: String, nonce: String, at now: Timestamp) throws(OpenIDFailure) {
         let parts = text.utf8.split(separator: UInt8(ascii: "."), maxSplits: 3, omittingEmptySubsequences: false)
@@ -30,14 +30,22 @@ struct IdentityToken {
             !subject.utf8.contains(0)
         else { throw OpenIDFailure("the ID token has no usable subject") }
         self.subject = subject
+        name = Self.suggestedName(in: claims)
+    }
+
+    static func suggestedName(in claims: JSON) -> String {
         let suggested = claims["name"]?.stringValue ?? claims["preferred_username"]?.stringValue ?? ""
-        name = String(suggested.unicodeScalars.prefix(32))
+        return String(suggested.unicodeScalars.prefix(32))
     }
 }
 
 /// The reason, for the operator, why the provider's answer is of no use. It holds no secret.
 struct OpenIDFailure: Error, CustomStringConvertible {
     let description: String
+    /// Whether the provider refused the client's id or secret (RFC 6749, 5.2).
+    var refusesClient = false
+    /// The status of the response, if there was one.
+    var status: Int?
 
     init(_ description: String) { self.description = description }
 }

@@ -57,30 +57,74 @@ public struct OpenIDProvider: Sendable {
     /// Exchanges the code that the browser has brought back.
     func redeem(_ code: String, of flow: OpenIDFlow, at now: Timestamp) async throws(OpenIDFailure) -> IdentityToken {
         let metadata = try await discover()
+        let answer = try await exchange(code, of: flow, metadata)
+        var token = try IdentityToken(
+            answer["id_token"]?.stringValue ?? "", issuer: settings.issuer, clientID: settings.clientID,
+            nonce: flow.nonce, at: now)
+        // Some providers tell names only there. The subjects must match (OpenID Connect Core 5.3.2).
+        if token.name.isEmpty, let claims = await userInfo(answer, metadata),
+            claims["sub"]?.stringValue == token.subject
+        {
+            token.name = IdentityToken.suggestedName(in: claims)
+        }
+        return token
+    }
+
+    /// Runs discovery, and offers a made-up code to learn whether the provider refuses the client or only the code.
+    package func check() async throws {
+        let flow = OpenIDFlow.signIn()
+        _ = try await authorizationURL(for: flow)
+        let metadata = try await discover()
+        do throws(OpenIDFailure) {
+            _ = try await exchange(SecureRandom.text(byteCount: 24), of: flow, metadata)
+        } catch {
+            if error.refusesClient || ![400, 401, 403].contains(error.status ?? 0) { throw error }
+        }
+    }
+
+    private func exchange(_ code: String, of flow: OpenIDFlow, _ metadata: JSON) async throws(OpenIDFailure) -> JSON {
         guard let endpoint = metadata["token_endpoint"]?.stringValue.flatMap(Self.trustedAddress) else {
             throw OpenIDFailure("its token_endpoint is missing or lacks TLS")
         }
-        var headers = [("Content-Type", "application/x-www-form-urlencoded"), ("Accept", "application/json")]
-        var fields = [
-            "grant_type": "authorization_code", "code": code, "redirect_uri": redirectURI,
-            "code_verifier": flow.verifier,
-        ]
-        let methods = metadata["token_endpoint_auth_methods_supported"]?.arrayValue
-        if let secret = settings.clientSecret, methods?.contains("client_secret_basic") ?? true {
+        func post(usingBasic: Bool) async throws(OpenIDFailure) -> JSON {
+            var headers = [("Content-Type", "application/x-www-form-urlencoded"), ("Accept", "application/json")]
+            var fields = [
+                "grant_type": "authorization_code", "code": code, "redirect_uri": redirectURI,
+                "code_verifier": flow.verifier,
+            ]
+            let secret = settings.clientSecret ?? ""
             // RFC 6749 2.3.1: both parts are form-encoded first.
             let pair = [settings.clientID, secret].map(PercentEncoding.encode).joined(separator: ":")
-            headers.append(("Authorization", "Basic " + Data(pair.utf8).base64EncodedString()))
-        } else {
-            fields["client_id"] = settings.clientID
-            fields["client_secret"] = settings.clientSecret
+            let basic = Data(pair.utf8).base64EncodedString()
+            if usingBasic {
+                headers.append(("Authorization", "Basic " + basic))
+            } else {
+                fields["client_id"] = settings.clientID
+                fields["client_secret"] = settings.clientSecret
+            }
+            return try await ask(
+                "the token endpoint",
+                OutgoingRequest(
+                    .POST, endpoint, headers: headers, body: Array(Self.form(fields).utf8), chosenBy: .operator),
+                hiding: [basic, secret, PercentEncoding.encode(secret), flow.verifier, code])
         }
-        let answer = try await ask(
-            "the token endpoint",
-            OutgoingRequest(.POST, endpoint, headers: headers, body: Array(Self.form(fields).utf8), chosenBy: .operator)
-        )
-        return try IdentityToken(
-            answer["id_token"]?.stringValue ?? "", issuer: settings.issuer, clientID: settings.clientID,
-            nonce: flow.nonce, at: now)
+        let methods: [JSON] = metadata["token_endpoint_auth_methods_supported"]?.arrayValue ?? ["client_secret_basic"]
+        if settings.clientSecret != nil, methods.contains("client_secret_basic") {
+            do throws(OpenIDFailure) { return try await post(usingBasic: true) } catch {
+                // A provider lists all its methods, but may allow each client only one.
+                guard error.refusesClient, methods.contains("client_secret_post") else { throw error }
+            }
+        }
+        return try await post(usingBasic: false)
+    }
+
+    /// Nil on any failure, because a sign-in does not depend on it.
+    private func userInfo(_ tokens: JSON, _ metadata: JSON) async -> JSON? {
+        guard let endpoint = metadata["userinfo_endpoint"]?.stringValue.flatMap(Self.trustedAddress),
+            let token = tokens["access_token"]?.stringValue, token.utf8.allSatisfy({ $0 > 32 && $0 < 127 })
+        else { return nil }
+        let headers = [("Authorization", "Bearer " + token), ("Accept", "application/json")]
+        return try? await ask("userinfo", OutgoingRequest(.GET, endpoint, headers: headers, chosenBy: .operator))
     }
 
     /// Reads the provider's metadata. Sign-ins are rare, so there is no cache that could go stale.
@@ -97,12 +141,23 @@ public struct OpenIDProvider: Sendable {
         return metadata
     }
 
-    private func ask(_ name: String, _ request: OutgoingRequest) async throws(OpenIDFailure) -> JSON {
+    /// - Parameter secrets: kept out of a failure, because a provider may quote the request.
+    private func ask(_ name: String, _ request: OutgoingRequest, hiding secrets: [String] = [])
+        async throws(OpenIDFailure) -> JSON
+    {
         let response: OutgoingResponse
         do { response = try await http.send(request) } catch { throw OpenIDFailure("\(name): \(error)") }
         let json = try? JSON.parse(response.body)
         guard response.status == 200, let json else {
-            throw OpenIDFailure("\(name) answered \(response.status) \(json?["error"]?.stringValue?.prefix(64) ?? "")")
+            let code = json?["error"]?.stringValue
+            var reason = [code, json?["error_description"]?.stringValue].compactMap { $0 }.joined(separator: ": ")
+            for secret in secrets where !secret.isEmpty { reason = reason.replacing(secret, with: "***") }
+            var failure = OpenIDFailure(
+                "\(name) answered \(response.status) \(String(reason.unicodeScalars.prefix(400)))")
+            failure.status = response.status
+            failure.refusesClient =
+                code.map(["invalid_client", "unauthorized_client"].contains) ?? (response.status == 401)
+            throw failure
         }
         return json
     }

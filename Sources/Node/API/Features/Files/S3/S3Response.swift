@@ -56,7 +56,7 @@ final class S3Response: ObjectReader {
             }
         } catch {
             abandon()
-            throw .unavailable(String(describing: error))
+            throw .unavailable(ConnectionFailure.reason(of: error))
         }
     }
 

@@ -126,7 +126,8 @@ public final class S3Storage: ObjectStorage {
                 response.abandon()
             } catch {
                 if attempt == Self.attempts {
-                    throw .unavailable("\(method) \(key?.description ?? "bucket"): \(error)")
+                    throw .unavailable(
+                        "\(method) \(key?.description ?? "bucket"): \(ConnectionFailure.reason(of: error))")
                 }
             }
             // Twice as long each time, each between half and whole: nodes that failed together do not come back together.

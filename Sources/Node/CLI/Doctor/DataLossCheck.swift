@@ -1,0 +1,25 @@
+import FluxStore
+
+/// Finds what would fail only on a bad day: a backup that cannot be made, and a fail-over that loses messages.
+struct DataLossCheck {
+    let database: Database
+    let url: String
+
+    /// Warnings only; empty if all is well.
+    func run() async throws(StoreError) -> [Finding] {
+        var findings: [Finding] = []
+        let version = try await DatabaseInfo(database).serverVersion
+        do throws(StoreError) {
+            _ = try DumpPrograms(url: url, serverVersion: version)
+        } catch {
+            findings.append(Finding("pg_dump", .warning, "no backup can be made on this machine", remedy: "\(error)"))
+        }
+        if let risk = try await ServerCheck(database).failoverRisk(url: url) {
+            findings.append(
+                Finding(
+                    "standby", .warning, risk,
+                    remedy: "Set synchronous_standby_names on every server, and synchronous_commit = on."))
+        }
+        return findings
+    }
+}
