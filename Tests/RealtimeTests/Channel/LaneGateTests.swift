@@ -38,6 +38,17 @@ import Testing
         #expect(order == [0, 1, 2, 3, 4])
     }
 
+    @Test func whoFindsTheLaneFullAgainKeepsItsDeadline() {
+        let gate = LaneGate(lanes: 1)
+        var (now, hasGivenUp) = (UInt64(0), false)
+        func attempt() { _ = gate.wait(forLane: 0, at: now, proceed: { attempt() }, giveUp: { hasGivenUp = true }) }
+        attempt()
+        now = LaneGate.timeoutMilliseconds - 1
+        gate.open()
+        gate.expire(at: now + 1)
+        #expect(hasGivenUp)
+    }
+
     @Test func waitingIsBoundedInTimeAndNumber() {
         let gate = LaneGate(lanes: 1)
         var givenUp = 0

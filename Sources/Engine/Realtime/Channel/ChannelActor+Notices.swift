@@ -13,8 +13,9 @@ extension ChannelActor {
         _ kind: MessageKind, by author: ChatPerson, mentions: [User] = [], idempotencyKey: UInt64,
         fill: (inout Message) -> Void = { _ in }
     ) async throws {
+        let begun = loop.now
         while loop.isLaneFull(of: slot) {
-            guard await loop.roomForCommit(slot) else { throw APIError.notCommitted }
+            guard await loop.roomForCommit(slot, since: begun) else { throw APIError.notCommitted }
         }
         let authorID = author.user.id
         do {

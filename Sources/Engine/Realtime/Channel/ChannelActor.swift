@@ -193,8 +193,9 @@ distributed actor ChannelActor: KeyedActor {
         reactions: () -> [ReactionChange] = { [] },
         shown: (isolated ChannelActor) -> Void
     ) async throws {
+        let begun = loop.now
         while loop.isLaneFull(of: slot) {
-            guard await loop.roomForCommit(slot) else { throw APIError.notCommitted }
+            guard await loop.roomForCommit(slot, since: begun) else { throw APIError.notCommitted }
         }
         guard !isOver else { throw SlotLoss.notBegun }
         try condition()

@@ -22,8 +22,9 @@ final class LaneGate {
     }
 
     private var queues: [Queue]
-    /// A waiter that is let through and finds the lane full again keeps its place.
-    private var isLettingThrough = false
+    /// When the waiter that is being let through began to wait. If it finds the lane full again, it keeps its place and its deadline.
+    private var passingSince: UInt64?
+    private var isLettingThrough: Bool { passingSince != nil }
 
     /// - Parameter lanes: how many lanes the node has.
     init(lanes: Int) { queues = Array(repeating: Queue(), count: max(1, lanes)) }
@@ -42,7 +43,7 @@ final class LaneGate {
     func wait(
         forLane lane: Int, at now: UInt64, proceed: @escaping () -> Void, giveUp: @escaping () -> Void
     ) -> Bool {
-        let waiter = Waiter(since: now, proceed: proceed, giveUp: giveUp)
+        let waiter = Waiter(since: passingSince ?? now, proceed: proceed, giveUp: giveUp)
         if isLettingThrough {
             queues[lane].waiters.prepend(waiter)
         } else {
@@ -57,9 +58,11 @@ final class LaneGate {
     func open() {
         for lane in queues.indices where queues[lane].isClosed {
             queues[lane].isClosed = false
-            isLettingThrough = true
-            while !queues[lane].isClosed, let next = queues[lane].waiters.popFirst() { next.proceed() }
-            isLettingThrough = false
+            while !queues[lane].isClosed, let next = queues[lane].waiters.popFirst() {
+                passingSince = next.since
+                next.proceed()
+            }
+            passingSince = nil
         }
     }
 

@@ -217,8 +217,9 @@ final class RealtimeLoop: @unchecked Sendable {
     func commit(
         _ change: Change, slot: Slot, epoch: Epoch, isolation: isolated (any Actor)? = #isolation
     ) async -> LaneOutcome.Result {
+        let begun = now
         while true {
-            if isLaneFull(of: slot), !(await roomForCommit(slot)) { return .withdrawn }
+            if isLaneFull(of: slot), !(await roomForCommit(slot, since: begun)) { return .withdrawn }
             let result: LaneOutcome.Result? = await withCheckedContinuation { continuation in
                 do {
                     try commit(change, slot: slot, epoch: epoch) { continuation.resume(returning: $0) }
@@ -229,14 +230,17 @@ final class RealtimeLoop: @unchecked Sendable {
                 }
             }
             if let result { return result }
-            guard await roomForCommit(slot) else { return .withdrawn }
+            guard await roomForCommit(slot, since: begun) else { return .withdrawn }
         }
     }
 
     /// Waits until the lane of a slot, which was full, may have room. - Returns: false if that takes too long.
-    func roomForCommit(_ slot: Slot, isolation: isolated (any Actor)? = #isolation) async -> Bool {
-        await withCheckedContinuation { continuation in
-            let isWaiting = waitForLane(of: slot) {
+    /// - Parameter begun: when the caller first tried, so that its waits share one timeout.
+    func roomForCommit(_ slot: Slot, since begun: UInt64, isolation: isolated (any Actor)? = #isolation) async -> Bool {
+        verify()
+        guard now < begun + LaneGate.timeoutMilliseconds else { return false }
+        return await withCheckedContinuation { continuation in
+            let isWaiting = gate.wait(forLane: services.lanes.lane(of: slot), at: begun) {
                 continuation.resume(returning: true)
             } giveUp: {
                 continuation.resume(returning: false)

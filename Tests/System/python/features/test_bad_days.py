@@ -111,10 +111,11 @@ def test_a_full_disk_leaves_history_readable_and_can_be_cleaned(small_disk):
     # It may fail, but must not end the server, which would take ballast to restart.
     run("psql", "-Xc", "CHECKPOINT", machine.database, status=None)
     with ThreadPoolExecutor() as pool:
-        sends = pool.submit(lambda: [send().status_code for _ in range(3)])
+        # The last one finds the lane blocked by the voids of the first.
+        sends = pool.submit(lambda: [send().status_code for _ in range(8)])
         while not sends.done():
             assert history(ada, channel) == acknowledged[:100]
-    assert sends.result() == [503] * 3 and (machine.data / "postgres/ballast").stat().st_size == 64 << 20
+    assert sends.result() == [503] * 8 and (machine.data / "postgres/ballast").stat().st_size == 64 << 20
     ada.connect()
     assert httpx.get(machine.url + "/readyz", trust_env=False).is_success
     assert "disk is full" in machine.doctor("problem")["node"]
