@@ -207,6 +207,23 @@ def test_the_bridge_is_started_seen_and_ended(club, node, ada, people):
     expect(note).to_have_count(0)
 
 
+def test_an_imported_author_is_banned_from_a_message(club, node, ada, people):
+    move(ada, club)
+    page = ada.go(f"/channels/{club.id}/{club.talk}")
+    page.get_by_role("article").locator(".author").click(button="right")
+    page.get_by_role("menuitem", name="Ban").click()
+    look(ada, "ban-author")
+    press(page, "Ban")
+    ada.until(lambda: [one["user"]["id"] for one in ada.call("GET", f"/guilds/{club.id}/bans")], [club.robert["id"]])
+
+    rob = people("rob", node)
+    rob.line.media, club.visitor = club.server.server_port, club.robert
+    page = rob.go(ada.go(f"/channels/{club.id}/settings/import").get_by_role("textbox", name="Link for members").input_value())
+    press(page, "Continue with Discord")
+    expect(page.get_by_role("alert")).to_contain_text("banned")
+    look(rob, "sign-in-banned")
+
+
 def test_a_template_of_discord(club, ada):
     channels = [{"id": 1, "type": 4, "name": "Outdoors"}, {"id": 2, "type": 0, "name": "trips", "parent_id": 1}]
     guild = {"name": "Club", "roles": [{"id": 0, "name": "@everyone", "permissions": 104324689}], "channels": channels}

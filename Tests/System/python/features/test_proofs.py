@@ -4,7 +4,7 @@ from datetime import datetime, timedelta, timezone
 import pytest
 from client import Client, until
 from moving import administrator, history, move, newcomer, prove
-from test_search import search
+from test_search import search, sql
 from visitor import configure
 
 pytestmark = pytest.mark.standalone
@@ -78,6 +78,11 @@ def test_bans_time_outs_and_kicks_hold(target, discord):
     owner.put(f"{place}/bans/{banned.id}", {})
     code = visitor.post(f"{place}/proof", {"access_token": discord.sign_in(quiet)})["code"]
     assert banned.refusal("POST", f"/proofs/{code}") == (403, 40007)
+    # Now the guild knows who they were, so a second account does not help.
+    assert newcomer(target).refusal("POST", f"/proofs/{code}") == (404, 910043)
+    assert visitor.refusal("POST", f"{place}/proof", {"access_token": discord.sign_in(quiet)}) == (403, 910042)
+    owner.delete(f"{place}/imported-authors/{quiet['id']}/claim")
+    until(lambda: sql(target, f"SELECT count(*) FROM imported_authors WHERE guild_id = {discord.id} AND is_moving") == "0")
     member = prove(newcomer(target), discord, quiet)
     assert member.refusal("POST", f"/channels/{talk}/messages", {"content": "hello"})[0] == 403
     owner.delete(f"{place}/members/{member.id}")

@@ -14,6 +14,8 @@ export function allowedActions(guild: Id, user: Id) {
   const may = (right: bigint) => Boolean(permissions & right);
   const isMe = me?.user.id === user;
   const isAbove = Boolean(found && me && member && outranks(me, member, found, (id) => store.roles(guild).get(id)));
+  // Only a placeholder's username has this sign. It is no member, but may write over the bridge, or join by a proof.
+  const isImported = Boolean(store.users.get(user)?.username.includes("~"));
   return {
     rename: isMe
       ? may(Permission.changeNickname | Permission.manageNicknames)
@@ -21,7 +23,7 @@ export function allowedActions(guild: Id, user: Id) {
     roles: Boolean(member) && may(Permission.manageRoles),
     timeOut: isAbove && may(Permission.timeOutMembers),
     kick: isAbove && may(Permission.kickMembers),
-    ban: isAbove && may(Permission.banMembers),
+    ban: (member ? isAbove : isImported) && may(Permission.banMembers),
   };
 }
 

@@ -35,7 +35,13 @@ export function useMemberItems(guild: Id, user: Id): MenuItems {
     () => Object.entries(allowedActions(guild, user)).flatMap(([action, may]) => (may ? [action] : [])),
     [guild, user],
   );
-  if (!member || can.length === 0) return [];
+  const ban: MenuItems[number] = can.includes("ban") && {
+    label: t.ban,
+    icon: "close",
+    danger: true,
+    run: () => openDialog((close) => <Ban guild={guild} user={user} name={name} onClose={close} />),
+  };
+  if (!member || can.length === 0) return ban ? [ban] : [];
   const props = { guild, member, name };
   return [
     can.includes("rename") && {
@@ -68,12 +74,7 @@ export function useMemberItems(guild: Id, user: Id): MenuItems {
       danger: true,
       run: () => openDialog((close) => <Kick {...props} onClose={close} />),
     },
-    can.includes("ban") && {
-      label: t.ban,
-      icon: "close",
-      danger: true,
-      run: () => openDialog((close) => <Ban {...props} onClose={close} />),
-    },
+    ban,
   ];
 }
 
@@ -219,16 +220,12 @@ function Kick({ guild, member, name, onClose }: ActionProps) {
   return <Sanction title={t.kickTitle(name)} text={t.kickText} action={t.kickIt} onConfirm={kick} onClose={onClose} />;
 }
 
-function Ban({ guild, member, name, onClose }: ActionProps) {
+function Ban({ guild, user, name, onClose }: Omit<ActionProps, "member"> & { user: Id }) {
   const t = useStrings(toolStrings);
   const [seconds, setSeconds] = useState("0");
   const ban = (reason: string) =>
     tryOrToast(t.notBanned, async () => {
-      await client.api.put(
-        `/guilds/${guild}/bans/${member.user.id}`,
-        { delete_message_seconds: Number(seconds) },
-        reason,
-      );
+      await client.api.put(`/guilds/${guild}/bans/${user}`, { delete_message_seconds: Number(seconds) }, reason);
       client.queries.invalidate(`bans/${guild}`);
     });
   return (

@@ -88,6 +88,10 @@ package struct ImportServices: Sendable {
             let reply = try await services.owners.perform(command, on: guild)
             guard let granted = AuthorRights(json: try JSON.parse(reply.body)) else { throw APIError.internalFailure }
             try await authors.noteGranted(granted, to: claimant)
+        } catch let refusal as APIError where isProven && refusal.code == APIError.bannedFromGuild.code {
+            // The claim stays, without rights. Otherwise the same link would let them in with a new account.
+            try await authors.noteGranted(AuthorRights(authorID: authorID), to: claimant)
+            throw refusal
         } catch let refusal as APIError where refusal.status < 500 {
             try await authors.undo(authorID, by: claimant)
             throw refusal
