@@ -60,6 +60,9 @@ final class MoveReport {
     }
 }
 
+/// "1 channel" or "2 channels".
+func counted(_ count: Int, _ noun: String) -> String { "\(count) \(noun)\(count == 1 ? "" : "s")" }
+
 extension APIError {
     /// The refused fields with their reasons, in one line.
     var fieldsAndReasons: String {

@@ -33,7 +33,8 @@ package struct TokenImporter {
                     ? "the bot is in these guilds; choose one with --guild ID"
                     : "the bot is not in the guild; invite it: \(preview.inviteURL)")
         }
-        report.say("Found \(found.name) (\(found.id)): " + preview.counts.map { "\($1) \($0)" }.joined(separator: ", "))
+        let counts = preview.counts.map { plural, count in counted(count, String(plural.dropLast())) }
+        report.say("Found \(found.name) (\(found.id)): " + counts.joined(separator: ", "))
     }
 
     package func showProblems() { preview.problems.forEach(MoveReport().say) }

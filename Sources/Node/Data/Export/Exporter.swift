@@ -36,7 +36,7 @@ package enum Exporter {
                 throw CommandFailure(
                     .cannotCreate, "\(folder): cannot be replaced; the whole export is in \(partial)")
             }
-            report.say("\(guild.guild.name): exported \(count) messages to \(folder)")
+            report.say("\(guild.guild.name): exported \(counted(count, "message")) to \(folder)")
         } catch let error as CocoaError {
             throw CommandFailure(.cannotCreate, "\(partial): cannot be written: \(error.localizedDescription)")
         }

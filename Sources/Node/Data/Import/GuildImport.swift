@@ -110,21 +110,18 @@ final class GuildImport {
     }
 
     private func summarize(authors: Int) {
+        let (messages, channels) = (counted(counts.messages, "message"), counted(counts.channels, "channel"))
         if later == nil {
             report.say(
-                "\(title): imported \(counts.messages) messages, \(counts.channels) channels and \(authors) authors for \(owner.username)"
-            )
+                "\(title): imported \(messages), \(channels) and \(counted(authors, "author")) for \(owner.username)")
         } else {
-            report.say(
-                "\(title): added \(counts.messages) messages and \(counts.channels) channels, and updated \(counts.changed) messages"
-            )
+            report.say("\(title): added \(messages) and \(channels), and updated \(counted(counts.changed, "message"))")
         }
         guard counts.closed > 0 else { return }
+        let closed =
+            counts.closed == 1 ? "1 channel, so it is" : "\(counts.closed) channels and categories, so they are"
         report.say(
-            """
-            The export has no permissions for \(counts.closed) channels and categories, so they are private. Open the guild in the \
-            browser, which leads you through opening them.
-            """)
+            "The export has no permissions for \(closed) private. Open the guild in the browser to set them up.")
     }
 
     private func reserveMembership() async throws {

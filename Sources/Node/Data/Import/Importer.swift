@@ -30,8 +30,8 @@ package struct Importer {
         for guild in try guilds(in: export, report) {
             report.say(
                 """
-                \(guild.layout.guild.name): \(guild.messageCount) messages, including duplicates, in \(guild.stretches.count) \
-                channels, \(guild.people.count) authors
+                \(guild.layout.guild.name): \(counted(guild.messageCount, "message")), including duplicates, in \
+                \(counted(guild.stretches.count, "channel")), \(counted(guild.people.count, "author"))
                 """)
         }
     }

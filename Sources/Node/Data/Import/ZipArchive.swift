@@ -10,6 +10,8 @@ enum ZipArchive {
     static let ratioLimit = 200
     /// What any archive may unpack to, however small it is.
     private static let allowance = 256 << 20
+    /// What a folder takes on disk.
+    private static let folderSize = 4_096
 
     static func isArchive(_ path: String) -> Bool {
         guard let start = try? FileHandle(forReadingAtPath: path)?.read(upToCount: 4) else { return false }
@@ -47,6 +49,17 @@ enum ZipArchive {
             throw CommandFailure(.failure, "\(path): cannot be unpacked: \(reason()); download it again")
         }
         var (entry, buffer, total) = (OpaquePointer?.none, [UInt8](repeating: 0, count: 1 << 18), 0)
+        func reserve(_ bytes: Int) throws {
+            total += bytes
+            guard total <= most else {
+                throw CommandFailure(
+                    .failure, "\(path): unpacks to over \(ratioLimit) times its size; unpack it yourself")
+            }
+            guard total <= room else {
+                throw CommandFailure(.cannotCreate, "\(path): no room to unpack it; set TMPDIR to a larger disk")
+            }
+        }
+        var lastFolders: [[UInt8]] = []
         for count in 1... {
             let status = archive_read_next_header(reader, &entry)
             if status == ARCHIVE_EOF { return }
@@ -69,6 +82,11 @@ enum ZipArchive {
                 report.problem(name, "file skipped: a link, or a name that cannot be used")
                 continue
             }
+            // Empty files in deep folders would fill the disk too. Only the folders of the entry before count as known.
+            let folders: [[UInt8]] = safe.utf8.split(separator: UInt8(ascii: "/")).dropLast().map { Array($0) }
+            let known = zip(folders, lastFolders).prefix(while: { $0.0 == $0.1 }).count
+            try reserve((folders.count - known) * folderSize)
+            lastFolders = folders
             report.progress("unpacking: \(count) files")
             // Safe: the buffer has the length that is given.
             while case let read = archive_read_data(reader, &buffer, buffer.count), read != 0 {
@@ -76,14 +94,7 @@ enum ZipArchive {
                     report.problem(name, "file damaged: \(reason())", kind: "file damaged in the archive")
                     break
                 }
-                total += read
-                guard total <= most else {
-                    throw CommandFailure(
-                        .failure, "\(path): unpacks to over \(ratioLimit) times its size; unpack it yourself")
-                }
-                guard total <= room else {
-                    throw CommandFailure(.cannotCreate, "\(path): no room to unpack it; set TMPDIR to a larger disk")
-                }
+                try reserve(read)
                 try file.write(contentsOf: buffer[..<read])
             }
         }

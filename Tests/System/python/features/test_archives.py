@@ -26,6 +26,7 @@ def test_a_zip_file_comes_in_and_writes_nowhere_else(target, tmp_path):
         link.external_attr = (stat.S_IFLNK | 0o777) << 16
         archive.writestr(link, str(tmp_path / "a.json"))
     said = flux(target, "import", "discord", tmp_path / "Club (1).ZIP", "--owner", owner.name, env=os.environ | {"TMPDIR": str(scratch), "LC_ALL": "C"})
+    assert "imported 1 message, 1 channel and 1 author for" in said and "1 channel, so it is private" in said
     assert details(said).count("a link, or a name that cannot be used") == 2
     sent, = history(owner, talk["id"])
     assert (sent["content"], download(sent["attachments"][0]["url"])) == ("see\n[a.png]", PNG)
@@ -43,6 +44,14 @@ def test_a_zip_file_does_not_unpack_without_bound(target, tmp_path):
     said = flux(target, "import", "discord", tmp_path / "a.zip", "--dry-run", status=1,
                 preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (300 << 20, 300 << 20)))
     assert "200 times its size" in said
+
+
+@pytest.mark.long
+def test_a_zip_file_s_folders_count_towards_its_size(target, tmp_path):
+    with zipfile.ZipFile(tmp_path / "a.zip", "w") as archive:
+        for number in range(3500):
+            archive.writestr(f"{number}{'/a' * 31}", "")
+    assert "200 times its size" in flux(target, "import", "discord", tmp_path / "a.zip", "--dry-run", status=1)
 
 
 def test_slacks_export(target, discord, tmp_path):
@@ -80,7 +89,7 @@ def test_slacks_export(target, discord, tmp_path):
         return details(flux(target, "import", *words, archive.filename, "--owner", owner.name))
 
     listed = run("slack")
-    for words in "direct messages", "its ts is missing", "2026-08-05.json: file skipped", "hidden by Slack", "--token-file":
+    for words in "direct messages", "its ts is missing", "2026-08-05.json: file skipped", ": file hidden by Slack skipped", "--token-file":
         assert words in listed
     guild, = until(lambda: owner.get("/users/@me/guilds"))
     channels = {one["name"]: one["id"] for one in owner.get(f"/guilds/{guild['id']}/channels")}
