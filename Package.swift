@@ -173,7 +173,7 @@ let package = Package(
             dependencies: [
                 "CCrash", "CJemalloc", "FluxCore", "FluxSecurity", "FluxCluster", "FluxStore", "FluxCommands",
                 "FluxRealtime", "FluxMedia", "FluxGateway", "FluxAPI", "FluxConfiguration", "FluxData", hummingbird,
-                lifecycle, nioCore, nioPosix, concurrencyHelpers, deque, logging, metrics,
+                lifecycle, nioCore, nioPosix, nioHTTP1, concurrencyHelpers, deque, logging, metrics,
                 .product(name: "HTTPTypes", package: "swift-http-types"),
             ],
             path: "Sources/Node/Runtime", swiftSettings: strict),
@@ -188,7 +188,7 @@ let package = Package(
             dependencies: [
                 "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore", "FluxMedia", "FluxAPI",
                 "FluxConfiguration", "FluxData", "FluxRuntime", "FluxBotRun", nioCore, nioPosix, nioHTTP1, logging,
-                metrics,
+                concurrencyHelpers, metrics,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ],
             path: "Sources/Node/CLI", swiftSettings: strict),

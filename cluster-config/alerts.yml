@@ -31,6 +31,18 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Writes of {{ $labels.instance }} wait for Postgres. Check its disk and connections."
+      - alert: FluxCertificateExpires
+        expr: (flux_certificate_expiry_seconds > 0) - time() < clamp_max(flux_certificate_lifetime_seconds / 6, 14 * 86400)
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "The certificate of {{ $labels.instance }} expires soon. Run flux doctor."
+      - alert: FluxCertificateNotRenewed
+        expr: flux_certificate_renewal_failures > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot renew its certificate. flux doctor gives the reason."
       - alert: FluxWritesFail
         expr: sum by (instance) (increase(flux_lane_voids_total[10m])) > 0
         labels: {severity: warning}

@@ -46,7 +46,7 @@ database:
   # from 1 to 64.
   lanes: 2
 
-# TLS on the client port: both files or none. SIGHUP reloads them.
+# TLS on the client port: by ACME, or from two files that are reloaded when they change.
 tls:
   # PEM: certificate and chain. Allowed: a path, or unset.
   cert:
@@ -55,6 +55,19 @@ tls:
   # Lets Linux encrypt the output of TLS 1.3 connections, if the tls kernel module is available. Allowed: on or
   # off.
   kernel: off
+  # Where plain HTTP is redirected to HTTPS and ACME challenges are answered. Default: with ACME, port 80 of
+  # listen's host. Allowed: host:port, with port 0 for any free one, or unset.
+  http_listen:
+  acme:
+    # Get and renew a certificate for the domain of public_url, and accept the certificate authority's terms.
+    # The default of listen becomes [::] with the port of public_url. Allowed: on or off.
+    enabled: off
+    # The certificate authority's ACME directory. Allowed: an https:// URL.
+    directory: https://acme-v02.api.letsencrypt.org/directory
+    # PEM: the roots that are trusted for the directory, instead of the system's. Allowed: a path, or unset.
+    ca_file:
+    # The contact of a new ACME account. Allowed: an email address, or unset.
+    email:
 
 # Where uploaded files are stored.
 storage:

@@ -116,7 +116,7 @@ struct ConfigurationLoaderTests {
                 == ["FILE:2: unknown key limits.mesage_length; did you mean limits.message_length?"])
         #expect(
             try problems("tls:\n  zzzzzzzz: 5\n") == [
-                "FILE:2: unknown key tls.zzzzzzzz; valid keys: tls.cert, tls.kernel, tls.key"
+                "FILE:2: unknown key tls.zzzzzzzz; valid keys: tls.acme, tls.cert, tls.http_listen, tls.kernel, tls.key"
             ]
         )
         #expect(

@@ -20,7 +20,9 @@ public enum ConfigurationSchema {
         Section(name: "", summary: "The node itself.", keys: node),
         Section(name: "database", summary: "Postgres.", keys: database),
         Section(
-            name: "tls", summary: "TLS on the client port: both files or none. SIGHUP reloads them.", keys: tls),
+            name: "tls",
+            summary: "TLS on the client port: by ACME, or from two files that are reloaded when they change.",
+            keys: tls + acme),
         Section(name: "storage", summary: "Where uploaded files are stored.", keys: storage),
         Section(name: "secrets", summary: "The master key of the secrets in Postgres.", keys: secrets),
         Section(name: "backup", summary: "Scheduled and encrypted backups.", keys: backup),
@@ -100,6 +102,10 @@ public enum ConfigurationSchema {
         ConfigurationKey(
             "tls.kernel", .flag, \.tls.usesKernel,
             "Lets Linux encrypt the output of TLS 1.3 connections, if the tls kernel module is available."),
+        ConfigurationKey(
+            "tls.http_listen", optional: .endpoint, \.tls.httpListen,
+            "Where plain HTTP is redirected to HTTPS and ACME challenges are answered. Default: with ACME, port 80 of "
+                + "listen's host."),
     ]
 
     private static let storage: [ConfigurationKey] = [

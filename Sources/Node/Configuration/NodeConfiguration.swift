@@ -88,13 +88,19 @@ extension NodeConfiguration {
         public init() {}
     }
 
-    /// The certificate of the client port. Both paths or none.
+    /// The certificate of the client port: from two files, by ACME, or none.
     public struct TLS: Sendable, Equatable {
         /// PEM file: the certificate and its chain.
         public var certificate: String?
         /// PEM file: the private key.
         public var key: String?
         public var usesKernel = false
+        /// Where plain HTTP is redirected; nil stands for port 80 with ACME, and for nowhere without.
+        public var httpListen: Endpoint?
+        public var acme = ACMESettings()
+
+        /// Whether the client port speaks TLS.
+        package var isEnabled: Bool { certificate != nil || acme.isEnabled }
 
         /// No TLS.
         public init() {}

@@ -86,7 +86,7 @@ public struct P256PrivateKey: Sendable {
     }
 
     /// The ES256 signature of a message: r and s in 32 bytes each (RFC 7518, 3.4).
-    func signature(for message: [UInt8]) throws(PushKeyError) -> [UInt8] {
+    package func signature(for message: [UInt8]) throws(PushKeyError) -> [UInt8] {
         guard let context = EVP_MD_CTX_new() else { throw .latest }
         defer { EVP_MD_CTX_free(context) }
         var encoded = [UInt8](repeating: 0, count: Int(EVP_PKEY_get_size(handle.pointer)))

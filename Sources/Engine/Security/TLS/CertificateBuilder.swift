@@ -62,7 +62,7 @@ enum CertificateBuilder {
     }
 
     /// OpenSSL reads an extension as a small language of its own; a name must not be able to say anything in it.
-    private static func check(names: [String]) throws(TLSError) {
+    static func check(names: [String]) throws(TLSError) {
         guard !names.isEmpty, names.allSatisfy({ $0.utf8.allSatisfy(isNameCharacter) && !$0.isEmpty }) else {
             throw .configuration("a host name or address has characters that none has")
         }

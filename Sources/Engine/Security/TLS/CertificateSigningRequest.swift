@@ -18,11 +18,16 @@ public struct CertificateSigningRequest: Sendable {
 
     /// A new key and a request for it. The key is a PEM text, unencrypted: store it in secret.
     public static func generate() throws(TLSError) -> (request: CertificateSigningRequest, privateKeyPEM: [UInt8]) {
+        try generate(hostName: nil)
+    }
+
+    /// The same, with a host name as the subject's alternative name.
+    package static func generate(hostName: String?) throws(TLSError) -> (request: Self, privateKeyPEM: [UInt8]) {
         let key = try CertificateAuthority.newKey()
         guard let text = PEM.text(ofPrivateKey: key) else {
             throw .configuration(OpenSSLError.takeReason(otherwise: "out of memory"))
         }
-        return (try CertificateSigningRequest(key: key), Array(text.utf8))
+        return (try CertificateSigningRequest(key: key, hostName: hostName), Array(text.utf8))
     }
 
     /// A request for a key that exists, as the PEM text that `generate` gave.
@@ -58,9 +63,10 @@ public struct CertificateSigningRequest: Sendable {
         keyFingerprint = fingerprint
     }
 
-    private init(key: KeyHandle) throws(TLSError) {
+    private init(key: KeyHandle, hostName: String? = nil) throws(TLSError) {
         guard let request = X509_REQ_new() else { throw .configuration("out of memory") }
         defer { X509_REQ_free(request) }
+        if let hostName { try Self.add(hostName, to: request) }
         guard X509_REQ_set_version(request, 0) == 1, X509_REQ_set_pubkey(request, key.pointer) == 1,
             X509_REQ_sign(request, key.pointer, EVP_sha256()) > 0,
             let bytes = Self.encoded({ i2d_X509_REQ(request, $0) }), let fingerprint = Self.fingerprint(of: key)
@@ -68,6 +74,20 @@ public struct CertificateSigningRequest: Sendable {
         self.bytes = bytes
         publicKey = key
         keyFingerprint = fingerprint
+    }
+
+    private static func add(_ hostName: String, to request: OpaquePointer) throws(TLSError) {
+        try CertificateBuilder.check(names: [hostName])
+        // Safe: the list only borrows the extension, the request encodes a copy, and both are freed once, here.
+        let name = X509V3_EXT_conf_nid(nil, nil, NID_subject_alt_name, "DNS:" + hostName)
+        let list = OPENSSL_sk_new_null()
+        defer {
+            OPENSSL_sk_free(list)
+            X509_EXTENSION_free(name)
+        }
+        guard let name, let list, OPENSSL_sk_push(list, UnsafeRawPointer(name)) == 1,
+            X509_REQ_add_extensions(request, list) == 1
+        else { throw .configuration(OpenSSLError.takeReason(otherwise: "the request cannot be made")) }
     }
 
     private static func fingerprint(of key: KeyHandle) -> [UInt8]? {

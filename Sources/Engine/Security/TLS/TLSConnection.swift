@@ -136,7 +136,8 @@ final class TLSConnection {
             cipherSuite: SSL_CIPHER_get_name(SSL_get_current_cipher(ssl)).map { String(cString: $0) } ?? "",
             applicationProtocol: agreed.isEmpty ? nil : String(decoding: agreed, as: UTF8.self),
             serverName: SSL_get_servername(ssl, TLSEXT_NAMETYPE_host_name).map { String(cString: $0) },
-            peerFingerprint: peer?.fingerprint, peerHostNames: peer?.hostNames ?? [])
+            peerFingerprint: peer?.fingerprint, peerHostNames: peer?.hostNames ?? [],
+            peerValidity: peer?.validity.map { min($0.from, $0.until)...$0.until })
     }
 
     /// Whether the server sent the certificate with this SHA-256, and one of its own that this one vouches for. Meaningful

@@ -1,3 +1,5 @@
+import FluxCore
+
 /// The parameters that the two ends agreed on. ``TLSHandler`` fires it as a user event when the handshake is done.
 public struct TLSHandshake: Sendable, Equatable {
     /// `TLSv1.2` or `TLSv1.3`.
@@ -17,4 +19,7 @@ public struct TLSHandshake: Sendable, Equatable {
 
     /// The host names that stand in the peer's certificate. They are as true as the authority that signed it.
     public var peerHostNames: [String] = []
+
+    /// From when until when the peer's certificate is good.
+    package var peerValidity: ClosedRange<Timestamp>?
 }

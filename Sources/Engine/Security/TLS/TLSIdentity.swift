@@ -41,6 +41,9 @@ public struct TLSIdentity: Sendable, Equatable {
         return NodeCertificate(hostNames: certificate.hostNames)
     }
 
+    /// The host names of the own certificate; none if it cannot be read.
+    package var hostNames: [String] { PEM.certificates(in: certificateChainPEM)?.first?.hostNames ?? [] }
+
     /// From when until when the own certificate is good.
     public func validity() throws(TLSError) -> (from: Timestamp, until: Timestamp) {
         guard let validity = PEM.certificates(in: certificateChainPEM)?.first?.validity else {

@@ -67,5 +67,6 @@ public struct Migration: Sendable {
         Migration(43, "moving", PackageResources._043_moving_sql, oldestReader: 11),
         Migration(44, "soundboard", PackageResources._044_soundboard_sql, oldestReader: 11),
         Migration(45, "sealing", PackageResources._045_sealing_sql, oldestReader: 11),
+        Migration(46, "acme", PackageResources._046_acme_sql, oldestReader: 11),
     ]
 }

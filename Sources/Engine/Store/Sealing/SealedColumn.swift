@@ -45,6 +45,8 @@ extension SealedColumn {
         "applications", "signing_key", .bytes, whenLost: .set("signing_key = NULL"))
     static let webhookToken = SealedColumn(
         "webhooks", "token", .text, whenLost: .set("token = encode(\(randomBytes), 'hex')"))
+    static let acmeAccountKey = SealedColumn("acme_certificates", "account_key", .text)
+    static let certificateKey = SealedColumn("acme_certificates", "private_key", .text)
     static let pushKey = SealedColumn("push_key", "pem", .text)
     static let pushEndpoint = SealedColumn("push_subscriptions", "endpoint", .text)
     static let pushSecret = SealedColumn("push_subscriptions", "auth_secret", .bytes)
@@ -69,6 +71,6 @@ extension SealedColumn {
 
     static let all = [
         signingKey, secondFactor, applicationKey, webhookToken, pushKey, pushEndpoint, pushSecret, moveToken,
-        bridgeToken, bridgeWebhook, inviteCode, publishedInvite, auditEntry, reply,
+        bridgeToken, bridgeWebhook, inviteCode, publishedInvite, auditEntry, reply, acmeAccountKey, certificateKey,
     ]
 }

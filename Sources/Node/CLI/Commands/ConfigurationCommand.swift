@@ -46,10 +46,11 @@ struct ConfigurationCommand: ParsableCommand {
         /// Finds the configured files that a node could not use.
         private static func unusableFiles(_ loaded: LoadedConfiguration) -> [ConfigurationProblem] {
             do throws(CommandFailure) {
-                _ = try NodeEdge.tls(loaded.configuration.tls)
+                _ = try ServedCertificate.load(loaded.configuration.tls)
                 return []
             } catch {
-                return [ConfigurationProblem(place: loaded.places["tls.cert"] ?? .preset, message: error.message)]
+                let place = loaded.places["tls.cert"] ?? loaded.places["tls.acme.ca_file"] ?? .preset
+                return [ConfigurationProblem(place: place, message: error.message)]
             }
         }
 

@@ -13,6 +13,7 @@ struct SetupCommand: AsyncParsableCommand {
             Writes \(Installation.systemFile), or ./node.yaml if /etc/flux is missing. An existing file is left unchanged, \
             and only the missing steps are run. Exits with status 69 if the server runs but its address does not work yet.
 
+              flux setup --yes --address chat.example.org
               flux setup --yes --address chat.example.org --front nginx --password-file FILE
 
             Postgres, files and certificates can be set by their keys: --set database.url_file=FILE.
@@ -24,7 +25,10 @@ struct SetupCommand: AsyncParsableCommand {
     @Option(help: "The address that people will open.")
     var address: String?
 
-    @Option(help: "caddy, nginx, haproxy, traefik, certificate (the node terminates TLS) or plain (no TLS).")
+    @Option(
+        help:
+            "acme (an automatic certificate), caddy, nginx, haproxy, traefik, certificate (your own files) or plain (no TLS)."
+    )
     var front: String?
 
     @Option(help: "Who may register: open, invitation or closed.")
@@ -68,6 +72,8 @@ struct SetupCommand: AsyncParsableCommand {
             if let port = card.voice.first?.port {
                 dialogue.say("Voice and video use port \(port). Open it in the firewall, for UDP and TCP.")
             }
+            try await ACMESetup(dialogue: dialogue, configuration: installation.configuration)
+                .waitForCertificate(of: AdminClient(card.admin))
             try await check(card.url, of: installation)
         }
     }
@@ -83,9 +89,9 @@ struct SetupCommand: AsyncParsableCommand {
 
     private func configure(_ file: String) async throws {
         var questions = SetupQuestions(
-            dialogue: dialogue, installation: try options.installation(toBeWrittenTo: file, from: nil))
-        let address = try await questions.address(given: address)
-        let front = try await questions.front(at: address, given: front)
+            dialogue: dialogue, installation: try options.installation(toBeWrittenTo: file, from: nil),
+            startsNode: !noStart)
+        let (address, front) = try await questions.addressAndFront(address: address, front: front)
         try await questions.postgres()
         try await questions.files()
         try await questions.registration(given: registration ?? presetRegistration())

@@ -47,7 +47,7 @@ struct AddressCheck {
             ]
         }
         let trustsAny = !configuration.trustedProxies.isEmpty
-        let endsTLS = origin.hasPrefix("https") && configuration.tls.certificate == nil
+        let endsTLS = origin.hasPrefix("https") && !configuration.tls.isEnabled
         if endsTLS && !trustsAny || !isLocal && ClientAddress(client)?.isLoopback == true {
             return [
                 Finding(

@@ -16,7 +16,8 @@ struct Doctor {
 
     func examine() async throws(CommandFailure) -> [Finding] {
         let identity = try installation.identity()
-        var findings = [await node()] + disks() + descriptors() + certificate() + adminPort()
+        var findings = [await node()] + disks() + descriptors() + adminPort()
+        findings += await CertificateCheck(installation: installation).run()
         findings.append(images())
         findings += await bucket()
         findings += await database(identity)
@@ -108,25 +109,6 @@ struct Doctor {
                 "admin port", .warning, "\(address) has no authentication",
                 remedy: "Set admin_listen to 127.0.0.1, or close the port in the firewall.")
         ]
-    }
-
-    func certificate() -> [Finding] {
-        guard let certificate = configuration.tls.certificate, let key = configuration.tls.key else { return [] }
-        do {
-            _ = try NodeEdge.tls(configuration.tls)
-            for path in [certificate, key] where ServiceUser(owning: installation.dataDirectory)?.canRead(path) == false
-            {
-                throw CommandFailure(.configuration, "the service's user cannot read \(path)")
-            }
-            let validity = try TLSIdentity(certificateFile: certificate, privateKeyFile: key).validity()
-            return [.certificate(from: validity.from, until: validity.until, now: .now())]
-        } catch {
-            return [
-                Finding(
-                    "certificate", failed: error, remedy: "Give the node a matching pair of PEM files that it may read."
-                )
-            ]
-        }
     }
 
     /// Stores and removes a small file.

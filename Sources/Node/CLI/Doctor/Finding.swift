@@ -66,12 +66,4 @@ struct Finding: Equatable {
             "\(open) of \(limit) in use",
             remedy: "Each client needs one. Raise LimitNOFILE in the unit, or ulimit -n, and restart the node.")
     }
-
-    static func certificate(from: Timestamp, until: Timestamp, now: Timestamp) -> Finding {
-        Finding(
-            "certificate",
-            now < from || until < now ? .problem : until < now.adding(seconds: 14 * 86_400) ? .warning : .ok,
-            "valid from \(from.iso8601.prefix(10)) to \(until.iso8601.prefix(10))",
-            remedy: "Renew tls.cert, then send the node SIGHUP: systemctl reload flux")
-    }
 }

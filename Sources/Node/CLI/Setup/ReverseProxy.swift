@@ -5,8 +5,10 @@ import Foundation
 
 /// The thing that stands between clients and a node.
 enum ReverseProxy: String, CaseIterable {
+    /// The node itself, with a certificate that it gets and renews.
+    case acme
     case caddy, nginx, haproxy, traefik
-    /// The node itself, with a certificate.
+    /// The node itself, with certificate files.
     case certificate
     /// The node itself, over plain HTTP.
     case plain
@@ -20,7 +22,7 @@ enum ReverseProxy: String, CaseIterable {
         case .haproxy:
             ("haproxy.cfg", "Check its certificate path, add it to /etc/haproxy/haproxy.cfg and reload HAProxy.")
         case .traefik: ("traefik.yaml", "Copy it into the directory of Traefik's file provider.")
-        case .certificate, .plain: nil
+        case .acme, .certificate, .plain: nil
         }
     }
 

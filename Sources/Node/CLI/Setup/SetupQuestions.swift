@@ -8,55 +8,12 @@ import Foundation
 struct SetupQuestions {
     let dialogue: Dialogue
     var installation: Installation
+    /// False with `--no-start`.
+    let startsNode: Bool
 
-    private var configuration: NodeConfiguration {
+    var configuration: NodeConfiguration {
         get { installation.configuration }
         set { installation.configuration = newValue }
-    }
-
-    mutating func address(given: String?) async throws -> WebAddress {
-        let preset = configuration.publicURL ?? "http://localhost:\(configuration.listen.port)"
-        return try await dialogue.ask("1. Address, such as chat.example.org", preset: preset, given: given) { answer in
-            try set("public_url", answer.contains("://") ? answer : "https://" + answer)
-            // The host goes into a proxy's configuration.
-            guard let address = WebAddress(configuration.publicURL ?? ""),
-                address.host.allSatisfy({ $0.isLetter || $0.isNumber || ".-:".contains($0) })
-            else { throw CommandFailure(.usage, "a host name has only letters, digits, dots and hyphens") }
-            return address
-        }
-    }
-
-    mutating func front(at address: WebAddress, given: String?) async throws -> ReverseProxy {
-        let allowed = ReverseProxy.allCases.filter { ($0 != .plain) == address.isSecure }
-        let choices = allowed.map(\.rawValue).joined(separator: ", ")
-        let preset: ReverseProxy =
-            !address.isSecure ? .plain : configuration.tls.certificate == nil ? .caddy : .certificate
-        let front = try await dialogue.ask(
-            "2. Proxy or own certificate (\(choices))", preset: preset.rawValue, given: given
-        ) {
-            guard let front = ReverseProxy(rawValue: $0.lowercased()), allowed.contains(front) else {
-                throw CommandFailure(
-                    .usage, "allowed for an \(address.isSecure ? "https" : "http"):// address: \(choices)")
-            }
-            if front == .certificate { try certificate() } else { configuration.tls = .init() }
-            return front
-        }
-        if front.example != nil {
-            if configuration.trustedProxies.isEmpty { configuration.trustedProxies = ["127.0.0.1", "::1"] }
-        } else if configuration.listen == NodeConfiguration().listen {
-            let isLocal = address.host == "localhost" || ClientAddress(address.host)?.isLoopback == true
-            configuration.listen = Endpoint(host: isLocal ? "127.0.0.1" : "0.0.0.0", port: address.port)
-        }
-        return front
-    }
-
-    private mutating func certificate() throws {
-        let chain = try dialogue.read(
-            "   Certificate file", preset: configuration.tls.certificate ?? "/etc/flux/fullchain.pem")
-        let key = try dialogue.read("   Key file", preset: configuration.tls.key ?? "/etc/flux/privkey.pem")
-        try set("tls.cert", URL(fileURLWithPath: chain).path)
-        try set("tls.key", URL(fileURLWithPath: key).path)
-        try require(Doctor(installation: installation).certificate())
     }
 
     mutating func postgres() async throws {
@@ -143,13 +100,14 @@ struct SetupQuestions {
         throw CommandFailure(.failure, "unknown key \(path)")
     }
 
-    private mutating func set(_ path: String, _ text: String) throws(CommandFailure) {
+    mutating func set(_ path: String, _ text: String) throws(CommandFailure) {
         let key = try key(path)
         guard key.write(.scalar(text), &configuration) else { throw CommandFailure(.usage, key.refusal(of: text)) }
     }
 
-    private func require(_ findings: [Finding]) throws(CommandFailure) {
+    func require(_ findings: [Finding]) throws(CommandFailure) {
         guard let problem = findings.first(where: { $0.level == .problem }) else { return }
-        throw CommandFailure(.configuration, "\(problem.check): \(problem.text)")
+        let remedy = problem.remedy.map { "; " + $0.prefix(1).lowercased() + $0.dropFirst() } ?? ""
+        throw CommandFailure(.configuration, "\(problem.check): \(problem.text)\(remedy)")
     }
 }

@@ -1,3 +1,4 @@
+import FluxAPI
 import FluxStore
 
 /// A configuration while its sources are laid over each other.
@@ -81,6 +82,11 @@ struct ConfigurationDraft {
     /// The checked configuration, its secrets read from their files.
     consuming func finished(warnings: [String]) throws(ConfigurationProblems) -> LoadedConfiguration {
         readSecrets()
+        if configuration.tls.acme.isEnabled, places["listen"] == nil,
+            let address = configuration.publicURL.flatMap(WebAddress.init)
+        {
+            configuration.listen = Endpoint(host: "::", port: address.port)
+        }
         checkWhole()
         guard problems.isEmpty else { throw ConfigurationProblems(problems: problems) }
         return LoadedConfiguration(
@@ -159,11 +165,7 @@ struct ConfigurationDraft {
 
     /// Checks the rules that involve several keys.
     private mutating func checkWhole() {
-        let tls = configuration.tls
-        if (tls.certificate == nil) != (tls.key == nil) {
-            let present = tls.certificate == nil ? "tls.key" : "tls.cert"
-            report("tls.cert and tls.key: set both or none", at: present)
-        }
+        for (key, message) in configuration.tlsProblems { report(message, at: key) }
         checkDatabase()
         if configuration.clusterAdvertise == nil, configuration.clusterListen.isEveryAddress {
             report(

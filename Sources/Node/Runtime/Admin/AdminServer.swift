@@ -33,6 +33,8 @@ package struct AdminServer: Sendable {
     var administration: @Sendable () -> APIResponder? = { nil }
     /// Nil while the node does not serve.
     var disk: @Sendable () -> DatabaseDisk? = { nil }
+    /// Nil without TLS.
+    var certificate: @Sendable () -> (any CertificateSource)? = { nil }
 
     /// The HTTP application, not running yet. `onRunning` is told the address that was bound.
     func application(
@@ -69,12 +71,25 @@ package struct AdminServer: Sendable {
         router.post("/admin/v1/provision") { request, _ in
             try await self.provision(request)
         }
+        for method: HTTPRequest.Method in [.get, .post] {
+            router.on(RouterPath(CertificateStatus.path), method: method) { request, _ in
+                try await self.certificateStatus(request)
+            }
+        }
         ClusterRoutes(cluster: cluster).add(to: router)
         for method: HTTPRequest.Method in [.get, .post, .put, .patch, .delete] {
             router.on(RouterPath(Self.root + "/**"), method: method) { request, _ in try await self.administer(request)
             }
         }
         return router
+    }
+
+    private func certificateStatus(_ request: Request) async throws -> Response {
+        _ = try await request.body.collect(upTo: Self.bodyLimit)
+        if let refusal = Self.refusalOfPage(request) { return refusal }
+        let source = certificate()
+        if request.method == .post { source?.reload() }
+        return Self.json(.ok, (source?.served.status ?? .init()).json.encoded())
     }
 
     private func administer(_ request: Request) async throws -> Response {

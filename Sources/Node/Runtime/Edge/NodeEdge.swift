@@ -27,22 +27,20 @@ package struct NodeEdge: Sendable {
     private let trustedProxies: TrustedProxies
     private let idle: Duration
     private let group: any EventLoopGroup
-    private let logger: Logger
 
     /// Puts everything together; nothing is open yet.
     init(
         _ configuration: NodeConfiguration, engine: NodeEngine, store: NodeStore, directory: DataDirectory,
-        listen: Endpoint, readiness: Readiness, group: any EventLoopGroup, logger: Logger
+        listen: Endpoint, tls: TLSContext?, readiness: Readiness, group: any EventLoopGroup, logger: Logger
     ) throws(CommandFailure) {
         trustedProxies = TrustedProxies(configuration.trustedProxies) ?? .none
         idle = configuration.limits.httpIdle
         self.listen = listen
         self.group = group
-        self.logger = logger
         let address = engine.address
         let realtime = engine.realtime
         let identifiers = engine.identifiers
-        tls = try Self.tls(configuration.tls)
+        self.tls = tls
         accounts = AccountSystem(
             database: store.database, hasher: PasswordHasher(), publicURL: address.origin,
             revoker: RealtimeRevoker(realtime: realtime), logger: logger, mintID: { try identifiers.next() })
@@ -125,29 +123,5 @@ package struct NodeEdge: Sendable {
                 address: .hostname(listen.host, port: listen.port), backlog: 4_096),
             eventLoopGroup: group, logger: quietLogger, responder: responder.respond,
             onServerRunning: { _ in onListening() })
-    }
-
-    /// Reads the certificate and its key again. A failure leaves the old ones in force.
-    func reloadCertificates() {
-        guard let tls else { return }
-        do {
-            try tls.reload()
-            logger.notice("certificates reloaded")
-        } catch {
-            logger.error("certificates not reloaded, the old ones stay", metadata: ["error": "\(error)"])
-        }
-    }
-
-    /// Reads the certificate and its key; nil where none are configured.
-    package static func tls(_ settings: NodeConfiguration.TLS) throws(CommandFailure) -> TLSContext? {
-        guard let certificate = settings.certificate, let key = settings.key else { return nil }
-        do {
-            return try TLSContext(certificateFile: certificate, privateKeyFile: key) {
-                $0.applicationProtocols = ClientPortConfiguration.applicationProtocols
-                $0.usesKernel = settings.usesKernel
-            }
-        } catch {
-            throw CommandFailure(.configuration, "tls.cert \(certificate), tls.key \(key): \(error)")
-        }
     }
 }

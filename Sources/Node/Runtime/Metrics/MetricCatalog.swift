@@ -128,6 +128,14 @@ public enum MetricCatalog {
         "flux_replay_bytes", .gauge, "Bytes of events kept for resumes; shared ones count once.")
     static let ready = MetricDefinition("flux_ready", .gauge, "1 when the node takes traffic, else 0.")
 
+    static let certificateExpiry = MetricDefinition(
+        "flux_certificate_expiry_seconds", .gauge, "Unix time at which the served certificate expires; 0 without one.")
+    static let certificateLifetime = MetricDefinition(
+        "flux_certificate_lifetime_seconds", .gauge, "Its whole period of validity.")
+    static let certificateFailures = MetricDefinition(
+        "flux_certificate_renewal_failures", .gauge,
+        "Failed ACME orders or reloads of the files since the last success.")
+
     static let eventLoopLag = MetricDefinition(
         "flux_event_loop_lag_seconds", .histogram, "How much later than asked a timer ran, by event loop.",
         buckets: [0.0001, 0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.5, 1])
@@ -148,6 +156,7 @@ public enum MetricCatalog {
         recorded + [
             messages, events, encodedBodies, deliveries, sessions, detachedSessions, watchingSessions, waitingWrites,
             replayBytes, ready,
+            certificateExpiry, certificateLifetime, certificateFailures,
             refusedSeries, residentMemory, processorSeconds, openFiles, fileLimit, startTime, threads,
         ]
 

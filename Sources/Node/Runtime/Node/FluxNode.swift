@@ -45,6 +45,7 @@ public final class FluxNode: Sendable {
     private let isStopping = NIOLockedValueBox(false)
     private let serving = NIOLockedValueBox<Serving?>(nil)
     private let cluster = NIOLockedValueBox<ClusterAdministration?>(nil)
+    private let tls = NIOLockedValueBox<NodeTLS?>(nil)
 
     /// A node that does nothing before ``run()``.
     /// - Parameter dialect: what is spoken with other nodes; another than this build's own is for rehearsals.
@@ -67,9 +68,9 @@ public final class FluxNode: Sendable {
         stopping.make()
     }
 
-    /// Reads the certificates again.
+    /// Reads the certificate files again, or retries a failed ACME order.
     @Sendable public func reload() {
-        serving.withLockedValue(\.self)?.edge.reloadCertificates()
+        tls.withLockedValue(\.self)?.source.reload()
     }
 
     /// Runs the node until ``stop()``.
@@ -77,7 +78,7 @@ public final class FluxNode: Sendable {
     /// - Throws: ``CommandFailure`` when it could not start or had to end.
     public func run(joining: NodeJoining? = nil) async throws {
         // Configuration errors are reported before anything is created or started.
-        _ = try NodeEdge.tls(configuration.tls)
+        _ = try ServedCertificate.load(configuration.tls)
         let directory = try DataDirectory(configuration.dataDirectory)
         let group = MultiThreadedEventLoopGroup(numberOfThreads: configuration.loops ?? System.coreCount)
         CrashReport.cover(group)
@@ -85,6 +86,9 @@ public final class FluxNode: Sendable {
         let process = ProcessMetrics()
         metrics.addCollector { process.collect(into: &$0) }
         metrics.addCollector { [engineMetrics] in engineMetrics.collect(into: &$0) }
+        metrics.addCollector { [tls] in
+            (tls.withLockedValue(\.self)?.source.served.status ?? .init()).collect(into: &$0)
+        }
         let outcome = await attempt { try await self.runAdmin(Place(directory: directory, group: group), joining) }
         lag.cancel()
         // The loops are not shut down: they end with the process, and until then take what late tasks still have for them.
@@ -117,7 +121,8 @@ public final class FluxNode: Sendable {
             },
             cluster: { [cluster] in cluster.withLockedValue(\.self) },
             administration: { [serving] in serving.withLockedValue { $0?.edge.operatorResponder } },
-            disk: { [serving] in serving.withLockedValue { $0?.disk } })
+            disk: { [serving] in serving.withLockedValue { $0?.disk } },
+            certificate: { [tls] in tls.withLockedValue { $0?.source } })
         let (listen, group, logger) = (place.admin, place.group, quietLogger)
         let server = try await RunningServer.start(named: "admin_listen \(listen)", logger: logger) { onListening in
             admin.application(on: listen, group: group, logger: logger) { _ in onListening() }
@@ -193,9 +198,13 @@ public final class FluxNode: Sendable {
             } catch {
                 throw CommandFailure(error)
             }
+            let tls = try await NodeTLS.start(
+                self.configuration, origin: engine.address.origin, store: store, group: place.group, logger: self.logger
+            )
+            self.tls.withLockedValue { $0 = tls }
             let edge = try NodeEdge(
                 self.configuration, engine: engine, store: store, directory: place.directory, listen: listen,
-                readiness: self.readiness, group: place.group, logger: self.logger)
+                tls: tls?.source.served.context, readiness: self.readiness, group: place.group, logger: self.logger)
             let card = NodeInfoFile(
                 name: name, url: engine.address.origin, listen: listen, admin: place.admin,
                 voice: engine.media?.endpoints ?? [])
@@ -207,6 +216,7 @@ public final class FluxNode: Sendable {
             logger.notice(
                 "stopping without waiting for jobs", metadata: ["jobs": "\(unfinished.joined(separator: ", "))"])
         }
+        await tls.withLockedValue(\.self)?.redirect?.stop()
         await engine.stop()
         if let unused = engine.identifiers.close() {
             // If it fails, the next run begins ahead of the clock, as after a crash.
@@ -229,6 +239,7 @@ public final class FluxNode: Sendable {
         let server = try await RunningServer.start(named: "listen \(card.listen)", logger: quietLogger) { onListening in
             try edge.server(quietLogger: self.quietLogger, onListening: onListening)
         }
+        if let job = tls.withLockedValue({ $0?.source.job }) { await jobs.start([job]) }
         let outcome = await attempt {
             var card = card
             card.voice = engine.media?.endpoints ?? []

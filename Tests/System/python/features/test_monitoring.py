@@ -23,6 +23,9 @@ SERIES = [
     ("process_start_time_seconds", "", "1x10 2x10", "1+1x20"),
     ("flux_slots_owned", "", "1024x20", "683x20"),
     ("flux_lane_oldest_seconds", "", "0.01x20", "5x20"),
+    ("flux_certificate_expiry_seconds", "", "2592000x20", "864000x20"),
+    ("flux_certificate_lifetime_seconds", "", "7776000x20", "7776000x20"),
+    ("flux_certificate_renewal_failures", "", "0x18 1 1", "1x20"),
     ("flux_lane_voids_total", "", "3x20", "0+1x20"),
     *((f"flux_{name}_seconds_bucket", f'le="{bound}"', "0+9x20", wrong) for name in ("lane_commit", "event_loop_lag")
       for bound, wrong in (("0.01", "0x20"), ("1", "0+9x20"), ("+Inf", "0+9x20"))),

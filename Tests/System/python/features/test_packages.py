@@ -1,4 +1,4 @@
-"""The packages in a fresh Debian without Swift. It needs root, mmdebstrap, umoci and qemu-system-x86, and the tools of web/test/run.
+"""The packages in a fresh Debian without Swift. It needs root, mmdebstrap, pebble, umoci and qemu-system-x86, and the tools of web/test/run.
 
 FLUX_PACKAGES and FLUX_FORMER_PACKAGES name two outputs of scripts/package. FLUX_BENCH names flux-bench, if it is not beside flux.
 """
@@ -7,7 +7,9 @@ import os
 import re
 import shutil
 import signal
+import ssl
 import subprocess
+import sys
 import tempfile
 import time
 from pathlib import Path
@@ -17,6 +19,7 @@ import pytest
 from client import TRANSPORT, Client, until
 from machine import make_certificate, new_channel, run, stop_node
 from nodes import ROOT, Cluster, free_port
+from pebble import DOMAIN, Pebble
 
 NEW, FORMER = (Path(os.environ.get(name, "")) for name in ("FLUX_PACKAGES", "FLUX_FORMER_PACKAGES"))
 pytestmark = [pytest.mark.long, pytest.mark.skipif("FLUX_PACKAGES" not in os.environ, reason="needs FLUX_PACKAGES")]
@@ -82,6 +85,46 @@ def root(debian):
     yield debian
     stop_node(debian.data)
     debian.run("sh", "-c", "dpkg --purge flux-chat; rm -rf /var/lib/flux /etc/flux /usr/local/*/flux")
+
+
+def test_the_deb_and_one_setup_give_a_chat_over_https(root):
+    root.install(NEW)
+    root.run("sh", "-c", "! command -v swift")
+    # apt needed the network. The rest runs without one.
+    run(Path(__file__).with_name("with_domain"), sys.executable, "-c",
+        "import sys, conftest, test_packages; test_packages.set_up_with_pebble(sys.argv[1])", root.path)
+
+
+def set_up_with_pebble(path):
+    root, url = Root(Path(path)), f"https://{DOMAIN}"
+    shutil.copy("/etc/hosts", root.path / "etc")
+    # With only a loopback, Chromium takes itself to be offline. Both ends of this link stay in the namespace.
+    run("ip", "-batch", "-", input="link add a0 type veth peer name b0\naddress add 10.0.0.1/32 dev a0\nlink set a0 up\nlink set b0 up\n")
+    pebble = Pebble(root.path / "srv/pebble")
+    try:
+        for file in pebble.root, Path(pebble.settings["tls.acme.ca_file"]):
+            shutil.copy(file, root.path / f"usr/local/share/ca-certificates/{file.stem}.crt")
+        root.run("update-ca-certificates")
+        said = root.run("flux", "setup", "--yes", "--address", DOMAIN, f"--set=tls.acme.directory={pebble.settings['tls.acme.directory']}")
+        page = httpx.get(f"http://{DOMAIN}/login", follow_redirects=True, verify=ssl.create_default_context(cafile=pebble.root), trust_env=False)
+        assert page.url == f"{url}/login" and "/assets/" in page.text
+        run(ROOT / "web/.venv/bin/python", Path(__file__).with_name("first_chat.py"), url, "admin", input=re.search(r"with the password (\S+)", said)[1])
+        root.run("flux", "doctor")
+        assert root.run("find", "/var/lib/flux", "!", "-user", "flux") == ""
+    finally:
+        pebble.stop()
+        stop_node(root.data)
+
+
+def test_setup_refuses_certbots_files_and_takes_the_copies_of_the_documented_hook(root):
+    root.install(NEW)
+    live = "/etc/letsencrypt/live/chat.example.org"
+    (root.path / live[1:]).mkdir(parents=True, mode=0o700)
+    make_certificate(root.path / live[1:])
+    setup = [Path(__file__).with_name("with_domain"), root.enter, "flux", "setup", "--yes", "--no-start", "--address", "chat.example.org"]
+    assert "--deploy-hook" in run(*setup, f"--set=tls.cert={live}/fullchain.pem", f"--set=tls.key={live}/privkey.pem", status=78).stderr
+    root.run("sh", "-c", re.search(f"cd {live}.*", (ROOT / "docs/operating/tls.md").read_text())[0])
+    run(*setup, "--front", "certificate")
 
 
 def test_from_the_deb_to_a_chat_behind_nginx_then_purge_and_restore(root):

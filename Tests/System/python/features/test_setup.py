@@ -130,7 +130,7 @@ def set_up_behind(name, machine, request):
 def test_a_websocket_and_25_mib_pass_the_proxy(machine, request, name):
     port, password = set_up_behind(name, machine, request)
     with proxy(name, machine.home, port):
-        assert {"address", "proxy", "websocket", "upload"} <= set(machine.doctor("ok"))
+        assert {"address", "certificate", "proxy", "websocket", "upload"} <= set(machine.doctor("ok"))
         person = log_in(f"https://localhost:{port}", "admin", password)
         channel, content = new_channel(person), os.urandom(25 << 20)
         gateway = person.connect()
