@@ -239,8 +239,8 @@ rate_limits:
 
 # Accounts. Access tokens expire after 15 minutes, logins after 30 days without use.
 auth:
-  # Who may create an account: anyone, people with an invite to a guild, or no one. Allowed: one of open,
-  # invitation, closed.
+  # Who may create an account: anyone, people with an invite to a guild, approved applicants, or no one.
+  # Allowed: one of open, invitation, approval, closed.
   registration: open
   oidc:
     # An OpenID Connect provider, exactly as in its issuer field. Register public_url/login/oidc there as the
@@ -254,7 +254,7 @@ auth:
     client_secret_file:
     # The provider's name on the login button. Allowed: a name.
     name: single sign-on
-    # Any user of the provider may create an account, regardless of auth.registration. Allowed: on or off.
+    # Any user of the provider may create an account, unless auth.registration is approval. Allowed: on or off.
     admit_all: off
 
 # Mail that verifies addresses and resets passwords.

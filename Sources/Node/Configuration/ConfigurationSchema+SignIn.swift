@@ -19,7 +19,7 @@ extension ConfigurationSchema {
             "auth.oidc.name", .text("a name"), \.signIn.providerName, "The provider's name on the login button."),
         ConfigurationKey(
             "auth.oidc.admit_all", .flag, \.signIn.admitsAll,
-            "Any user of the provider may create an account, regardless of auth.registration."),
+            "Any user of the provider may create an account, unless auth.registration is approval."),
     ]
 
     static let push: [ConfigurationKey] = [

@@ -232,7 +232,7 @@ public enum ConfigurationSchema {
     private static let authentication: [ConfigurationKey] = [
         ConfigurationKey(
             "auth.registration", .choice(), \.authentication.registration,
-            "Who may create an account: anyone, people with an invite to a guild, or no one.")
+            "Who may create an account: anyone, people with an invite to a guild, approved applicants, or no one.")
     ]
 
     private static let outgoing: [ConfigurationKey] = [

@@ -193,6 +193,8 @@ extension NodeConfiguration {
             case open
             /// Only people who bring an invite to a guild.
             case invitation
+            /// People whom an administrator approves.
+            case approval
             /// Nobody but the administrator.
             case closed
         }

@@ -68,5 +68,6 @@ public struct Migration: Sendable {
         Migration(44, "soundboard", PackageResources._044_soundboard_sql, oldestReader: 11),
         Migration(45, "sealing", PackageResources._045_sealing_sql, oldestReader: 11),
         Migration(46, "acme", PackageResources._046_acme_sql, oldestReader: 11),
+        Migration(47, "passkeys_and_approval", PackageResources._047_passkeys_and_approval_sql, oldestReader: 11),
     ]
 }

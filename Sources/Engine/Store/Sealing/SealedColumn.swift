@@ -54,6 +54,8 @@ extension SealedColumn {
     static let bridgeToken = SealedColumn("bridges", "token", .text)
     static let bridgeWebhook = SealedColumn("bridged_channels", "webhook_token", .text)
     static let inviteCode = SealedColumn("invites", "code", .text)
+    static let applicantInvite = SealedColumn(
+        "registrations", "invite", .text, purpose: inviteCode.purpose, whenLost: .set("invite = NULL"))
     static let publishedInvite = SealedColumn(
         "publications", "invite_code", .text, purpose: inviteCode.purpose, whenLost: .set("invite_code = NULL"))
 
@@ -72,5 +74,6 @@ extension SealedColumn {
     static let all = [
         signingKey, secondFactor, applicationKey, webhookToken, pushKey, pushEndpoint, pushSecret, moveToken,
         bridgeToken, bridgeWebhook, inviteCode, publishedInvite, auditEntry, reply, acmeAccountKey, certificateKey,
+        applicantInvite,
     ]
 }

@@ -50,7 +50,9 @@ struct DemoWriter {
             id: identifiers.next(at: moment), username: person.username, globalName: person.name,
             accentColor: person.accent, bio: person.bio, pronouns: person.pronouns)
         people[person.username] = user.id
-        statements += [.insertUser(user), .insertPassword(hash: passwordHash, of: user.id, at: moment)]
+        statements += [
+            .approveAccounts, .insertUser(user), .insertPassword(hash: passwordHash, of: user.id, at: moment),
+        ]
         // An account has no picture at first: its change to one is what takes the file up.
         user.avatar = try await images.keep(person.portrait.png(), field: "avatar")
         statements.append(.updateUser(user))

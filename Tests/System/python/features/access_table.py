@@ -359,7 +359,7 @@ EXEMPT = {
         DELETE:/users/@me/saved-messages/{channel}/{message} RECENT_MENTION_DELETE SAVED_MESSAGE_CREATE SAVED_MESSAGE_DELETE
         GET:/users/@me/scheduled-messages /users/@me/scheduled-messages/{scheduled} /users/@me/reminders/{reminder}
         SCHEDULED_MESSAGE_UPDATE REMINDER_CREATE REMINDER_DELETE
-        /oauth2/tokens /oauth2/tokens/{application} /users/@me/calendar
+        /oauth2/tokens /oauth2/tokens/{application} /users/@me/calendar /users/@me/passkeys /users/@me/passkeys/*
         USER_UPDATE USER_SETTINGS_UPDATE USER_GUILD_SETTINGS_UPDATE USER_NOTE_UPDATE SESSIONS_REPLACE MESSAGE_ACK RELATIONSHIP_ADD
         RELATIONSHIP_UPDATE RELATIONSHIP_REMOVE op:3""",
     "It concerns only the caller's own application.": """

@@ -32,6 +32,7 @@ SCREENING = {"enabled": True, "form_fields": [{"field_type": "TERMS", "values": 
 APPLICATION = {"form_fields": [{"field_type": "TERMS", "response": True}, {"response": "Because"}, {"response": 0}]}
 TEMPLATE = {"roles": [{"id": 0, "name": "@everyone"}],
             "channels": [{"id": 1, "name": "talk", "permission_overwrites": [{"id": 0, "type": 0, "deny": "2048"}]}]}
+PASSKEY = {"id": "AQID", "response": {"clientDataJSON": "e30", "authenticatorData": "A" * 52}}
 WRONG_PASSWORD = {"password": "not the password"}
 MESSAGES = "/channels/{channel}/messages"
 EVENTS = "/guilds/{guild}/scheduled-events"
@@ -318,6 +319,12 @@ BODIES = {
     "POST /users/@me/oidc/unlink": lambda w: {"password": w.owner.password},
     "POST /users/@me/mfa/totp/enable": totp,
     "POST /users/@me/mfa/totp/disable": lambda w: Valid({"code": "123456"}, refusal=400),
+    "POST /auth/passkey/start": lambda w: Valid({}, by="anyone"),
+    "POST /auth/passkey/finish": lambda w: Valid({"passkey": PASSKEY}, by="anyone", refusal=400),
+    "POST /users/@me/mfa/passkey/new": lambda w: Valid(WRONG_PASSWORD, refusal=400),
+    "POST /users/@me/passkeys": lambda w: Valid({"name": "Key", "passkey": PASSKEY}, refusal=400),
+    "PATCH /users/@me/passkeys/{passkey}": lambda w: Valid({"name": "Key"}, path={"passkey": "1"}, refusal=404),
+    "POST /users/@me/passkeys/{passkey}/delete": lambda w: Valid({"code": "123456"}, path={"passkey": "1"}, refusal=404),
     "POST /users/@me/mfa/codes": lambda w: Valid({"code": "123456"}, refusal=400),
     "POST /users/@me/archive": lambda w: Valid(WRONG_PASSWORD, refusal=400),
     "POST /users/@me/delete": lambda w: Valid(WRONG_PASSWORD, refusal=400),
@@ -478,8 +485,10 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /users/@me/relationships /users/@me/security /users/@me/server /users/@me/settings /users/{user} /users/{user}/profile
         /users/@me/saved-messages /users/@me/saved-messages/ids /users/@me/scheduled-messages /users/@me/reminders
         /voice/regions /webhooks/{webhook} /webhooks/{webhook}/{token} /webhooks/{webhook}/{token}/messages/{message}
+        /admin/registrations /admin/registrations/{registration} /users/@me/passkeys
     """,
     "POST": """
+        /admin/registrations/{registration}/approve /users/@me/mfa/passkey
         /admin/users/{user}/logout /applications/{application}/bot /applications/{application}/bot/reset /auth/logout /auth/oidc/start
         /auth/verify/resend /channels/{channel}/polls/{message}/expire /channels/{channel}/thread-members/{user} /channels/{channel}/typing
         /guilds/{guild}/delete /guilds/{guild}/imported-authors/{author}/claims/{user}/confirm /invites/{code} /users/@me/push/test
@@ -487,6 +496,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /users/@me/calendar /proofs/{code}
     """,
     "DELETE": """
+        /admin/registrations /admin/registrations/{registration}
         /guilds/{guild}/imported-authors/{author}/claim /moves/{guild} /guilds/{guild}/bridge /guilds/{guild}/templates/{code}
         /channels/{channel}/publication
         /admin/address-bans /admin/announcement /admin/channels/{channel}/messages/{message} /admin/files /admin/guilds/{guild}

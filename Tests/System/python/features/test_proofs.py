@@ -24,8 +24,11 @@ def test_a_proof_gives_everything_once_and_can_be_undone(target, discord):
         assert visitor.refusal("POST", f"{place}/proof", {"access_token": token}) == (400, 50035)
     code = visitor.post(f"{place}/proof", {"access_token": discord.sign_in(ada)})["code"]
     assert visitor.get(f"/proofs/{code}")["author"]["name"] == "ada"
-    configure(target.nodes[0], "auth.registration", "invitation")
+    configure(target.nodes[0], "auth.registration", "approval")
     try:
+        # No wait: the mode holds before the node has read it.
+        assert "reason" in visitor.request("POST", "/auth/register", {"username": "early", "password": "long enough", "invite": code}).json()["errors"]
+        configure(target.nodes[0], "auth.registration", "invitation")
         until(lambda: visitor.get("/auth/registration")["mode"] == "invitation")
         member = Client(visitor.url).register(invite=code)
         assert visitor.refusal("POST", "/auth/register", {"username": "second", "password": "long enough, surely", "invite": code})[0] == 400

@@ -10,12 +10,18 @@ public struct AccountTickets: Sendable {
         case linkIdentity = 4
         case registerIdentity = 5
         case archive = 6
+        // The challenges of WebAuthn.
+        case addPasskey = 7
+        case passkeyLogin = 8
+        case passkeySecondStep = 9
+        case passkeyConfirmation = 10
 
         var lifetimeSeconds: Int {
             switch self {
             case .verifyEmail: 86_400
             case .resetPassword: 3_600
             case .secondFactor, .linkIdentity, .registerIdentity, .archive: 600
+            case .addPasskey, .passkeyLogin, .passkeySecondStep, .passkeyConfirmation: 600
             }
         }
 
@@ -25,13 +31,14 @@ public struct AccountTickets: Sendable {
             case .verifyEmail, .resetPassword: 60
             case .archive: 600
             case .secondFactor, .linkIdentity, .registerIdentity: 0
+            case .addPasskey, .passkeyLogin, .passkeySecondStep, .passkeyConfirmation: 0
             }
         }
     }
 
     /// The content of a good ticket.
     public struct Ticket: Sendable {
-        /// A user's id, or a provider's subject for `registerIdentity`.
+        /// A user's id, a provider's subject for `registerIdentity`, or a random place for `passkeyLogin`.
         public let holder: String
         /// The address that it was mailed to, if any.
         public let detail: String

@@ -9,10 +9,13 @@ public struct Accounts: Sendable {
 
     /// Makes a person's account. A taken name is `StoreError.constraint(name: "users_username_key")`, a taken address
     /// `users_email_key`; nothing is stored then.
-    public func register(_ user: User, passwordHash: String) async throws(StoreError) {
-        _ = try await database.transaction([
-            .insertUser(user), .insertPassword(hash: passwordHash, of: user.id, at: user.createdAt),
-        ])
+    /// - Parameter isApproved: an administrator makes it. Otherwise it may violate `approval_required`.
+    public func register(_ user: User, passwordHash: String, isApproved: Bool = false) async throws(StoreError) {
+        let approval: [Statement] = isApproved ? [.approveAccounts] : []
+        _ = try await database.transaction(
+            approval + [
+                .insertUser(user), .insertPassword(hash: passwordHash, of: user.id, at: user.createdAt),
+            ])
     }
 
     /// Whether any person has an account here.

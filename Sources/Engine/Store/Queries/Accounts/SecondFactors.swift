@@ -7,6 +7,7 @@ public struct SecondFactors: Sendable {
     public static let pauseSeconds = 300
 
     private let database: Database
+    private var preceding: [Statement] = []
 
     public init(_ database: Database) { self.database = database }
 
@@ -42,8 +43,15 @@ public struct SecondFactors: Sendable {
         try await database.run(Statement(Queries.replaceCodes, [.id(userID), .bytesArray(codes)]))
     }
 
+    /// The same store, whose `add` first runs these statements in its transaction.
+    package func after(_ statements: [Statement]) -> SecondFactors {
+        var store = self
+        store.preceding = statements
+        return store
+    }
+
     private func changes(_ query: PreparedQuery, _ values: [SQLValue]) async throws(StoreError) -> Bool {
-        try await database.run(Statement(query, values)).first != nil
+        try await database.transaction(preceding + [Statement(query, values)]).last?.first != nil
     }
 
     private enum Queries {

@@ -18,6 +18,9 @@ public struct SignInMethods: Sendable {
         public let hasPassword: Bool
         /// The count of unused ones; nil without a second factor.
         public let recoveryCodes: Int64?
+        /// Whether an authenticator app is among the second factors.
+        public let hasApp: Bool
+        public let passkeys: Int64
         public let isEmailVerified: Bool
         public let identities: [ProviderIdentity]
     }
@@ -39,7 +42,8 @@ public struct SignInMethods: Sendable {
         var identities: [ProviderIdentity] = []
         for row in answers[1] { identities.append(ProviderIdentity(issuer: try row.text(0), subject: try row.text(1))) }
         return Summary(
-            hasPassword: try row.bool(0), recoveryCodes: try row.optionalInt(1), isEmailVerified: try row.bool(2),
+            hasPassword: try row.bool(0), recoveryCodes: try row.optionalInt(1), hasApp: try row.bool(3),
+            passkeys: try row.int(4), isEmailVerified: try row.bool(2),
             identities: identities)
     }
 
@@ -87,7 +91,9 @@ public struct SignInMethods: Sendable {
             """
             SELECT EXISTS (SELECT FROM passwords WHERE user_id = $1),
                 (SELECT cardinality(recovery_codes) FROM second_factors WHERE user_id = $1),
-                EXISTS (SELECT FROM \(verifiedUsers) WHERE u.id = $1)
+                EXISTS (SELECT FROM \(verifiedUsers) WHERE u.id = $1),
+                EXISTS (SELECT FROM second_factors WHERE user_id = $1 AND last_step < \(Passkeys.stepWithoutApp)),
+                (SELECT count(*) FROM passkeys WHERE user_id = $1)
             """, [.int8])
 
         static let identities = PreparedQuery(

@@ -61,7 +61,7 @@ public struct Provision: Sendable {
         var start = 0
         while start < elements.count {
             let end = min(start + Self.pieceSize, elements.count)
-            _ = try await database.transaction(statements(elements[start..<end]))
+            _ = try await database.transaction([Statement.approveAccounts] + statements(elements[start..<end]))
             start = end
         }
     }

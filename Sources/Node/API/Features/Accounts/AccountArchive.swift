@@ -21,7 +21,7 @@ struct AccountArchive {
             response: [
                 "version": .integer, "created_at": .time, "user": .ownUser, "settings": .object,
                 "logins": .list(.object), "relationships": .list(.object), "guilds": .list(.object),
-                "scheduled_messages": .list(.object), "messages": .list(.object),
+                "scheduled_messages": .list(.object), "messages": .list(.object), "passkeys": .list(.passkey),
             ]
         ) { request in
             let ticket = try request.text("code")
@@ -60,6 +60,7 @@ struct AccountArchive {
             writer.field("issuer", identity.issuer)
             writer.field("subject", identity.subject)
         }
+        writer.field("passkeys", JSON.array(try await Passkeys(system.database).list(of: userID)))
         writer.objects("interested_events", try await ScheduledEvents(system.database).interests(of: userID)) {
             ids, writer in
             writer.field("guild_id", ids.guild)

@@ -10,8 +10,8 @@ import HTTPTypes
 public struct AccountFeature: Feature {
     public let tag = "Accounts"
     private let system: AccountSystem
-    private let owners: any Owners
-    private let directory: any Directory
+    private let services: Services
+    private let approvals: ApprovalQueue
     private let gate: RegistrationGate
     private let provider: OpenIDProvider?
     private let mail: AccountMail?
@@ -26,20 +26,25 @@ public struct AccountFeature: Feature {
         self.gate = gate ?? RegistrationGate(system.database) { .open }
         self.provider = provider
         self.mail = mail
-        owners = services.owners
-        directory = services.directory
+        self.services = services
+        approvals = ApprovalQueue(system: system, services: services)
         deletion = AccountDeletion(system: system, services: services)
     }
 
     public var jobs: [Job] {
-        system.jobs + (mail?.jobs ?? [])
+        system.jobs + [approvals.job] + (mail?.jobs ?? [])
     }
 
     public var routes: [Route] {
         Route(
             .post, "/auth/register", "Register", access: .anyone, limit: .register,
-            body: .all(.newAccount, ["invite?": .string(0, 100), "oidc_ticket?": .text, "return_token?": .bool]),
-            responses: [201: .session]
+            body: .all(
+                .newAccount,
+                [
+                    "invite?": .string(0, 100), "oidc_ticket?": .text, "reason?": .string(1, 1000),
+                    "return_token?": .bool,
+                ]),
+            responses: [201: .session, 202: ["pending": .bool]]
         ) { try await register($0) }
         Route(
             .post, "/auth/login", "Log in", access: .anyone, limit: .login,
@@ -64,7 +69,9 @@ public struct AccountFeature: Feature {
         { try await endSessions($0) }
         Route(
             .get, "/auth/methods", "List the ways to sign in", access: .anyone,
-            response: ["registration": .text, "email": .bool, "oidc": .nullable(.text)]
+            response: [
+                "registration": .text, "email": .bool, "oidc": .nullable(.text), "passkey_origin": .nullable(.text),
+            ]
         ) { _ in methods() }
         Route(
             .get, "/auth/registration", "Get the registration mode", access: .anyone, response: ["mode": .text]
@@ -74,13 +81,14 @@ public struct AccountFeature: Feature {
             .get, "/users/@me/security", "Get the account's protection", access: .person,
             response: [
                 "has_password": .bool, "mfa_enabled": .bool, "backup_codes_left": .integer, "email_verified": .bool,
-                "oidc_linked": .bool,
+                "oidc_linked": .bool, "totp_enabled": .bool, "passkey_count": .integer,
             ]
         ) { try await security($0) }
         deletion.routes
-        SecondFactorRoutes(system: system, owners: owners).routes
+        SecondFactorRoutes(system: system, owners: services.owners).routes
+        PasskeyRoutes(system: system, owners: services.owners).routes
         AccountArchive(system: system).routes
-        OpenIDRoutes(system: system, configured: provider).routes
+        OpenIDRoutes(system: system, gate: gate, configured: provider).routes
         MailRoutes(system: system, configured: mail).routes
     }
 
@@ -90,6 +98,7 @@ public struct AccountFeature: Feature {
             writer.field("registration", gate.mode.rawValue)
             writer.field("email", mail != nil)
             writer.field("oidc", provider?.settings.name)
+            writer.field("passkey_origin", system.secondFactor.passkeys.configured?.origin)
             writer.endObject()
         }
     }
@@ -100,6 +109,8 @@ public struct AccountFeature: Feature {
             writer.beginObject()
             writer.field("has_password", summary.hasPassword)
             writer.field("mfa_enabled", summary.recoveryCodes != nil)
+            writer.field("totp_enabled", summary.hasApp)
+            writer.field("passkey_count", summary.passkeys)
             writer.field("backup_codes_left", summary.recoveryCodes ?? 0)
             writer.field("email_verified", summary.isEmailVerified)
             writer.field("oidc_linked", summary.identities.contains { $0.issuer == provider?.settings.issuer })
@@ -109,25 +120,48 @@ public struct AccountFeature: Feature {
 
     private func register(_ request: APIRequest) async throws -> APIResponse {
         try system.refuseForeignOrigin(request)
-        let form = try RegistrationForm(await request.json())
+        let body = try await request.json()
+        let form = try RegistrationForm(body)
+        if gate.mode == .approval { return try await apply(form, body, request) }
         let user = try await create(form)
         let response = try await system.logIn(user, request, status: 201, withTokens: form.returnsToken)
-        if let invite = form.invite { await accept(invite, by: user, request) }
+        if let invite = form.invite {
+            await services.accept(invite: invite, byNew: user.id, logger: request.context.logger)
+        }
         if user.email != nil { mail?.enqueue(.verification(user)) }
         return response
     }
 
     private func create(_ form: RegistrationForm) async throws -> User {
+        try await withIdentity(of: form) { identity in
+            let create = { try await system.accounts.create(form, identity: identity) }
+            let isAdmitted = identity != nil && provider?.settings.admitsAll == true
+            return try await isAdmitted ? create() : gate.admit(invite: form.invite, create)
+        }
+    }
+
+    private func apply(_ form: RegistrationForm, _ body: JSON, _ request: APIRequest) async throws -> APIResponse {
+        var reader = BodyReader(body)
+        let reason = reader.require("reason", reader.name("reason", 1...1_000)) ?? ""
+        try reader.finish()
+        try await withIdentity(of: form) {
+            try await approvals.apply(form, reason: reason, identity: $0, from: request.context.clientAddress)
+        }
+        return .json(["pending": true], status: 202)
+    }
+
+    /// Runs `register` with the identity that the form's ticket proves, if it has one.
+    private func withIdentity<Value>(of form: RegistrationForm, _ register: (ProviderIdentity?) async throws -> Value)
+        async throws -> Value
+    {
         guard let ticket = form.providerTicket, let settings = provider?.settings else {
-            return try await gate.admit(invite: form.invite) { try await system.accounts.create(form) }
+            return try await register(nil)
         }
         // Spent afterwards, so that a taken name costs no second visit to the provider.
         let subject = try await system.tickets.read(ticket, .registerIdentity, spending: false).holder
-        let identity = ProviderIdentity(issuer: settings.issuer, subject: subject)
-        let create = { try await system.accounts.create(form, identity: identity) }
-        let user = try await settings.admitsAll ? create() : gate.admit(invite: form.invite, create)
+        let value = try await register(ProviderIdentity(issuer: settings.issuer, subject: subject))
         _ = try? await system.tickets.read(ticket, .registerIdentity, spending: true)
-        return user
+        return value
     }
 
     private func logIn(_ request: APIRequest) async throws -> APIResponse {
@@ -191,19 +225,6 @@ public struct AccountFeature: Feature {
         }
         try await system.logins.end(list.compactMap(\.snowflakeValue), of: request.caller.userID)
         return .noContent
-    }
-
-    /// Joins the guild that a new account was invited to. The account stands in any case, and the invite can be used again.
-    private func accept(_ code: String, by user: User, _ request: APIRequest) async {
-        do {
-            guard let guild = try await directory.guild(ofInvite: code) else { throw APIError.unknownInvite }
-            let command = GuildCommand(
-                caller: Caller(userID: user.id, isBot: false), idempotencyKey: .random(in: 1 ... .max),
-                operation: .acceptInvite(code: code))
-            _ = try await owners.perform(command, on: guild)
-        } catch {
-            request.context.logger.info("the invite of a new account was refused", metadata: ["error": "\(error)"])
-        }
     }
 
     private func forgetting(_ response: APIResponse) -> APIResponse {

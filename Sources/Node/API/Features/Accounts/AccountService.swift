@@ -21,10 +21,10 @@ public struct AccountService: Sendable {
     private let now: @Sendable () -> Timestamp
 
     init(
-        database: Database, hasher: PasswordHasher, logins: LoginService, logger: Logger,
+        database: Database, hasher: PasswordHasher, logins: LoginService, origin: PublicOrigin, logger: Logger,
         mintID: @escaping @Sendable () throws -> Snowflake, now: @escaping @Sendable () -> Timestamp
     ) {
-        secondFactor = SecondFactorService(database: database, logger: logger, now: now)
+        secondFactor = SecondFactorService(database: database, origin: origin, logger: logger, now: now)
         methods = SignInMethods(database)
         tickets = AccountTickets(database)
         feeds = CalendarFeeds(database)
@@ -37,19 +37,29 @@ public struct AccountService: Sendable {
         self.now = now
     }
 
-    /// Makes an account, with the form's password or with an identity. 400/50035 for a name or an address that somebody has.
-    func create(_ form: RegistrationForm, identity: ProviderIdentity? = nil) async throws -> User {
+    /// The user that a form asks for, not yet stored.
+    func newUser(_ form: RegistrationForm, identity: ProviderIdentity?) async throws -> User {
         // Asked first, so that names that are taken cost no hash. The unique index decides between two at once.
         guard try await users.person(named: form.username) == nil else { throw Self.taken("username") }
         guard form.providerTicket == nil || identity != nil else { throw APIError.badTicket }
-        let user = User(
+        return User(
             id: try mintID(), username: form.username, globalName: form.globalName, email: form.email, createdAt: now())
+    }
+
+    /// Makes an account, with the form's password or with an identity. 400/50035 for a name or an address that somebody has.
+    /// - Parameter isApproved: an administrator makes it.
+    func create(_ form: RegistrationForm, identity: ProviderIdentity? = nil, isApproved: Bool = false) async throws
+        -> User
+    {
+        let user = try await newUser(form, identity: identity)
         do {
             if let identity {
                 try await methods.register(user, with: identity)
             } else {
-                try await accounts.register(user, passwordHash: hash(form.password))
+                try await accounts.register(user, passwordHash: hash(form.password), isApproved: isApproved)
             }
+        } catch StoreError.constraint("approval_required", _) {
+            throw APIError.approvalRequired
         } catch StoreError.constraint("identities_pkey", _) {
             throw APIError.identityTaken
         } catch StoreError.constraint("users_username_key", _) {
@@ -84,6 +94,8 @@ public struct AccountService: Sendable {
     func changePassword(to password: String, of userID: UserID, keeping loginID: LoginID?) async throws {
         try await accounts.setPassword(hash: hash(password), of: userID, at: now())
         try await tickets.revoke(of: userID)
+        // An intruder may have added a passkey, which must not let them back in.
+        if loginID == nil { try await secondFactor.passkeys.store.requirePassword(of: userID) }
         try await feeds.remove(of: userID)
         while true {
             let others = try await logins.current(of: userID).map(\.id).filter { $0 != loginID }
@@ -101,11 +113,11 @@ public struct AccountService: Sendable {
         }
     }
 
-    private func hash(_ password: String) async throws(APIError) -> String {
+    func hash(_ password: String) async throws(APIError) -> String {
         do { return try await hasher.hash(password) } catch { throw error.refusal }
     }
 
-    private static func taken(_ field: String) -> APIError {
+    static func taken(_ field: String) -> APIError {
         field == "username"
             ? .form([field], code: "USERNAME_ALREADY_TAKEN", message: "Username is already taken.")
             : .form([field], code: "EMAIL_ALREADY_REGISTERED", message: "Email is already registered.")

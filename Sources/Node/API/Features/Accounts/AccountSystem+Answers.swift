@@ -11,7 +11,11 @@ extension AccountSystem {
     func passFirstFactor(_ user: User, _ request: APIRequest, withTokens: Bool) async throws -> APIResponse {
         guard user.hasSecondFactor else { return try await logIn(user, request, withTokens: withTokens) }
         let ticket = try await tickets.issue(.secondFactor, to: user.id.description)
-        return .secret(["mfa": true, "totp": true, "backup": true, "ticket": .string(ticket)])
+        let factors = try await methods.summary(of: user.id)
+        return .secret([
+            "mfa": true, "totp": .bool(factors.hasApp), "passkey": .bool(factors.passkeys > 0), "backup": true,
+            "ticket": .string(ticket),
+        ])
     }
 
     /// Begins the login of a person who has passed every check.

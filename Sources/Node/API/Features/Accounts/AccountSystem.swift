@@ -41,7 +41,8 @@ public struct AccountSystem: Sendable {
             database: database, hasher: hasher, tokens: tokens, ended: ended, revoker: revoker, mintID: mintID, now: now
         )
         accounts = AccountService(
-            database: database, hasher: hasher, logins: logins, logger: logger, mintID: mintID, now: now)
+            database: database, hasher: hasher, logins: logins, origin: origin, logger: logger, mintID: mintID, now: now
+        )
         self.revoker = revoker
         self.logger = logger
         self.now = now

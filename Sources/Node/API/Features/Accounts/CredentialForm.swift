@@ -7,8 +7,7 @@ struct CredentialForm: Sendable {
     let newPassword: String?
     /// Whether the address is asked to become another one, or none.
     let changesEmail: Bool
-    /// Of the second factor.
-    let code: String?
+    let secondFactor: SecondFactorProof?
 
     /// A verified address resets the password, so it is guarded like the password itself.
     var needsSecondFactor: Bool { newPassword != nil || changesEmail }
@@ -21,7 +20,7 @@ struct CredentialForm: Sendable {
         password = reader.optional("password") { text, _ in text }
         newPassword = reader.optional("new_password", RegistrationForm.readPassword)
         changesEmail = reader.optional("email", RegistrationForm.readEmail) != email && body["email"] != nil
-        code = reader.optional("code") { text, _ in text }
+        secondFactor = try SecondFactorProof(body)
         if password == nil, needsSecondFactor {
             // Says that it is missing.
             _ = reader.required("password") { text, _ in text }

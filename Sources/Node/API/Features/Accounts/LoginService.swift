@@ -9,6 +9,7 @@ public struct LoginService: Sendable {
 
     private let users: Users
     private let accounts: Accounts
+    private let registrations: Registrations
     private let logins: Logins
     private let hasher: PasswordHasher
     private let tokens: AccessTokens
@@ -24,6 +25,7 @@ public struct LoginService: Sendable {
     ) {
         users = Users(database)
         accounts = Accounts(database)
+        registrations = Registrations(database)
         logins = Logins(database)
         self.hasher = hasher
         self.tokens = tokens
@@ -34,14 +36,16 @@ public struct LoginService: Sendable {
     }
 
     /// Finds who logs in, by name or address. 401 for an unknown user as for a wrong password, after the same work.
+    /// An applicant with the right password gets 403.
     func identify(_ form: LoginForm) async throws -> User {
         let isPossible = form.password.utf8.count <= LoginForm.passwordByteLimit
         let password = isPossible ? form.password : ""
         let found = try await accounts.credentials(login: form.login)
+        let applicant = try await registrations.credentials(login: form.login)
         let isRight: Bool
         do throws(PasswordHasher.Failure) {
-            if let found, isPossible {
-                isRight = try await hasher.verify(password, against: found.passwordHash)
+            if let hash = found?.passwordHash ?? applicant?.passwordHash, isPossible {
+                isRight = try await hasher.verify(password, against: hash)
             } else {
                 try await hasher.verifyDummy(password)
                 isRight = false
@@ -49,6 +53,7 @@ public struct LoginService: Sendable {
         } catch {
             throw error.refusal
         }
+        if isRight, found == nil, let applicant { throw APIError.notApproved(isRejected: applicant.isRejected) }
         guard let found, isRight else { throw APIError.unauthorized }
         if hasher.needsRehash(found.passwordHash), let hash = try? await hasher.hash(password) {
             try await accounts.setPassword(hash: hash, of: found.user.id, at: now())

@@ -10,6 +10,11 @@ extension Schema {
     static let session = named(
         "Session", ["user": .ownUser, "expires_in": .integer, "token?": .text, "refresh_token?": .text])
     static let secondFactorNeeded = named(
-        "SecondFactorNeeded", ["mfa": .bool, "totp": .bool, "backup": .bool, "ticket": .text])
+        "SecondFactorNeeded", ["mfa": .bool, "totp": .bool, "passkey": .bool, "backup": .bool, "ticket": .text])
+    static let secondFactor: Schema = ["code?": .text, "passkey?": .object]
+    static let passkeyOptions = named("PasskeyOptions", .object)
+    static let passkey = named(
+        "Passkey",
+        ["id": .id, "name": .text, "passwordless": .bool, "created_at": .time, "last_used_at": .nullable(.time)])
     static let recoveryCodes = named("RecoveryCodes", ["backup_codes": .list(["code": .text, "consumed": .bool])])
 }

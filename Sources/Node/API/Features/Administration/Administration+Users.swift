@@ -144,7 +144,7 @@ extension Administration {
         var fields = body.objectValue ?? JSONObject()
         let drawn = fields["password"]?.isNull ?? true ? Self.drawPassword() : nil
         if let drawn { fields["password"] = .string(drawn) }
-        let user = try await system.accounts.create(RegistrationForm(.object(fields)))
+        let user = try await system.accounts.create(RegistrationForm(.object(fields)), isApproved: true)
         if isAdministrator { try await users.setAdministrator(true, user.id) }
         return try await details(user.id, drawnPassword: drawn)
     }

@@ -47,10 +47,15 @@ public struct Administration: Feature {
         adminRoutes
         Route(
             .get, "/users/@me/server", "Get the own standing on the server", access: .person,
-            response: ["administrator": .bool, "announcement": .standingOrder, "notices": .list(.serverNotice)]
+            response: [
+                "administrator": .bool, "announcement": .standingOrder, "notices": .list(.serverNotice),
+                "pending_registrations": .integer,
+            ]
         ) { request in
-            .json([
-                "administrator": .bool(try await isAdministrator(request)),
+            let administers = try await isAdministrator(request)
+            let pending = administers ? try await approvals.store.count() : 0
+            return .json([
+                "administrator": .bool(administers), "pending_registrations": JSON(pending),
                 "announcement": adminState[.announcement] ?? .null,
                 "notices": .array(try await notices.list(for: request.caller.userID)),
             ])
@@ -81,6 +86,7 @@ public struct Administration: Feature {
         quarantineRoutes
         messageRoutes
         noticeRoutes
+        registrationRoutes
         serverRoutes
         let service = ReportService(system.database, services: services)
         admin(

@@ -5,7 +5,7 @@ import FluxStore
 public struct RegistrationGate: Sendable {
     /// The values of `auth.registration`.
     public enum Mode: String, Sendable, CaseIterable {
-        case open, invitation, closed
+        case open, invitation, approval, closed
     }
 
     private let claims: InviteClaims
@@ -26,6 +26,7 @@ public struct RegistrationGate: Sendable {
     func admit<Account>(invite: String?, _ register: () async throws -> Account) async throws -> Account {
         switch mode {
         case .open: return try await register()
+        case .approval: throw APIError.approvalRequired
         case .closed: throw APIError(status: 403, code: 0, message: "This server takes no new accounts.")
         case .invitation:
             guard let invite else {

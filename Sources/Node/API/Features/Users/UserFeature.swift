@@ -22,7 +22,7 @@ public struct UserFeature: Feature {
                 "username?": .string(2, 32), "global_name?": .nullable(.string(0, 32)), "avatar?": .imageData,
                 "banner?": .imageData, "bio?": .nullable(.string(0, 190)), "pronouns?": .nullable(.string(0, 40)),
                 "accent_color?": .nullable(.colour), "email?": .nullable(.string(3, 254)), "password?": .text,
-                "new_password?": .password, "code?": .text,
+                "new_password?": .password, "code?": .text, "passkey?": .object,
             ], response: .ownUser
         ) { request in
             let body = try await services.body(of: request, pictures: ["avatar", "banner"])
@@ -117,10 +117,12 @@ public struct UserFeature: Feature {
             try await request.admit(to: .login)
             try await accounts.confirm(password, of: caller)
         }
-        if form.needsSecondFactor { try await accounts.secondFactor.confirm(form.code, of: caller.userID) }
+        if form.needsSecondFactor { try await accounts.secondFactor.confirm(form.secondFactor, of: caller.userID) }
         // Nobody else gets to see passwords.
         var profile = body.objectValue ?? JSONObject()
-        for key in ["password", "new_password", "code"] + (form.changesEmail ? [] : ["email"]) { profile[key] = nil }
+        for key in ["password", "new_password", "code", "passkey"] + (form.changesEmail ? [] : ["email"]) {
+            profile[key] = nil
+        }
         let response = try await services.perform(.updateProfile, request, body: .object(profile))
         if let password = form.newPassword {
             try await accounts.changePassword(to: password, of: caller.userID, keeping: caller.loginID)

@@ -162,13 +162,13 @@ struct AdminUserCommand: ParsableCommand {
         @OptionGroup var target: AccountTarget
         @OptionGroup var consent: Consent
         @OptionGroup var source: PasswordSource
-        @Flag(help: "Also disable their two-factor authentication.") var removeTotp = false
+        @Flag(help: "Also disable their two-factor authentication, and remove their passkeys.") var removeTotp = false
 
         func run() async throws {
             let (id, name, _) = try await find()
             try consent.ask(
                 "This replaces the password of \(name) (\(id)) and logs them out."
-                    + (removeTotp ? " It disables their two-factor authentication." : ""))
+                    + (removeTotp ? " It disables their two-factor authentication and removes their passkeys." : ""))
             let answer = try await call(
                 .POST, "users", id, "password", body: ["password": source.read(), "remove_totp": .bool(removeTotp)])
             options.show(answer) { ["\(name) has a new password."] + PasswordSource.drawn(in: $0) }

@@ -8,6 +8,7 @@ import FluxStore
 /// An identity is never matched by e-mail address, because a provider may let people choose theirs.
 struct OpenIDRoutes {
     let system: AccountSystem
+    let gate: RegistrationGate
     let configured: OpenIDProvider?
 
     @RouteBuilder var routes: [Route] {
@@ -72,6 +73,9 @@ struct OpenIDRoutes {
             }
             // An older node deletes an account without its identities.
             try await system.methods.unlink(user.id)
+        }
+        if gate.mode == .approval, let isRejected = try await Registrations(system.database).isRejected(identity) {
+            throw APIError.notApproved(isRejected: isRejected)
         }
         let ticket = try await system.tickets.issue(.registerIdentity, to: token.subject)
         return .secret(["oidc_ticket": .string(ticket), "name": .string(token.name)])

@@ -12,27 +12,30 @@ struct SecondFactorRoutes {
         ) { try await logIn($0) }
         Route(
             .post, "/users/@me/mfa/totp/enable", "Enable TOTP", access: .person,
-            body: ["secret": .text, "code": .text, "password?": .text], response: .recoveryCodes
+            body: ["secret": .text, "code": .text, "password?": .text, "passkey?": .object, "backup_code?": .text],
+            response: .recoveryCodes
         ) { request in
             let body = try await request.json()
             var form = FormReader(body)
             let (secret, code) = (form.required("secret"), form.required("code"))
             try form.check()
+            let proof = try SecondFactorProof(body, codeField: "backup_code")
             try await system.accounts.confirmPassword(of: request, in: body)
             return respond(
-                try await system.secondFactor.add(secret: secret, code: code, of: request.caller.userID, owners: owners)
+                try await system.secondFactor.add(
+                    secret: secret, code: code, proof: proof, of: request.caller.userID, owners: owners)
             )
         }
-        Route(.post, "/users/@me/mfa/totp/disable", "Disable TOTP", access: .person, body: ["code": .text]) { request in
-            try await spendCode(of: request)
-            try await system.secondFactor.remove(of: request.caller.userID, owners: owners)
+        Route(.post, "/users/@me/mfa/totp/disable", "Disable TOTP", access: .person, body: .secondFactor) { request in
+            try await spendProof(of: request)
+            try await system.secondFactor.removeApp(of: request.caller.userID, owners: owners)
             return .noContent
         }
         Route(
-            .post, "/users/@me/mfa/codes", "Renew recovery codes", access: .person, body: ["code": .text],
+            .post, "/users/@me/mfa/codes", "Renew recovery codes", access: .person, body: .secondFactor,
             response: .recoveryCodes
         ) { request in
-            try await spendCode(of: request)
+            try await spendProof(of: request)
             return respond(try await system.secondFactor.renewRecoveryCodes(of: request.caller.userID))
         }
     }
@@ -49,11 +52,19 @@ struct SecondFactorRoutes {
         return try await system.logIn(user, request, withTokens: returnsToken)
     }
 
-    private func spendCode(of request: APIRequest) async throws {
-        try await system.secondFactor.spend(FormReader.only("code", of: request.json()), of: request.caller.userID)
+    private func spendProof(of request: APIRequest) async throws {
+        let body = try await request.json()
+        let proof = try SecondFactorProof(body) ?? .code(FormReader.only("code", of: body))
+        try await system.secondFactor.spend(proof, of: request.caller.userID)
     }
 
     private func respond(_ recoveryCodes: [String]) -> APIResponse {
-        .secret(["backup_codes": .array(recoveryCodes.map { ["code": .string($0), "consumed": false] })])
+        .secret(JSON(recoveryCodes: recoveryCodes))
+    }
+}
+
+extension JSON {
+    init(recoveryCodes: [String]) {
+        self = ["backup_codes": .array(recoveryCodes.map { ["code": .string($0), "consumed": false] })]
     }
 }

@@ -4,24 +4,32 @@ import FluxSecurity
 import FluxStore
 import Logging
 
-/// A person's second factor: the codes of an authenticator app, and ten recovery codes for when it is lost.
+/// A person's second factors: an authenticator app and passkeys, and ten recovery codes for when they are lost.
 struct SecondFactorService: Sendable {
+    let passkeys: PasskeyService
     private let store: SecondFactors
     private let methods: SignInMethods
     private let logger: Logger
     private let now: @Sendable () -> Timestamp
 
-    init(database: Database, logger: Logger, now: @escaping @Sendable () -> Timestamp) {
+    init(database: Database, origin: PublicOrigin, logger: Logger, now: @escaping @Sendable () -> Timestamp) {
         store = SecondFactors(database)
         methods = SignInMethods(database)
+        passkeys = PasskeyService(database, origin: origin)
         self.logger = logger
         self.now = now
     }
 
-    /// Switches it on, if `code` shows that the app has the secret. Returns the recovery codes.
-    func add(secret: String, code: String, of userID: UserID, owners: any Owners) async throws -> [String] {
+    /// Adds the app, if `code` shows that it has the secret. Returns new recovery codes.
+    /// - Parameter proof: needed from a person who has passkeys.
+    func add(secret: String, code: String, proof: SecondFactorProof?, of userID: UserID, owners: any Owners)
+        async throws -> [String]
+    {
         guard let generator = OneTimePassword(base32: secret) else { throw APIError.badSecondFactorSecret }
         guard let step = generator.step(of: Self.plain(code), at: now()) else { throw APIError.wrongCode }
+        guard try await !methods.summary(of: userID).hasApp else { throw APIError.hasSecondFactor }
+        try await confirm(proof, of: userID)
+        let store = self.store.after(Passkeys.makingRoomForApp(of: userID))
         let codes = Self.drawRecoveryCodes()
         guard try await store.add(secret: generator.secret, step: step, codes: codes.map(Self.hash), of: userID) else {
             throw APIError.hasSecondFactor
@@ -30,7 +38,37 @@ struct SecondFactorService: Sendable {
         return codes
     }
 
-    /// Switches it off without asking for a code.
+    /// Adds a passkey. Returns recovery codes if it is the first factor.
+    func add(passkey: JSON, id: Snowflake, name: String, of userID: UserID, owners: any Owners) async throws -> [String]
+    {
+        let store = self.store.after(try await passkeys.adding(passkey, id: id, name: name, of: userID))
+        let codes = Self.drawRecoveryCodes()
+        do {
+            // Nobody learns this secret, and its step refuses every code.
+            let isFirst = try await store.add(
+                secret: SecureRandom.bytes(20), step: Passkeys.stepWithoutApp, codes: codes.map(Self.hash), of: userID)
+            guard isFirst else { return [] }
+        } catch {
+            if case .constraint("passkeys_credential_id_key", _) = error {
+                throw APIError.badPasskey("It has been added already.")
+            }
+            throw error
+        }
+        await announce(to: userID, owners)
+        return codes
+    }
+
+    func remove(passkey id: Snowflake, of userID: UserID, owners: any Owners) async throws {
+        try await passkeys.store.remove(id, of: userID)
+        await announce(to: userID, owners)
+    }
+
+    func removeApp(of userID: UserID, owners: any Owners) async throws {
+        try await passkeys.store.removeApp(of: userID)
+        await announce(to: userID, owners)
+    }
+
+    /// Removes the app, the passkeys and the recovery codes, without asking for any.
     func remove(of userID: UserID, owners: any Owners) async throws {
         try await store.remove(of: userID)
         await announce(to: userID, owners)
@@ -58,11 +96,19 @@ struct SecondFactorService: Sendable {
         guard isGood else { throw APIError.wrongCode }
     }
 
-    /// Asks for a code if the person has a second factor. A missing one is refused like a wrong one, but is no try.
-    func confirm(_ code: String?, of userID: UserID) async throws {
+    /// Accepts a code or a passkey, once. Wrong codes do not pause passkeys, which cannot be guessed.
+    func spend(_ proof: SecondFactorProof, of userID: UserID) async throws {
+        switch proof {
+        case .code(let code): try await spend(code, of: userID)
+        case .passkey(let credential): try await passkeys.spend(credential, .passkeyConfirmation, of: userID)
+        }
+    }
+
+    /// Asks for a proof if the person has a second factor. A missing one is refused like a wrong code, but is no try.
+    func confirm(_ proof: SecondFactorProof?, of userID: UserID) async throws {
         guard try await isOn(for: userID) else { return }
-        guard let code else { throw APIError.wrongCode }
-        try await spend(code, of: userID)
+        guard let proof else { throw APIError.wrongCode }
+        try await spend(proof, of: userID)
     }
 
     private func isOn(for userID: UserID) async throws -> Bool {
