@@ -61,7 +61,13 @@ export interface Client {
   /** Goes over to a newer version of the page, when one is there. The present one works on until then. */
   readonly upgrade: Value<(() => void) | null>;
 
-  register(account: { username: string; password: string; global_name?: string; invite?: string }): Promise<void>;
+  register(account: {
+    username: string;
+    password: string;
+    global_name?: string;
+    invite?: string;
+    reason?: string;
+  }): Promise<{ pending?: true }>;
   logIn(account: { login: string; password: string }): Promise<{ ticket?: string }>;
   /** Posts to a route that needs no log-in. A response with a user starts the session. */
   postAuth<T>(path: string, body: object): Promise<T>;

@@ -167,13 +167,14 @@ export class FluxClient implements Client {
     }
   }
 
-  async register(account: {
+  register(account: {
     username: string;
     password: string;
     global_name?: string;
     invite?: string;
-  }): Promise<void> {
-    await this.postAuth("/auth/register", account);
+    reason?: string;
+  }): Promise<{ pending?: true }> {
+    return this.postAuth("/auth/register", account);
   }
 
   logIn(account: { login: string; password: string }): Promise<{ ticket?: string }> {

@@ -19,6 +19,7 @@ export interface ServerStatus {
   announcement: ExpiringText | null;
   /** Older nodes leave them out. */
   notices?: Notice[];
+  pending_registrations?: number;
 }
 
 /** Events keep it fresh, so it is seldom refetched. */

@@ -2,10 +2,19 @@ import { client } from "../start";
 
 /** The log-in methods that the operator has enabled. */
 export interface AuthMethods {
-  registration: "open" | "invitation" | "closed";
+  registration: "open" | "invitation" | "approval" | "closed";
   email: boolean;
   /** The name of the OpenID provider. */
   oidc: string | null;
+  /** Where passkeys work, if anywhere. Older nodes leave it out. */
+  passkey_origin?: string | null;
+}
+
+/** The response to a right password when a second factor must follow. */
+export interface SecondStep {
+  ticket?: string;
+  totp?: boolean;
+  passkey?: boolean;
 }
 
 export const fetchAuthMethods = () => client.api.getPublic<AuthMethods>("/auth/methods");

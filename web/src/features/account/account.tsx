@@ -1,6 +1,7 @@
 import { type FormEvent, type MouseEvent, useState } from "react";
 import { accountStrings } from "strings/account";
-import { fetchAuthMethods } from "../../core/account/auth-methods";
+import { approvalStrings } from "strings/approval";
+import { fetchAuthMethods, type SecondStep } from "../../core/account/auth-methods";
 import { ApiError } from "../../core/api/api";
 import { errorMessage } from "../../core/i18n/error-messages";
 import { client } from "../../core/start";
@@ -14,10 +15,12 @@ import { currentPath } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 import { useTitle } from "../../ui/title";
 import { useValue } from "../../ui/value";
+import { AwaitingApproval, approvalError, ReasonField } from "./approval";
+import { FormError } from "./form-error";
 import { userNameFrom } from "./name";
 
 export const AuthStep = lazy(() => import("./steps").then((steps) => steps.AuthStep));
-const CodeStep = lazy(() => import("./steps").then((steps) => steps.CodeStep));
+const SecondFactorStep = lazy(() => import("./steps").then((steps) => steps.SecondFactorStep));
 const OtherLoginMethods = lazy(() => import("./steps").then((steps) => steps.OtherLoginMethods));
 
 type Mode = "login" | "register";
@@ -41,21 +44,30 @@ export function AuthForm({ start, invite, stay }: AuthFormProps) {
   };
   const methods = useQuery("methods", fetchAuthMethods).data;
   const isStep = useValue(() => currentPath.get().startsWith("/login/"), []);
-  const [ticket, setTicket] = useState<string>();
+  const [second, setSecond] = useState<SecondStep>({});
+  const { ticket } = second;
   if (isStep || ticket)
     return (
-      <Boundary>{ticket ? <CodeStep ticket={ticket} onBack={() => setTicket(undefined)} /> : <AuthStep />}</Boundary>
+      <Boundary>
+        {ticket ? <SecondFactorStep {...second} ticket={ticket} onBack={() => setSecond({})} /> : <AuthStep />}
+      </Boundary>
     );
   const isClosed =
     mode === "register" && (methods?.registration === "closed" || (methods?.registration === "invitation" && !invite));
   return (
     <>
       {mode === "login" ? (
-        <LogIn onTicket={setTicket} />
+        <LogIn onSecondStep={setSecond} />
       ) : (
-        !isClosed && <Register {...(invite ? { invite } : {})} headline={!invite} />
+        !isClosed && (
+          <Register
+            {...(invite ? { invite } : {})}
+            headline={!invite}
+            needsApproval={methods?.registration === "approval"}
+          />
+        )
       )}
-      {methods && (isClosed || methods.oidc || methods.email) && (
+      {methods && (isClosed || methods.oidc || methods.email || (mode === "login" && methods.passkey_origin)) && (
         <Boundary>
           <OtherLoginMethods methods={methods} isLogin={mode === "login"} isClosed={isClosed} />
         </Boundary>
@@ -94,35 +106,46 @@ function useSubmit<K extends string>() {
   return { errors, setErrors, busy, send };
 }
 
-function Register({ invite, headline }: { invite?: string; headline: boolean }) {
+function Register({ invite, headline, needsApproval }: { invite?: string; headline: boolean; needsApproval: boolean }) {
   const t = useStrings(accountStrings);
   const [name, setName] = useState("");
   const [password, setPassword] = useState("");
+  const approval = useStrings(approvalStrings);
+  const [reason, setReason] = useState("");
+  const [applicant, setApplicant] = useState<{ login: string; password: string }>();
   const [chance] = useState(Math.random);
-  const { errors, setErrors, busy, send } = useSubmit<"name" | "password">();
+  const { errors, setErrors, busy, send } = useSubmit<"name" | "password" | "reason">();
   useTitle(t.register);
   const shown = name.trim();
   const found = userNameFrom(shown, chance);
   const check = () => ({
     ...(shown ? {} : { name: t.nameMissing }),
     ...([...password].length < 8 ? { password: t.passwordShort(8 - [...password].length) } : {}),
+    ...(needsApproval && !reason.trim() ? { reason: approval.reasonMissing } : {}),
   });
   const register = async () => {
     try {
-      await client.register({
+      const { pending } = await client.register({
         username: found,
         password,
         ...(found === shown ? {} : { global_name: shown }),
         ...(invite ? { invite } : {}),
+        ...(needsApproval ? { reason } : {}),
       });
+      if (pending) setApplicant({ login: found, password });
     } catch (error) {
       const fields = error instanceof ApiError ? error.fields : {};
-      if (fields.username) setErrors({ name: t.nameTaken(found) });
+      const refusal = approvalError(error);
+      // The mode may have changed while the form was open.
+      if (fields.reason) client.queries.invalidate("methods");
+      if (refusal) setErrors({ all: refusal });
+      else if (fields.username) setErrors({ name: t.nameTaken(found) });
       else if (fields.password) setErrors({ password: fields.password.message });
       else if (error instanceof ApiError && error.status === 403) setErrors({ all: t.closed });
       else setErrors({ all: `${t.failed}: ${errorMessage(error)}` });
     }
   };
+  if (applicant) return <AwaitingApproval username={applicant.login} logIn={() => client.logIn(applicant)} />;
   return (
     <form className="door-form" noValidate onSubmit={(event) => send(event, check, register)}>
       {headline && (
@@ -151,15 +174,16 @@ function Register({ invite, headline }: { invite?: string; headline: boolean }) 
         onChange={setPassword}
         autoComplete="new-password"
       />
+      {needsApproval && <ReasonField value={reason} error={errors.reason} onChange={setReason} />}
       <FormError text={errors.all} />
       <Button submit busy={busy}>
-        {t.make}
+        {needsApproval ? approval.apply : t.make}
       </Button>
     </form>
   );
 }
 
-function LogIn({ onTicket }: { onTicket(ticket: string | undefined): void }) {
+function LogIn({ onSecondStep }: { onSecondStep(step: SecondStep): void }) {
   const t = useStrings(accountStrings);
   const [login, setLogin] = useState("");
   const [password, setPassword] = useState("");
@@ -172,11 +196,13 @@ function LogIn({ onTicket }: { onTicket(ticket: string | undefined): void }) {
   const logIn = async () => {
     try {
       // People write their name as it is shown to them.
-      onTicket((await client.logIn({ login: login.trim().replace(/^@/, ""), password })).ticket);
+      onSecondStep(await client.logIn({ login: login.trim().replace(/^@/, ""), password }));
     } catch (error) {
       const wrong = error instanceof ApiError && error.status === 401;
       const locked = error instanceof ApiError && error.code === 20013;
-      setErrors({ all: wrong ? t.wrong : locked ? t.locked : `${t.failed}: ${errorMessage(error)}` });
+      setErrors({
+        all: wrong ? t.wrong : locked ? t.locked : (approvalError(error) ?? `${t.failed}: ${errorMessage(error)}`),
+      });
     }
   };
   return (
@@ -204,13 +230,5 @@ function LogIn({ onTicket }: { onTicket(ticket: string | undefined): void }) {
         {t.logIn}
       </Button>
     </form>
-  );
-}
-
-function FormError({ text }: { text: string | undefined }) {
-  return (
-    <p role="alert" className="wrong" hidden={!text}>
-      {text}
-    </p>
   );
 }

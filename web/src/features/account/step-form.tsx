@@ -1,4 +1,4 @@
-import { type ComponentProps, type FormEvent, useEffect, useRef, useState } from "react";
+import { type ComponentProps, type FormEvent, type ReactNode, useEffect, useRef, useState } from "react";
 import { accountStrings } from "strings/account";
 import { stepStrings } from "strings/step";
 import { ApiError } from "../../core/api/api";
@@ -9,6 +9,7 @@ import { Field } from "../../ui/field";
 import { Link } from "../../ui/link";
 import { useStrings } from "../../ui/strings";
 import { useTitle } from "../../ui/title";
+import { approvalError } from "./approval";
 
 /** Why a step failed, as a sentence. */
 export function stepError(error: unknown): string {
@@ -24,7 +25,7 @@ export function stepError(error: unknown): string {
     50014: t.expired,
     60008: t.wrongCode,
   };
-  return known[error.code || error.status] ?? general;
+  return known[error.code || error.status] ?? approvalError(error) ?? general;
 }
 
 interface StepFormProps {
@@ -35,10 +36,12 @@ interface StepFormProps {
   field: ComponentProps<typeof Field>;
   /** A string that it returns says what is wrong. */
   run(value: string): Promise<unknown>;
+  /** Further fields. */
+  children?: ReactNode;
 }
 
 /** A form with one field. On an error it keeps the text and shows the reason. */
-export function StepForm({ title, submitLabel, start = "", field, run }: StepFormProps) {
+export function StepForm({ title, submitLabel, start = "", field, run, children }: StepFormProps) {
   const [value, setValue] = useState(start);
   const [wrong, setWrong] = useState<string>();
   const [busy, setBusy] = useState(false);
@@ -65,6 +68,7 @@ export function StepForm({ title, submitLabel, start = "", field, run }: StepFor
         autoCapitalize="none"
         spellCheck={false}
       />
+      {children}
       <Button submit busy={busy}>
         {submitLabel}
       </Button>

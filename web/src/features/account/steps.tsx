@@ -1,17 +1,23 @@
 import { useEffect, useState } from "react";
 import { accountStrings } from "strings/account";
+import { approvalStrings } from "strings/approval";
+import { passkeyStrings } from "strings/passkey";
 import { stepStrings } from "strings/step";
-import type { AuthMethods } from "../../core/account/auth-methods";
+import { type AuthMethods, fetchAuthMethods, type SecondStep } from "../../core/account/auth-methods";
+import { canUsePasskeys } from "../../core/account/passkeys";
 import { ApiError } from "../../core/api/api";
 import { parseRoute, routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Link } from "../../ui/link";
+import { useQuery } from "../../ui/query";
 import { currentPath, navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
+import { AwaitingApproval, approvalError, ReasonField } from "./approval";
 import { userNameFrom } from "./name";
+import { PasskeyButton } from "./passkey-button";
 import { StepForm, StepResult, stepError } from "./step-form";
 
 /** Holds the path to return to while the tab is at the OpenID provider. */
@@ -19,6 +25,11 @@ const returnPathKey = "flux-wanted";
 const returnPath = () => sessionStorage.getItem(returnPathKey) ?? "/";
 
 const useStepStrings = () => ({ ...useStrings(accountStrings), ...useStrings(stepStrings) });
+
+async function visitProvider(returnTo: string): Promise<void> {
+  sessionStorage.setItem(returnPathKey, returnTo);
+  location.assign((await client.postAuth<{ url: string }>("/auth/oidc/start", {})).url);
+}
 
 /** The log-in methods besides a password. `isClosed`: there is no registration form. */
 export function OtherLoginMethods({
@@ -31,10 +42,6 @@ export function OtherLoginMethods({
   isClosed: boolean;
 }) {
   const t = useStepStrings();
-  const visitProvider = async () => {
-    sessionStorage.setItem(returnPathKey, currentPath.get());
-    location.assign((await client.postAuth<{ url: string }>("/auth/oidc/start", {})).url);
-  };
   const openInvite = async (link: string) =>
     navigate(routePath({ at: "invite", code: link.trim().split("/").pop() ?? "" }));
   return (
@@ -53,8 +60,9 @@ export function OtherLoginMethods({
           run={openInvite}
         />
       )}
+      {isLogin && canUsePasskeys(methods) && <PasskeyButton />}
       {methods.oidc && (
-        <Button kind="plain" onClick={() => visitProvider().catch((error) => toast(stepError(error)))}>
+        <Button kind="plain" onClick={() => visitProvider(currentPath.get()).catch((error) => toast(stepError(error)))}>
           {t.continueWith(methods.oidc)}
         </Button>
       )}
@@ -64,16 +72,37 @@ export function OtherLoginMethods({
 }
 
 /** Asks for the second factor. */
-export function CodeStep({ ticket, onBack, onDone }: { ticket: string; onBack(): void; onDone?(): void }) {
+export function SecondFactorStep({
+  ticket,
+  totp,
+  passkey,
+  onBack,
+  onDone,
+}: SecondStep & { ticket: string; onBack(): void; onDone?(): void }) {
   const t = useStepStrings();
+  const more = useStrings(passkeyStrings);
+  const hasPasskey = canUsePasskeys(useQuery("methods", fetchAuthMethods).data) && passkey;
+  const [prefersCode, setPrefersCode] = useState(false);
   return (
     <>
-      <StepForm
-        title={t.oneMore}
-        submitLabel={t.logIn}
-        field={{ label: t.code, hint: t.codeHint, autoComplete: "one-time-code" }}
-        run={(code) => client.postAuth("/auth/mfa/totp", { ticket, code }).then(onDone)}
-      />
+      {hasPasskey && !prefersCode ? (
+        <>
+          <h1>{t.oneMore}</h1>
+          <PasskeyButton ticket={ticket} onDone={onDone} />
+        </>
+      ) : (
+        <StepForm
+          title={t.oneMore}
+          submitLabel={t.logIn}
+          field={{ label: t.code, hint: totp ? t.codeHint : more.backupHint, autoComplete: "one-time-code" }}
+          run={(code) => client.postAuth("/auth/mfa/totp", { ticket, code }).then(onDone)}
+        />
+      )}
+      {hasPasskey && (
+        <Button kind="plain" onClick={() => setPrefersCode(!prefersCode)}>
+          {prefersCode ? more.byPasskey : more.byCode}
+        </Button>
+      )}
       <Button kind="quiet" onClick={onBack}>
         {t.back}
       </Button>
@@ -135,13 +164,13 @@ function Reset() {
 let submission: Promise<unknown> | undefined;
 
 /** Submits the URL's one-time code once, however often the component renders. */
-function useSubmitOnce<T>(send: () => Promise<T>): { answer?: T; wrong?: string } | undefined {
-  const [result, setResult] = useState<{ answer?: T; wrong?: string }>();
+function useSubmitOnce<T>(send: () => Promise<T>): { answer?: T; wrong?: string; error?: unknown } | undefined {
+  const [result, setResult] = useState<{ answer?: T; wrong?: string; error?: unknown }>();
   useEffect(() => {
     submission ??= send();
     submission.then(
       (answer) => setResult({ answer: answer as T }),
-      (error) => setResult({ wrong: stepError(error) }),
+      (error) => setResult({ wrong: stepError(error), error }),
     );
   }, [send]);
   return result;
@@ -156,10 +185,9 @@ function Verify() {
   return result.wrong ? <StepResult title={t.failed} text={result.wrong} /> : <StepResult title={t.verified} />;
 }
 
-interface OidcResult {
+interface OidcResult extends SecondStep {
   user?: unknown;
   linked?: true;
-  ticket?: string;
   oidc_ticket?: string;
   name?: string;
 }
@@ -178,17 +206,37 @@ async function finish(): Promise<OidcResult> {
 function OidcCallback() {
   const t = useStepStrings();
   const result = useSubmitOnce(finish);
-  if (result?.wrong) return <StepResult title={t.failed} text={result.wrong} />;
+  const { notApproved } = useStrings(approvalStrings);
+  if (result?.wrong)
+    return <StepResult title={approvalError(result.error) ? notApproved : t.failed} text={result.wrong} />;
   const { ticket, oidc_ticket, name = "" } = result?.answer ?? {};
-  if (ticket) return <CodeStep ticket={ticket} onBack={() => navigate("/login", true)} onDone={goToReturnPath} />;
-  if (!oidc_ticket) return <h1>{t.wait}</h1>;
+  if (ticket)
+    return (
+      <SecondFactorStep
+        {...result?.answer}
+        ticket={ticket}
+        onBack={() => navigate("/login", true)}
+        onDone={goToReturnPath}
+      />
+    );
+  return oidc_ticket ? <OidcRegistration ticket={oidc_ticket} name={name} /> : <h1>{t.wait}</h1>;
+}
+
+function OidcRegistration({ ticket, name }: { ticket: string; name: string }) {
+  const t = useStepStrings();
+  const { apply } = useStrings(approvalStrings);
+  const needsApproval = useQuery("methods", fetchAuthMethods).data?.registration === "approval";
+  const [reason, setReason] = useState("");
+  const [applicant, setApplicant] = useState<string>();
+  if (applicant) return <AwaitingApproval username={applicant} logIn={() => visitProvider(returnPath())} />;
   const register = async (shown: string) => {
     const username = userNameFrom(shown.trim(), Math.random());
     const route = parseRoute(returnPath());
     const invite = route.at === "invite" ? route.code : null;
     try {
-      await client.postAuth("/auth/register", { oidc_ticket, username, global_name: shown, invite });
-      return goToReturnPath();
+      const form = { oidc_ticket: ticket, username, global_name: shown, invite, reason };
+      const { pending } = await client.postAuth<{ pending?: true }>("/auth/register", form);
+      return pending ? setApplicant(username) : goToReturnPath();
     } catch (error) {
       return error instanceof ApiError && error.fields.username ? t.nameTaken(username) : stepError(error);
     }
@@ -197,11 +245,13 @@ function OidcCallback() {
     <>
       <StepForm
         title={t.chooseName}
-        submitLabel={t.make}
+        submitLabel={needsApproval ? apply : t.make}
         start={name}
         field={{ label: t.name, hint: t.nameHint, maxLength: 32, dir: "auto" }}
         run={register}
-      />
+      >
+        {needsApproval && <ReasonField value={reason} onChange={setReason} />}
+      </StepForm>
       <p>
         {t.linkInstead} <Link to="/login">{t.logIn}</Link>
       </p>

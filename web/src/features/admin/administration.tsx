@@ -1,4 +1,5 @@
 import { adminStrings } from "strings/admin";
+import { registrationsStrings } from "strings/registrations";
 import { serverStatus } from "../../core/server-status";
 import { Link } from "../../ui/link";
 import { SettingsLayout } from "../../ui/settings-layout";
@@ -12,12 +13,14 @@ import { GuildPage, GuildsPage } from "./guild-pages";
 import { MessagesPage } from "./messages-page";
 import { OnlinePage } from "./online-page";
 import { OverviewPage } from "./overview-page";
+import { RegistrationsPage } from "./registrations-page";
 import { ReportsPage } from "./reports-page";
 import { SettingsPage } from "./settings-page";
 
 /** The pages of the server's administrators, at `/admin/PAGE/ID`. */
 export function Administration({ address, home }: { address: string; home: string }) {
   const t = useStrings(adminStrings);
+  const registrations = useStrings(registrationsStrings);
   const isRefused = useValue(() => serverStatus().data?.administrator === false, []);
   const [, page, id] = address.match(/^\/admin\/(\w+)(?:\/(\d+))?/) ?? [];
   if (isRefused) {
@@ -49,6 +52,7 @@ export function Administration({ address, home }: { address: string; home: strin
               icon: "person",
               view: () => (id ? <AccountPage id={id} /> : <AccountsPage />),
             },
+            { id: "registrations", label: registrations.title, icon: "check", view: () => <RegistrationsPage /> },
             { id: "online", label: t.online, icon: "eye", view: () => <OnlinePage /> },
             {
               id: "guilds",

@@ -72,3 +72,18 @@ export function ReportsBanner() {
     </div>
   );
 }
+
+/** Tells administrators that people wait for an account. */
+export function RegistrationsBanner() {
+  const t = useStrings(adminEntryStrings);
+  const pending = useValue(() => serverStatus().data?.pending_registrations, []);
+  if (!pending) return null;
+  return (
+    <div className="strip">
+      <b>{t.pendingRegistrations(pending)}</b>
+      <Link className="button quiet" to="/admin/registrations">
+        {t.review}
+      </Link>
+    </div>
+  );
+}

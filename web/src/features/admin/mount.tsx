@@ -10,7 +10,7 @@ import { Button } from "../../ui/button";
 import { openDialog } from "../../ui/dialog-host";
 import { navigate } from "../../ui/router";
 import { contribute, mount } from "../slots/slots";
-import { AnnouncementBanner, NoticeBanner, ReportsBanner } from "./banners";
+import { AnnouncementBanner, NoticeBanner, RegistrationsBanner, ReportsBanner } from "./banners";
 import { canModerate } from "./report-queues";
 
 const Administration = lazy(() => import("./lazy").then((all) => all.Administration));
@@ -24,6 +24,7 @@ subscribe({
   READY: () => client.queries.invalidate("admin"),
   REPORT_UPDATE: () => client.queries.invalidate("admin"),
   ANNOUNCEMENT_UPDATE(news: Partial<ServerStatus>) {
+    if ("pending_registrations" in news) client.queries.invalidate("admin /admin/registrations");
     const known = serverStatus().data;
     if (known) client.queries.set("admin standing", { ...known, ...news });
     else client.queries.invalidate("admin standing");
@@ -33,6 +34,7 @@ subscribe({
 mount("strip", AnnouncementBanner);
 mount("strip", NoticeBanner);
 mount("strip", ReportsBanner);
+mount("strip", RegistrationsBanner);
 mount("screen", Administration, ({ address }) => /^\/admin(\/|$)/.test(address));
 mount(
   "person",

@@ -26,6 +26,7 @@ export function SettingsPage() {
             options={[
               { value: "open", label: t.anybody },
               { value: "invitation", label: t.invited },
+              { value: "approval", label: t.approved },
               { value: "closed", label: t.nobody },
             ]}
           />

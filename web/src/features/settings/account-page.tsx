@@ -13,7 +13,7 @@ import { Link } from "../../ui/link";
 import { useStrings } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { formErrors, PasswordDialog } from "./password-dialog";
+import { formErrors, PasswordDialog, type Proof } from "./password-dialog";
 import { sendVerification, useAuthMethods, useSecurity } from "./security";
 
 /** The page for the login credentials: user name, e-mail address, password. */
@@ -103,9 +103,9 @@ interface ConfirmProps {
 function Confirm({ changes, onDone, onClose }: ConfirmProps) {
   const t = useStrings(settingsStrings);
   const methods = useAuthMethods();
-  const save = async (password: string, code?: string) => {
+  const save = async (password: string, proof: Proof) => {
     const email = "email" in changes ? { email: changes.email?.trim() || null } : {};
-    const me = await client.api.patch<OwnUser>("/users/@me", { ...changes, ...email, password, code });
+    const me = await client.api.patch<OwnUser>("/users/@me", { ...changes, ...email, password, ...proof });
     client.applyOptimistic("USER_UPDATE", { ...client.store.me.get(), ...me });
     onDone();
     toast(t.saved);
@@ -125,8 +125,8 @@ function Confirm({ changes, onDone, onClose }: ConfirmProps) {
 function ChangePassword({ title, onClose }: { title: string; onClose(): void }) {
   const t = useStrings(settingsStrings);
   const [fresh, setFresh] = useState("");
-  const change = async (password: string, code?: string) => {
-    await client.api.patch("/users/@me", { password, new_password: fresh, code });
+  const change = async (password: string, proof: Proof) => {
+    await client.api.patch("/users/@me", { password, new_password: fresh, ...proof });
     toast(t.passwordChanged);
   };
   return (

@@ -1,6 +1,8 @@
 import { type ReactNode, useState } from "react";
+import { passkeyStrings } from "strings/passkey";
 import { securityStrings } from "strings/security";
 import { settingsStrings } from "strings/settings";
+import { canUsePasskeys, passkeyError, type RequestOptions, signWithPasskey } from "../../core/account/passkeys";
 import { ApiError } from "../../core/api/api";
 import { errorMessage } from "../../core/i18n/error-messages";
 import { getStrings } from "../../core/i18n/strings";
@@ -9,7 +11,13 @@ import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field } from "../../ui/field";
 import { useStrings } from "../../ui/strings";
-import { useSecurity } from "./security";
+import { useAuthMethods, useSecurity } from "./security";
+
+/** The second factor as fields of a request. Empty if none was asked for. */
+export interface Proof {
+  code?: string;
+  passkey?: object;
+}
 
 interface FormErrors {
   password?: string;
@@ -29,7 +37,7 @@ export function formErrors(
   if (fields.password) return { password: t.passwordWrong };
   if (fields.new_password) return { fresh: fields.new_password.message };
   if (fields.username) return { other: t.userNameTaken };
-  return { other: `${t.notSaved}: ${errorMessage(error)}` };
+  return { other: passkeyError(error) ?? `${t.notSaved}: ${errorMessage(error)}` };
 }
 
 interface PasswordDialogProps {
@@ -37,16 +45,15 @@ interface PasswordDialogProps {
   /** The button's label. */
   submitLabel: string;
   danger?: boolean;
-  /** The children ask for a code, which takes the place of the password. */
-  byCode?: boolean;
-  /** Also asks for a code, if the person has a second factor. */
+  withoutPassword?: boolean;
+  /** Also asks for a passkey or a code, if the person has a second factor. */
   secondFactor?: boolean;
   /** The explanation of the action's effect. */
   text?: string;
   /** The label of the password field. */
   label?: string;
   validate?: () => FormErrors | undefined;
-  run(password: string, code?: string): Promise<void>;
+  run(password: string, proof: Proof): Promise<void>;
   /** Overrides `formErrors`. */
   mapError?: (error: unknown) => FormErrors | undefined;
   onClose(): void;
@@ -64,15 +71,24 @@ export function PasswordDialog(props: PasswordDialogProps) {
   const [errors, setErrors] = useState<FormErrors>({});
   const [busy, setBusy] = useState(false);
   // For an account without a password, the server wants a fresh login instead.
-  const asksPassword = security?.has_password !== false && !props.byCode;
-  const asksCode = props.secondFactor && security?.mfa_enabled;
+  const asksPassword = security?.has_password !== false && !props.withoutPassword;
+  const passkeys = useStrings(passkeyStrings);
+  const [prefersCode, setPrefersCode] = useState(false);
+  const hasPasskey = canUsePasskeys(useAuthMethods()) && props.secondFactor && Boolean(security?.passkey_count);
+  const asksPasskey = hasPasskey && !prefersCode;
+  const asksCode = props.secondFactor && security?.mfa_enabled && !asksPasskey;
+  const hasApp = security?.totp_enabled !== false;
+  const prove = async (): Promise<Proof> => {
+    if (!asksPasskey) return asksCode ? { code } : {};
+    return { passkey: await signWithPasskey(await client.api.post<RequestOptions>("/users/@me/mfa/passkey")) };
+  };
   const submit = async () => {
     const found = validate?.();
     setErrors(found ?? {});
     if (found || busy) return;
     setBusy(true);
     try {
-      await run(password, asksCode ? code : undefined);
+      await run(password, await prove());
       client.queries.invalidate("security");
       onClose();
     } catch (error) {
@@ -98,16 +114,24 @@ export function PasswordDialog(props: PasswordDialogProps) {
       {children?.(errors)}
       {asksCode && (
         <Field
-          label={more.code}
-          hint={more.anyCode}
+          label={hasApp ? more.code : passkeys.backupCode}
+          hint={hasApp ? more.anyCode : passkeys.backupHint}
           error={errors.code}
           value={code}
           onChange={setCode}
           autoComplete="one-time-code"
+          autoFocus={prefersCode}
+          data-autofocus
         />
       )}
+      {asksPasskey && <p>{passkeys.willConfirm}</p>}
       {errors.other && <p role="alert">{errors.other}</p>}
       <div className="answers">
+        {hasPasskey && (
+          <Button kind="quiet" onClick={() => setPrefersCode(!prefersCode)}>
+            {prefersCode ? passkeys.byPasskey : passkeys.byCode}
+          </Button>
+        )}
         <Button kind={danger ? "hard" : "main"} submit busy={busy}>
           {submitLabel}
         </Button>

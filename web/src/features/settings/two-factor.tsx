@@ -6,55 +6,71 @@ import { Button } from "../../ui/button";
 import { copyToClipboard } from "../../ui/copy";
 import { Field } from "../../ui/field";
 import { useStrings } from "../../ui/strings";
-import { PasswordDialog } from "./password-dialog";
-import type { Security } from "./security";
+import { Passkeys } from "./passkeys";
+import { PasswordDialog, type Proof } from "./password-dialog";
+import type { NewBackupCodes, Security } from "./security";
 
 const QrCode = lazy(() => import("./qr-code").then((module) => module.QrCode));
 
 /** The routes below `/users/@me/mfa/`. */
 type Action = "totp/enable" | "totp/disable" | "codes";
 
-/** Switching the second factor on and off. New recovery codes stay on the page, where no stray Escape loses them. */
+const reveal = (element: HTMLElement | null) => {
+  element?.scrollIntoView({ block: "center" });
+};
+
+/** The second factors. New recovery codes stay on the page, where no stray Escape loses them. */
 export function TwoFactor({ security }: { security: Security }) {
   const t = useStrings(securityStrings);
   const [action, setAction] = useState<Action>();
-  const [codes, setCodes] = useState<string[]>();
+  const [fresh, setCodes] = useState<NewBackupCodes>();
+  const codes = fresh?.backup_codes.map((one) => one.code);
   const isOn = security.mfa_enabled;
+  const hasApp = security.totp_enabled ?? isOn;
   return (
-    <section>
-      <h2>{t.twoStep}</h2>
-      <p>{isOn ? t.onText(security.backup_codes_left) : t.offText}</p>
-      <div className="start-line">
-        <Button kind="plain" onClick={() => setAction(isOn ? "codes" : "totp/enable")}>
-          {isOn ? t.newCodes : t.setUp}
-        </Button>
+    <>
+      <section>
+        <h2>{t.twoStep}</h2>
+        <p>{isOn ? t.onText(security.backup_codes_left) : t.noFactor}</p>
         {isOn && (
-          <Button kind="plain" onClick={() => setAction("totp/disable")}>
-            {t.turnOff}
-          </Button>
-        )}
-      </div>
-      {codes && (
-        <>
-          <h2>{t.codes}</h2>
-          <p role="alert">{t.codesText}</p>
-          <ul className="two-step-codes">
-            {codes.map((code) => (
-              <li key={code}>
-                <code>{code}</code>
-              </li>
-            ))}
-          </ul>
           <div className="start-line">
-            <Button onClick={() => copyToClipboard(codes.join("\n"), t.copied)}>{t.copy}</Button>
-            <Button kind="plain" onClick={() => setCodes(undefined)}>
-              {t.kept}
+            <Button kind="plain" onClick={() => setAction("codes")}>
+              {t.newCodes}
             </Button>
           </div>
-        </>
-      )}
-      {action && <CodeDialog action={action} onCodes={setCodes} onClose={() => setAction(undefined)} />}
-    </section>
+        )}
+        {codes && (
+          <>
+            <h2 ref={reveal}>{t.codes}</h2>
+            <p role="alert">{t.codesText}</p>
+            <ul className="two-step-codes">
+              {codes.map((code) => (
+                <li key={code}>
+                  <code>{code}</code>
+                </li>
+              ))}
+            </ul>
+            <div className="start-line">
+              <Button onClick={() => copyToClipboard(codes.join("\n"), t.copied)}>{t.copy}</Button>
+              <Button kind="plain" onClick={() => setCodes(undefined)}>
+                {t.kept}
+              </Button>
+            </div>
+          </>
+        )}
+      </section>
+      {security.passkey_count !== undefined && <Passkeys security={security} onCodes={setCodes} />}
+      <section>
+        <h2>{t.app}</h2>
+        <p>{hasApp ? t.appOn : t.offText}</p>
+        <div className="start-line">
+          <Button kind="plain" onClick={() => setAction(hasApp ? "totp/disable" : "totp/enable")}>
+            {hasApp ? t.turnOff : t.setUp}
+          </Button>
+        </div>
+        {action && <CodeDialog action={action} onCodes={setCodes} onClose={() => setAction(undefined)} />}
+      </section>
+    </>
   );
 }
 
@@ -76,7 +92,7 @@ function CodeDialog({
   onClose,
 }: {
   action: Action;
-  onCodes(codes: string[] | undefined): void;
+  onCodes(codes: NewBackupCodes | undefined): void;
   onClose(): void;
 }) {
   const t = useStrings(securityStrings);
@@ -84,19 +100,22 @@ function CodeDialog({
   const [code, setCode] = useState("");
   const isNew = action === "totp/enable";
   const answer = { "totp/enable": t.turnOn, "totp/disable": t.turnOff, codes: t.newCodes }[action];
-  const run = async (password: string) => {
-    const body = isNew ? { password, secret, code } : { code };
-    const result = await client.api.post<{ backup_codes: { code: string }[] } | undefined>(
-      `/users/@me/mfa/${action}`,
-      body,
-    );
-    onCodes(result?.backup_codes.map((one) => one.code));
+  const run = async (password: string, proof: Proof) => {
+    const body = isNew ? { password, secret, code, passkey: proof.passkey, backup_code: proof.code } : proof;
+    onCodes(await client.api.post<NewBackupCodes | undefined>(`/users/@me/mfa/${action}`, body));
   };
   return (
-    <PasswordDialog title={t.twoStep} submitLabel={answer} byCode={!isNew} run={run} onClose={onClose}>
-      {(wrong) => (
-        <>
-          {isNew && (
+    <PasswordDialog
+      title={action === "codes" ? t.twoStep : t.app}
+      submitLabel={answer}
+      withoutPassword={!isNew}
+      secondFactor
+      run={run}
+      onClose={onClose}
+    >
+      {(wrong) =>
+        isNew && (
+          <>
             <div className="two-step-key">
               <p>{t.scan}</p>
               <Boundary fallback={<div className="two-step-qr" />}>
@@ -104,18 +123,18 @@ function CodeDialog({
               </Boundary>
               <code>{secret.replace(/(.{4})\B/g, "$1 ")}</code>
             </div>
-          )}
-          <Field
-            label={t.code}
-            hint={isNew ? t.appCode : t.anyCode}
-            error={wrong.code}
-            value={code}
-            onChange={setCode}
-            autoComplete="one-time-code"
-            data-autofocus
-          />
-        </>
-      )}
+            <Field
+              label={t.code}
+              hint={t.appCode}
+              error={wrong.code}
+              value={code}
+              onChange={setCode}
+              autoComplete="one-time-code"
+              data-autofocus
+            />
+          </>
+        )
+      }
     </PasswordDialog>
   );
 }
