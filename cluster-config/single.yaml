@@ -136,6 +136,12 @@ web:
   # web/dist of the checkout that the program was built or is run in. Allowed: a path, or unset.
   directory:
 
+# Communities.
+guilds:
+  # Who may create guilds. Restricted means administrators and the accounts that they allow. Allowed: one of
+  # everyone, restricted.
+  creation: everyone
+
 # Channels that visitors read without an account.
 public_pages:
   # Whether guilds may publish forums and announcement channels on the web. Allowed: on or off.

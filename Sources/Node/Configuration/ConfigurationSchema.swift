@@ -27,6 +27,7 @@ public enum ConfigurationSchema {
         Section(name: "secrets", summary: "The master key of the secrets in Postgres.", keys: secrets),
         Section(name: "backup", summary: "Scheduled and encrypted backups.", keys: backup),
         Section(name: "web", summary: "The web client, which is served at the root of the client port.", keys: web),
+        Section(name: "guilds", summary: "Communities.", keys: guilds),
         Section(name: "public_pages", summary: "Channels that visitors read without an account.", keys: publicPages),
         Section(name: "voice", summary: "Voice, camera and screen share.", keys: voice),
         Section(name: "limits", summary: "Limits on what one client or one node may use.", keys: limits),
@@ -147,6 +148,12 @@ public enum ConfigurationSchema {
             "web.directory", optional: .path, \.web.directory,
             "The build of the web client; it is read once, at startup. Default: ../share/flux/web beside the program, or "
                 + "web/dist of the checkout that the program was built or is run in.")
+    ]
+
+    private static let guilds: [ConfigurationKey] = [
+        ConfigurationKey(
+            "guilds.creation", .choice(), \.guildCreation,
+            "Who may create guilds. Restricted means administrators and the accounts that they allow.")
     ]
 
     private static let publicPages: [ConfigurationKey] = [

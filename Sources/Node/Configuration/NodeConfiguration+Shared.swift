@@ -3,7 +3,7 @@ extension ConfigurationSchema {
     package static let sharedKeys = keys.filter {
         ["limits.message_length", "limits.attachment_size", "auth.registration", "public_pages.enabled"].contains(
             $0.path)
-            || $0.path.hasPrefix("rate_limits.")
+            || $0.path.hasPrefix("rate_limits.") || $0.path.hasPrefix("guilds.")
     }
 }
 

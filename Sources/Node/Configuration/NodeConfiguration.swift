@@ -30,6 +30,8 @@ public struct NodeConfiguration: Sendable, Equatable {
     public var proxiesImages = true
     /// Whether guilds may publish channels for visitors.
     public var allowsPublicPages = false
+    /// Who may create guilds.
+    public var guildCreation = GuildCreation.everyone
     /// Event loops; nil stands for one per core.
     public var loops: Int?
 
@@ -183,6 +185,13 @@ extension NodeConfiguration {
         public var sessionResume = Duration.seconds(120)
         /// How long an idle actor stays in memory.
         public var passivation = Duration.seconds(600)
+    }
+
+    /// The values of `guilds.creation`.
+    public enum GuildCreation: String, Sendable, CaseIterable {
+        case everyone
+        /// Administrators, and the accounts that they allow.
+        case restricted
     }
 
     /// Accounts.

@@ -139,6 +139,10 @@ extension ChannelOperation: WireCodable {
             writer.require(WireVersion(rawValue: 4))
             writer.byte(22)
             writer.list(ids)
+        case .expire(let ids):
+            writer.require(.retention)
+            writer.byte(23)
+            writer.list(ids)
         case .showPreviews(let id, let editedAt, let links):
             writer.require(WireVersion(rawValue: 6))
             writer.byte(30)
@@ -193,6 +197,7 @@ extension ChannelOperation: WireCodable {
         case 20: self = .closePoll(try reader.value())
         case 21: self = .expunge(try reader.value(), file: try reader.optional())
         case 22: self = .expungeMany(try reader.list())
+        case 23: self = .expire(try reader.list())
         case 30: self = .showPreviews(try reader.value(), editedAt: try reader.optional(), links: try reader.list())
         case 35:
             self = .sendScheduled(try reader.value(), revision: try reader.signed(), attachments: try reader.list())

@@ -54,6 +54,8 @@ public enum ChannelOperation: Sendable, Equatable {
     case expunge(MessageID, file: AttachmentID?)
     /// Deletes up to 100 messages in the same way. Answered with the number of those that were there.
     case expungeMany([MessageID])
+    /// Applies the channel's retention to up to 100 messages.
+    case expire([MessageID])
 
     /// Gives a message the previews of its links, unless it has been edited since `editedAt` or has other links. Body: the embeds.
     case showPreviews(MessageID, editedAt: Timestamp?, links: [String])
@@ -83,7 +85,7 @@ extension ChannelOperation: CommandOperation {
         case .get, .history, .message, .listReactions, .pins, .events, .voters: false
         // These set a state. The edge knows a message that is gone by its tombstone (`Realtime.perform`).
         case .edit, .addReaction, .removeReaction, .clearReactions, .unpin, .delete, .bulkDelete, .typing: false
-        case .vote, .closePoll, .expunge, .expungeMany, .showPreviews: false
+        case .vote, .closePoll, .expunge, .expungeMany, .expire, .showPreviews: false
         }
     }
 }

@@ -33,6 +33,7 @@ extension GuildOperation: WireCodable {
         // Since version 9.
         case sound
         case imports
+        case setRetention
     }
 
     public func encode(to writer: inout WireWriter) {
@@ -54,6 +55,9 @@ extension GuildOperation: WireCodable {
         case .createEmoji(let id, let isAnimated):
             id.encode(to: &writer)
             writer.bool(isAnimated)
+        case .setRetention(let id):
+            writer.require(.retention)
+            writer.optional(id)
         case .setPublished(let id, let isPublished):
             writer.require(WireVersion(rawValue: 8))
             writer.value(id)
@@ -149,6 +153,7 @@ extension GuildOperation: WireCodable {
         case .deleteChannel: self = .deleteChannel(try reader.value())
         case .setOverwrite: self = .setOverwrite(try reader.value(), target: try reader.value())
         case .deleteOverwrite: self = .deleteOverwrite(try reader.value(), target: try reader.value())
+        case .setRetention: self = .setRetention(try reader.optional())
         case .setPublished: self = .setPublished(try reader.value(), try reader.bool())
         case .member: self = .member(try reader.value())
         case .listMembers: self = .listMembers(after: try reader.optional(), limit: try reader.signed())
@@ -231,6 +236,7 @@ extension GuildOperation: WireCodable {
         case .deleteChannel: .deleteChannel
         case .setOverwrite: .setOverwrite
         case .deleteOverwrite: .deleteOverwrite
+        case .setRetention: .setRetention
         case .setPublished: .setPublished
         case .member: .member
         case .listMembers: .listMembers

@@ -34,6 +34,8 @@ public enum GuildOperation: Sendable, Equatable {
     case deleteOverwrite(ChannelID, target: Snowflake)
     /// Body: `include_past`, `invite_code`. The edge has checked that the operator allows it.
     case setPublished(ChannelID, Bool)
+    /// Of a channel, or with nil of the guild. Body: the `Retention`, or null to remove it.
+    case setRetention(ChannelID?)
 
     case member(UserID)
     case listMembers(after: UserID?, limit: Int)
@@ -142,6 +144,7 @@ extension GuildOperation: CommandOperation {
             WireVersion(rawValue: 3)
         case .scheduledEvent(.create, _, _): ScheduledEventOperation.since
         case .setPublished(_, true): WireVersion(rawValue: 8)
+        case .setRetention: .retention
         case .imports(.add, _): ImportOperation.since
         case .sticker(.create): StickerOperation.since
         case .sound(.create, _): SoundOperation.since
@@ -155,7 +158,7 @@ extension GuildOperation: CommandOperation {
     package var channelID: ChannelID? {
         switch self {
         case .channel(let id), .updateChannel(let id), .deleteChannel(let id), .access(.one(let id)),
-            .thread(_, let id, _), .publish(_, _, let id?):
+            .thread(_, let id, _), .publish(_, _, let id?), .setRetention(let id?):
             id
         default: nil
         }
@@ -179,7 +182,7 @@ extension GuildOperation: CommandOperation {
             .setOverwrite, .deleteOverwrite, .updateMember, .updateOwnMember, .addRole, .removeRole, .kick, .ban,
             .unban, .createRole, .updateRole, .reorderRoles, .deleteRole, .createInvite, .acceptInvite, .deleteInvite,
             .createEmoji, .updateEmoji, .deleteEmoji, .addBot, .addMember, .record, .integration, .setIncidentActions,
-            .prune, .setPublished,
+            .prune, .setPublished, .setRetention,
             .bulkBan, .deleteIntegration, .imports:
             false
         }

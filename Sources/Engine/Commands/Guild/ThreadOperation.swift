@@ -26,19 +26,29 @@ public enum ThreadOperation: UInt8, Sendable, CaseIterable {
     case setAnswer
     /// In a post: the target has been deleted, and so cannot be the answer.
     case forgetAnswer
+    /// From retention, which has found it empty. Answered with a `DeletedCount`.
+    case expire
 
-    var since: WireVersion { self == .setAnswer || self == .forgetAnswer ? .forums : .oldest }
+    var since: WireVersion {
+        switch self {
+        case .setAnswer, .forgetAnswer: .forums
+        case .expire: .retention
+        default: .oldest
+        }
+    }
 
     package var isRead: Bool {
         switch self {
         case .member, .listMembers, .listActive, .listPublic, .listPrivate, .listJoined: true
-        case .start, .addMember, .removeMember, .reopen, .gather, .archiveIdle, .setAnswer, .forgetAnswer: false
+        case .start, .addMember, .removeMember, .reopen, .gather, .archiveIdle, .setAnswer, .forgetAnswer, .expire:
+            false
         }
     }
 }
 
 extension WireVersion {
     package static let forums = WireVersion(rawValue: 8)
+    static let retention = WireVersion(rawValue: 9)
 }
 
 extension APIError {

@@ -20,6 +20,8 @@ public struct Channel: Sendable, Equatable {
     public var overwrites: [Overwrite]
     /// Nil unless visitors may read it.
     package var publication: Publication?
+    /// Replaces the guild's, also in this channel's threads.
+    package var retention: Retention?
     /// Everyone in a direct conversation, oneself included; empty in a guild.
     public var recipients: [UserID]
     /// The owner of a group, or who started a thread.
@@ -114,6 +116,10 @@ public struct Channel: Sendable, Equatable {
         if kind.isPublishable {
             writer.key("publication")
             writer.json(publication?.json ?? .null)
+        }
+        if let retention {
+            writer.key("retention")
+            writer.json(retention.json)
         }
         writer.key("permission_overwrites")
         writer.beginArray()

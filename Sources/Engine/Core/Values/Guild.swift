@@ -28,6 +28,8 @@ public struct Guild: Sendable, Equatable {
     public var features: [String]
     public var createdAt: Timestamp
     public var incidents = IncidentActions()
+    /// For the channels without one of their own.
+    package var retention: Retention?
 
     public init(
         id: GuildID, name: String, ownerID: UserID, icon: String? = nil, splash: String? = nil, banner: String? = nil,
@@ -110,6 +112,10 @@ public struct Guild: Sendable, Equatable {
         } else {
             writer.key("incidents_data")
             incidents.write(to: &writer)
+        }
+        if let retention {
+            writer.key("retention")
+            writer.json(retention.json)
         }
         writer.field("mfa_level", 0)
         writer.nullField("application_id")

@@ -264,36 +264,42 @@ extension ChannelActor {
 
     /// Deletes those of the messages that exist, in one event, and counts them. Without a command, the server acts.
     private func remove(_ ids: [MessageID], by command: ChannelCommand?) async throws -> Int {
-        await settle()
-        let found: [Message]
-        do { found = try await services.messages.batch(ids, in: channelID, guildID: state.guildID) } catch {
-            throw APIError.notCommitted
-        }
-        let deleted = found.map(\.id).filter { !(active[$0]?.isDeleted ?? false) }
-        guard !deleted.isEmpty else {
+        let found = try await standing(ids)
+        guard !found.isEmpty else {
             try await commitNothing()
             return 0
         }
-        try await record(
-            .messageDeleteBulk, about: nil,
+        try await recordDeletion(
+            of: found,
             by: command.map {
-                WriteRight(
-                    caller: $0.caller, needed: .manageMessages, audit: try deletionEntry(count: deleted.count, $0))
-            },
-            makeBody: { self.body.messageDeleteBulk(deleted, sequence: $0) },
-            makeChange: { .deleteMessages(deleted, self.channelID, $0) },
-            messages: transitions(found, deleted),
-            shown: { channel in for id in deleted { channel.active[id]?.markDeleted() } })
+                WriteRight(caller: $0.caller, needed: .manageMessages, audit: try deletionEntry(count: found.count, $0))
+            })
         await pinsMayHaveGone(with: found)
-        return deleted.count
+        return found.count
     }
 
-    /// The deletion of those of the messages that are named, each as its newest state is.
-    private func transitions(_ messages: [Message], _ deleted: [MessageID]) -> [MessageTransition] {
-        let deleted = Set(deleted)
-        return messages.filter { deleted.contains($0.id) }.map { message in
-            MessageTransition(former: active[message.id]?.message ?? message, message: nil)
+    /// Those of the messages that exist.
+    func standing(_ ids: [MessageID]) async throws(APIError) -> [Message] {
+        await settle()
+        let found: [Message]
+        do { found = try await services.messages.batch(ids, in: channelID, guildID: state.guildID) } catch {
+            throw .notCommitted
         }
+        return found.filter { active[$0.id]?.isDeleted != true }
+    }
+
+    /// Deletes messages in one event, each as its newest state is.
+    func recordDeletion(
+        of messages: [Message], by right: WriteRight?, isExpiry: Bool = false,
+        provided condition: () throws -> Void = {}
+    ) async throws {
+        let ids = messages.map(\.id)
+        try await record(
+            .messageDeleteBulk, about: nil, by: right, provided: condition,
+            makeBody: { self.body.messageDeleteBulk(ids, isExpiry: isExpiry, sequence: $0) },
+            makeChange: { .deleteMessages(ids, self.channelID, $0) },
+            messages: messages.map { MessageTransition(former: active[$0.id]?.message ?? $0, message: nil) },
+            shown: { channel in for id in ids { channel.active[id]?.markDeleted() } })
     }
 
     /// The ids of a bulk delete: 2 to 100, none older than 14 days (protocol 3.5).
@@ -338,14 +344,9 @@ extension ChannelActor {
             let deleted = page.filter { message in
                 authors.contains(message.authorID) && message.belongs(to: message.authorID) && message.id < end
                     && !(active[message.id]?.isDeleted ?? false)
-            }.map(\.id)
+            }
             guard !deleted.isEmpty else { continue }
-            try await record(
-                .messageDeleteBulk, about: nil, by: nil,
-                makeBody: { self.body.messageDeleteBulk(deleted, sequence: $0) },
-                makeChange: { .deleteMessages(deleted, self.channelID, $0) },
-                messages: transitions(page, deleted),
-                shown: { channel in for id in deleted { channel.active[id]?.markDeleted() } })
+            try await recordDeletion(of: deleted, by: nil)
             await pinsMayHaveGone(with: page)
         }
     }

@@ -122,6 +122,7 @@ distributed actor ChannelActor: KeyedActor {
         case .crosspost(let operation): try await crosspost(operation, command)
         case .expunge(let id, let file): try await expunge(id, file: file)
         case .expungeMany(let ids): try await expunge(ids)
+        case .expire(let ids): try await expire(ids)
         case .showPreviews(let id, let editedAt, let links):
             try await showPreviews(command.body, of: links, in: id, editedAt: editedAt)
         case .createPost(let id, let attachments): try await createPost(id, command, attachments: attachments)

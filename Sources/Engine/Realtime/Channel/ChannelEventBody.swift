@@ -17,8 +17,11 @@ struct ChannelEventBody {
         }
     }
 
-    func messageDeleteBulk(_ ids: [MessageID], sequence: SequenceNumber) -> [UInt8] {
-        object(sequence) { writer in writer.field("ids", ids) }
+    func messageDeleteBulk(_ ids: [MessageID], isExpiry: Bool = false, sequence: SequenceNumber) -> [UInt8] {
+        object(sequence) { writer in
+            writer.field("ids", ids)
+            if isExpiry { writer.field("expired", true) }
+        }
     }
 
     /// - Parameters:

@@ -76,6 +76,7 @@ extension GuildState {
         case .deleteChannel(let id): return try deleteChannel(id, request, actor)
         case .setOverwrite(let id, let target): return try setOverwrite(of: target, in: id, request, actor)
         case .deleteOverwrite(let id, let target): return try deleteOverwrite(of: target, in: id, request, actor)
+        case .setRetention(let id): return try setRetention(of: id, request, actor)
         case .setPublished(let id, let isPublished): return try setPublished(isPublished, id, request)
 
         case .member(let userID): return try showMember(userID)

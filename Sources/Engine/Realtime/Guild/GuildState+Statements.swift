@@ -5,7 +5,7 @@ import FluxStore
 extension GuildState {
     /// The writes of the changes of one plan, which go into one transaction. Asked before they are applied.
     package func statements(for changes: [GuildChange]) -> [Statement] {
-        changes.flatMap { statements(for: $0) }
+        changes.flatMap { statements(for: $0) + retentionStatements(for: $0) }
     }
 
     private func statements(for change: GuildChange) -> [Statement] {

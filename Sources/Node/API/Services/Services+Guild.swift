@@ -9,6 +9,14 @@ extension Services {
         return try MemberAccess(await owners.perform(command, on: guild))
     }
 
+    /// Creates a guild for the caller, if `guilds.creation` lets them. Every route that creates one comes here.
+    func createGuild(_ request: APIRequest, body: JSON) async throws -> APIResponse {
+        guard try await guildCreators?.includes(request.caller.userID) != false else {
+            throw APIError.guildCreationRestricted
+        }
+        return try await perform(.create, on: owners.mintID(), request, body: body)
+    }
+
     /// Sends an event to the members who hold permissions in a channel, or in the guild. A failover may lose or repeat it.
     public func publish(
         _ kind: EventKind, _ body: JSON, in guild: GuildID, toHoldersOf needed: Permissions, channel: ChannelID? = nil

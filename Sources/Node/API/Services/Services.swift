@@ -22,6 +22,9 @@ public struct Services: Sendable {
     public var mediaBase: MediaBase
     /// Passwords and logins.
     let accounts: AccountService?
+    /// Nil without accounts, and then everybody may create guilds.
+    let guildCreators: GuildCreators?
+    let origins: AccountOrigins?
     /// Where gateways connect, such as `ws://127.0.0.1:8080/`; without query, because nextcord appends one.
     public let gatewayURL: String
 
@@ -34,6 +37,8 @@ public struct Services: Sendable {
         publicOrigin: String
     ) {
         self.accounts = accounts?.accounts
+        guildCreators = accounts.map { GuildCreators($0.database) }
+        origins = accounts.map { AccountOrigins($0.database) }
         self.owners = owners
         self.directory = directory
         images = ImageStore(storage: storage, files: files)

@@ -42,7 +42,7 @@ struct BridgedCopy {
     /// The files on Discord that the message still has here. Discord may change a file's name or its size.
     func remaining(of files: [JSON]) -> [JSON] {
         files.filter { file in
-            files.count <= message.attachments.count
+            message.hasExpiredFiles || files.count <= message.attachments.count
                 || message.attachments.contains {
                     file["filename"] == .string($0.filename) || file["size"]?.intValue == Int($0.size)
                 }

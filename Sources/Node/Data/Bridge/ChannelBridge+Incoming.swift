@@ -131,7 +131,7 @@ extension ChannelBridge {
         let question = json["poll"]?["question"]?.label("text", limit: 300).map { "📊 \($0)" }
         let files = json.elements("attachments").filter { file in
             let name = FileName.clean(file["filename"]?.stringValue ?? "")
-            return stored?.attachments.contains { $0.isCopy(of: name) } != true
+            return stored?.hasExpiredFiles != true && stored?.attachments.contains { $0.isCopy(of: name) } != true
         }
         return json.overlaid(with: [
             "embeds": .array(json.elements("embeds").filter { $0["type"]?.stringValue ?? "rich" == "rich" }),

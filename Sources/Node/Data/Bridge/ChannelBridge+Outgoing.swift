@@ -21,9 +21,9 @@ extension ChannelBridge {
         case .logged(.messageUpdate, let id?, _): try await edit(id)
         case .logged(.messageDelete, let id?, _): try await delete(id)
         case .logged(.messageDeleteBulk, _, let payload):
-            for id in (try? JSON.parse(payload))?.elements("ids").compactMap(\.snowflakeValue) ?? [] {
-                try await delete(id)
-            }
+            // Retention is this server's, and deletes nothing on Discord.
+            guard let body = try? JSON.parse(payload), body["expired"] != true else { break }
+            for id in body.elements("ids").compactMap(\.snowflakeValue) { try await delete(id) }
         default: break
         }
         events.removeFirst()

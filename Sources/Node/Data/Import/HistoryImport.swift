@@ -92,6 +92,7 @@ final class LaterHistory: HistoryImport {
         let known = try await store.known(page.map(\.id), guild: job.guildID)
         let given = try await MessageReactions(job.database).counts(
             of: Array(known.stored.keys), in: channel, viewer: UserID(0))
+        let retention = try await Retentions(job.database).inForce(in: channel, of: job.guildID) ?? Retention()
         var (new, reacted, statements) = ([ImportedMessage](), [ImportedMessage](), [Statement]())
         var changed: [(message: Message, editedAt: Timestamp?)] = []
         for source in page where !known.excluded.contains(source.id) {
@@ -102,7 +103,7 @@ final class LaterHistory: HistoryImport {
                     given[source.id]?.contains { $0.emoji.key == set.emoji.key } != true
                 }
                 if !missing.isEmpty { reacted.append(ImportedMessage(stored, reactions: missing)) }
-            } else {
+            } else if !hasExpired(source, under: retention) {
                 new.append(try await conversion.run())
             }
             statements += conversion.statements
@@ -124,6 +125,12 @@ final class LaterHistory: HistoryImport {
             store.write(new: new, changed: changed, reactions: reacted, guild: job.guildID) + statements)
         job.counts.messages += new.count
         job.counts.changed += Set(changed.map(\.message.id) + reacted.map(\.message.id)).count
+    }
+
+    private func hasExpired(_ source: ExportedMessage, under retention: Retention) -> Bool {
+        let startsPinnedPost = source.id == channel && job.survey.layout.channels[channel]?.post?.isPinned == true
+        if retention.keepsPinned, source.json["isPinned"] == true || startsPinnedPost { return false }
+        return source.id < retention.messageCutoff(at: job.now)
     }
 
     func finish() async throws {

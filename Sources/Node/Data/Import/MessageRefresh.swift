@@ -18,6 +18,8 @@ enum MessageRefresh: Equatable {
         let gainsInside = files.inside > 0 && inside == 0 && files.listed >= stored.attachments.count
         if here > there {
             self = .nothing
+        } else if stored.hasExpiredFiles {
+            self = there > here ? .text : .nothing
         } else if gainsListed || gainsInside || stored.isEmpty && (!text.isEmpty || files.listed > 0) {
             self = .everything
         } else if there > here || Self.emojiCount(text) > Self.emojiCount(stored.content) {

@@ -51,6 +51,7 @@ extension NodeEdge {
                 services: services, database: store.search,
                 provider: configuration.gifs.provider(http: outgoing, logger: logger)),
             ModerationFeature(services: services, database: database),
+            RetentionFeature(services: services, database: database),
             NewMemberFeature(services: services, database: database),
             ReportFeature(services: services, database: database),
             SearchFeature(services: services, database: store.search, node: node),

@@ -80,6 +80,8 @@ ENTRIES = [
     *at(VOICE, entry(f"POST {C}/send-soundboard-sound", WRITE, {"sound_id": "{sound}"})),
     *at(CHANNELS, entry(f"GET {C}", VIEW)),
     *at(TEXT, entry(f"GET {C}/threads/active", VIEW)),
+    *at(GUILD, entry(f"PUT {G}/retention", VIEW, {"file_seconds": 315_360_000}, by="owner"), entry(f"GET {G}/retention/preview", VIEW, by="owner")),
+    *at(TEXT, entry(f"PUT {C}/retention", VIEW, {}, by="owner"), entry(f"DELETE {C}/retention", VIEW, by="owner")),
     *at(GUILD, entry(f"PUT {C}/publication", STAFF, {}, channel="open_news"), entry(f"DELETE {C}/publication", STAFF, channel="open_news")),
     *at(GUILD_CHATS, entry(f"GET {G}/gifs", HISTORY, query="q={gif}", filters=True)),
     *at(CHATS,

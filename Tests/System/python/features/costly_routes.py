@@ -339,6 +339,9 @@ BODIES = {
     "POST /admin/users/{user}/notices": lambda w: {"text": "Hello"},
     "POST /admin/users/{user}/password": lambda w: Valid({"password": fresh()}, path={"user": w.friend}),
     "PATCH /admin/guilds/{guild}": lambda w: {"owner": w.owner.name},
+    **{f"PUT {place}/retention": lambda w: {"message_seconds": 315_360_000, "keep_pinned": True}
+       for place in ("/guilds/{guild}", "/channels/{channel}", "/admin/guilds/{guild}", "/admin/guilds/{guild}/channels/{channel}")},
+    "POST /admin/bulk/users": lambda w: {"action": "unlock", "user_ids": [w.friend], "reason": "Spam"},
     "PUT /admin/files/quota": lambda w: {"quota_bytes": None},
     "PUT /admin/quarantine/{file}": lambda w: {"reason": "Spam"},
     "PATCH /admin/reports/{report}": lambda w: {"note": "Seen"},
@@ -448,6 +451,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /admin/address-bans /admin/announcement /admin/files /admin/files/usage /admin/guilds /admin/guilds/{guild}
         /admin/guilds/{guild}/members /admin/log-level /admin/messages /admin/online /admin/quarantine /admin/reports
         /admin/reports/{report} /admin/settings /admin/statistics /admin/users /admin/users/{user} /applications /applications/@me
+        /admin/bulk/users /admin/guilds/{guild}/retention /admin/guilds/{guild}/retention/preview /guilds/{guild}/retention/preview
         /applications/{application} /applications/{application}/commands /applications/{application}/commands/{command}
         /applications/{application}/emojis /applications/{application}/entitlements /applications/{application}/guilds/{guild}/commands
         /applications/{application}/guilds/{guild}/commands/permissions /applications/{application}/guilds/{guild}/commands/{command}
@@ -498,7 +502,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
     "DELETE": """
         /admin/registrations /admin/registrations/{registration}
         /guilds/{guild}/imported-authors/{author}/claim /moves/{guild} /guilds/{guild}/bridge /guilds/{guild}/templates/{code}
-        /channels/{channel}/publication
+        /channels/{channel}/publication /channels/{channel}/retention /admin/guilds/{guild}/channels/{channel}/retention
         /admin/address-bans /admin/announcement /admin/channels/{channel}/messages/{message} /admin/files /admin/guilds/{guild}
         /admin/log-level /admin/messages /admin/quarantine/{file} /admin/users/{user} /applications/{application}
         /applications/{application}/commands/{command} /applications/{application}/guilds/{guild}/commands/{command} /channels/{channel}

@@ -127,7 +127,7 @@ def test_announcement_reaches_every_node(node, person):
     made = admin(node, "announce", "Down at ten", "--for", "1h")["announcement"]
     for session in sessions:
         assert session.expect("ANNOUNCEMENT_UPDATE")["announcement"] == made
-    assert people[0].get("/users/@me/server") == {"administrator": False, "announcement": made, "notices": [], "pending_registrations": 0}
+    assert people[0].get("/users/@me/server") == {"administrator": False, "announcement": made, "notices": [], "pending_registrations": 0, "can_create_guilds": True}
     assert admin(node, "announce", "--clear") == {"announcement": None}
 
 

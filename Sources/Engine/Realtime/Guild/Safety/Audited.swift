@@ -14,6 +14,7 @@ extension Guild: Audited {
         "system_channel_flags", "rules_channel_id", "public_updates_channel_id", "verification_level",
         "default_message_notifications",
         "explicit_content_filter", "preferred_locale", "features", "invites_disabled_until", "dms_disabled_until",
+        "retention",
     ]
     var auditedObject: JSON { JSON.written { write(to: &$0, roles: []) }.overlaid(with: .written(incidents.write)) }
 }
@@ -21,7 +22,7 @@ extension Guild: Audited {
 extension Channel: Audited {
     static let auditedKeys = [
         "name", "type", "topic", "nsfw", "parent_id", "rate_limit_per_user", "bitrate", "user_limit", "archived",
-        "locked", "publication",
+        "locked", "publication", "retention",
         "auto_archive_duration", "invitable", "default_auto_archive_duration", "default_thread_rate_limit_per_user",
         "available_tags", "default_reaction_emoji", "applied_tags", "flags",
     ]

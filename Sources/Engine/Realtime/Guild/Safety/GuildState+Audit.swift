@@ -17,7 +17,7 @@ extension GuildState {
         let operation = request.command.operation
         switch operation {
         case .leave, .acceptInvite, .safety(.enforce, _), .thread(.archiveIdle, _, _), .thread(.reopen, _, _): return []
-        case .scheduledEvent(.advance, _, _), .imports(.add, _): return []
+        case .scheduledEvent(.advance, _, _), .imports(.add, _), .thread(.expire, _, _): return []
         case .newMembers(.answerOnboarding, _): return []
         // A webhook's token names nobody.
         case .integration where request.command.caller == .nobody: return []

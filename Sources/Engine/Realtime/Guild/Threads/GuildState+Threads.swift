@@ -21,6 +21,7 @@ extension GuildState {
             return GuildPlan(changes: Self.archive(threads.idle(at: request.now), at: request.now), reply: .nothing)
         case .setAnswer: return try setAnswer(target, of: id, request)
         case .forgetAnswer: return forgetAnswer(target, of: id)
+        case .expire: return expire(thread: id, at: request.now)
         }
     }
 

@@ -7,6 +7,8 @@ public struct AdministeredUsers: Sendable {
         case people, bots, administrators, locked
         /// People who have used a login within a day.
         case active
+        /// Those who were allowed to create guilds.
+        case guildCreators = "guild_creators"
     }
 
     private let database: Database
@@ -26,6 +28,13 @@ public struct AdministeredUsers: Sendable {
     /// Refuses all later logins of an account. The caller ends the present ones afterwards.
     public func lock(_ user: UserID, reason: String) async throws(StoreError) {
         try await database.run(Statement(Queries.lock, [.id(user), .text(reason)]))
+    }
+
+    /// Locks or unlocks an account; false for an administrator, who stays as they are. An earlier lock keeps its reason.
+    package func setLockedUnlessAdministrator(_ isLocked: Bool, _ user: UserID, reason: String) async throws(StoreError)
+        -> Bool
+    {
+        try await database.run(Statement(Queries.setLocked, [.id(user), .text(reason), .bool(isLocked)])).first != nil
     }
 
     /// Allows logins again.
@@ -60,6 +69,7 @@ public struct AdministeredUsers: Sendable {
             account[key] = .array(try await database.listing(query, [.id(user)]))
         }
         account["notices"] = .array(try await ServerNotices(database).list(for: user))
+        account["origin"] = try await AccountOrigins(database).find(user)
         return account
     }
 
@@ -79,6 +89,15 @@ public struct AdministeredUsers: Sendable {
             INSERT INTO account_locks SELECT id, $2 FROM users WHERE id = $1 FOR UPDATE
             ON CONFLICT (user_id) DO UPDATE SET reason = $2
             """, [.int8, .text])
+        static let setLocked = PreparedQuery(
+            "administered.setLocked",
+            """
+            WITH person AS (
+                SELECT id FROM users WHERE id = $1 AND NOT EXISTS (SELECT FROM administrators WHERE user_id = $1) FOR UPDATE
+            ), added AS (INSERT INTO account_locks SELECT id, $2 FROM person WHERE $3 ON CONFLICT DO NOTHING),
+                removed AS (DELETE FROM account_locks USING person WHERE user_id = id AND NOT $3)
+            SELECT id FROM person
+            """, [.int8, .text, .bool], repeatable: true)
         static let unlock = PreparedQuery(
             "administered.unlock", "DELETE FROM account_locks WHERE user_id = $1", [.int8])
         static let isLocked = PreparedQuery(
@@ -108,6 +127,7 @@ public struct AdministeredUsers: Sendable {
                     OR u.id::text = $1 OR EXISTS (SELECT \(ownLogins) AND address = $1))
                 AND CASE $2 WHEN 'people' THEN NOT u.is_bot WHEN 'bots' THEN u.is_bot
                     WHEN 'administrators' THEN a.user_id IS NOT NULL WHEN 'locked' THEN l.user_id IS NOT NULL
+                    WHEN 'guild_creators' THEN EXISTS (SELECT FROM guild_creators WHERE user_id = u.id)
                     WHEN 'active' THEN EXISTS (SELECT \(ownLogins) AND last_used_at > now() - interval '1 day') ELSE true END
             ORDER BY u.id DESC LIMIT $4
             """, [.text, .text, .int8, .int4])
@@ -118,6 +138,7 @@ public struct AdministeredUsers: Sendable {
             """
             SELECT \(columns), u.bio, u.pronouns, u.banner, (SELECT owner_id FROM applications WHERE id = $1),
                 (SELECT coalesce(sum(bytes), 0)::bigint FROM all_uploads WHERE user_id = $1) AS file_bytes,
+                EXISTS (SELECT FROM guild_creators WHERE user_id = $1) AS guild_creator,
                 (SELECT bytes FROM file_quotas WHERE user_id = $1) AS quota_bytes
             \(source) AND u.id = $1
             """, [.int8])

@@ -63,6 +63,7 @@ public struct GuildLoading: Sendable {
             banCount: try row.integer(.position(GuildRow.count + 1)),
             version: try row.integer(.position(GuildRow.count + 2)))
         try PublicationRow.read(rows(.publications), into: &loaded.channels)
+        try Retentions.read(rows(.retentions), into: &loaded)
         loaded.stickers = try rows(.stickers).map(Stickers.read).sorted { $0.id < $1.id }
         loaded.sounds = try rows(.sounds).map(SoundboardSounds.read).sorted { $0.id < $1.id }
         for row in rows(.timeOuts) { loaded.absentTimeOuts[try row.id(0)] = try row.timestamp(1) }

@@ -8,6 +8,7 @@ enum GuildPart: String, CaseIterable {
     case newMembers
     case publications
     case sounds
+    case retentions
 
     /// Returns a statement for each of `allCases`, with at most `limit` rows for each guild.
     static func statements(of ids: [GuildID], limit: Int) -> [Statement] {
@@ -23,7 +24,7 @@ enum GuildPart: String, CaseIterable {
     private var limit: Int {
         switch self {
         case .roles, .emojis, .stickers, .sounds: 1_000
-        case .channels, .publications: 2_000
+        case .channels, .publications, .retentions: 2_000
         case .scheduledEvents: 1_000
         case .newMembers: 1
         case .threads, .timeOuts, .absentMutes: 100_000
@@ -51,6 +52,7 @@ enum GuildPart: String, CaseIterable {
             WHERE \(Self.isLoaded) AND c.kind NOT IN (10, 11, 12) ORDER BY c.id
             """
         case .publications: PublicationRow.ofGuild
+        case .retentions: Retentions.ofGuild
         case .overwrites:
             """
             SELECT \(OverwriteRow.columns) FROM overwrites o WHERE o.guild_id = wanted.id

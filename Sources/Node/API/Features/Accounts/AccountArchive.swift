@@ -22,6 +22,7 @@ struct AccountArchive {
                 "version": .integer, "created_at": .time, "user": .ownUser, "settings": .object,
                 "logins": .list(.object), "relationships": .list(.object), "guilds": .list(.object),
                 "scheduled_messages": .list(.object), "messages": .list(.object), "passkeys": .list(.passkey),
+                "origin": .accountOrigin,
             ]
         ) { request in
             let ticket = try request.text("code")
@@ -50,6 +51,7 @@ struct AccountArchive {
         writer.field("settings", raw: loaded.settings ?? Array("{}".utf8))
         writer.field("entries", Self.entries(of: loaded))
         try await writeTies(of: loaded, to: &writer)
+        writer.field("origin", try await AccountOrigins(system.database).find(userID))
         writer.objects("logins", try await system.logins.current(of: userID)) { login, writer in
             writer.field("created_at", login.createdAt)
             writer.field("last_used_at", login.lastUsedAt)

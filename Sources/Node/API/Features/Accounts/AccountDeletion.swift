@@ -4,7 +4,7 @@ import FluxStore
 
 /// Deleting one's own account (protocol 5.2): for good, and only for who knows the password.
 struct AccountDeletion: Sendable {
-    private static let ownsGuilds = APIError(
+    static let ownsGuilds = APIError(
         status: 400, code: 40011,
         message: "You must transfer ownership of any owned guilds before deleting your account")
 

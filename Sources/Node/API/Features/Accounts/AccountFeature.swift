@@ -124,6 +124,7 @@ public struct AccountFeature: Feature {
         let form = try RegistrationForm(body)
         if gate.mode == .approval { return try await apply(form, body, request) }
         let user = try await create(form)
+        await system.recordOrigin(of: user, invite: form.invite, request)
         let response = try await system.logIn(user, request, status: 201, withTokens: form.returnsToken)
         if let invite = form.invite {
             await services.accept(invite: invite, byNew: user.id, logger: request.context.logger)

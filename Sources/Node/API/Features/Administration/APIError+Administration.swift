@@ -13,6 +13,8 @@ extension APIError {
     static let tooManyReports = APIError(
         status: 400, code: 910_005, message: "You have made too many reports in the last 24 hours.")
     static let unknownFile = APIError(status: 404, code: 910_007, message: "Unknown File")
+    static let guildCreationRestricted = APIError(
+        status: 403, code: 910_019, message: "You need an administrator's permission to create a guild on this server.")
 
     /// An administrator's request that is well formed and cannot be carried out.
     static func notAdministrable(_ reason: String) -> APIError { APIError(status: 400, code: 910_006, message: reason) }

@@ -45,7 +45,7 @@ extension Administration {
         }
     }
 
-    private func guild(_ request: APIRequest) async throws -> JSON {
+    func guild(_ request: APIRequest) async throws -> JSON {
         guard let guild = try await ServerOverview(system.database).guild(request.id("guild")) else {
             throw APIError.unknownGuild
         }
@@ -53,11 +53,14 @@ extension Administration {
     }
 
     /// The guild applies its usual rules. The reason tells its audit log that the owner did not act.
-    private func performAsOwner(_ operation: GuildOperation, body: JSON = .null, _ request: APIRequest) async throws {
+    @discardableResult
+    func performAsOwner(_ operation: GuildOperation, body: JSON = .null, _ request: APIRequest) async throws
+        -> CommandReply
+    {
         guard let owner = try await guild(request)["owner_id"]?.snowflakeValue else { throw APIError.unknownGuild }
         let command = GuildCommand(
             caller: Caller(userID: owner, isBot: false), reason: "Done by an administrator of the server",
             idempotencyKey: .random(in: 1 ... .max), operation: operation, body: body)
-        _ = try await services.owners.perform(command, on: request.id("guild"))
+        return try await services.owners.perform(command, on: request.id("guild"))
     }
 }

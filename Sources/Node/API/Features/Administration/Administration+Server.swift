@@ -113,7 +113,7 @@ extension Administration {
     }
 
     /// An address or network in a form that Postgres reads. An IPv6 address stands for its /64, which one customer has whole.
-    private static func network(_ text: String) throws(APIError) -> String {
+    static func network(_ text: String) throws(APIError) -> String {
         let parts = text.split(separator: "/")
         guard AddressRanges([text]) != nil, let address = parts.first.flatMap({ ClientAddress($0) }) else {
             throw .form(

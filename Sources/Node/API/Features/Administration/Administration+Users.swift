@@ -8,7 +8,8 @@ extension Administration {
         admin(
             .get, "/admin/users", "List accounts",
             query: [
-                "query?": .text, "filter?": .choice("people", "bots", "administrators", "locked", "active"),
+                "query?": .text,
+                "filter?": .choice("people", "bots", "administrators", "locked", "active", "guild_creators"),
                 "before?": .id, "limit?": .range(1, 200),
             ], response: ["users": .list(.account)]
         ) { request in
@@ -32,7 +33,7 @@ extension Administration {
             .patch, "/admin/users/{user}", "Change an account", segments: ["user": .text],
             body: [
                 "administrator?": .bool, "locked?": .bool, "lock_reason?": .string(0, 512),
-                "quota_bytes?": .nullable(.byteCount),
+                "quota_bytes?": .nullable(.byteCount), "guild_creator?": .bool,
             ], response: .accountDetails
         ) { try await change(account($0.text("user")), $0) }
         admin(
@@ -154,11 +155,13 @@ extension Administration {
         let (isAdministrator, isLocked) = (reader.bool("administrator").value, reader.bool("locked").value)
         let reason = reader.string("lock_reason", length: 0...512).value ?? ""
         let quota = reader.integer("quota_bytes", in: Self.byteCounts)
+        let createsGuilds = reader.bool("guild_creator").value
         try reader.finish()
         if isAdministrator == false || isLocked == true { try refuseSelf(user, request) }
         if isAdministrator == true || isLocked == true { try refuseBot(user) }
 
         if quota.isPresent { try await Uploads(system.database).setQuota(quota.value, of: user.id) }
+        if let createsGuilds { try await GuildCreators(system.database).setAllowed(createsGuilds, user.id) }
         if let isAdministrator { try await users.setAdministrator(isAdministrator, user.id) }
         if isLocked == false { try await users.unlock(user.id) }
         if isLocked == true {
@@ -184,7 +187,7 @@ extension Administration {
     }
 
     /// Ends a person's logins. A bot gets a token that nobody knows, and loses its endpoint, which a thief of the token may have set.
-    private func logOut(_ user: User) async throws {
+    func logOut(_ user: User) async throws {
         if user.isBot {
             _ = try await applications.newToken(user.id, for: applications.find(ofBot: user.id).owner.id)
             try await users.endInteractions(of: user.id)

@@ -40,7 +40,10 @@ public struct Administration: Feature {
     }
 
     public var jobs: [Job] {
-        [Job("admin_state.refresh", every: .seconds(1)) { try await adminState.refresh() }]
+        [
+            Job("admin_state.refresh", every: .seconds(1)) { try await adminState.refresh() },
+            Job("account_origins.purge", every: .seconds(3_600)) { try await AccountOrigins(system.database).purge() },
+        ]
     }
 
     public var routes: [Route] {
@@ -49,6 +52,7 @@ public struct Administration: Feature {
             .get, "/users/@me/server", "Get the own standing on the server", access: .person,
             response: [
                 "administrator": .bool, "announcement": .standingOrder, "notices": .list(.serverNotice),
+                "can_create_guilds": .bool,
                 "pending_registrations": .integer,
             ]
         ) { request in
@@ -56,6 +60,7 @@ public struct Administration: Feature {
             let pending = administers ? try await approvals.store.count() : 0
             return .json([
                 "administrator": .bool(administers), "pending_registrations": JSON(pending),
+                "can_create_guilds": .bool(try await GuildCreators(system.database).includes(request.caller.userID)),
                 "announcement": adminState[.announcement] ?? .null,
                 "notices": .array(try await notices.list(for: request.caller.userID)),
             ])
@@ -85,6 +90,8 @@ public struct Administration: Feature {
         fileRoutes
         quarantineRoutes
         messageRoutes
+        retentionRoutes
+        bulkRoutes
         noticeRoutes
         registrationRoutes
         serverRoutes

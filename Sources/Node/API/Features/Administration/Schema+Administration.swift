@@ -16,13 +16,14 @@ extension Schema {
             [
                 "owner_id": .nullable(.id), "file_bytes": .integer, "quota_bytes": .nullable(.integer), "online": .bool,
                 "password?": .text, "bio": .text, "pronouns": .text, "banner": .imageHash,
-                "notices": .list(.serverNotice),
+                "notices": .list(.serverNotice), "guild_creator": .bool, "origin": .accountOrigin,
                 "logins": .list([
                     "id": .id, "address": .nullable(.text), "client_info": .nullable(.text), "last_used_at": .time,
                     "ended_at": .nullable(.time),
                 ]), "guilds": .list(["id": .id, "name": .text, "owner": .bool]),
                 "bots": .list(["id": .id, "name": .text]),
             ]))
+    static let accountOrigin: Schema = .nullable(["address": .nullable(.text), "invite": .nullable(.text)])
     static let hostedGuild = named(
         "HostedGuild",
         [

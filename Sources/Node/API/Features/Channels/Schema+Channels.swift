@@ -25,6 +25,7 @@ extension Schema {
                 "publication?": .nullable([
                     "published_at": .time, "include_past": .bool, "invite_code": .nullable(.text),
                 ]),
+                "retention?": .retention,
                 "thread_metadata?": .threadMetadata, "message_count?": .integer, "member_count?": .integer,
                 "total_message_sent?": .integer, "member?": .threadMember, "applied_tags?": .appliedTags,
                 "answer_id?": .nullable(.id),

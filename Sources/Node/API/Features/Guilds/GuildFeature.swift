@@ -19,7 +19,7 @@ public struct GuildFeature: Feature {
                 ]), responses: [201: .guild]
         ) { request in
             let body = try await services.body(of: request, pictures: ["icon"])
-            return try await services.perform(.create, on: services.owners.mintID(), request, body: body)
+            return try await services.createGuild(request, body: body)
         }
         Route(
             .get, "/guilds/{guild}", "Get a guild", access: .user, query: ["with_counts?": .bool], response: .guild

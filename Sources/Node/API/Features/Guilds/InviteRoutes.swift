@@ -32,7 +32,10 @@ struct InviteRoutes {
             return try await perform(request) { .invite(code: $0, withCounts: withCounts) }
         }
         Route(.post, "/invites/{code}", "Accept an invite", access: .person, response: .invite) { request in
-            try await perform(request, body: request.json()) { .acceptInvite(code: $0) }
+            let response = try await perform(request, body: request.json()) { .acceptInvite(code: $0) }
+            // The member is in, even if this fails.
+            try? await services.origins?.recordJoin(of: request.caller.userID, by: request.text("code"))
+            return response
         }
         Route(
             .delete, "/invites/{code}", "Delete an invite", access: .user, limit: .guildChange, response: .invite

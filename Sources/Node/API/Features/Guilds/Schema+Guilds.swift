@@ -23,6 +23,7 @@ extension Schema {
             [
                 "owner_id": .id, "splash": .imageHash, "roles": .list(.role), "emojis": .list(.guildEmoji),
                 "stickers": .list(.sticker), "max_members": .integer, "incidents_data": .nullable(.incidentActions),
+                "retention?": .retention,
             ]))
     static let guildPreview = named(
         "GuildPreview",

@@ -144,7 +144,7 @@ package struct TemplateFeature: Feature {
         }
         try reader.finish()
         let founding = GuildTemplate.founding(from: source).overlaid(with: body.keeping(["name", "icon"]))
-        return try await services.perform(.create, on: services.owners.mintID(), request, body: founding)
+        return try await services.createGuild(request, body: founding)
     }
 
     private func json(_ template: Template, isDirty: Bool = false) async throws -> JSON {

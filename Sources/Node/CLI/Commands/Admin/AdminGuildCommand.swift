@@ -5,7 +5,7 @@ import FluxCore
 struct AdminGuildCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "guild", abstract: "Find, transfer and delete guilds.",
-        subcommands: [Find.self, Members.self, Transfer.self, Delete.self])
+        subcommands: [Find.self, Members.self, Transfer.self, Delete.self, AdminRetentionCommand.self])
 
     struct Find: AdminJob {
         static let abstract = "List guilds, the newest first."

@@ -8,7 +8,8 @@ struct AdminUserCommand: ParsableCommand {
         commandName: "user", abstract: "Find, create, edit, lock and delete accounts.",
         subcommands: [
             Find.self, Online.self, Show.self, Create.self, Edit.self, Notice.self, Lock.self, Unlock.self,
-            Promote.self, Demote.self, Password.self, Logout.self, Delete.self,
+            Promote.self, Demote.self, Password.self, Logout.self, Delete.self, AllowGuilds.self, DisallowGuilds.self,
+            AdminBulkCommand.self,
         ])
 
     /// A password comes from a file, because other users of the machine can see a command line.
@@ -39,7 +40,8 @@ struct AdminUserCommand: ParsableCommand {
         @OptionGroup var options: AdminOptions
         @OptionGroup var paging: Paging
         @Argument(help: "Part of a name or email address, an id, or the IP address of a device.") var text: String?
-        @Option(help: "Only people, bots, administrators, locked or active (within a day).") var filter: String?
+        @Option(help: "Only people, bots, administrators, guild_creators, locked or active (within a day).") var filter:
+            String?
 
         func run() async throws {
             let answer = try await call(.GET, "users", query: paging.query(["query": text, "filter": filter]))
@@ -155,6 +157,22 @@ struct AdminUserCommand: ParsableCommand {
         @OptionGroup var target: AccountTarget
 
         func run() async throws { try await change(["administrator": false], saying: "is not an administrator") }
+    }
+
+    struct AllowGuilds: AccountJob {
+        static let abstract = "Let a person or bot create guilds while guilds.creation is restricted."
+        @OptionGroup var target: AccountTarget
+
+        func run() async throws { try await change(["guild_creator": true], saying: "can create guilds") }
+    }
+
+    struct DisallowGuilds: AccountJob {
+        static let abstract = "Undo allow-guilds. Existing guilds stay."
+        @OptionGroup var target: AccountTarget
+
+        func run() async throws {
+            try await change(["guild_creator": false], saying: "has no exception from guilds.creation")
+        }
     }
 
     struct Password: AccountJob {
