@@ -20,6 +20,7 @@ export interface ServerStatus {
   /** Older nodes leave them out. */
   notices?: Notice[];
   pending_registrations?: number;
+  can_create_guilds?: boolean;
 }
 
 /** Events keep it fresh, so it is seldom refetched. */
@@ -32,3 +33,12 @@ export const serverStatus = () =>
     (signal) => client.api.get<ServerStatus>("/users/@me/server", {}, signal),
     staleAfterMs,
   );
+
+/** Undefined while it loads. If that fails, the server decides when it is asked. */
+export function canCreateGuilds(): boolean | undefined {
+  const { data, error } = serverStatus();
+  return data || error ? data?.can_create_guilds !== false : undefined;
+}
+
+/** No event tells of a changed right, so a screen that depends on one asks again. */
+export const refreshServerStatus = () => client.queries.invalidate("admin standing");

@@ -92,6 +92,8 @@ export interface Channel {
   nsfw?: boolean;
   /** Set while visitors may read the channel. */
   publication?: { include_past: boolean; invite_code: string | null } | null;
+  /** Replaces the community's. */
+  retention?: Retention;
   rate_limit_per_user?: number;
   bitrate?: number;
   user_limit?: number;
@@ -183,6 +185,7 @@ export interface Guild {
   system_channel_flags?: number;
   features: string[];
   emojis: GuildEmoji[];
+  retention?: Retention | undefined;
   /** When the pauses of invites and direct messages end. */
   incidents_data?: { invites_disabled_until: string | null; dms_disabled_until: string | null } | null;
   /** A snapshot of an older version lacks them. */
@@ -444,4 +447,11 @@ export interface Settings {
   /** The order of the guild rail; guilds that are not named come first. */
   guild_folders?: readonly GuildFolder[];
   [key: string]: unknown;
+}
+
+/** The ages at which messages and files are deleted. Null is never. */
+export interface Retention {
+  message_seconds: number | null;
+  file_seconds: number | null;
+  keep_pinned: boolean;
 }

@@ -57,7 +57,7 @@ const reducers: Record<string, (store: MemoryStore, d: never) => void> = {
   GUILD_CREATE: putGuild,
   GUILD_UPDATE(store, d: Guild & { roles: Role[] }) {
     const known = store.guilds.peek(d.id);
-    store.guilds.put(d.id, { ...known, ...guildOnly(d) });
+    store.guilds.put(d.id, { ...known, retention: undefined, ...guildOnly(d) });
     replace(store.roles(d.id), d.roles);
   },
   GUILD_DELETE(store, d: { id: Id; unavailable?: boolean }) {

@@ -20,6 +20,8 @@ import { mutate } from "./requests";
 interface Details extends Profile {
   notices?: Notice[];
   online: boolean;
+  guild_creator?: boolean;
+  origin?: { address: string | null; invite: string | null } | null;
   file_bytes: number;
   quota_bytes: number | null;
   logins: { id: string; address: string | null; client_info: string; last_used_at: string; ended_at: string | null }[];
@@ -39,12 +41,18 @@ export function AccountPage({ id }: { id: string }) {
           <section>
             <h2 dir="auto">{account.username}</h2>
             <Facts
-              of={[account.online && t.online, ...factsOf(account), t.since(formatTimestamp(account.created_at))]}
+              of={[
+                account.online && t.online,
+                ...factsOf(account),
+                t.since(formatTimestamp(account.created_at)),
+                account.origin?.address,
+                account.origin?.invite && t.byInvite(account.origin.invite),
+              ]}
             />
             {!isOwn && <Actions account={account} path={path} />}
           </section>
-          {!account.bot && (
-            <div className="options">
+          <div className="options">
+            {!account.bot && (
               <Switch
                 label={t.administrator}
                 hint={t.administratorHint}
@@ -52,8 +60,15 @@ export function AccountPage({ id }: { id: string }) {
                 disabled={isOwn}
                 onChange={(administrator) => mutate(() => client.api.patch(path, { administrator }))}
               />
-            </div>
-          )}
+            )}
+            <Switch
+              label={t.guildCreator}
+              hint={t.guildCreatorHint}
+              checked={account.administrator || Boolean(account.guild_creator)}
+              disabled={account.administrator}
+              onChange={(guild_creator) => mutate(() => client.api.patch(path, { guild_creator }))}
+            />
+          </div>
           <ul className="options">
             <Row title={<Link to={`/admin/files/${id}`}>{t.files}</Link>} facts={[formatBytes(account.file_bytes)]} />
             <QuotaRow

@@ -28,6 +28,7 @@ export function AccountsPage() {
               value,
               label: t[value],
             })),
+            { value: "guild_creators", label: t.guildCreator },
           ]}
         />
         <Prompt

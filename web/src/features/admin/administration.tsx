@@ -8,6 +8,7 @@ import { useValue } from "../../ui/value";
 import { AccountPage } from "./account-page";
 import { AccountsPage } from "./accounts-page";
 import { AddressesPage } from "./addresses-page";
+import { BulkPage } from "./bulk-page";
 import { FilesPage } from "./files-page";
 import { GuildPage, GuildsPage } from "./guild-pages";
 import { MessagesPage } from "./messages-page";
@@ -68,6 +69,7 @@ export function Administration({ address, home }: { address: string; home: strin
               icon: "clock",
               view: () => <MessagesPage key={id} guild={id ?? ""} />,
             },
+            { id: "bulk", label: t.bulk, icon: "shield", view: () => <BulkPage /> },
             { id: "addresses", label: t.addresses, icon: "lock", view: () => <AddressesPage /> },
             { id: "settings", label: t.settings, icon: "settings", view: () => <SettingsPage /> },
           ],

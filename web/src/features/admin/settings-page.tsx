@@ -8,6 +8,7 @@ import { mutate } from "./requests";
 
 const registration = "auth.registration";
 const publicPages = "public_pages.enabled";
+const guildCreation = "guilds.creation";
 const levels = ["trace", "debug", "info", "notice", "warning", "error", "critical"];
 
 const save = (key: string, value: string) => client.api.post("/admin/settings", { key, value });
@@ -30,6 +31,15 @@ export function SettingsPage() {
               { value: "closed", label: t.nobody },
             ]}
           />
+          <RadioGroup
+            label={t.guildCreation}
+            value={settings.find(({ key }) => key === guildCreation)?.value ?? "everyone"}
+            onChange={(mode) => mutate(() => save(guildCreation, mode))}
+            options={[
+              { value: "everyone", label: t.everyAccount },
+              { value: "restricted", label: t.allowedAccounts },
+            ]}
+          />
           <div className="options">
             <Switch
               label={t.publicPages}
@@ -43,7 +53,7 @@ export function SettingsPage() {
             <h2>{t.limits}</h2>
             <List>
               {settings
-                .filter(({ key }) => key !== registration && key !== publicPages)
+                .filter(({ key }) => ![registration, publicPages, guildCreation].includes(key))
                 .map((setting) => (
                   <Row key={setting.key} title={setting.key} facts={[setting.value]}>
                     <Prompt

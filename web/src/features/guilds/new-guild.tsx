@@ -1,8 +1,9 @@
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { guildStrings } from "strings/guild";
 import { errorMessage } from "../../core/i18n/error-messages";
 import { ChannelType, type Guild } from "../../core/model/types";
 import { routePath } from "../../core/routes";
+import { canCreateGuilds, refreshServerStatus } from "../../core/server-status";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
@@ -10,6 +11,7 @@ import { Field } from "../../ui/field";
 import { OptionCard } from "../../ui/option-card";
 import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
+import { useValue } from "../../ui/value";
 import { Slot } from "../slots/slots";
 import { parseInviteCode } from "./invite-link";
 
@@ -17,15 +19,24 @@ import { parseInviteCode } from "./invite-link";
 export function NewGuild({ step: first = "choose", onClose }: { step?: "make" | "join" | "choose"; onClose(): void }) {
   const t = useStrings(guildStrings);
   const [step, setStep] = useState(first);
-  if (step === "make") return <CreateGuild onClose={onClose} onBack={() => setStep("choose")} />;
+  const canCreate = useValue(canCreateGuilds, []);
+  useEffect(refreshServerStatus, []);
+  if (step === "make" && canCreate !== false) return <CreateGuild onClose={onClose} onBack={() => setStep("choose")} />;
   if (step === "join") return <JoinGuild onClose={onClose} onBack={() => setStep("choose")} />;
   return (
     <Dialog title={t.title} onClose={onClose}>
       <div className="ways">
-        <OptionCard icon="add" title={t.make} hint={t.makeHint} onClick={() => setStep("make")} first />
-        <OptionCard icon="link" title={t.join} hint={t.linkHint(exampleLink())} onClick={() => setStep("join")} />
+        {canCreate && <OptionCard icon="add" title={t.make} hint={t.makeHint} onClick={() => setStep("make")} first />}
+        <OptionCard
+          icon="link"
+          title={t.join}
+          hint={t.linkHint(exampleLink())}
+          onClick={() => setStep("join")}
+          first={!canCreate}
+        />
         <Slot name="new-guild" props={{}} />
       </div>
+      {canCreate === false && <p>{t.restricted}</p>}
     </Dialog>
   );
 }

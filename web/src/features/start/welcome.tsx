@@ -1,6 +1,7 @@
 import { welcomeStrings } from "strings/welcome";
 import { showOverlay } from "../../core/overlays";
 import { routePath } from "../../core/routes";
+import { canCreateGuilds } from "../../core/server-status";
 import { client } from "../../core/start";
 import { Link } from "../../ui/link";
 import { useMediaQuery, wideScreen } from "../../ui/media";
@@ -17,6 +18,7 @@ export function Welcome() {
   const name = useValue(() => client.store.me.get()?.global_name || client.store.me.get()?.username || "", []);
   const title = t.welcome(name);
   const isWide = useMediaQuery(wideScreen);
+  const canCreate = useValue(canCreateGuilds, []);
   useTitle(title);
   return (
     <section className="start">
@@ -24,12 +26,14 @@ export function Welcome() {
       <p>{t.text}</p>
       <div className="ways">
         <Slot name="start" props={{}} />
-        <OptionCard
-          icon="add"
-          title={t.make}
-          hint={t.makeHint}
-          onClick={() => showOverlay({ type: "new-guild", step: "make" })}
-        />
+        {canCreate && (
+          <OptionCard
+            icon="add"
+            title={t.make}
+            hint={t.makeHint}
+            onClick={() => showOverlay({ type: "new-guild", step: "make" })}
+          />
+        )}
         <OptionCard
           icon="link"
           title={t.join}

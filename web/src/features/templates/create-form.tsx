@@ -1,12 +1,14 @@
 import { type FormEvent, type ReactNode, useState } from "react";
 import { guildStrings } from "strings/guild";
 import { routePath } from "../../core/routes";
+import { canCreateGuilds } from "../../core/server-status";
 import { client } from "../../core/start";
 import { useAttempt } from "../../ui/attempt";
 import { Button } from "../../ui/button";
 import { Field } from "../../ui/field";
 import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
+import { useValue } from "../../ui/value";
 import { createGuild, type TemplateSource } from "./requests";
 
 interface CreateFormProps {
@@ -22,6 +24,14 @@ export function CreateForm({ from, onCreated, children }: CreateFormProps) {
   const me = client.store.me.get();
   const [name, setName] = useState(me ? t.suggestion(me.global_name || me.username) : "");
   const { busy, error, setError, attempt } = useAttempt(t.notMade);
+  const isRefused = useValue(() => canCreateGuilds() === false, []);
+  if (isRefused)
+    return (
+      <>
+        <p role="note">{t.restricted}</p>
+        <div className="answers">{children}</div>
+      </>
+    );
   const create = (event: FormEvent) => {
     event.preventDefault();
     if ([...name.trim()].length < 2) return setError(t.nameMissing);

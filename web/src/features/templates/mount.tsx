@@ -2,6 +2,7 @@ import { templateEntryStrings } from "strings/templateEntry";
 import { getStrings } from "../../core/i18n/strings";
 import { Permission } from "../../core/model/permissions";
 import { hideOverlay } from "../../core/overlays";
+import { canCreateGuilds } from "../../core/server-status";
 import { client } from "../../core/start";
 import { lazy } from "../../ui/boundary";
 import { openDialog } from "../../ui/dialog-host";
@@ -21,7 +22,7 @@ function TemplateCard() {
   return <OptionCard icon="copy" title={t.use} hint={t.useHint} onClick={open} />;
 }
 
-mount("new-guild", TemplateCard);
+mount("new-guild", TemplateCard, canCreateGuilds);
 
 contribute("guild-settings", ({ guild }) => [
   Boolean(client.store.permissions({ guild }) & Permission.manageGuild) && {

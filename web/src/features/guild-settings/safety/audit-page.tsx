@@ -4,10 +4,11 @@ import { fieldStrings } from "strings/field";
 import { permissionStrings } from "strings/permission";
 import { safetyStrings } from "strings/safety";
 import { errorMessage } from "../../../core/i18n/error-messages";
+import { describeRetention } from "../../../core/i18n/retention";
 import { formatDateTime } from "../../../core/i18n/times";
 import { timeOf } from "../../../core/model/ids";
 import { Permission } from "../../../core/model/permissions";
-import type { Id, User } from "../../../core/model/types";
+import type { Id, Retention, User } from "../../../core/model/types";
 import { client } from "../../../core/start";
 import { Avatar } from "../../../ui/avatar";
 import { Button } from "../../../ui/button";
@@ -96,6 +97,7 @@ function Row({ guild, entry, users }: { guild: Id; entry: Entry; users: User[] }
     client.store.roles(guild).get(id)?.name;
   const say = (key: string, value: unknown): string => {
     if (value === undefined) return t.none;
+    if (key === "retention") return describeRetention(value as Retention);
     if (typeof value === "boolean") return value ? t.on : t.off;
     if (Array.isArray(value))
       return (

@@ -1,0 +1,70 @@
+import { type FormEvent, useState } from "react";
+import { adminStrings } from "strings/admin";
+import { adminBulkStrings } from "strings/adminBulk";
+import { client } from "../../core/start";
+import { ErrorText, useAttempt } from "../../ui/attempt";
+import { Button } from "../../ui/button";
+import { Field } from "../../ui/field";
+import { useStrings } from "../../ui/strings";
+import { type Match, Matches } from "./bulk-matches";
+import { withQuery } from "./requests";
+
+interface Preview {
+  users: Match[];
+  has_more: boolean;
+}
+
+const instant = (local: string) => local && new Date(local).toISOString();
+
+/** Finds a wave of accounts by their registration. The list is never refetched, so an action hits only those shown. */
+export function BulkPage() {
+  const admin = useStrings(adminStrings);
+  const t = useStrings(adminBulkStrings);
+  const [filter, setFilter] = useState({ since: "", until: "", address: "", invite: "" });
+  const [preview, setPreview] = useState<Preview>();
+  const { busy, error, setError, attempt } = useAttempt(admin.notLoaded);
+  const find = (event: FormEvent) => {
+    event.preventDefault();
+    setPreview(undefined);
+    if (!filter.since && !filter.address && !filter.invite) return setError(t.noCondition);
+    void attempt(async () => {
+      const query = { ...filter, since: instant(filter.since), until: instant(filter.until) };
+      setPreview(await client.api.get<Preview>(withQuery("/admin/bulk/users", query)));
+    });
+  };
+  const field = (key: keyof typeof filter, type: "text" | "datetime-local") => (
+    <Field
+      type={type}
+      label={t[key]}
+      value={filter[key]}
+      autoComplete="off"
+      onChange={(text) => {
+        setFilter({ ...filter, [key]: text.trim() });
+        setPreview(undefined);
+      }}
+    />
+  );
+  return (
+    <div className="sheet">
+      <p>{t.text}</p>
+      <form className="admin-bulk" onSubmit={find}>
+        <div className="admin-fields">
+          {field("since", "datetime-local")}
+          {field("until", "datetime-local")}
+        </div>
+        <div className="admin-fields">
+          {field("address", "text")}
+          {field("invite", "text")}
+        </div>
+        <ErrorText text={error} />
+        <div className="start-line">
+          <Button submit busy={busy}>
+            {t.find}
+          </Button>
+        </div>
+      </form>
+      {preview?.has_more && <p role="note">{t.hasMore}</p>}
+      {preview && <Matches found={preview.users} />}
+    </div>
+  );
+}
