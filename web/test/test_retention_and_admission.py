@@ -1,5 +1,7 @@
 """Retention, who may create communities, and waves of accounts, all by keyboard."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 from support.hands import Keys
@@ -85,7 +87,7 @@ def test_creating_a_community_is_offered_only_to_those_who_may(club):
         press(ben.go("/"), "Add a community")
         dialog = ben.page.get_by_role("dialog")
         expect(dialog).to_contain_text("ask an administrator")
-        expect(ben.page.locator("button", has_text="Create a community").or_(ben.page.locator("button", has_text="template"))).to_have_count(0)
+        expect(ben.page.locator("button", has_text=re.compile("Create a community|template|Move from"))).to_have_count(0)
         look(ben, "creation-refused")
         ben.page.keyboard.press("Escape")
         press(ada.go(f"/admin/users/{ben.call('GET', '/users/@me')['id']}"), "Allowed to create", "switch")

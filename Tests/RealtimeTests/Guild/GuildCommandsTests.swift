@@ -313,7 +313,8 @@ import Testing
             .acceptInvite(code: "e"), .deleteInvite(code: "f"), .listInvites(nil),
             .addBot(Snowflake(7), permissions: [.kickMembers]), .role(Snowflake(8)), .roleMemberCounts, .bulkBan,
             .countPrune, .prune, .preview, .setIncidentActions, .listIntegrations, .deleteIntegration(Snowflake(9)),
-            .addMember(Snowflake(8)), .setPublished(Snowflake(1), true), .setRetention(nil), .setRetention(Snowflake(1)),
+            .addMember(Snowflake(8)), .setPublished(Snowflake(1), true), .setRetention(nil),
+            .setRetention(Snowflake(1)),
         ]
         for operation in operations {
             let command = GuildCommand(

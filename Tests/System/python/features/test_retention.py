@@ -143,7 +143,7 @@ def test_discord_keeps_its_copies_and_a_later_import_restores_none(target, disco
     assert here() == [("edited", 0)]
     apply(message_seconds=DAY)
     late = discord.add_message(talk, ada, "too old")
-    discord.add_message(talk, ada, "pinned", pinned=True)
+    discord.add_message(talk, ada, "pinned", pinned=True, pinned_at=late["timestamp"])
     import_again()
     assert here() == [("pinned", 0)]
     discord.delete_message(late)

@@ -4,6 +4,7 @@ import { subscribe } from "../../core/event-bus";
 import { getStrings } from "../../core/i18n/strings";
 import { bridgedFlag, type Id, type Message } from "../../core/model/types";
 import { hideOverlay } from "../../core/overlays";
+import { canCreateGuilds } from "../../core/server-status";
 import { client } from "../../core/start";
 import { lazy } from "../../ui/boundary";
 import { openDialog } from "../../ui/dialog-host";
@@ -47,7 +48,7 @@ subscribe({
   },
 });
 
-mount("new-guild", MoveCard);
+mount("new-guild", MoveCard, canCreateGuilds);
 mount("over", MovePolling, () => ownMoves().data?.some(({ state }) => state === "running"));
 mount("strip", MoveNotices, () => ownMoves().data?.length);
 mount("strip", ImportNotice, dueNotice);
