@@ -31,6 +31,7 @@ public struct FluxCommand: AsyncParsableCommand {
 
     /// Parses the process's arguments, runs the command and ends the process with its ``ExitStatus``.
     public static func runProcess() async -> Never {
+        TypeMetadata.complete()
         do {
             var command = try parseAsRoot()
             if var asynchronous = command as? any AsyncParsableCommand {

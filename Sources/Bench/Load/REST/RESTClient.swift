@@ -14,6 +14,9 @@ final class RESTClient {
         var waiting: Deque<(request: RESTRequest, promise: EventLoopPromise<RESTAnswer>)> = []
     }
 
+    /// One loop makes the first decoder while the others wait. `TypeMetadata` in the node's CLI says why.
+    private static let firstDecoder: Void = withExtendedLifetime(HTTPResponseDecoder()) {}
+
     private let eventLoop: any EventLoop
     private let concurrency: Int
     private let limit: TimeAmount
@@ -25,6 +28,7 @@ final class RESTClient {
     ///   - concurrency: connections to each node.
     ///   - limit: how long an answer may take.
     init(on eventLoop: any EventLoop, concurrency: Int, limit: TimeAmount, _ dialler: Dialler = Dialler()) {
+        Self.firstDecoder
         self.dialler = dialler
         self.eventLoop = eventLoop
         self.concurrency = concurrency
