@@ -56,6 +56,8 @@ extension SealedColumn {
     static let inviteCode = SealedColumn("invites", "code", .text)
     static let applicantInvite = SealedColumn(
         "registrations", "invite", .text, purpose: inviteCode.purpose, whenLost: .set("invite = NULL"))
+    static let originInvite = SealedColumn(
+        "account_origins", "invite", .text, purpose: inviteCode.purpose, whenLost: .set("invite = NULL"))
     static let publishedInvite = SealedColumn(
         "publications", "invite_code", .text, purpose: inviteCode.purpose, whenLost: .set("invite_code = NULL"))
 
@@ -74,6 +76,6 @@ extension SealedColumn {
     static let all = [
         signingKey, secondFactor, applicationKey, webhookToken, pushKey, pushEndpoint, pushSecret, moveToken,
         bridgeToken, bridgeWebhook, inviteCode, publishedInvite, auditEntry, reply, acmeAccountKey, certificateKey,
-        applicantInvite,
+        applicantInvite, originInvite,
     ]
 }

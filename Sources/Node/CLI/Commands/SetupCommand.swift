@@ -31,7 +31,7 @@ struct SetupCommand: AsyncParsableCommand {
     )
     var front: String?
 
-    @Option(help: "Who may register: open, invitation or closed.")
+    @Option(help: "Who may register: open, invitation, approval or closed.")
     var registration: String?
 
     @Option(help: "The first administrator's username.")

@@ -90,7 +90,9 @@ struct SetupQuestions {
     }
 
     mutating func registration(given: String?) async throws {
-        try await dialogue.ask("5. Who may register (open, invitation, closed)", preset: "invitation", given: given) {
+        try await dialogue.ask(
+            "5. Who may register (open, invitation, approval, closed)", preset: "invitation", given: given
+        ) {
             try set("auth.registration", $0)
         }
     }

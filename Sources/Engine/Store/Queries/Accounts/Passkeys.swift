@@ -85,7 +85,10 @@ package struct Passkeys: Sendable {
 
     /// Removes the authenticator app, and with the last factor the recovery codes.
     package func removeApp(of userID: UserID) async throws(StoreError) {
-        try await removeFactor(Statement(Queries.removeApp, [.id(userID)]), of: userID)
+        // The row stays for the recovery codes, so its secret is overwritten.
+        let unknown = (0..<20).map { _ in UInt8.random(in: 0...255) }
+        try await removeFactor(
+            Statement(Queries.removeApp, [.id(userID), .secret(unknown, in: .secondFactor)]), of: userID)
     }
 
     private func removeFactor(_ removal: Statement, of userID: UserID) async throws(StoreError) {
@@ -137,7 +140,8 @@ package struct Passkeys: Sendable {
             "passkeys.remove", "DELETE FROM passkeys WHERE user_id = $1 AND id = $2", [.int8, .int8])
 
         static let removeApp = PreparedQuery(
-            "passkeys.removeApp", "UPDATE second_factors SET last_step = \(stepWithoutApp) WHERE user_id = $1", [.int8])
+            "passkeys.removeApp",
+            "UPDATE second_factors SET secret = $2, last_step = \(stepWithoutApp) WHERE user_id = $1", [.int8, .bytea])
 
         static let removeFactorWithoutApp = PreparedQuery(
             "passkeys.removeFactorWithoutApp",

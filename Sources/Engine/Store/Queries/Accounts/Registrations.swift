@@ -156,6 +156,8 @@ package struct Registrations: Sendable {
                 SELECT $2, password_hash, now() FROM approved WHERE password_hash IS NOT NULL
             ), by_identity AS (
                 INSERT INTO identities (issuer, subject, user_id) SELECT issuer, subject, $2 FROM approved WHERE issuer IS NOT NULL
+            ), origin AS (
+                INSERT INTO account_origins (user_id, address, invite) SELECT $2, nullif(address, 'unix')::inet, invite FROM approved
             )
             INSERT INTO users (id, username, discriminator, global_name, is_bot, email, created_at)
             SELECT $2, username, '0', global_name, false, email, now() FROM approved

@@ -18,31 +18,43 @@ package struct AccountOrigins: Sendable {
 
     /// Notes a registration.
     package func record(_ user: UserID, address: String?, invite: String?) async throws(StoreError) {
-        try await database.run(Statement(Queries.record, [.id(user), .text(address), .text(invite)]))
+        try await database.run(
+            Statement(Queries.record, [.id(user), .text(address), .secret(invite, in: .originInvite)]))
     }
 
     /// Notes the first invite of an account that registered without one, up to a day ago.
     package func recordJoin(of user: UserID, by invite: String) async throws(StoreError) {
-        try await database.run(Statement(Queries.recordJoin, [.id(user), .text(invite)]))
+        try await database.run(Statement(Queries.recordJoin, [.id(user), .secret(invite, in: .originInvite)]))
     }
 
     /// `{address, invite}`, or null.
     package func find(_ user: UserID) async throws(StoreError) -> JSON {
-        try await database.listing(Queries.find, [.id(user)]).first ?? .null
+        try await listing(Queries.find, [.id(user)]).first ?? .null
     }
 
     /// The people who match, the newest first, without administrators and the placeholders of imports.
     package func people(_ filter: Filter, limit: Int) async throws(StoreError) -> [JSON] {
-        try await database.listing(
+        try await listing(
             Queries.people,
             [
-                .timestamp(filter.since), .timestamp(filter.until), .text(filter.network), .text(filter.invite),
+                .timestamp(filter.since), .timestamp(filter.until), .text(filter.network),
+                .storedForms(of: filter.invite, in: .originInvite),
                 .int(limit),
             ])
     }
 
     /// Forgets the origins that are too old.
     package func purge() async throws(StoreError) { try await database.run(Statement(Queries.purge)) }
+
+    private func listing(_ query: PreparedQuery, _ parameters: [SQLValue]) async throws(StoreError) -> [JSON] {
+        var rows = try await database.listing(query, parameters)
+        for index in rows.indices {
+            guard let stored = rows[index]["invite"]?.stringValue else { continue }
+            let code = try database.sealer.open(Array(stored.utf8), of: .originInvite)
+            rows[index] = rows[index].overlaid(with: ["invite": .string(String(decoding: code, as: UTF8.self))])
+        }
+        return rows
+    }
 
     private enum Queries {
         static let record = PreparedQuery(
@@ -66,9 +78,9 @@ package struct AccountOrigins: Sendable {
             WHERE NOT u.is_bot AND NOT is_deleted_person(u.is_bot, u.username) AND strpos(u.username, '\(User.placeholderSign)') = 0
                 AND NOT EXISTS (SELECT FROM administrators WHERE user_id = u.id)
                 AND ($1 IS NULL OR u.created_at >= $1) AND ($2 IS NULL OR u.created_at < $2)
-                AND ($3 IS NULL OR o.address <<= $3::inet) AND ($4 IS NULL OR o.invite = $4)
+                AND ($3 IS NULL OR o.address <<= $3::inet) AND ($4 IS NULL OR o.invite = ANY ($4))
             ORDER BY u.id DESC LIMIT $5
-            """, [.timestamptz, .timestamptz, .text, .text, .int4])
+            """, [.timestamptz, .timestamptz, .text, .textArray, .int4])
         static let purge = PreparedQuery(
             "accountOrigins.purge", "DELETE FROM account_origins WHERE created_at < now() - interval '30 days'",
             repeatable: true)
