@@ -34,10 +34,10 @@ def upload(person, channel, content):
     return person.post(f"/channels/{channel}/messages", data={"payload_json": "{}"}, files={"files[0]": ("a.bin", content)})
 
 
-def make_certificate(folder):
-    """Writes fullchain.pem and privkey.pem for localhost."""
+def make_certificate(folder, name="localhost"):
+    """Writes fullchain.pem and privkey.pem for a host name."""
     run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "2",
-        "-subj", "/CN=localhost", "-addext", "subjectAltName=DNS:localhost", "-keyout", folder / "privkey.pem",
+        "-subj", f"/CN={name}", "-addext", f"subjectAltName=DNS:{name}", "-keyout", folder / "privkey.pem",
         "-out", folder / "fullchain.pem")
     return folder / "fullchain.pem"
 

@@ -60,6 +60,7 @@ def test_an_applicant_waits_for_the_decision(cluster, club, door):
     made = admin(node, "registration", "approve", bob["login"])["user_id"]
     inside = Client(door.url, door.post("/auth/login", bob)["token"])
     assert inside.get(f"/guilds/{club.guild}/members/{made}")["user"]["global_name"] == "Bob"
+    assert [(one["id"], one["invite"]) for one in admin(node, "user", "bulk", "list", "--invite", invite)["users"]] == [(made, invite)]
     assert ada.refusal("DELETE", f"/admin/registrations/{bob['login']}") == UNKNOWN
     assert door.refusal("POST", "/auth/register", form(email=email)) == BAD_FORM
 

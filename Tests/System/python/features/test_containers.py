@@ -75,11 +75,11 @@ def test_any_user_starts_it_also_after_a_kill_and_on_a_group_writable_volume(pod
 
 
 def test_compose_gives_https_and_a_backup_that_restores(podman, tmp_path, monkeypatch):
-    # Pebble listens on the loopback, which a container cannot reach, so it gets one more address there.
+    # A container cannot reach 127.0.0.1, so it finds Pebble at another address of the loopback.
     run("ip", "address", "add", "10.77.0.1/32", "dev", "lo")
-    pebble = Pebble(tmp_path / "pebble", address="10.77.0.1")
+    pebble = Pebble(tmp_path / "pebble", name=DOMAIN)
     (tmp_path / "pebble.yaml").write_text(json.dumps({"services": {"flux": {
-        "volumes": [f"{pebble.settings['tls.acme.ca_file']}:/pebble.pem:ro"],
+        "volumes": [f"{pebble.settings['tls.acme.ca_file']}:/pebble.pem:ro"], "extra_hosts": [f"{DOMAIN}:10.77.0.1"],
         "environment": {"FLUX_TLS_ACME_DIRECTORY": pebble.settings["tls.acme.directory"], "FLUX_TLS_ACME_CA_FILE": "/pebble.pem"}}}}))
     monkeypatch.setattr(client, "TRANSPORT", httpx.HTTPTransport(verify=ssl.create_default_context(cafile=pebble.root)))
     url = f"https://{DOMAIN}"
