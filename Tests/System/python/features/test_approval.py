@@ -43,7 +43,7 @@ def test_an_applicant_waits_for_the_decision(cluster, club, door):
     node, ada = cluster.nodes[0], club.owner
     admin(node, "user", "promote", ada.name)
     session = ada.connect()
-    invite, email = ada.post(f"/channels/{club.channel}/invites", {})["code"], f"{ada.name}@example.org"
+    invite, email = ada.post(f"/channels/{club.channel}/invites", {"unique": True})["code"], f"{ada.name}@example.org"
     bob = apply(door, invite=invite, email=email, global_name="Bob", reason="Hello\x1b[2J")
     session.expect("ANNOUNCEMENT_UPDATE", pending_registrations=1)
     assert [one.get("/users/@me/server")["pending_registrations"] for one in (ada, club.member)] == [1, 0]
