@@ -6,6 +6,7 @@ public struct BackupStore: Sendable {
     private static let backupLock = 6_033_416
     private static let settingsStep = 18
     private static let copiesStep = 19
+    private static let retentionStep = 48
 
     private let database: Database
     private let schema: Int
@@ -62,6 +63,8 @@ public struct BackupStore: Sendable {
             statements.append(Statement(StoredSettings.Queries.unset, [.text(PublicContent.switchKey)]))
         }
         if schema >= Self.copiesStep { statements.append(Statement(Self.forgetCopies)) }
+        // The backup may have been restored to undo one of its own policies.
+        if schema >= Self.retentionStep { statements.append(Statement(Self.pauseRetention)) }
         try await database.transaction(statements)
     }
 
@@ -75,6 +78,8 @@ public struct BackupStore: Sendable {
     private static let release = PreparedQuery("backup.release", "SELECT pg_advisory_unlock(\(removalLock))")
     private static let place = PreparedQuery("backup.place", "SELECT place FROM file_stores WHERE node = $1", [.int2])
     private static let analyse = PreparedQuery("backup.analyse", "ANALYZE")
+    private static let pauseRetention = PreparedQuery(
+        "backup.pauseRetention", "UPDATE retentions SET due = now() + interval '1 day' WHERE due IS NOT NULL")
 
     private static let silentPeers = PreparedQuery(
         "backup.silentPeers",

@@ -74,6 +74,7 @@ struct RestoreCommand: AsyncParsableCommand {
             try installation.writeConfiguration(to: newFile)
             AdminOptions.advise(["Wrote \(newFile). Check its addresses and certificates, and set backup.directory."])
         }
+        AdminOptions.advise(["Any retention policies of the backup apply again in a day."])
         guard !others.isEmpty else { return }
         AdminOptions.advise([
             "The other nodes are marked as stopped: \(others.joined(separator: ", ")). Start each on this database, "

@@ -1,6 +1,7 @@
 import FluxConfiguration
 import FluxCore
 import FluxStore
+import Foundation
 
 /// Checks that a recent backup exists, that the secrets are sealed, and that this node has their key.
 struct RecoveryCheck {
@@ -8,7 +9,20 @@ struct RecoveryCheck {
     let identity: MemberIdentity
     let database: Database
 
-    func run() async throws -> [Finding] { [try await lastBackup(), try await secrets()] }
+    func run() async throws -> [Finding] { schedule() + [try await lastBackup(), try await secrets()] }
+
+    private func schedule() -> [Finding] {
+        guard let directory = configuration.backup.directory else { return [] }
+        let (files, url) = (FileManager.default, URL(fileURLWithPath: directory))
+        let path = (files.fileExists(atPath: url.path) ? url : url.deletingLastPathComponent()).path
+        let user = ServiceUser(owning: configuration.dataDirectory)
+        if user?.canWrite(path) ?? files.isWritableFile(atPath: path) { return [] }
+        return [
+            Finding(
+                "backup schedule", .warning, "the node cannot write to \(url.path)",
+                remedy: "Mount it, or run `install -d -o flux -g flux -m 700 \(url.path)`.")
+        ]
+    }
 
     private func lastBackup() async throws -> Finding {
         let (check, now) = ("last backup", Timestamp.now())
@@ -26,6 +40,12 @@ struct RecoveryCheck {
         let text = "\(last.begunAt.iso8601.prefix(16).replacing("T", with: " ")) UTC, in \(last.place)"
         if last.begunAt.adding(seconds: 2 * last.intervalSeconds) < now {
             return Finding(check, .warning, text + "; the next is overdue", remedy: remedy)
+        }
+        let here = identity.name + ":"
+        if last.place.hasPrefix(here), access(String(last.place.trimmingPrefix(here)), F_OK) != 0, errno == ENOENT {
+            return Finding(
+                check, .warning, text + ", but is no longer there",
+                remedy: "Unless you moved it to a safe place, back up again.")
         }
         guard last.missingFileCount > 0 else { return Finding(check, .ok, text) }
         return Finding(

@@ -34,4 +34,6 @@ package struct ServiceUser {
     }
 
     package func canRead(_ path: String) -> Bool { (try? SystemProgram.run(prefix + ["test", "-r", path])) != nil }
+
+    package func canWrite(_ path: String) -> Bool { (try? SystemProgram.run(prefix + ["test", "-w", path])) != nil }
 }

@@ -21,7 +21,12 @@ package struct BackupSeries {
     /// Adds a backup that shares its files with the last one. Only after that has succeeded are the oldest deleted.
     package func add() async throws -> Backup.Outcome {
         // Not its parents: they may be a disk that is not mounted.
-        guard mkdir(path, 0o700) == 0 || errno == EEXIST else { throw CommandFailure.cannotCreate(path) }
+        let isNew = mkdir(path, 0o700) == 0
+        guard isNew || errno == EEXIST else { throw CommandFailure.cannotCreate(path) }
+        // The node's schedule must be able to write where root has begun.
+        if isNew, settings.directory.map({ URL(fileURLWithPath: $0).path }) == path {
+            try ServiceUser(owning: backup.installation.dataDirectory)?.take(path)
+        }
         let owner = ServiceUser(owning: path)
         let lock = open(path + "/.lock", O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0o600)
         guard lock >= 0 else { throw CommandFailure.cannotCreate(path + "/.lock") }

@@ -66,6 +66,7 @@ def test_a_wave_is_shown_locked_and_deleted(cluster, club, person):
     with pytest.raises(ConnectionClosed, match="4004"):
         session.expect("never")
     assert not logs_in(friend) and chief.get(f"/admin/users/{late.id}")["lock_reason"] == "spam"
+    assert "spam" in attempt(node, "user", "bulk", "unlock", "--invite", code).stderr
     admin(node, "user", "bulk", "unlock", "--invite", code, "--yes")
     assert admin(node, "user", "bulk", "delete", "--invite", code, "--except", friend.name, "--yes") == {
         "done": 2, "skipped": [{"id": founder.id, "reason": "owns_guild"}]}

@@ -118,3 +118,20 @@ def test_a_node_backs_up_on_schedule(own_cluster, tmp_path):
     wait_for("the next", lambda: metric(cluster, "flux_backup_last_success_seconds") > first and len(list(series.glob("flux-*"))) == 1, 180)
     assert decrypt(next(series.glob("flux-*Z")), "database.dump").startswith(b"PGDMP")
     assert metric(cluster, "flux_backup_interval_seconds") == 60
+
+
+@pytest.mark.long
+def test_the_doctor_sees_a_schedule_that_cannot_write_and_a_backup_that_is_gone(server):
+    backup, _ = server.add()
+    shutil.rmtree(backup)
+    warnings = server.configure(backup={"directory": str(server.home / "not mounted/flux")}).doctor("warning")
+    assert "no longer there" in warnings["last backup"] and "cannot write" in warnings["backup schedule"]
+
+
+@pytest.mark.long
+def test_a_restore_pauses_retention(server):
+    server.person.put(f"/channels/{server.channel}/retention", {"message_seconds": 3600})
+    backup, _ = server.add()
+    server.stop()
+    assert "retention" in server.flux("restore", backup, "--replace").stderr
+    assert sql(server.start().database, "SELECT due > now() + interval '23 hours' FROM retentions") == "t"

@@ -15,6 +15,7 @@ export interface Match {
   address: string | null;
   invite: string | null;
   locked: boolean;
+  lock_reason: string | null;
   isSpared?: boolean;
   skipped?: "administrator" | "owns_guild" | "unknown" | undefined;
 }
@@ -103,6 +104,7 @@ export function Matches({ found }: { found: Match[] }) {
                   of={[
                     user.skipped && t[user.skipped],
                     user.locked && admin.locked,
+                    user.locked && user.lock_reason,
                     formatTimestamp(user.created_at),
                     user.address,
                     user.invite && admin.byInvite(user.invite),

@@ -73,8 +73,8 @@ package struct AccountOrigins: Sendable {
             "accountOrigins.people",
             """
             SELECT u.id, u.username, u.created_at, host(o.address) AS address, o.invite,
-                EXISTS (SELECT FROM account_locks WHERE user_id = u.id) AS locked
-            FROM users u LEFT JOIN account_origins o ON o.user_id = u.id
+                l.user_id IS NOT NULL AS locked, l.reason AS lock_reason
+            FROM users u LEFT JOIN account_origins o ON o.user_id = u.id LEFT JOIN account_locks l ON l.user_id = u.id
             WHERE NOT u.is_bot AND NOT is_deleted_person(u.is_bot, u.username) AND strpos(u.username, '\(User.placeholderSign)') = 0
                 AND NOT EXISTS (SELECT FROM administrators WHERE user_id = u.id)
                 AND ($1 IS NULL OR u.created_at >= $1) AND ($2 IS NULL OR u.created_at < $2)

@@ -15,7 +15,7 @@ extension Administration {
             response: [
                 "users": .list([
                     "id": .id, "username": .text, "created_at": .time, "address": .nullable(.text),
-                    "invite": .nullable(.text), "locked": .bool,
+                    "invite": .nullable(.text), "locked": .bool, "lock_reason": .nullable(.text),
                 ]), "has_more": .bool,
             ]
         ) { request in

@@ -37,7 +37,8 @@ struct AdminBulkCommand: AdminJob {
     func run() async throws {
         let found = try await find()
         let users = found.elements("users")
-        let table = AdminText.table(users, ["id", "username", "created_at", "address", "invite", "locked"])
+        let table = AdminText.table(
+            users, ["id", "username", "created_at", "address", "invite", "locked", "lock_reason"])
         let rest = found["has_more"] == true ? ["Older accounts match too. Reach them with --until."] : []
         guard action != .list else { return options.show(found) { _ in table + rest } }
         guard !users.isEmpty else { return show(["done": 0, "skipped": []], saying: "No accounts match.") }
