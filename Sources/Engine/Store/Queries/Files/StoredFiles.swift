@@ -27,6 +27,11 @@ public struct StoredFiles: Sendable {
         try await database.run(Statement(Queries.begin, [.text(name), .text(key)])).first?.bool(0) ?? false
     }
 
+    /// As `beginUpload`, for a name that no other upload shares. That makes it repeatable, so a restart of Postgres only delays it.
+    package func beginUniqueUpload(_ name: String, at key: String) async throws(StoreError) {
+        try await database.run(Statement(Queries.beginUnique, [.text(name), .text(key)]))
+    }
+
     /// Takes back the upload of a refused request. If nothing else needs the file, `remove` deletes the caller's copy while
     /// nobody can upload it again, and then the nodes are told to look for theirs.
     public func abandonUpload(_ name: String, remove: () async -> Void) async throws(StoreError) {
@@ -60,6 +65,10 @@ public struct StoredFiles: Sendable {
         // To run it twice would count an upload that nobody makes.
         static let begin = PreparedQuery(
             "files.begin", "SELECT begin_upload($1, $2)", [.text, .text], repeatable: false)
+
+        static let beginUnique = PreparedQuery(
+            "files.beginUnique", "SELECT begin_upload($1, $2) WHERE NOT EXISTS (SELECT FROM files WHERE name = $1)",
+            [.text, .text], repeatable: true)
 
         static let abandon = PreparedQuery("files.abandon", "SELECT abandon_upload($1)", [.text], repeatable: false)
 
