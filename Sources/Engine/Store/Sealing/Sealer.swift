@@ -49,7 +49,7 @@ package final class Sealer: Sendable {
 
 /// A parameter that its connection seals.
 public struct SecretParameter: Sendable, Hashable, CustomStringConvertible {
-    let bytes: [UInt8]
+    package let bytes: [UInt8]
     let column: SealedColumn
     var isSearch = false
 

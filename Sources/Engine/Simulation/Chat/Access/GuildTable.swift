@@ -30,7 +30,7 @@ struct GuildTable {
 extension Statement {
     /// The guild whose row it writes. An invite is used under its code, which here is its guild's id.
     fileprivate var guildID: GuildID? {
-        if case .text(let code)? = parameters.first { return GuildID(code) }
+        if case .sealed(let code)? = parameters.first { return GuildID(String(decoding: code.bytes, as: UTF8.self)) }
         let place = query.name == "channels.update" ? 1 : 0
         return parameters.indices.contains(place) ? parameters[place].snowflake : nil
     }
