@@ -7,11 +7,12 @@ from collections.abc import Iterator
 
 import pytest
 from playwright.sync_api import Page, expect
-from support.moving import look, promote
+from support.moving import import_export, look, promote
 from support.nodes import ORIGIN, Node, serve
 from support.people import PASSWORD, Person
 from test_daily import press
 
+from discord_export import author, channel, message, snowflake, write
 from discord_mock import CONTENT_INTENT, MEMBERS_INTENT, Discord
 
 
@@ -222,6 +223,18 @@ def test_an_imported_author_is_banned_from_a_message(club, node, ada, people):
     press(page, "Continue with Discord")
     expect(page.get_by_role("alert")).to_contain_text("banned")
     look(rob, "sign-in-banned")
+
+
+def test_each_step_of_the_review_starts_at_its_first_choice(node, ada, tmp_path):
+    guild, role = snowflake(), {"id": snowflake(), "name": "Wardens", "color": None, "position": 1}
+    write(tmp_path / "talk.json", guild, channel("talk"), [message(0, author("robert", roles=[role]), "Hello")])
+    import_export(tmp_path, ada, node)
+    page = ada.go(f"/channels/{guild}")
+    press(page, "Set up permissions")
+    for name in ("Wardens", "All channels"):
+        expect(page.get_by_role("combobox", name=name)).to_be_focused()
+        page.get_by_role("button", name="Save and continue").press("Enter")
+    expect(page.get_by_role("dialog").get_by_role("button", name="Invite people")).to_be_focused()
 
 
 def test_a_template_of_discord(club, ada):

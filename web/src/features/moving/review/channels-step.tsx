@@ -97,7 +97,12 @@ function Row({ guild, name, channels, choices, choose, children }: RowProps) {
   return (
     <div className="review-row field">
       {children}
-      <select aria-label={name} value={access?.mode ?? ""} onChange={(event) => setMode(event.target.value)}>
+      <select
+        aria-label={name}
+        data-autofocus
+        value={access?.mode ?? ""}
+        onChange={(event) => setMode(event.target.value)}
+      >
         {!access && <option value="">{t.modes.mixed}</option>}
         {modes.map((mode) => (
           <option key={mode} value={mode}>

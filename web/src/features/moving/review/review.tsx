@@ -34,7 +34,7 @@ export function Review({ guild, onClose }: { guild: Id; onClose(): void }) {
     <Step {...place} title={t.inviteTitle} onNext={finish}>
       <p>{t.inviteText}</p>
       {state.sign_in_url && <MemberLink guild={guild} />}
-      <Button kind="plain" icon="personAdd" onClick={() => showOverlay({ type: "invite", guild })}>
+      <Button kind="plain" icon="personAdd" data-autofocus onClick={() => showOverlay({ type: "invite", guild })}>
         {t.invite}
       </Button>
     </Step>

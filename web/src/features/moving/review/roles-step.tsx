@@ -46,6 +46,7 @@ export function RolesStep({ guild, blank, ...step }: StepProps & { guild: Id; bl
             </b>
             <select
               aria-label={name}
+              data-autofocus
               value={choices[id] ?? presetOf(permissions)}
               onChange={({ target }) =>
                 setChoices({ ...choices, [id]: presetNames.find((one) => one === target.value) })
