@@ -144,6 +144,22 @@ struct StoredFilesTests {
         }
     }
 
+    @Test func anUploadThatBeginsTwiceLeavesNoFileBehind() async throws {
+        try await withDatabase { database in
+            let (files, picture) = (StoredFiles(database), String(repeating: "a", count: 32))
+            for _ in 1...2 {
+                #expect(try await files.beginUpload("\(file(1).id)", at: "k"))
+                #expect(try await files.beginUpload(picture, at: "images/aa/\(picture)"))
+            }
+            try await database.insert([message(10, in: here, [file(1)])])
+            try await database.run(
+                LaneStatements.deleteMessages([MessageDeletion(channelID: here, messageID: Fixture.id(10), seq: 20)]))
+            try await files.abandonUpload(picture) {}
+            try await pass("2 days", in: database)
+            #expect(try await doomed(files).count == 2)
+        }
+    }
+
     @Test func aMessageCannotShowWhatIsGone() async throws {
         try await withDatabase { database in
             let files = StoredFiles(database)

@@ -27,11 +27,6 @@ public struct StoredFiles: Sendable {
         try await database.run(Statement(Queries.begin, [.text(name), .text(key)])).first?.bool(0) ?? false
     }
 
-    /// As `beginUpload`, for a name that no other upload shares. That makes it repeatable, so a restart of Postgres only delays it.
-    package func beginUniqueUpload(_ name: String, at key: String) async throws(StoreError) {
-        try await database.run(Statement(Queries.beginUnique, [.text(name), .text(key)]))
-    }
-
     /// Takes back the upload of a refused request. If nothing else needs the file, `remove` deletes the caller's copy while
     /// nobody can upload it again, and then the nodes are told to look for theirs.
     public func abandonUpload(_ name: String, remove: () async -> Void) async throws(StoreError) {
@@ -62,13 +57,14 @@ public struct StoredFiles: Sendable {
     }
 
     enum Queries {
-        // To run it twice would count an upload that nobody makes.
+        // Only pictures share their names, so only they are counted again. One that a repeat counts twice goes a day later at worst.
         static let begin = PreparedQuery(
-            "files.begin", "SELECT begin_upload($1, $2)", [.text, .text], repeatable: false)
-
-        static let beginUnique = PreparedQuery(
-            "files.beginUnique", "SELECT begin_upload($1, $2) WHERE NOT EXISTS (SELECT FROM files WHERE name = $1)",
-            [.text, .text], repeatable: true)
+            "files.begin",
+            """
+            SELECT CASE WHEN $2 NOT LIKE 'images/%' AND EXISTS (
+                SELECT FROM files WHERE name = $1 AND removal = 0 AND holds > 0 AND due > now() + interval '23 hours'
+            ) THEN true ELSE begin_upload($1, $2) END
+            """, [.text, .text], repeatable: true)
 
         static let abandon = PreparedQuery("files.abandon", "SELECT abandon_upload($1)", [.text], repeatable: false)
 

@@ -115,7 +115,7 @@ public struct AttachmentStore: Sendable {
         guard let key = Self.key(channelID: channelID, attachmentID: attachment.id, filename: filename) else {
             throw APIError.internalFailure
         }
-        try await files?.beginUniqueUpload("\(attachment.id)", at: "\(key)")
+        _ = try await files?.beginUpload("\(attachment.id)", at: "\(key)")
         try await storage.put(content, at: key, contentType: type ?? MediaType.unknown)
         return KeptFile(index: file.index, attachment: attachment)
     }
