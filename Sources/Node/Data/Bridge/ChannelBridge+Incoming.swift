@@ -90,6 +90,7 @@ extension ChannelBridge {
 
     private func carry(_ original: JSON, replacing stored: Message?) async throws {
         guard original["type"]?.intValue.flatMap(MessageKind.init)?.isSentByPeople == true else { return }
+        if let author = original["author"]?["id"]?.snowflakeValue, try await authors.isBanned(author) { return }
         let source = DiscordMedia(downloads)
         let (media, survey) = (bridge.media(source), ExportedGuild(GuildLayout(id: bridge.guild, name: "")))
         let (json, files) = try await downloads.withFiles(Self.carried(of: original, keeping: stored), in: state.id)

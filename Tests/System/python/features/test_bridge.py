@@ -153,6 +153,18 @@ def test_a_sign_in_asks_the_bridge_s_bot_what_has_changed(target, discord, bridg
     assert sql(target, "SELECT guild_id FROM bridges UNION ALL SELECT guild_id FROM moves").count(discord.id) == 0
 
 
+@pytest.mark.standalone
+def test_a_ban_outlasts_the_deletion_of_the_account(target, discord, bridged):
+    member = prove(newcomer(target), discord, bridged.ada)
+    bridged.owner.put(f"{bridged.place}/bans/{member.id}", {})
+    member.post("/users/@me/delete", {"password": member.password})
+    until(lambda: sql(target, f"SELECT is_forgotten FROM imported_authors WHERE claimed_by = {member.id}") == "t")
+    discord.add_message(bridged.talk, bridged.ada, "banned")
+    discord.add_message(bridged.talk, discord.add_member("bob"), "last")
+    until(lambda: "last" in texts(bridged.owner, bridged.talk))
+    assert "banned" not in texts(bridged.owner, bridged.talk)
+
+
 def renew(client):
     """An access token lasts 15 minutes."""
     client.token = log_in(client.url, client.name, client.password).token

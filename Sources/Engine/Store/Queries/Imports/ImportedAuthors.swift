@@ -85,6 +85,11 @@ public struct ImportedAuthors: Sendable {
         return claimants
     }
 
+    /// Whether the author, or the account that has claimed them, is banned. A deleted account keeps its ban.
+    package func isBanned(_ author: UserID) async throws(StoreError) -> Bool {
+        try await !database.run(Statement(Self.ban, [guild, .id(author)])).isEmpty
+    }
+
     /// Up to 1,000 waiting claims, of one member or of all.
     public func claims(of claimant: UserID?) async throws(StoreError) -> [(author: ImportedAuthor, claimant: UserID)] {
         try await database.run(Statement(Self.claims, [guild, .id(claimant)])).map { row throws(StoreError) in
@@ -180,6 +185,13 @@ public struct ImportedAuthors: Sendable {
             AND NOT is_forgotten
         UNION SELECT user_id, claimed_by FROM imported_authors WHERE guild_id = $1 AND claimed_by = ANY ($2) AND NOT is_forgotten
         """, [.int8, .int8Array])
+
+    private static let ban = PreparedQuery(
+        "importedAuthors.ban",
+        """
+        SELECT 1 FROM bans WHERE guild_id = $1
+            AND user_id IN ($2, (SELECT claimed_by FROM imported_authors WHERE guild_id = $1 AND user_id = $2))
+        """, [.int8, .int8])
 
     private static let claims = PreparedQuery(
         "importedAuthors.claims",
