@@ -9,7 +9,7 @@ package struct ProofLinks: Sendable {
     /// The slash command on Discord that the bot answers with one.
     package static let command = "flux"
 
-    static let banned = refusal("This Discord account is banned from the guild.")
+    static let banned = refusal("This Discord account is banned from the community.")
 
     private let database: Database
 
@@ -18,7 +18,7 @@ package struct ProofLinks: Sendable {
     /// Returns its code. Throws 403 with the reason why this person gets none.
     package func issue(for id: UserID, in guild: GuildID) async throws -> String {
         guard let author = try await ImportedAuthors(of: guild, in: database).find(id), author.user.isPlaceholder else {
-            throw Self.refusal("This Discord account was not in the guild when it moved. Ask for an invite.")
+            throw Self.refusal("This Discord account was not in the community when it moved. Ask for an invite.")
         }
         guard !author.isBanned else { throw Self.banned }
         // A claim that a failure has left without its rights can be finished.
