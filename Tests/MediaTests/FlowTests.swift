@@ -152,6 +152,33 @@ import Testing
         #expect(lost == 128)
     }
 
+    @Test func lostSoundIsAskedForWhileItIsRecentAndTheLineIsNotFull() {
+        var reception = Reception(clockRate: 48_000)
+        func asked(after numbers: some Sequence<UInt16>, at now: Microseconds) -> [UInt16] {
+            for number in numbers { _ = reception.take(number, timestamp: 0, isRepair: false, at: now) }
+            return reception.missingSound(at: now, roundTrip: 100_000)
+        }
+        #expect(asked(after: [1, 3], at: 0) == [2])
+        #expect(asked(after: 4...10, at: 140_000) == [2])
+        #expect(asked(after: 11...18, at: 300_000) == [])
+        #expect(asked(after: [23], at: 400_000) == [])
+    }
+
+    @Test func retransmittedSoundCountsAsLostAndReachesNoBot() throws {
+        let (turn, room) = (MediaTurn(start: .now()), Room(Snowflake(1)))
+        let path = Path(socket: 0, remote: try SocketAddress(ipAddress: "127.0.0.1", port: 1))
+        let people = try (0...1).map { try join(room, as: $0, on: $0 == 0 ? path : nil, turn: turn) }
+        defer { people.forEach(room.remove) }
+        let inlet = room.feed(.microphone, of: people[1].user).layers[0]
+        inlet.ssrc = 1
+        for sequence: UInt16 in [1, 2, 4] { speak(people[1], sequence) }
+        #expect(inlet.requests(at: 0) == [.missing(ssrc: 1, sequences: [3])])
+        speak(people[1], 3)
+        #expect(turn.packets.count == 3 && inlet.requests(at: 200_000).isEmpty)
+        let report = inlet.reception.report(on: 1)
+        #expect(report?.fractionLost == 64 && inlet.reception.unmendedLoss == 0)
+    }
+
     @Test func aSwitchLeavesNoGapAndUsesNoNumberTwice() {
         var numbers = Renumbering(clockRate: 90_000)
         numbers.follow(500, timestamp: 0, at: 0)
@@ -164,21 +191,7 @@ import Testing
     @Test func aFullRoomHearsItsLoudestVoicesAndAFloodIsCutOff() throws {
         let (turn, room) = (MediaTurn(start: .now()), Room(Snowflake(1)))
         let path = Path(socket: 0, remote: try SocketAddress(ipAddress: "127.0.0.1", port: 1))
-        let people = try (0...20).map { (number: UInt32) in
-            let one = Participant(Snowflake(UInt64(number)), in: room, ssrc: number, grant: MediaGrant(), turn: turn) {
-                _ in
-            }
-            room.add(one)
-            one.bot = try BotPeer(one, mode: .aes, path: number == 0 ? path : nil)
-            return one
-        }
-        func speak(_ one: Participant, _ sequence: UInt16) {
-            var packet = ByteBuffer()
-            RTPHeader(payloadType: 120, sequence: sequence, timestamp: 0, ssrc: one.ssrc).write(to: &packet)
-            packet.writeString("sound")
-            room.feed(.microphone, of: one.user).layers[0].takeSound(
-                RTPPacket(packet)!, isRedundant: false, level: UInt8(4 * one.ssrc))
-        }
+        let people = try (0...20).map { try join(room, as: $0, on: $0 == 0 ? path : nil, turn: turn) }
         for sequence: UInt16 in 1...3 {
             turn.packets = []
             for one in people.dropFirst() { speak(one, sequence) }
@@ -190,5 +203,22 @@ import Testing
         #expect(turn.packets.count < 500 && turn.signals.count == 1)
         people.forEach(room.remove)
         #expect(room.feeds.isEmpty && room.bots.isEmpty)
+    }
+
+    /// A bot, which hears only if it has a path.
+    private func join(_ room: Room, as number: UInt32, on path: Path?, turn: MediaTurn) throws -> Participant {
+        let user = Snowflake(UInt64(number))
+        let one = Participant(user, in: room, ssrc: number, grant: MediaGrant(), turn: turn) { _ in }
+        room.add(one)
+        one.bot = try BotPeer(one, mode: .aes, path: path)
+        return one
+    }
+
+    private func speak(_ one: Participant, _ sequence: UInt16) {
+        var packet = ByteBuffer()
+        RTPHeader(payloadType: 120, sequence: sequence, timestamp: 0, ssrc: one.ssrc).write(to: &packet)
+        packet.writeString("sound")
+        one.room.feed(.microphone, of: one.user).layers[0].takeSound(
+            RTPPacket(packet)!, isRedundant: false, level: UInt8(4 * one.ssrc))
     }
 }

@@ -92,7 +92,7 @@ def candidate(person, side):
 
 @pytest.mark.parametrize(("sender", "receiver", "sound"), [
     ("chromium", "chromium", "speech"), ("chromium", "chromium", "music"), ("chromium", "firefox", "speech"),
-    ("chromium", "firefox", "music"), ("firefox", "chromium", "speech")])
+    ("chromium", "firefox", "music"), ("firefox", "chromium", "speech"), ("firefox", "chromium", "music")])
 def test_sound_and_picture_are_whole_under_loss_and_delay(call, line, sender, receiver, sound):
     line.loss, line.delay = 0.05, 0.05
     ada, ben = call(line.keys, browsers=(sender, receiver), sound=sound)
@@ -118,12 +118,33 @@ def test_sound_and_picture_are_whole_under_loss_and_delay(call, line, sender, re
     print(f"{sender} to {receiver}, {sound}: {concealed / samples:.2%} of the sound concealed; of {sent} frames, {decoded / sent:.1%} decoded "
           f"and {shown / sent:.1%} shown; load {os.getloadavg()[0]:.1f}")
     # Without repair, the two lines would take a tenth of the sound, and nearly every frame.
-    assert concealed / samples < 0.03 and decoded > 0.85 * sent
+    assert concealed / samples < 0.01 and decoded > 0.85 * sent
     ben.until(lambda: ben.page.evaluate("""() => document.querySelector("[aria-label*='packet loss']") !== null"""), True)
     line.loss = 1
     ben.page.wait_for_timeout(1500)
     line.loss = 0.05
     grows(ben, "video", "framesDecoded", 40)
+
+
+def test_sound_is_whole_under_loss_and_delay_without_a_picture(node, come, line):
+    """A picture's long buffer also holds its sound back. Without one, the sound's own buffer has to wait for the repairs."""
+    line.loss, line.delay = 0.05, 0.05
+    started = node(line.keys)
+    both = {browser: come(name, started, browser) for name, browser in [("ada", "chromium"), ("ben", "firefox")]}
+    gather(*both.values(), sound="speech")
+    for one in both.values():
+        join(one)
+
+    def counts_after(seconds):
+        grows(both["chromium"], "audio", "totalSamplesReceived", seconds * 48_000)
+        return [[total(one, "audio", name) for name in ("concealedSamples", "totalSamplesReceived", "jitterBufferDelay")] for one in both.values()]
+
+    shares = []
+    for browser, before, after in zip(both, counts_after(12), counts_after(30)):
+        concealed, samples, delay = (now - then for now, then in zip(after, before))
+        print(f"to {browser}: {concealed / samples:.2%} of the sound concealed, buffered for {1000 * delay / samples:.0f} ms; load {os.getloadavg()[0]:.1f}")
+        shares.append(concealed / samples)
+    assert max(shares) < 0.01
 
 
 def gets_the_whole_large_layer(person):

@@ -9,7 +9,11 @@ struct Reception {
     /// A longer run of losses is cheaper to mend by a key frame.
     private static let gapLimit = 128
     private static let askLimit = 6
+    /// Sound is too late after 15 packets, which are 300 ms. More gaps than three mean a full line, which retransmissions would keep full.
+    private static let soundLimit = (age: 15, gaps: 3)
 
+    /// The share of packets that did not come at first, smoothed.
+    private(set) var loss = 0.0
     /// The share of packets that no repair brought, smoothed.
     private(set) var unmendedLoss = 0.0
     private let clockRate: Int
@@ -62,10 +66,25 @@ struct Reception {
         return numbers
     }
 
+    /// As `missing`, for sound.
+    mutating func missingSound(at now: Microseconds, roundTrip: Microseconds) -> [UInt16] {
+        guard !gaps.isEmpty, let highest else { return [] }
+        gaps.removeAll { $0.sequence < highest - Self.soundLimit.age }
+        return gaps.count > Self.soundLimit.gaps ? [] : missing(at: now, roundTrip: roundTrip)
+    }
+
+    func hasAsked(for number: UInt16) -> Bool {
+        gaps.contains { $0.asked > 0 && UInt16(truncatingIfNeeded: $0.sequence) == number }
+    }
+
+    /// Whatever is missing now is neither asked for nor taken.
+    mutating func forgetGaps() { gaps = [] }
+
     /// Ends a period. Nil if nothing came in it.
     mutating func report(on ssrc: UInt32) -> ReportBlock? {
         guard let highest, expected > 0 else { return nil }
         defer { (expected, received, repaired) = (0, 0, 0) }
+        loss += (Double(max(0, expected - received)) / Double(expected) - loss) / 2
         unmendedLoss += (Double(max(0, expected - received - repaired)) / Double(expected) - unmendedLoss) / 2
         totalLost += expected - received
         return ReportBlock(

@@ -50,11 +50,11 @@ final class Uplink {
         let isRepair = header.payloadType == route.format.repairType
         if route.inlet.feed.track.source.isVideo {
             route.inlet.takeVideo(packet, isRepair: isRepair)
-            connection.send(route.inlet.requests(at: now))
         } else {
             route.inlet.takeSound(
                 packet, isRedundant: isRepair, level: packet.value(ofExtension: route.levelID)?.peekInteger())
         }
+        connection.send(route.inlet.requests(at: now))
     }
 
     func takeSenderReport(of ssrc: UInt32, time: UInt64, timestamp: UInt32) {

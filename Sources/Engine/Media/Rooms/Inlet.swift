@@ -58,7 +58,8 @@ final class Inlet {
         }
         let loudness = 127 - Int((level ?? 25) & 0x7F)
         if loudness > fadedPeak(at: now) { peak = (loudness, now) }
-        (newest, hasRedundancy) = ((header.timestamp, now), isRedundant)
+        if !reception.hasAsked(for: header.sequence) { newest = (header.timestamp, now) }
+        hasRedundancy = isRedundant
         guard isRedundant else {
             return take(AudioFrame(timestamp: header.timestamp, sound: packet.payload), header, age: 0, level: level)
         }
@@ -69,18 +70,24 @@ final class Inlet {
     }
 
     private func take(_ frame: AudioFrame, _ header: RTPHeader, age: UInt16, level: UInt8?) {
+        let number = header.sequence &- age
+        let isRetransmission = reception.hasAsked(for: number)
         guard
             let sequence = reception.take(
-                header.sequence &- age, timestamp: frame.timestamp, isRepair: age > 0, at: sender.turn.now)
+                number, timestamp: frame.timestamp, isRepair: age > 0 || isRetransmission, at: sender.turn.now)
         else { return }
         guard isAllowed, !isDrowned else {
-            withheld += 1
+            if !isRetransmission { withheld += 1 }
+            // An older frame would now get another one's number.
+            reception.forgetGaps()
             return
         }
         for outlet in feed.outlets {
             outlet.send(
                 frame, after: earlier, sequence: sequence - withheld, marker: header.marker && age == 0, from: self)
         }
+        // Bots record packets in the order of their arrival.
+        guard !isRetransmission else { return }
         if feed.track.source == .microphone, !sender.room.bots.isEmpty {
             tellBots(gate.take(frame, sequence: sequence - withheld, level: level, at: sender.turn.now))
         }
@@ -133,10 +140,14 @@ final class Inlet {
 
     // MARK: Feedback
 
-    /// The requests for a video's sender. However many receivers want a key frame, it is asked twice a second at most.
+    /// The requests for the sender. However many receivers want a key frame, it is asked twice a second at most.
     func requests(at now: Microseconds) -> [RTCPPacket] {
-        guard let ssrc, feed.track.source.isVideo else { return [] }
-        let missing = reception.missing(at: now, roundTrip: sender.line.roundTrip ?? 100_000)
+        guard let ssrc else { return [] }
+        let roundTrip = sender.line.roundTrip ?? 100_000
+        // Browsers do not offer NACK for sound, but they answer it.
+        let missing =
+            feed.track.source.isVideo
+            ? reception.missing(at: now, roundTrip: roundTrip) : reception.missingSound(at: now, roundTrip: roundTrip)
         var requests: [RTCPPacket] = missing.isEmpty ? [] : [.missing(ssrc: ssrc, sequences: missing)]
         if wantsKeyFrame, now >= nextKeyFrameRequest {
             (wantsKeyFrame, nextKeyFrameRequest) = (false, now + 500_000)
@@ -156,8 +167,8 @@ final class Inlet {
         let loss = Double(block.fractionLost) / 256
         sender.line.note(upwardLoss: loss)
         sender.turn.metrics.upwardLoss.record(loss)
-        if feed.track.source == .microphone, !hasRedundancy, reception.unmendedLoss > 0.01 {
-            // Without RED, only Opus's own error correction helps. Opus adds it to every kind of sound only above 8% loss.
+        if feed.track.source == .microphone, !hasRedundancy, reception.loss > 0.01 {
+            // Without RED, only Opus's own error correction needs no round trip. Opus adds it to every kind of sound only above 8% loss.
             block.fractionLost = max(block.fractionLost, 26)
         }
         return .receiverReport(block)

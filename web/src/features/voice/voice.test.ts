@@ -136,6 +136,11 @@ test("the buffer grows with losses and the round trip, and returns when they end
   );
 });
 
+test("lost sound is waited for as long as a round trip needs, up to a limit", () => {
+  const target = (roundTripMs: number) => new JitterTarget("audio").update({ received: 100, lost: 5 }, roundTripMs, 0);
+  assert.deepEqual([10, 50, 100, 900].map(target), [100, 150, 200, 200]);
+});
+
 test("the gate keeps noise out, and lets a word through from its beginning", () => {
   const gate = new NoiseGate(48_000);
   const pass = (amplitude: number, seconds: number) => {
