@@ -51,10 +51,7 @@ package struct NodeDatabase: Sendable {
                     try await ServerCheck(control).requireDurability()
                     if let risk = try? await ServerCheck(control).failoverRisk(url: url) { logger.warning("\(risk)") }
                     if !losesSecrets { try await sealing.check(known, isAnew: isAnew) }
-                    let applied = try await Migrator().migrate(control, logger: logger)
-                    if !applied.isEmpty {
-                        logger.notice("schema brought up to date", metadata: ["migrations": "\(applied)"])
-                    }
+                    try await migrate(url, logger: logger)
                 }
                 let check = MembershipCheck(
                     configuration: configuration, address: address, file: file, store: ClusterStore(control),
@@ -95,6 +92,18 @@ package struct NodeDatabase: Sendable {
         } catch {
             throw CommandFailure(error)
         }
+    }
+
+    /// Uses a connection of its own, because a Postgres backend keeps the memory that migrations made it take.
+    private static func migrate(_ url: String, logger: Logger) async throws {
+        let database = try await connect(url, logger: logger)
+        let applied: [Int]
+        do { applied = try await Migrator().migrate(database, logger: logger) } catch {
+            await database.close()
+            throw error
+        }
+        await database.close()
+        if !applied.isEmpty { logger.notice("schema brought up to date", metadata: ["migrations": "\(applied)"]) }
     }
 
     private static func requiringOwnership(_ work: () async throws -> Void) async throws(CommandFailure) {
