@@ -67,7 +67,7 @@ def test_bans_time_outs_and_kicks_hold(target, discord):
     for user in troll, left:
         discord.add_message(talk, user, "hello")
     move(owner, discord)
-    for user, words in (troll, "banned"), (discord.user("stranger"), "not in the guild"):
+    for user, words in (troll, "banned"), (discord.user("stranger"), "not in the community"):
         assert words in visitor.request("POST", f"{place}/proof", {"access_token": discord.sign_in(user)}).text
 
     # Who had left needs an invite, and the link stays good.
