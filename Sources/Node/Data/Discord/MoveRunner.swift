@@ -77,8 +77,10 @@ package struct MoveRunner: Sendable {
         let report = MoveReport(isSilent: true)
         var progress = DiscordMove.Progress(messages: move.progress["messages"]?.intValue ?? 0)
         func store(_ state: Moves.State, error: String? = nil) async throws {
-            try await moves.report(
+            let isWanted = try await moves.report(
                 progress.json(report, earlier: move.progress.elements("problems"), error: error), as: state, of: work)
+            // `run` notices a stop only after a second, in which a move could finish.
+            if state == .running, !isWanted { throw CancellationError() }
         }
         do {
             guard let owner = try await Users(database).find(move.user), !owner.isDeleted else {

@@ -75,12 +75,13 @@ package struct Moves: Sendable {
         try await database.run(Statement(Queries.cancel, [.id(guild), .id(user)])).affectedCount > 0
     }
 
-    /// Does nothing if the move has been cancelled or started again.
-    package func report(_ progress: JSON, as state: State, of work: Work) async throws(StoreError) {
+    /// Does nothing, and returns false, if the move has been cancelled or started again.
+    package func report(_ progress: JSON, as state: State, of work: Work) async throws(StoreError) -> Bool {
         try await database.run(
             Statement(
                 Queries.report,
-                [.id(work.guild), .int(work.revision), .text(state.rawValue), .json(progress.encoded())]))
+                [.id(work.guild), .int(work.revision), .text(state.rawValue), .json(progress.encoded())])
+        ).affectedCount > 0
     }
 
     package func delete(_ work: Work) async throws(StoreError) {
