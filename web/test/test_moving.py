@@ -132,6 +132,7 @@ def test_problems_a_cancelled_move_and_a_second_run(club, node, ada, people):
     press(page, "Start the move")
     page.get_by_role("button", name="Go to community").wait_for()
     expect(page.get_by_role("region", name="Problems")).to_contain_text("Server Members")
+    expect(page.get_by_role("dialog")).to_contain_text("1 message")
     look(ada, "move-result")
     press(page, "Go to community")
 
@@ -235,6 +236,17 @@ def test_each_step_of_the_review_starts_at_its_first_choice(node, ada, tmp_path)
         expect(page.get_by_role("combobox", name=name)).to_be_focused()
         page.get_by_role("button", name="Save and continue").press("Enter")
     expect(page.get_by_role("dialog").get_by_role("button", name="Invite people")).to_be_focused()
+
+
+def test_the_communitys_invite_names_no_private_channel(ada):
+    guild = ada.call("POST", "/guilds", {"name": "Club"})["id"]
+    first = ada.call("GET", f"/guilds/{guild}/channels")[0]["id"]
+    ada.call("PUT", f"/channels/{first}/permissions/{guild}", {"type": 0, "allow": "0", "deny": "1024"})
+    lobby = ada.call("POST", f"/guilds/{guild}/channels", {"name": "lobby", "type": 0})["id"]
+    page = ada.go(f"/channels/{guild}/{lobby}")
+    press(page, "Community menu")
+    page.get_by_role("menuitem", name="Invite people").click()
+    ada.until(lambda: {one["channel"]["name"] for one in ada.call("GET", f"/guilds/{guild}/invites")}, {"lobby"})
 
 
 def test_a_template_of_discord(club, ada):

@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from "react";
 import { inviteLinkStrings } from "strings/inviteLink";
 import { errorMessage } from "../../core/i18n/error-messages";
+import { isPrivate } from "../../core/model/overwrites";
 import type { Id, Invite } from "../../core/model/types";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
@@ -82,9 +83,10 @@ export function InviteLink({ guild, channel, validity = defaultValidity, onCreat
   );
 }
 
-/** Where newcomers arrive: the channel that greets them, else the first one. */
+/** Where newcomers arrive: the channel that greets them, else the first one. An invite shows its channel's name to anybody. */
 function channelToJoin(guild: Id): Id | undefined {
   const list = client.store.channelsOf(guild).filter(({ type }) => type === 0 || type === 5);
   const greeting = client.store.guilds.peek(guild)?.system_channel_id;
-  return (list.find(({ id }) => id === greeting) ?? list[0])?.id;
+  const open = list.filter((one) => !isPrivate(one.permission_overwrites ?? [], guild));
+  return (open.find(({ id }) => id === greeting) ?? open[0] ?? list[0])?.id;
 }
