@@ -74,6 +74,15 @@ def test_any_user_starts_it_also_after_a_kill_and_on_a_group_writable_volume(pod
     assert podman.inspect("flux")["State"]["ExitCode"] == 0
 
 
+def test_the_documented_command_trusts_a_proxy_on_the_machine(podman):
+    command = re.search(r"^    podman (run -d .*? flux)$", (ROOT / "docs/operating/containers.md").read_text(), re.M | re.S)[1]
+    podman(*command.replace("\\\n", "").split())
+    url = "http://127.0.0.1:8080"
+    wait_until_ready(url)
+    for headers, address in ({}, "10.88.0.1"), ({"X-Forwarded-For": "203.0.113.7"}, "203.0.113.7"):
+        assert httpx.get(f"{url}/proxyz", headers=headers, trust_env=False).json()["client"] == address
+
+
 def test_compose_gives_https_and_a_backup_that_restores(podman, tmp_path, monkeypatch):
     # A container cannot reach 127.0.0.1, so it finds Pebble at another address of the loopback.
     run("ip", "address", "add", "10.77.0.1/32", "dev", "lo")
