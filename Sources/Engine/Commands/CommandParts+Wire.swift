@@ -66,8 +66,8 @@ extension Attachment: WireCodable {
         writer.optional(height)
         writer.optional(description)
         // A node of the first version would take it for the next file.
-        if writer.version >= WireVersion(rawValue: 2) { writer.optional(placeholder) }
-        guard writer.version >= WireVersion(rawValue: 7) else { return }
+        if writer.version >= .v2 { writer.optional(placeholder) }
+        guard writer.version >= .v7 else { return }
         writer.optional(title)
         writer.signed(flags)
     }
@@ -77,8 +77,8 @@ extension Attachment: WireCodable {
             id: try reader.value(), filename: try reader.string(), size: try reader.signed(),
             contentType: try reader.optional(), width: try reader.optional(), height: try reader.optional(),
             description: try reader.optional())
-        if reader.version >= WireVersion(rawValue: 2) { placeholder = try reader.optional() }
-        guard reader.version >= WireVersion(rawValue: 7) else { return }
+        if reader.version >= .v2 { placeholder = try reader.optional() }
+        guard reader.version >= .v7 else { return }
         title = try reader.optional()
         flags = try reader.signed()
     }

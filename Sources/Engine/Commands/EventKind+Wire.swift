@@ -4,12 +4,13 @@ import FluxCore
 extension EventKind {
     /// The first wire version that knows this kind.
     package var since: WireVersion {
-        if rawValue > Self.guildJoinRequestDelete.rawValue { return WireVersion(rawValue: 9) }
-        if rawValue > Self.memberListUpdate.rawValue { return WireVersion(rawValue: 8) }
-        if rawValue > Self.guildStickersUpdate.rawValue { return WireVersion(rawValue: 7) }
-        if rawValue > Self.stageInstanceDelete.rawValue { return WireVersion(rawValue: 6) }
-        if rawValue >= Self.voiceRefusal.rawValue { return WireVersion(rawValue: 4) }
-        return rawValue >= Self.threadCreate.rawValue ? WireVersion(rawValue: 3) : .oldest
+        if rawValue > Self.channelHistoryUpdate.rawValue { return .v10 }
+        if rawValue > Self.guildJoinRequestDelete.rawValue { return .v9 }
+        if rawValue > Self.memberListUpdate.rawValue { return .v8 }
+        if rawValue > Self.guildStickersUpdate.rawValue { return .v7 }
+        if rawValue > Self.stageInstanceDelete.rawValue { return .v6 }
+        if rawValue >= Self.voiceRefusal.rawValue { return .v4 }
+        return rawValue >= Self.threadCreate.rawValue ? .v3 : .oldest
     }
 }
 

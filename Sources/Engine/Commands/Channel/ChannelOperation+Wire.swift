@@ -32,7 +32,7 @@ extension ChannelOperation.Page: WireCodable {
 extension WireWriter {
     /// Writes the number of an operation that older nodes do not know.
     fileprivate mutating func numberOfVersion3(_ number: UInt8) {
-        require(WireVersion(rawValue: 3))
+        require(.v3)
         byte(number)
     }
 }
@@ -47,7 +47,7 @@ extension ChannelOperation: WireCodable {
             writer.byte(2)
             writer.list(attachments)
         case .sendScheduled(let id, let revision, let attachments):
-            writer.require(WireVersion(rawValue: 8))
+            writer.require(.v8)
             writer.byte(35)
             writer.value(id)
             writer.signed(revision)
@@ -136,7 +136,7 @@ extension ChannelOperation: WireCodable {
             writer.value(id)
             writer.optional(file)
         case .expungeMany(let ids):
-            writer.require(WireVersion(rawValue: 4))
+            writer.require(.v4)
             writer.byte(22)
             writer.list(ids)
         case .expire(let ids):
@@ -144,7 +144,7 @@ extension ChannelOperation: WireCodable {
             writer.byte(23)
             writer.list(ids)
         case .showPreviews(let id, let editedAt, let links):
-            writer.require(WireVersion(rawValue: 6))
+            writer.require(.v6)
             writer.byte(30)
             writer.value(id)
             writer.optional(editedAt)

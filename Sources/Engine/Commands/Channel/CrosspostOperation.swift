@@ -3,7 +3,7 @@ import FluxCore
 
 /// Publishing a message of an announcement channel, and bringing it to a channel that follows.
 public enum CrosspostOperation: Sendable, Equatable {
-    package static let since = WireVersion(rawValue: 8)
+    package static let since = WireVersion.v8
 
     case publish(MessageID)
     /// Makes, changes or empties this channel's copy, as the stored source requires. It may be repeated at any time. The server acts.

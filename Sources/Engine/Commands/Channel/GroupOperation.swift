@@ -12,7 +12,7 @@ public enum GroupOperation: Sendable, Equatable {
 
 extension GroupOperation: WireCodable {
     public func encode(to writer: inout WireWriter) {
-        writer.require(WireVersion(rawValue: 3))
+        writer.require(.v3)
         switch self {
         case .edit: writer.byte(1)
         case .add(let id):

@@ -5,42 +5,85 @@ extension GuildOperation: WireCodable {
     /// The numbers of the operations between nodes; they never change their meaning.
     private enum Number: UInt8 {
         case create = 1
-        case get, summary, update, delete, leave
-        case listChannels, channel, createChannel, reorderChannels, updateChannel, deleteChannel
-        case setOverwrite, deleteOverwrite
-        case member, listMembers, searchMembers, updateMember, updateOwnMember, addRole, removeRole, kick
-        case listBans, getBan, ban, unban
-        case listRoles, createRole, updateRole, reorderRoles, deleteRole
-        case createInvite, invite, acceptInvite, deleteInvite, listInvites
-        case addBot
+        case get = 2
+        case summary = 3
+        case update = 4
+        case delete = 5
+        case leave = 6
+        case listChannels = 7
+        case channel = 8
+        case createChannel = 9
+        case reorderChannels = 10
+        case updateChannel = 11
+        case deleteChannel = 12
+        case setOverwrite = 13
+        case deleteOverwrite = 14
+        case member = 15
+        case listMembers = 16
+        case searchMembers = 17
+        case updateMember = 18
+        case updateOwnMember = 19
+        case addRole = 20
+        case removeRole = 21
+        case kick = 22
+        case listBans = 23
+        case getBan = 24
+        case ban = 25
+        case unban = 26
+        case listRoles = 27
+        case createRole = 28
+        case updateRole = 29
+        case reorderRoles = 30
+        case deleteRole = 31
+        case createInvite = 32
+        case invite = 33
+        case acceptInvite = 34
+        case deleteInvite = 35
+        case listInvites = 36
+        case addBot = 37
         // Since version 2.
-        case listEmojis, emoji, createEmoji, updateEmoji, deleteEmoji
+        case listEmojis = 38
+        case emoji = 39
+        case createEmoji = 40
+        case updateEmoji = 41
+        case deleteEmoji = 42
         // Since version 3.
-        case access, record, publish, thread, safety
-        case voice
+        case access = 43
+        case record = 44
+        case publish = 45
+        case thread = 46
+        case safety = 47
+        case voice = 48
         // Since version 5.
-        case integration
+        case integration = 49
         // Since version 6.
-        case sticker
+        case sticker = 50
         // Since version 7.
-        case addMember
-        case role, roleMemberCounts, bulkBan, countPrune, prune, preview, setIncidentActions
-        case listIntegrations, deleteIntegration
+        case addMember = 51
+        case role = 52
+        case roleMemberCounts = 53
+        case bulkBan = 54
+        case countPrune = 55
+        case prune = 56
+        case preview = 57
+        case setIncidentActions = 58
+        case listIntegrations = 59
+        case deleteIntegration = 60
         // Since version 8.
-        case scheduledEvent
-        case newMembers
-        case setPublished
+        case scheduledEvent = 61
+        case newMembers = 62
+        case setPublished = 63
         // Since version 9.
-        case sound
-        case imports
-        case setRetention
+        case sound = 64
+        case imports = 65
+        case setRetention = 66
     }
 
     public func encode(to writer: inout WireWriter) {
         writer.byte(number.rawValue)
-        if number.rawValue >= Number.listEmojis.rawValue { writer.require(WireVersion(rawValue: 2)) }
-        if number.rawValue >= Number.access.rawValue { writer.require(WireVersion(rawValue: 3)) }
-        if number.rawValue >= Number.role.rawValue { writer.require(WireVersion(rawValue: 7)) }
+        if number.rawValue >= Number.listEmojis.rawValue { writer.require(.v2) }
+        if number.rawValue >= Number.access.rawValue { writer.require(.v3) }
+        if number.rawValue >= Number.role.rawValue { writer.require(.v7) }
         switch self {
         case .create, .update, .delete, .leave, .listChannels, .createChannel, .reorderChannels, .updateOwnMember,
             .listRoles, .createRole, .reorderRoles, .listEmojis, .record, .roleMemberCounts, .bulkBan, .countPrune,
@@ -59,7 +102,7 @@ extension GuildOperation: WireCodable {
             writer.require(.retention)
             writer.optional(id)
         case .setPublished(let id, let isPublished):
-            writer.require(WireVersion(rawValue: 8))
+            writer.require(.v8)
             writer.value(id)
             writer.bool(isPublished)
         case .setOverwrite(let id, let target), .deleteOverwrite(let id, let target):
@@ -125,7 +168,7 @@ extension GuildOperation: WireCodable {
             writer.byte(operation.rawValue)
             writer.optional(id)
         case .addMember(let id):
-            writer.require(WireVersion(rawValue: 7))
+            writer.require(.v7)
             writer.value(id)
         case .access(let scope):
             writer.value(scope)

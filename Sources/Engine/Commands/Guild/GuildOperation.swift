@@ -141,15 +141,15 @@ extension GuildOperation: CommandOperation {
     package var versionOfCluster: WireVersion? {
         switch self {
         case .thread(.start, _, _), .safety(.createRule, _), .safety(.updateSettings, _), .safety(.beginLockdown, _):
-            WireVersion(rawValue: 3)
+            .v3
         case .scheduledEvent(.create, _, _): ScheduledEventOperation.since
-        case .setPublished(_, true): WireVersion(rawValue: 8)
+        case .setPublished(_, true): .v8
         case .setRetention: .retention
         case .imports(.add, _): ImportOperation.since
         case .sticker(.create): StickerOperation.since
         case .sound(.create, _): SoundOperation.since
         case .integration(.follow): CrosspostOperation.since
-        case .setIncidentActions, .countPrune, .prune, .bulkBan: WireVersion(rawValue: 7)
+        case .setIncidentActions, .countPrune, .prune, .bulkBan: .v7
         default: nil
         }
     }

@@ -6,13 +6,13 @@ public enum ImportOperation: UInt8, Sendable, CaseIterable {
     /// Body: `GuildAdditions`. The server acts. Reply: `skipped`, the ids that a limit has kept out.
     case add = 1
     /// An administrator gives a member an author's rights. Body: `AuthorRights`. Reply: those that the member has gained.
-    case grant
+    case grant = 2
     /// As `grant`, for a caller whose proof the edge has checked. They join if the author was a member.
-    case grantProven
+    case grantProven = 3
     /// An administrator takes back what a claim gave. Body: the reply of its grant.
-    case revoke
+    case revoke = 4
 
-    package static let since = WireVersion(rawValue: 9)
+    package static let since = WireVersion.v9
 }
 
 extension APIError {

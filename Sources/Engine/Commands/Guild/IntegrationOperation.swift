@@ -18,7 +18,7 @@ public enum IntegrationOperation: Sendable, Equatable {
 
 extension IntegrationOperation: WireCodable {
     public func encode(to writer: inout WireWriter) {
-        writer.require(WireVersion(rawValue: 5))
+        writer.require(.v5)
         switch self {
         case .createWebhook(let channelID, let token, let origin, let application):
             writer.byte(application == nil ? 1 : 5)
@@ -26,7 +26,7 @@ extension IntegrationOperation: WireCodable {
             writer.string(token)
             writer.string(origin)
             if let application {
-                writer.require(WireVersion(rawValue: 7))
+                writer.require(.v7)
                 writer.value(application)
             }
         case .updateWebhook(let id, let origin):

@@ -5,18 +5,20 @@ import FluxCore
 public enum NewMemberOperation: UInt8, Sendable, CaseIterable {
     /// Body: `invite_code`, with which a stranger may read the form.
     case screening = 1
-    case updateScreening
+    case updateScreening = 2
     /// A pending member accepts the rules, or an applicant sends the form. Body: `version`, `form_fields`.
-    case submitRequest
-    case withdrawRequest
+    case submitRequest = 3
+    case withdrawRequest = 4
     /// Body: `action`, `rejection_reason`.
-    case reviewRequest
-    case onboarding, updateOnboarding
+    case reviewRequest = 5
+    case onboarding = 6
+    case updateOnboarding = 7
     /// Body: `onboarding_responses`.
-    case answerOnboarding
-    case welcomeScreen, updateWelcomeScreen
+    case answerOnboarding = 8
+    case welcomeScreen = 9
+    case updateWelcomeScreen = 10
 
-    package static let since = WireVersion(rawValue: 8)
+    package static let since = WireVersion.v8
 
     package var isRead: Bool { self == .screening || self == .onboarding || self == .welcomeScreen }
 }

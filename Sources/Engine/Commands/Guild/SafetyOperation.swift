@@ -3,13 +3,17 @@ import FluxCore
 /// An operation on a guild's moderation rules or safety settings. The raw value is its number between nodes.
 public enum SafetyOperation: UInt8, Sendable, CaseIterable {
     case listRules = 1
-    case rule, createRule, updateRule, deleteRule
-    case settings, updateSettings
+    case rule = 2
+    case createRule = 3
+    case updateRule = 4
+    case deleteRule = 5
+    case settings = 6
+    case updateSettings = 7
     /// Body: `joined_within_minutes`.
-    case beginLockdown
-    case endLockdown
+    case beginLockdown = 8
+    case endLockdown = 9
     /// From a channel: a rule matched the caller's message. Body: the fields of AUTO_MODERATION_ACTION_EXECUTION, without `action`.
-    case enforce
+    case enforce = 10
 
     package var isRead: Bool { self == .listRules || self == .rule || self == .settings }
 }

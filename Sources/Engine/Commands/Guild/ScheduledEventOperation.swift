@@ -6,27 +6,27 @@ public enum ScheduledEventOperation: UInt8, Sendable, CaseIterable {
     /// Body: `with_user_count`.
     case list = 1
     /// Body: `with_user_count`.
-    case get
+    case get = 2
     /// Body: the event.
-    case create
+    case create = 3
     /// Body: the partial event.
-    case update
-    case delete
+    case update = 4
+    case delete = 5
     /// Body: the exception. Without an id it makes one.
-    case setException
-    case deleteException
-    case addInterest
-    case removeInterest
+    case setException = 6
+    case deleteException = 7
+    case addInterest = 8
+    case removeInterest = 9
     /// Of an event or an exception. Body: `limit`, `before`, `after`, `with_member`.
-    case users
+    case users = 10
     /// Body: a list of exceptions' ids.
-    case countUsers
+    case countUsers = 11
     /// One event or all, finished ones too. Body: `interested`. Reply: a list of `CalendarFile.Entry`.
-    case calendar
+    case calendar = 12
     /// Does what is due. No permission is checked. Body: `now`, by Postgres's clock.
-    case advance
+    case advance = 13
 
-    static let since = WireVersion(rawValue: 8)
+    static let since = WireVersion.v8
 
     var isRead: Bool { [.list, .get, .users, .countUsers, .calendar].contains(self) }
 }

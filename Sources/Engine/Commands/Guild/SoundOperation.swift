@@ -5,15 +5,16 @@ public enum SoundOperation: UInt8, Sendable, CaseIterable {
     /// Of the guild.
     case list = 1
     /// Of a sound.
-    case get
+    case get = 2
     /// Of a sound. Body: `name`, `volume`, `emoji_id`, `emoji_name`. For a new one, the edge has drawn the id and stored the file.
-    case create, update
+    case create = 3
+    case update = 4
     /// Of a sound.
-    case delete
+    case delete = 5
     /// Of a voice channel. Body: `sound_id`, or in `external` the sound of another guild as the edge has read it for the caller.
-    case play
+    case play = 6
 
-    static let since = WireVersion(rawValue: 9)
+    static let since = WireVersion.v9
 
     var isRead: Bool { self == .list || self == .get || self == .play }
 }

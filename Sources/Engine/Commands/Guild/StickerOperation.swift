@@ -11,7 +11,7 @@ public enum StickerOperation: Sendable, Equatable {
     case update(Snowflake)
     case delete(Snowflake)
 
-    static let since = WireVersion(rawValue: 6)
+    static let since = WireVersion.v6
 
     var isRead: Bool {
         switch self {

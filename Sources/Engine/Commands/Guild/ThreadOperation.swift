@@ -7,27 +7,30 @@ public enum ThreadOperation: UInt8, Sendable, CaseIterable {
     /// In a channel. The target, if any, is the starting message, which the edge has found there. Body: the thread.
     case start = 1
     /// The target is a user.
-    case addMember, removeMember
+    case addMember = 2
+    case removeMember = 3
     /// The target is a user. Body: `with_member`.
-    case member
+    case member = 4
     /// The target is the user after whom the page begins. Body: `with_member`, `limit`.
-    case listMembers
+    case listMembers = 5
     /// In the guild.
-    case listActive
+    case listActive = 6
     /// Archived threads of a channel. Body: `before`, `limit`.
-    case listPublic, listPrivate, listJoined
+    case listPublic = 7
+    case listPrivate = 8
+    case listJoined = 9
     /// From the thread, which has checked the sender: a message is waiting.
-    case reopen
+    case reopen = 10
     /// From the thread: the caller has written. Body: the ids of the mentioned users.
-    case gather
+    case gather = 11
     /// In the guild, from its timer.
-    case archiveIdle
+    case archiveIdle = 12
     /// In a post. The target is the reply, which the edge has found there; without one the mark is removed.
-    case setAnswer
+    case setAnswer = 13
     /// In a post: the target has been deleted, and so cannot be the answer.
-    case forgetAnswer
+    case forgetAnswer = 14
     /// From retention, which has found it empty. Answered with a `DeletedCount`.
-    case expire
+    case expire = 15
 
     var since: WireVersion {
         switch self {
@@ -44,11 +47,6 @@ public enum ThreadOperation: UInt8, Sendable, CaseIterable {
             false
         }
     }
-}
-
-extension WireVersion {
-    package static let forums = WireVersion(rawValue: 8)
-    static let retention = WireVersion(rawValue: 9)
 }
 
 extension APIError {

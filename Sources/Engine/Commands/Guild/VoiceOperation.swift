@@ -5,19 +5,17 @@ public enum VoiceOperation: UInt8, Sendable, CaseIterable {
     /// Of a user.
     case state = 1
     /// Of a user. Body: `channel_id`, `suppress`, `request_to_speak_timestamp`.
-    case updateState
+    case updateState = 2
     /// Of a channel. Body: `topic`.
-    case stage, openStage, updateStage, closeStage
+    case stage = 3
+    case openStage = 4
+    case updateStage = 5
+    case closeStage = 6
     /// Of the guild: the `channels` of CHANNEL_INFO.
-    case channelInfo
+    case channelInfo = 7
 
     package var isRead: Bool { self == .state || self == .stage || self == .channelInfo }
 
     /// The first wire version that knows it.
-    var since: WireVersion { self == .channelInfo ? WireVersion(rawValue: 7) : .voice }
-}
-
-extension WireVersion {
-    /// The first version with voice.
-    package static let voice = WireVersion(rawValue: 4)
+    var since: WireVersion { self == .channelInfo ? .v7 : .voice }
 }

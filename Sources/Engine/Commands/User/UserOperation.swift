@@ -63,7 +63,7 @@ public enum UserOperation: Sendable, Equatable {
 public typealias UserCommand = Command<UserOperation>
 
 extension UserOperation: CommandOperation {
-    public static let reasonSince = WireVersion(rawValue: 2)
+    public static let reasonSince = WireVersion.v2
 
     /// The key is stored with the change (`PerformedCommand`), and a repeat gets the answer of the first try.
     public var needsKeyToRepeat: Bool {
@@ -112,21 +112,21 @@ extension UserOperation: WireCodable {
         case .updateGuildSettings(let id): put(16, id)
         case .note(let id): put(17, id)
         case .setNote(let id): put(18, id)
-        case .delete: put(19, since: WireVersion(rawValue: 2))
+        case .delete: put(19, since: .v2)
         case .publish(let kind):
-            put(20, since: max(WireVersion(rawValue: 3), kind.since))
+            put(20, since: max(.v3, kind.since))
             writer.byte(kind.rawValue)
-        case .reach: put(21, since: WireVersion(rawValue: 3))
-        case .secondFactorChanged: put(22, since: WireVersion(rawValue: 3))
-        case .savedMessages: put(23, since: WireVersion(rawValue: 6))
-        case .saveMessage(let channelID, let messageID): put(24, channelID, messageID, since: WireVersion(rawValue: 6))
-        case .unsaveMessage(let id): put(25, id, since: WireVersion(rawValue: 6))
-        case .dismissMention(let id): put(26, id, since: WireVersion(rawValue: 6))
+        case .reach: put(21, since: .v3)
+        case .secondFactorChanged: put(22, since: .v3)
+        case .savedMessages: put(23, since: .v6)
+        case .saveMessage(let channelID, let messageID): put(24, channelID, messageID, since: .v6)
+        case .unsaveMessage(let id): put(25, id, since: .v6)
+        case .dismissMention(let id): put(26, id, since: .v6)
         case .reminder(let operation):
-            put(27, since: WireVersion(rawValue: 8))
+            put(27, since: .v8)
             writer.value(operation)
-        case .expectDirectMessage(let id, let senderID): put(40, id, senderID, since: WireVersion(rawValue: 8))
-        case .acceptMessageRequest(let id): put(41, id, since: WireVersion(rawValue: 8))
+        case .expectDirectMessage(let id, let senderID): put(40, id, senderID, since: .v8)
+        case .acceptMessageRequest(let id): put(41, id, since: .v8)
         }
     }
 

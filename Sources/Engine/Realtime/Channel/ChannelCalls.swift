@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// The calls of the message path by number. A number never changes its meaning.
@@ -11,7 +12,7 @@ enum ChannelCalls {
     static let relationshipsChanged = ActorCall<ChannelActor, Nothing, Nothing>(number: 2, isIdempotent: true)
     /// Who may write in a DM may be others than before.
     static let admissionsChanged = ActorCall<ChannelActor, Nothing, Nothing>(
-        number: 5, isIdempotent: true, wakes: false, since: WireVersion(rawValue: 2))
+        number: 5, isIdempotent: true, wakes: false, since: .v2)
     /// Asks for the entries of a conversation's log after the last one that a recipient was shown.
     static let missed = ActorCall<ChannelActor, DirectLogRequest, DirectCorrection>(number: 4, isIdempotent: true)
 

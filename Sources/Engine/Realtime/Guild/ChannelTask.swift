@@ -29,7 +29,7 @@ enum ChannelTask: WireCodable, Equatable {
             writer.value(source)
             writer.value(userID)
         case .announceJoin(let userID):
-            writer.require(WireVersion(rawValue: 8))
+            writer.require(.v8)
             writer.byte(3)
             writer.value(userID)
         }

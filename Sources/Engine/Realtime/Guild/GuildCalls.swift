@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// The calls to guilds by number; see `ChannelCalls`.
@@ -11,17 +12,17 @@ enum GuildCalls {
     static let register = ActorCall<GuildActor, RelayRegistration, RelayWelcome>(number: 13, isIdempotent: true)
     /// A session wants a chunk of the guild's members.
     static let members = ActorCall<GuildActor, MemberChunkRequest, MemberChunk>(
-        number: 15, isIdempotent: true, since: WireVersion(rawValue: 2))
+        number: 15, isIdempotent: true, since: .v2)
     /// A loop wants a range of the member list.
     static let memberList = ActorCall<GuildActor, MemberListRequest, MemberListPage>(
-        number: 16, isIdempotent: true, since: WireVersion(rawValue: 7))
+        number: 16, isIdempotent: true, since: .v7)
     /// A member's presence changed.
     static let presence = ActorCall<GuildActor, MemberPresence, Nothing>(number: 11, isIdempotent: true)
     /// Something waits in the outbox; answered when it has been looked at.
     static let outbox = ActorCall<GuildActor, Nothing, Nothing>(number: 12, isIdempotent: true)
 
     /// A guild has work for one of its channels.
-    static let errand = ActorCall<ChannelActor, ChannelTask, Nothing>(number: 80, since: WireVersion(rawValue: 3))
+    static let errand = ActorCall<ChannelActor, ChannelTask, Nothing>(number: 80, since: .v3)
 
     /// Tells the actor system what each call does.
     static func register(in system: ClusterActorSystem) {

@@ -78,8 +78,8 @@ extension GuildChange {
     /// The wire version that every owner needs, because an older one would not enforce this.
     var versionOfCluster: WireVersion? {
         switch self {
-        case .emojiChanged(let emoji) where !emoji.roles.isEmpty: WireVersion(rawValue: 7)
-        case .ruleChanged(let rule) where rule.trigger == .spam || rule.trigger == .preset: WireVersion(rawValue: 7)
+        case .emojiChanged(let emoji) where !emoji.roles.isEmpty: .v7
+        case .ruleChanged(let rule) where rule.trigger == .spam || rule.trigger == .preset: .v7
         case .channelCreated(let channel) where channel.kind.isForum: .forums
         case .guildCreated(let founding) where founding.channels.contains(where: \.kind.isForum): .forums
         case .newMembers: NewMemberOperation.since

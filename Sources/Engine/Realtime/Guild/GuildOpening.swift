@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// A session of a member asks for the guild: its events are wanted from here on.
@@ -12,11 +13,6 @@ struct GuildOpeningRequest: Equatable {
     var hasLazyMembers = false
     /// The guild's channels and threads in which the member has a read state.
     var readChannels: [ChannelID] = []
-}
-
-extension WireVersion {
-    /// A guild's snapshot says which threads' read states a session may be shown, and whether its owner is new.
-    fileprivate static let readThreads = WireVersion(rawValue: 8)
 }
 
 extension GuildOpeningRequest: WireCodable {

@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// The channels of a guild that a member may view. Immutable and shared by all members with equal rights, so that a loop asks
@@ -27,11 +28,6 @@ public final class ChannelVisibility: Sendable, Hashable {
     }
 
     public func hash(into hasher: inout Hasher) { hasher.combine(hash) }
-}
-
-extension WireVersion {
-    /// Streams know who lacks READ_MESSAGE_HISTORY.
-    static let hiddenHistory = WireVersion(rawValue: 5)
 }
 
 extension WireWriter {

@@ -1,9 +1,10 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// Replaces a deleted account in the caches of every node. A node that misses the event reads the account again within a minute.
 extension RealtimeServices {
-    private static let accountDeleted = ClusterEvent(number: 25, since: WireVersion(rawValue: 5))
+    private static let accountDeleted = ClusterEvent(number: 25, since: .v5)
 
     /// Before the system starts.
     func registerDeletedAccounts() {

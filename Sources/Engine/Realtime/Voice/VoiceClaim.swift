@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// A host tells a user's owner that it keeps a voice state, and asks after its session.
@@ -28,8 +29,8 @@ extension VoiceClaim: WireCodable {
 enum SessionStanding: UInt8, WireCodable {
     case present = 1
     /// It has waited for its client so long that it counts as offline.
-    case absent
-    case unknown
+    case absent = 2
+    case unknown = 3
 
     func encode(to writer: inout WireWriter) { writer.byte(rawValue) }
 

@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// The people whom a message's event concerns although they do not watch its channel (protocol 10.7).
@@ -44,11 +45,6 @@ package struct Mentioned: Sendable, Equatable {
     func includes(_ user: UserID, roles held: [RoleID]) -> Bool {
         everyone || users.contains(user) || roles.contains(where: held.contains)
     }
-}
-
-extension WireVersion {
-    /// Events say whom they mention, and sessions can watch channels.
-    static let watch = WireVersion(rawValue: 7)
 }
 
 extension Mentioned: WireCodable {

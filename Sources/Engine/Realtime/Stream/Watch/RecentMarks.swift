@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// A session's latest acks and own messages. They say how far its person has read when one of these messages is retracted.
@@ -33,7 +34,7 @@ struct RecentMarks: Sendable, Equatable {
 }
 
 extension RecentMarks: WireCodable {
-    static let since = WireVersion(rawValue: 8)
+    static let since = WireVersion.v8
 
     func encode(to writer: inout WireWriter) { writer.list(entries) }
 
