@@ -34,7 +34,7 @@ struct NodeService {
         let directory = installation.dataDirectory
         try FileManager.default.createDirectory(atPath: directory, withIntermediateDirectories: true)
         let log = directory + "/node.log"
-        let node = [Bundle.main.executablePath ?? "flux", "node", "run", "--config", URL(fileURLWithPath: file).path]
+        let node = [Executable.path, "node", "run", "--config", URL(fileURLWithPath: file).path]
         let user = ServiceUser(owning: directory).map { ["--chdir=/"] + $0.prefix } ?? []
         let printed = try SystemProgram.run(user + ["sh", "-c", #"setsid "$@" >>"$0" 2>&1 & echo $!"#, log] + node)
         let deadline = ContinuousClock.now + Self.timeout

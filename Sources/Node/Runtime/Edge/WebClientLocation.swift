@@ -8,7 +8,7 @@ package struct WebClientLocation {
     /// The configured location; nil if none is set.
     let configured: String?
     /// Where the program lies; links are followed.
-    var program = URL(fileURLWithPath: Bundle.main.executablePath ?? "flux").resolvingSymlinksInPath().path
+    var program = Executable.path
     /// Where the program was started.
     var workingDirectory = FileManager.default.currentDirectoryPath
 
