@@ -163,7 +163,9 @@ import Testing
         #expect(try resume(#"{"token":null,"session_id":"x","seq":null}"#).sequence == 0)
         #expect(throws: SessionRefusal.close(.invalidSequence)) { try resume(#"{"session_id":"x","seq":-1}"#) }
         #expect(throws: SessionRefusal.close(.undecodable)) { try resume(#"{"session_id":"x","seq":"1"}"#) }
-        #expect(throws: SessionRefusal.close(.undecodable)) { try resume(#"{"seq":1}"#) }
+        for text in [#"{"seq":1}"#, #"{"session_id":null,"seq":null}"#] {
+            #expect(try resume(text).sessionIdentifier == "")
+        }
         #expect(throws: SessionRefusal.close(.undecodable)) { try resume("7") }
     }
 }

@@ -77,12 +77,10 @@ struct ResumePayload {
 
     /// - Throws: the code to close with.
     init(_ body: JSON) throws(SessionRefusal) {
-        guard let fields = body.objectValue, let identifier = fields["session_id"]?.stringValue else {
-            throw .close(.undecodable)
-        }
+        guard let fields = body.objectValue else { throw .close(.undecodable) }
         token = try GatewayToken.read(fields["token"])
-        sessionIdentifier = identifier
-        // Null: the connection broke before anything came.
+        // Both are null if the connection broke before READY. That must get INVALID_SESSION: after a close, libraries resume again.
+        sessionIdentifier = fields["session_id"]?.stringValue ?? ""
         switch fields["seq"] {
         case nil, .null?: sequence = 0
         case let value?:
