@@ -16,6 +16,24 @@ import Testing
         }
     }
 
+    @Test func damagedKeysOfAuthenticatorsAreReadOrRefused() throws {
+        let point = Digest.sha256("a point".utf8)
+        let key: [UInt8] = [0xA4, 1, 1, 3, 0x27, 0x20, 6, 0x21, 0x58, 32] + point
+        func der(_ bytes: [UInt8]) -> [UInt8]? { CBOR(prefixOf: bytes[...]).flatMap(PasskeyPublicKey.der(fromCOSE:)) }
+        let prefix = try #require(Base64URL.decode("MCowBQYDK2VwAyEA"))
+        #expect(der(key + [0xA0]) == prefix + point)
+        for length in 0..<key.count { #expect(CBOR(prefixOf: key.prefix(length)) == nil) }
+        #expect(CBOR(prefixOf: ArraySlice(repeating: 0x81, count: 6000) + [0]) == nil)
+        #expect(CBOR(prefixOf: [0x9B, 0x7F, 255, 255, 255, 255, 255, 255, 255, 0]) == nil)
+
+        var generator = FuzzGenerator(seed: 78)
+        for _ in 0..<FuzzBudget.inputs {
+            let damaged = generator.mutate(key, alphabet: [0, 0x1B, 0x3B, 0x5B, 0x9B, 0xA1, 0xBF, 0xFF])
+            guard let read = der(damaged), PasskeyPublicKey(der: read) != nil else { continue }
+            #expect(read.starts(with: prefix) && damaged.firstRange(of: read.suffix(32)) != nil)
+        }
+    }
+
     @Test func responsesAreReadOrRefused() throws {
         let party = try #require(RelyingParty(PublicOrigin(url: "https://chat.example")))
         let hash = Digest.sha256(party.id.utf8)

@@ -15,8 +15,30 @@ def encode(data):
     return base64.urlsafe_b64encode(data).rstrip(b"=").decode()
 
 
+def cbor(value):
+    def head(major, number):
+        return bytes([major << 5 | number]) if number < 24 else bytes([major << 5 | 25]) + number.to_bytes(2)
+
+    if isinstance(value, int):
+        return head(0, value) if value >= 0 else head(1, -1 - value)
+    if isinstance(value, dict):
+        return head(5, len(value)) + b"".join(cbor(key) + cbor(item) for key, item in value.items())
+    return head(2, len(value)) + value if isinstance(value, bytes) else head(3, len(value)) + value.encode()
+
+
+def cose(key):
+    if isinstance(key, ec.EllipticCurvePublicKey):
+        point, size = key.public_numbers(), (key.key_size + 7) // 8
+        return {1: 2, 3: -7, -1: 1, -2: point.x.to_bytes(size), -3: point.y.to_bytes(size)}
+    if isinstance(key, rsa.RSAPublicKey):
+        return {1: 3, 3: -257, -1: key.public_numbers().n.to_bytes(key.key_size // 8), -2: key.public_numbers().e.to_bytes(3)}
+    return {1: 1, 3: -8, -1: 6, -2: key.public_bytes(Encoding.Raw, PublicFormat.Raw)}
+
+
 class Authenticator:
-    def __init__(self, key=None, flags=PRESENT | VERIFIED):
+    def __init__(self, key=None, flags=PRESENT | VERIFIED, without=()):
+        """`without` names the fields of a new passkey that are null, as with some password managers."""
+        self.without = without
         self.key, self.flags, self.id = key or ec.generate_private_key(ec.SECP256R1()), flags, secrets.token_bytes(32)
         self.handle = None
 
@@ -27,10 +49,12 @@ class Authenticator:
 
     def create(self, at, options):
         self.handle = options["user"]["id"]
-        credential = bytes(16) + len(self.id).to_bytes(2) + self.id
-        fields, _ = self._respond(at, options, options["rp"]["id"], self.flags | HAS_CREDENTIAL, 0, credential, {"type": "webauthn.create"})
+        credential = bytes(16) + len(self.id).to_bytes(2) + self.id + cbor(cose(self.key.public_key()))
+        fields, signed = self._respond(at, options, options["rp"]["id"], self.flags | HAS_CREDENTIAL, 0, credential, {"type": "webauthn.create"})
         key = self.key.public_key().public_bytes(Encoding.DER, PublicFormat.SubjectPublicKeyInfo)
-        return {"id": encode(self.id), "response": {**fields, "publicKey": encode(key), "transports": ["usb"]}}
+        attestation = cbor({"fmt": "none", "attStmt": {}, "authData": signed[:-32]})
+        fields |= {"attestationObject": encode(attestation), "publicKey": encode(key), "transports": ["usb"]}
+        return {"id": encode(self.id), "response": fields | dict.fromkeys(self.without)}
 
     def get(self, at, options, party=None, flags=None, count=0, handle=None, key=None, **client):
         fields, signed = self._respond(at, options, party or options["rpId"], flags or self.flags, count, b"", {"type": "webauthn.get", **client})

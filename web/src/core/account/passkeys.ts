@@ -29,6 +29,15 @@ const encode = (bytes: ArrayBuffer | null) =>
 
 const decodeId = <T extends { id: string }>({ id, ...rest }: T) => ({ ...rest, id: decode(id) });
 
+/** In some password managers, the methods of a response are missing or throw. */
+function ifSupported<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch {
+    return undefined;
+  }
+}
+
 /** Whether this browser can use passkeys at this page's address. */
 export const canUsePasskeys = (methods: AuthMethods | undefined) =>
   methods?.passkey_origin === location.origin && "PublicKeyCredential" in window;
@@ -47,9 +56,11 @@ export async function createPasskey(options: CreationOptions): Promise<object> {
     id: credential.id,
     response: {
       clientDataJSON: encode(response.clientDataJSON),
-      authenticatorData: encode(response.getAuthenticatorData()),
-      publicKey: encode(response.getPublicKey()),
-      transports: response.getTransports(),
+      attestationObject: encode(response.attestationObject),
+      // Older nodes need these two.
+      authenticatorData: ifSupported(() => encode(response.getAuthenticatorData())),
+      publicKey: ifSupported(() => encode(response.getPublicKey())),
+      transports: ifSupported(() => [...response.getTransports()]),
     },
   };
 }

@@ -3,7 +3,7 @@ import FluxSecurity
 
 /// A browser's `PublicKeyCredential` as JSON, checked as far as that needs nothing stored (WebAuthn 7.1 and 7.2).
 ///
-/// Attestation is not asked for. So the browser's own copy of a new public key serves, and no CBOR is read.
+/// Attestation is not asked for, and not checked.
 struct PasskeyResponse: Sendable {
     enum Ceremony: String {
         case create = "webauthn.create"
@@ -29,13 +29,15 @@ struct PasskeyResponse: Sendable {
     let signCount: Int64
     private let fields: JSON
     private let signedBytes: [UInt8]
+    /// What follows the id in a new passkey's data: its key, and any extensions.
+    private let keyBytes: ArraySlice<UInt8>
 
     init(_ credential: JSON, _ ceremony: Ceremony, for party: RelyingParty) throws(APIError) {
         let fields = credential["response"] ?? JSON.null
         let id = try Self.bytes("id", of: credential)
         let clientBytes = try Self.bytes("clientDataJSON", of: fields)
         // 32 bytes of the party's hash, the flags, and 4 bytes of the count (WebAuthn 6.1).
-        let data = try Self.bytes("authenticatorData", of: fields)
+        let data = try Self.authenticatorData(of: fields, ceremony)
         guard (1...1023).contains(id.count), data.count >= 37, let client = try? JSON.parse(clientBytes),
             client["type"]?.stringValue == ceremony.rawValue, let challenge = client["challenge"]?.stringValue
         else { throw .badPasskey("It is no response to \(ceremony.rawValue).") }
@@ -58,6 +60,7 @@ struct PasskeyResponse: Sendable {
         credentialID = id
         isUserVerified = flags.contains(.userVerified)
         signCount = data[33..<37].reduce(Int64(0)) { $0 << 8 | Int64($1) }
+        keyBytes = data.dropFirst(55 + id.count)
         signedBytes = data + Digest.sha256(clientBytes)
     }
 
@@ -69,8 +72,8 @@ struct PasskeyResponse: Sendable {
 
     /// The key of a new passkey.
     func publicKey() throws(APIError) -> [UInt8] {
-        let key = try Self.bytes("publicKey", of: fields)
-        guard PasskeyPublicKey(der: key) != nil else {
+        let attested = CBOR(prefixOf: keyBytes).flatMap(PasskeyPublicKey.der(fromCOSE:))
+        guard let key = attested ?? (try? Self.bytes("publicKey", of: fields)), PasskeyPublicKey(der: key) != nil else {
             throw .badPasskey("Its key must be ES256, Ed25519, or RS256 with 2,048 to 4,096 bits.")
         }
         return key
@@ -83,6 +86,16 @@ struct PasskeyResponse: Sendable {
         guard handle.isEmpty || handle == Base64URL.encode(RelyingParty.handle(of: userID)),
             PasskeyPublicKey(der: publicKey)?.isValid(signature: signature, for: signedBytes) == true
         else { throw .badPasskey("Its signature or user handle is wrong.") }
+    }
+
+    /// Some password managers give only the attestation object, without the copies of its parts that browsers add.
+    private static func authenticatorData(of fields: JSON, _ ceremony: Ceremony) throws(APIError) -> [UInt8] {
+        if ceremony == .create, let object = try? bytes("attestationObject", of: fields),
+            let data = CBOR(prefixOf: object[...])?[.text("authData")]?.bytesValue
+        {
+            return data
+        }
+        return try bytes("authenticatorData", of: fields)
     }
 
     private static func bytes(_ name: String, of object: JSON) throws(APIError) -> [UInt8] {
