@@ -73,6 +73,11 @@ extension StoreError {
         if case .unavailable = self { true } else { false }
     }
 
+    /// Whether the statement gave up waiting for a lock, after its timeout or in a deadlock.
+    var isLockConflict: Bool {
+        if case .refused(let state, _) = self { state == "55P03" || state == "40P01" } else { false }
+    }
+
     /// Whether the server has no room for the change.
     var isFullDisk: Bool {
         if case .refused("53100", _) = self { true } else { false }

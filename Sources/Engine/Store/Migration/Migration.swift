@@ -70,5 +70,6 @@ public struct Migration: Sendable {
         Migration(46, "acme", PackageResources._046_acme_sql, oldestReader: 11),
         Migration(47, "passkeys_and_approval", PackageResources._047_passkeys_and_approval_sql, oldestReader: 11),
         Migration(48, "retention", PackageResources._048_retention_sql, oldestReader: 11),
+        Migration(49, "partition_lock", PackageResources._049_partition_lock_sql, oldestReader: 11),
     ]
 }

@@ -14,21 +14,46 @@ public struct Migrator: Sendable {
     init(migrations: [Migration]) { self.migrations = migrations }
 
     /// Applies what is missing. Returns the numbers of the steps that were applied now.
+    ///
+    /// If nothing is missing, it locks no table. Otherwise it retries for as long as a backup or another long transaction is in
+    /// the way. It does not queue for their locks, because the running nodes' queries would queue behind it.
     @discardableResult
     public func migrate(_ database: Database, logger: Logger) async throws(StoreError) -> [Int] {
+        var pause = Duration.seconds(1)
+        while true {
+            do throws(StoreError) {
+                return try await applyMissing(database, logger: logger)
+            } catch {
+                guard error.isLockConflict else { throw error }
+            }
+            repeat {
+                logger.warning(
+                    "schema: the upgrade waits for a backup or another long transaction to end",
+                    metadata: ["retry_in": "\(pause)"])
+                do { try await Task.sleep(for: pause) } catch { throw .closed }
+                pause = min(pause * 2, .seconds(30))
+            } while try await !database.run(Statement(Migrator.runningDumps)).isEmpty
+        }
+    }
+
+    private func applyMissing(_ database: Database, logger: Logger) async throws(StoreError) -> [Int] {
         let migrations = migrations
         // Long: another node may be at it, and a step may rewrite a large table.
         return try await database.transaction(timeout: .seconds(1800)) { transaction throws(StoreError) in
             try transaction.run(Statement(Migrator.lock))
+            try transaction.run(Statement(Migrator.limitLockWaits))
             try transaction.run(Statement(Migrator.createTable))
-            try transaction.run(Statement(Migrator.addOldestReader))
+            if try transaction.run(Statement(Migrator.findOldestReader)).isEmpty {
+                try transaction.run(Statement(Migrator.addOldestReader))
+            }
             let applied = try Migrator.check(migrations, in: transaction)
             var now: [Int] = []
             for migration in migrations where !applied.contains(migration.number) {
                 logger.info("schema: applying \(migration.number) \(migration.name)")
                 do throws(StoreError) {
                     try transaction.runScript(migration.sql)
-                } catch .refused(_, let message) {
+                } catch {
+                    guard case .refused(_, let message) = error, !error.isLockConflict else { throw error }
                     throw .schema("migration \(migration.number) \(migration.name) failed: \(message)")
                 }
                 try transaction.run(
@@ -75,6 +100,18 @@ public struct Migrator: Sendable {
     /// Any number that nobody else uses for an advisory lock.
     private static let lock = PreparedQuery("migrator.lock", "SELECT pg_advisory_xact_lock(6033414)")
 
+    /// Longer than Postgres's default `deadlock_timeout`, after which autovacuum gives way.
+    private static let limitLockWaits = PreparedQuery("migrator.limitLockWaits", "SET LOCAL lock_timeout = '1500ms'")
+
+    private static let runningDumps = PreparedQuery(
+        "migrator.runningDumps",
+        "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'pg_dump'")
+
+    private static let findOldestReader = PreparedQuery(
+        "migrator.findOldestReader",
+        "SELECT attnum FROM pg_attribute WHERE attrelid = to_regclass('schema_migrations') AND attname = 'oldest_reader'"
+    )
+
     private static let createTable = PreparedQuery(
         "migrator.createTable",
         """
@@ -86,7 +123,7 @@ public struct Migrator: Sendable {
         """)
 
     private static let addOldestReader = PreparedQuery(
-        "migrator.addOldestReader", "ALTER TABLE schema_migrations ADD COLUMN IF NOT EXISTS oldest_reader integer")
+        "migrator.addOldestReader", "ALTER TABLE schema_migrations ADD COLUMN oldest_reader integer")
 
     private static let applied = PreparedQuery(
         "migrator.applied",

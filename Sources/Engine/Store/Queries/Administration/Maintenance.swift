@@ -16,10 +16,15 @@ public struct Maintenance: Sendable {
 
     public init(_ database: Database) { self.database = database }
 
-    /// Makes the partitions that messages of the next weeks will need. To be called daily.
+    /// Makes the partitions that messages of the next weeks will need. Makes none while a backup holds the tables.
     @discardableResult
     public func extendPartitions(at now: Timestamp) async throws(StoreError) -> Int {
-        try await count(Queries.extend, [.id(.lowest(atMilliseconds: now.milliseconds))])
+        do throws(StoreError) {
+            return try await count(Queries.extend, [.id(.lowest(atMilliseconds: now.milliseconds))])
+        } catch {
+            guard error.isLockConflict else { throw error }
+            return 0
+        }
     }
 
     /// Forgets whole partitions of messages and reactions that are older than `moment`; returns how many.
