@@ -1,4 +1,5 @@
 import { searchTerms } from "../emoji/forms";
+import { joinsWord, maskVerbatim, unspacedScript } from "./wire";
 
 /** The name being typed at the caret. */
 export interface AutocompleteQuery {
@@ -11,15 +12,26 @@ export interface AutocompleteQuery {
 /** Finds the name being typed, from the text before the caret; undefined if there is none. */
 export function queryAtCaret(text: string, caret: number): AutocompleteQuery | undefined {
   const line = text.slice(text.lastIndexOf("\n", caret - 1) + 1, caret);
-  const found = /(?:^|[^\p{L}\p{N}_<:])([@#:])([\p{L}\p{N}\p{M}_.+-]{0,32})$/u.exec(line);
-  const [, sign, query = ""] = found ?? [];
+  // A name may have a second word, as in `@Greta H`.
+  const found = /([@＠#＃:])((?:[\p{L}\p{N}\p{M}_.+-]{1,32}(?: [\p{L}\p{N}][\p{L}\p{N}\p{M}]{0,31})?)?)$/u.exec(
+    maskVerbatim(line),
+  );
+  if (!found) return undefined;
+  const [, typedSign = "", query = ""] = found;
+  const sign = typedSign.normalize("NFKC");
+  const before = line[found.index - 1] ?? " ";
+  if (joinsWord(before) || before === "<" || before === ":") return undefined;
   // `:D` and `:-)` are faces by themselves.
-  if (!sign || (sign === ":" && !/^[\p{L}\p{N}+]./u.test(query))) return undefined;
+  if (sign === ":" && (unspacedScript.test(before) || !/^[\p{L}\p{N}+]\S+$/u.test(query))) return undefined;
   // In code nothing has a name.
   const isInCode =
     text.slice(0, caret).split("```").length % 2 === 0 || line.replaceAll("```", "").split("`").length % 2 === 0;
   if (isInCode) return undefined;
-  return { trigger: sign as AutocompleteQuery["trigger"], query, from: caret - query.length - 1 };
+  return {
+    trigger: sign as AutocompleteQuery["trigger"],
+    query: query.normalize("NFKC"),
+    from: caret - query.length - 1,
+  };
 }
 
 /** An autocomplete candidate. `names` are searched, the most important first. */
@@ -45,11 +57,11 @@ export function bestMatches<C extends Candidate>(choices: Iterable<C>, query: st
 function rankOf({ names }: Candidate, asked: string): number {
   let best = 0;
   for (const name of names) {
-    const words = searchTerms(name).join(" ");
+    const words = searchTerms(name.normalize("NFKC")).join(" ");
     if (words === asked) return 4;
     if (words.startsWith(asked)) best = Math.max(best, 3);
     else if (words.includes(` ${asked}`)) best = Math.max(best, 2);
-    else if (asked.length > 2 && words.includes(asked)) best = Math.max(best, 1);
+    else if ((asked.length > 2 || unspacedScript.test(asked)) && words.includes(asked)) best = Math.max(best, 1);
   }
   return best;
 }

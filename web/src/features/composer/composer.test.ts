@@ -3,7 +3,7 @@ import test from "node:test";
 import { random } from "../../../test/random";
 import { bestMatches, queryAtCaret, selectedCandidate } from "./autocomplete";
 import { enterSends, filesPasted, formatMarkerFor, isCharacter, lengthOf, toggleFormat } from "./keys";
-import { fromWire, type MentionNames, toWire } from "./wire";
+import { afterEdit, fromWire, type MentionNames, toWire, typedAfter } from "./wire";
 
 const known: MentionNames = {
   people: new Map([
@@ -40,6 +40,9 @@ test("names become mentions: the longest that fits, and none in code or within a
     ["`@ann` ```\n:joy:``` @ann", "`@ann` ```\n:joy:``` <@1>"],
     ["mail@ann a#saturday <@1> <:hut:7>", "mail@ann a#saturday <@1> <:hut:7>"],
     ["@everyone", "@everyone"],
+    ["nice:hut: so:joy: a:hut:b :hut::hut::hut:", "nice<:hut:7> so😂 a<:hut:7>b <:hut:7><:hut:7><:hut:7>"],
+    ["やあ@annさん、＠anna님 ＃saturdayで", "やあ<@1>さん、<@2>님 <#5>で"],
+    ["https://a.example/@ann @ann/@anna", "https://a.example/@ann <@1>/<@2>"],
   ] as const) {
     assert.equal(toWire(typed, known), sent);
   }
@@ -75,6 +78,61 @@ test("what was sent can be edited, and is sent the same again", () => {
   }
 });
 
+test("text that names nobody is sent unchanged", () => {
+  const any = random(12);
+  const pick = (from: readonly string[]) => from[any(from.length)];
+  const some = (from: readonly string[]) => Array.from({ length: 1 + any(5) }, () => pick(from)).join("");
+  const names = ["@ann", "#saturday", ":hut:", ":joy:", "/", "?q=", "-", "(", ")", "山"];
+  const hosts = [
+    "https://a.example/",
+    "HTTP://nas:80/",
+    "<ftp://a/",
+    "[see](https://a.example/",
+    "www.a.example/",
+    "a.example/",
+  ];
+  const kinds = [
+    () => pick(hosts) + some(names),
+    () => `\`${some(names)}\``,
+    () => some(["@", "＠", "#", ":", "bob", "İ", "さん", "😀", "<", ">", "*", "\\", "10", "."]),
+    () => pick(["@ann@social.example", "x-@ann.example", "@ann.other", "#saturday-night", "\\@ann", "\\:hut:"]),
+    () => pick(["<a:snow:8>", "<:joy:9>", "<t:100:R>", "root:joy:0", "std::hut::new"]),
+  ];
+  for (let round = 0; round < 5_000; round += 1) {
+    const text = Array.from({ length: any(6) }, () => kinds[any(kinds.length)]?.()).join(pick([" ", "\n"]));
+    assert.equal(toWire(text, known), text);
+  }
+});
+
+test("editing without typing changes nothing, and typing at the end keeps what was there", () => {
+  const any = random(13);
+  const markup = [
+    "<@1>",
+    "<@3>",
+    "<@9>",
+    "<#5>",
+    "<@&4>",
+    "<:hut:7>",
+    "<a:snow:8>",
+    "https://a.example/",
+    " tour",
+    ..."a .`\\<@#:さ",
+  ];
+  const some = (from: readonly string[]) => Array.from({ length: any(10) }, () => from[any(from.length)]).join("");
+  for (let round = 0; round < 5_000; round += 1) {
+    const literal = some([...markup, "@ann", ":joy:", "<@!2>"]);
+    assert.equal(afterEdit(literal, fromWire(literal, known), known), literal);
+    const sent = some(markup);
+    assert.equal(afterEdit(sent, `${fromWire(sent, known)} ok`, known), `${sent} ok`.trim());
+  }
+});
+
+test("a picked emoji is an emoji behind any text", () => {
+  for (const before of ["", "nice", "note:", "<", "\\", ":joy", "https://a.example/b", "山"]) {
+    assert.ok(toWire(before + typedAfter(before, "<:hut:7>", known), known).endsWith("<:hut:7>"), before);
+  }
+});
+
 test("suggestions answer to what stands before the caret", () => {
   const asked = (text: string) => {
     const found = queryAtCaret(text, text.length);
@@ -89,9 +147,26 @@ test("suggestions answer to what stands before the caret", () => {
     "@Зо 4",
   ]);
   assert.deepEqual(
-    ["", "a@b", "10:30", ":D", ":-D", "@ti ", "`@ti", "```\n@ti", "<@ti", "::jo"].map(asked),
-    Array(10).fill(undefined),
+    [
+      "",
+      "a@b",
+      "10:30",
+      ":D",
+      ":-D",
+      "@ti ",
+      "`@ti",
+      "```\n@ti",
+      "<@ti",
+      "::jo",
+      "@ti .",
+      ":jo y",
+      "時間:10",
+      "https://a.example/@ti",
+    ].map(asked),
+    Array(14).fill(undefined),
   );
+  assert.deepEqual(["やあ@ti", "＠ｔｉ", "@Tina H"].map(asked), ["@ti 2", "@ti 0", "@Tina H 0"]);
+  assert.equal(bestMatches([{ key: "1", names: ["佐藤花子"] }], "花子").length, 1);
   assert.equal(queryAtCaret("@ti and more", 3)?.query, "ti");
 });
 

@@ -21,7 +21,7 @@ import { checkFiles } from "./check-files";
 import { convertEmoticons } from "./emoticons";
 import { useGlobalInput } from "./global-input";
 import { lengthOf } from "./keys";
-import { emojiMarkup, mentionablesIn } from "./mentionables";
+import { mentionablesIn } from "./mentionables";
 import { readOnlyReason } from "./restrictions";
 import { TextBox, type TextBoxHandle } from "./text-box";
 import { useSendTyping } from "./typing";
@@ -37,7 +37,7 @@ interface ComposerProps {
   onSent(): void;
   /** Arrow up in an empty field. */
   onEditLast(): void;
-  ref?: Ref<TextBoxHandle>;
+  ref?: Ref<Pick<TextBoxHandle, "focus">>;
 }
 
 const emptyDraft: Draft = { content: "", files: [] };
@@ -82,7 +82,6 @@ function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps)
   const picker = useRef<HTMLInputElement>(null);
   useImperativeHandle(ref, () => ({
     focus: () => box.current?.focus(),
-    insert: (text) => box.current?.insert(text),
   }));
   // Somebody else put something into the draft: a message that was taken back, an answer.
   if (draft !== known) {
@@ -258,7 +257,7 @@ function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps)
           beside={form ?? undefined}
           guild={guild}
           channel={channel}
-          onPick={(emoji) => box.current?.insert(fromWire(emojiMarkup(emoji), mentionables.get().names))}
+          onPick={(emoji) => box.current?.insertEmoji(emoji)}
           onClose={() => setPicking(undefined)}
         />
       )}

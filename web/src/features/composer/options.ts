@@ -32,6 +32,7 @@ export function optionsFor(
       ...one,
       sent: `<#${one.key}>`,
       title: `#${one.names[0]}`,
+      detail: client.store.channels.get(one.channel.parent_id ?? "")?.name ?? "",
     }));
   }
   return trigger === "@" ? mentionOptions(query, people, roles, channel) : emoji(query, channel);
@@ -44,14 +45,16 @@ function mentionOptions(
   channel: Id,
 ): readonly Option[] {
   const t = getStrings(composerStrings);
-  const options: Option[] = bestMatches(people, query, most).map(({ key, names, user, shown }) => ({
-    key,
-    names,
-    user: client.store.displayUser(user, client.store.channels.get(channel)?.guild_id),
-    sent: `<@${key}>`,
-    title: shown,
-    detail: `@${user.username}`,
-  }));
+  const options: Option[] = bestMatches(recentFirst(people, channel), query, most).map(
+    ({ key, names, user, shown }) => ({
+      key,
+      names,
+      user: client.store.displayUser(user, client.store.channels.get(channel)?.guild_id),
+      sent: `<@${key}>`,
+      title: shown,
+      detail: `@${user.username}`,
+    }),
+  );
   options.push(
     ...bestMatches(roles, query, most).map(({ key, names, color }) => ({
       key,
@@ -70,6 +73,13 @@ function mentionOptions(
     options.push(...bestMatches(all, query));
   }
   return options.slice(0, most);
+}
+
+/** Those who wrote last in the channel come first. */
+function recentFirst(people: Mentionables["people"], channel: Id): Mentionables["people"] {
+  const wroteAt = new Map(client.histories.get(channel)?.messages.map(({ author }, index) => [author.id, index]));
+  wroteAt.delete(client.store.me.get()?.id ?? "");
+  return [...people].sort((a, b) => (wroteAt.get(b.key) ?? -1) - (wroteAt.get(a.key) ?? -1));
 }
 
 function emoji(query: string, channel: Id): readonly Option[] {

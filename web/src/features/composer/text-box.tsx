@@ -6,8 +6,9 @@ import { Boundary, lazy } from "../../ui/boundary";
 import { isTouch } from "../../ui/media";
 import { hasEmojiName, loadEmojiIndex } from "../emoji/load";
 import { enterSends, formatMarkerFor, toggleFormat } from "./keys";
-import type { Mentionables } from "./mentionables";
+import { emojiMarkup, type Mentionables } from "./mentionables";
 import type { SuggestionsHandle } from "./suggestions";
+import { typedAfter } from "./wire";
 
 const Suggestions = lazy(() => firstPaint.then(() => import("./suggestions")).then((view) => view.Suggestions));
 
@@ -16,6 +17,8 @@ export interface TextBoxHandle {
   focus(): void;
   /** Writes at the caret, as if it was typed. */
   insert(text: string): void;
+  /** Writes an emoji of the picker at the caret. */
+  insertEmoji(emoji: string): void;
 }
 
 interface TextBoxProps {
@@ -59,6 +62,10 @@ export function TextBox({
     if (needsEmojiIndex) loadEmojiIndex().catch(() => {});
   }, [needsEmojiIndex]);
 
+  const insert = (text: string) => {
+    area.current?.focus({ preventScroll: true });
+    type(area.current, text);
+  };
   useImperativeHandle(ref, () => ({
     focus: () => {
       const field = area.current;
@@ -66,10 +73,9 @@ export function TextBox({
       field.focus({ preventScroll: true });
       field.setSelectionRange(field.value.length, field.value.length);
     },
-    insert: (text) => {
-      area.current?.focus({ preventScroll: true });
-      type(area.current, text);
-    },
+    insert,
+    insertEmoji: (emoji) =>
+      insert(typedAfter(value.slice(0, area.current?.selectionStart), emojiMarkup(emoji), mentionables.get().names)),
   }));
 
   const key = (event: KeyboardEvent<HTMLTextAreaElement>) => {

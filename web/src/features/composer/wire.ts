@@ -12,13 +12,34 @@ export interface MentionNames {
 
 /** Code is sent as it stands. */
 const code = /```[\s\S]*?```|``[\s\S]*?``|`[^`\n]+`/g;
-const maxNameLength = 100;
-const wordCharacter = /[\p{L}\p{N}_]/u;
+/** Nothing is converted in an address, in markup, or behind a backslash. The lookbehinds keep the search linear. */
+const verbatim = new RegExp(
+  [
+    /(?:(?<![a-z])[a-z]+:\/\/|(?<![\w.-])(?:www\.|[\w.-]+\.[a-z]{2,}(?::\d+)?\/))[^\s<>\u3000-\u303f\uff00-\uff20]*/,
+    /@?(?<![\w.+-])[\w.+-]+@[\w-]+\.[\w.-]+/,
+    /<(?:[@#][!&]?\d+|a?:\w+:\d+|t:-?\d+(?::\w)?)>/,
+    /\\[^<]/,
+  ]
+    .map(({ source }) => source)
+    .join("|"),
+  "gi",
+);
+/** A thread's name stands in quotes. */
+const maxNameLength = 102;
+/** In these scripts a word may touch a name, as in `@adaさん`. */
+export const unspacedScript = /[\u0e00-\u109f\u1100-\u11ff\u1780-\u17ff\u3005-\u9fff\uac00-\ud7af\uff66-\uff9f]/;
+
+/** Whether a character joins what stands beside it into one word. */
+export const joinsWord = (character = " "): boolean =>
+  /[\p{L}\p{N}_]/u.test(character) && !unspacedScript.test(character);
 
 /** Turns what people type into what is sent: `@ada` into `<@1>`, `#general` into `<#2>`, `:hut:` into `<:hut:3>`. */
 export function toWire(text: string, known: MentionNames): string {
   return outsideCode(text, (piece) => encodeMentions(piece, known));
 }
+
+/** Blanks out what is sent as it stands. Everything else keeps its position. */
+export const maskVerbatim = (text: string): string => text.replace(verbatim, ({ length }) => "\n".repeat(length));
 
 /** Changes all pieces of a text that are not code. */
 export function outsideCode(text: string, change: (piece: string) => string): string {
@@ -34,9 +55,10 @@ export function outsideCode(text: string, change: (piece: string) => string): st
 function encodeMentions(text: string, known: MentionNames): string {
   const parts: string[] = [];
   let from = 0;
-  for (const { index, 0: sign } of text.matchAll(/[@#:]/g)) {
-    if (index < from || wordCharacter.test(text[index - 1] ?? " ") || text[index - 1] === "<") continue;
-    const mention = sign === ":" ? emojiAt(text, index, known) : nameAt(text, index, known);
+  for (const { index, 0: sign } of maskVerbatim(text).matchAll(/[@＠#＃:]/g)) {
+    if (index < from || text[index - 1] === "<") continue;
+    const isScoped = index > from && text[index - 1] === ":";
+    const mention = sign === ":" ? emojiAt(text, index, known, isScoped) : nameAt(text, index, known);
     if (!mention) continue;
     parts.push(text.slice(from, index), mention.sent);
     from = index + mention.length;
@@ -52,10 +74,14 @@ interface Mention {
 
 /** The longest name that stands behind the sign: `#saturday tour` is one, and `@anna` is not `@ann`. */
 function nameAt(text: string, at: number, known: MentionNames): Mention | undefined {
-  const typed = text.slice(at + 1, at + 1 + maxNameLength).toLowerCase();
+  if (joinsWord(text[at - 1])) return undefined;
+  const sign = text.charAt(at).normalize("NFKC");
+  const typed = text.slice(at + 1, at + 1 + maxNameLength);
   for (let length = typed.length; length > 0; length -= 1) {
-    if (wordCharacter.test(typed[length] ?? " ") && wordCharacter.test(typed[length - 1] ?? " ")) continue;
-    const sent = mentionOf(text[at] ?? "", typed.slice(0, length), known);
+    // Dots join the parts of a username, and hyphens those of a channel's name.
+    const next = typed[length] === (sign === "@" ? "." : "-") ? length + 1 : length;
+    if (joinsWord(typed[next]) && joinsWord(typed[length - 1])) continue;
+    const sent = mentionOf(sign, typed.slice(0, length).toLowerCase(), known);
     if (sent) return { sent, length: length + 1 };
   }
   return undefined;
@@ -70,10 +96,14 @@ function wrapped(opening: string, id: Id | undefined): string | undefined {
   return id && `${opening}${id}>`;
 }
 
-function emojiAt(text: string, at: number, known: MentionNames): Mention | undefined {
+function emojiAt(text: string, at: number, known: MentionNames, isScoped: boolean): Mention | undefined {
   const name = /^:([\w+-]{1,64}):/.exec(text.slice(at, at + 66))?.[1];
   if (!name) return undefined;
   const custom = known.emoji.get(name.toLowerCase());
+  const [before, after] = [text[at - 1], text[at + name.length + 2]];
+  // `root:x:0` and `std::hut::new` hold no emoji.
+  if (!custom && joinsWord(before) && joinsWord(after)) return undefined;
+  if (isScoped && after === ":") return undefined;
   const sent = custom ? `<${custom.animated ? "a" : ""}:${name}:${custom.id}>` : known.character(name);
   return sent ? { sent, length: name.length + 2 } : undefined;
 }
@@ -84,7 +114,7 @@ const mentions = /<(@[!&]?|#)(\d+)>|<a?:(\w+):(\d+)>/g;
 export function fromWire(sent: string, known: MentionNames): string {
   const people = byId(known.people);
   const names = { "@": people, "@!": people, "@&": byId(known.roles), "#": byId(known.channels) };
-  return outsideCode(sent, (piece) =>
+  const readable = outsideCode(sent, (piece) =>
     piece.replace(mentions, (whole, sign: keyof typeof names | undefined, id, emoji, _, at) => {
       const name = sign && names[sign].get(id);
       const typed = sign ? name && `${sign[0]}${name}` : `:${emoji}:`;
@@ -95,6 +125,20 @@ export function fromWire(sent: string, known: MentionNames): string {
       return isSame ? typed : whole;
     }),
   );
+  // Names side by side, or behind an address, may still read as something else.
+  const resent = (text: string) => toWire(text, known).replaceAll("<@!", "<@");
+  return resent(readable) === resent(sent) ? readable : sent;
+}
+
+/** The content after an edit. If the field is as it was, so is the content, even where it has a name that is no mention. */
+export function afterEdit(sent: string, typed: string, known: MentionNames): string {
+  return typed === fromWire(sent, known) ? sent : toWire(typed, known).trim();
+}
+
+/** What to type behind a text so that it is sent as `markup`. Behind an address that takes a space. */
+export function typedAfter(before: string, markup: string, known: MentionNames): string {
+  const typed = fromWire(markup, known);
+  return toWire(before + typed, known).endsWith(markup) ? typed : ` ${typed}`;
 }
 
 function byId(names: ReadonlyMap<string, Id>): Map<Id, string> {

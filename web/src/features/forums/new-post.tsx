@@ -18,7 +18,7 @@ import { checkFiles } from "../composer/check-files";
 import { convertEmoticons } from "../composer/emoticons";
 import { useGlobalInput } from "../composer/global-input";
 import { lengthOf } from "../composer/keys";
-import { emojiMarkup, mentionablesIn } from "../composer/mentionables";
+import { mentionablesIn } from "../composer/mentionables";
 import { TextBox, type TextBoxHandle } from "../composer/text-box";
 import { fromWire, toWire } from "../composer/wire";
 import { whenEmojiLoaded } from "../emoji/load";
@@ -246,7 +246,7 @@ export function NewPost({ forum, onClose, onPosted }: NewPostProps) {
           at={picking}
           guild={guild}
           channel={id}
-          onPick={(emoji) => box.current?.insert(fromWire(emojiMarkup(emoji), mentionables.get().names))}
+          onPick={(emoji) => box.current?.insertEmoji(emoji)}
           onClose={() => setPicking(undefined)}
         />
       )}

@@ -68,7 +68,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
   /** The row that is being edited: of a message that is still on its way, the field opens when it has arrived. */
   const [editing, setEditing] = useState<{ key: string; text: string | undefined }>();
   const [reacting, setReacting] = useState<{ message: Message; at: Element }>();
-  const composer = useRef<TextBoxHandle>(null);
+  const composer = useRef<Pick<TextBoxHandle, "focus">>(null);
 
   const { timeline, pending, receipts } = useThrottledValue(
     () => ({

@@ -6,7 +6,7 @@ import { Button } from "../../ui/button";
 import { useStrings } from "../../ui/strings";
 import { mentionablesIn } from "../composer/mentionables";
 import { TextBox, type TextBoxHandle } from "../composer/text-box";
-import { fromWire, toWire } from "../composer/wire";
+import { afterEdit, fromWire } from "../composer/wire";
 import { whenEmojiLoaded } from "../emoji/load";
 import { useChannelContext } from "./channel-context";
 
@@ -29,7 +29,8 @@ export function EditField({ message, text: start }: { message: Message; text: st
     context.edit(undefined);
   };
   const store = () => {
-    const content = toWire(text, nameable.get().names).trim();
+    const before = start ?? message.content;
+    const content = unsaved.has(message.id) ? afterEdit(before, text, nameable.get().names) : before;
     close();
     if (content === message.content) return;
     if (content === "" && message.attachments.length === 0) {
