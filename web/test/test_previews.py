@@ -156,3 +156,29 @@ def test_links_with_discords_hosts_lead_here(server, people):
     ada.check_access("links with Discord's hosts")
     page.get_by_role("link", name="Starred").click()
     expect(page).to_have_url(ORIGIN + places["Jump"][1])
+
+
+def test_a_message_request_tells_its_sender_nothing(server, people, site):
+    ada, ben = people("ada", server.nodes[0]), people("ben", server.nodes[-1])
+    ada.make_account()
+    ben.make_account()
+    code = ada.call("POST", f"/channels/{found_club(ada)[1]}/invites", {})["code"]
+    ben.call("POST", f"/invites/{code}", {})
+    direct = ben.call("POST", "/users/@me/channels", {"recipient_id": ada.call("GET", "/users/@me")["id"]})["id"]
+    picture = site.serve("/bait.png", png(400, 300), "image/png")
+    send(ben, direct, picture)
+    ben.call("POST", f"/channels/{direct}/messages", {"embeds": [{"title": "Prize", "image": {"url": picture}}]})
+    ben.until(lambda: [len(one["embeds"]) for one in ben.stored(direct)], [1, 1])
+    requested = []
+    ada.context.on("request", lambda request: requested.append(request.url))
+    page = ada.go(f"/channels/@me/{direct}")
+    accept = page.get_by_role("button", name="Accept")
+    accept.wait_for()
+    page.get_by_role("textbox", name="Message ").fill("who are you")
+    ben.call("POST", f"/channels/{direct}/typing")
+    expect(page.get_by_text("Prize")).to_be_visible()
+    expect(page.get_by_role("link", name=picture)).to_be_visible()
+    assert page.locator(".typing").inner_text() == ""
+    assert not [url for url in requested if "/external/" in url or url.endswith("/typing")]
+    accept.click()
+    expect(page.locator(".message img[src^='/external/']")).to_have_count(2)

@@ -25,6 +25,7 @@ import { useValue } from "../ui/value";
 import { Banners } from "./banners";
 import { backRoute } from "./last-visited";
 
+const AgeGate = lazy(() => import("./lazy").then((module) => module.AgeGate));
 const DirectTitle = lazy(() => import("./lazy").then((module) => module.DirectTitle));
 const FindThread = lazy(() => import("./lazy").then((module) => module.FindThread));
 const ThreadNote = lazy(() => import("./lazy").then((module) => module.ThreadNote));
@@ -45,6 +46,7 @@ export function ChannelPage({ guild, channel: id, message, members }: ChannelPag
   const t = useStrings(appStrings);
   const channel = useValue(() => client.store.channels.get(id), [id]);
   const name = useValue(() => titleOf(channel), [channel]);
+  const isGated = useValue(() => client.store.isAgeGated(channel), [channel]);
   useTitle(name);
   const back = routePath(backRoute(guild, id));
   const exists = channel && (channel.guild_id ?? null) === guild && channel.type !== ChannelType.category;
@@ -55,6 +57,18 @@ export function ChannelPage({ guild, channel: id, message, members }: ChannelPag
       </FindThread>
     );
   if (!exists) return <ChannelNotFound back={back} />;
+  if (guild && isGated)
+    return (
+      <>
+        <header>
+          <BackLink to={back} channel={id} />
+          <Icon name={iconOf(channel)} />
+          <h1 dir="auto">{client.store.titleOf(channel)}</h1>
+        </header>
+        <Banners />
+        <AgeGate guild={guild} />
+      </>
+    );
   return (
     <>
       <header>
@@ -187,6 +201,6 @@ function ChannelNotFound({ back }: { back: string }) {
 function titleOf(channel: Channel | undefined): string | undefined {
   if (!channel) return undefined;
   const { store } = client;
-  if (channel.guild_id) return `${channel.name}, ${store.guilds.get(channel.guild_id)?.name}`;
+  if (channel.guild_id) return `${store.titleOf(channel)}, ${store.guilds.get(channel.guild_id)?.name}`;
   return store.titleOf(channel);
 }

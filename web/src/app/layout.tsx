@@ -54,7 +54,8 @@ export function Layout({ route }: { route: Route }) {
   const isDocked = useValue(() => showMemberList.get(), []);
   const [isOverlaid, setOverlaid] = useState(false);
   const aside = useValue(() => panel.get(), []);
-  const showsThread = thread && hasRoom && isMember && !aside;
+  const isGated = useValue(() => client.store.isAgeGated(client.store.channels.get(channel ?? "")), [channel]);
+  const showsThread = thread && hasRoom && isMember && !aside && !isGated;
   const showsMembers =
     !aside && !showsThread && Boolean(guild && channel && isMember) && (hasRoom ? isDocked : isOverlaid);
   const isEmpty = useValue(

@@ -2,6 +2,7 @@
  * Code that the first channel does not need, in one file that loads when any of it is first used. Many small files would slow the first
  * load: the code that each shares with it would need a file of its own.
  */
+export { AgeGate } from "../features/channels/age-gate";
 export { DirectList } from "../features/direct/list";
 export { DirectTitle } from "../features/direct/title";
 export { PostBar } from "../features/forums/post-bar";

@@ -413,6 +413,8 @@ export interface GuildSettings extends NotificationSettings {
   hidden_channel_ids?: Id[];
   /** The `joined_at` of the membership whose welcome screen the person has seen. */
   welcomed_for?: string;
+  /** The person has agreed to see the guild's age-restricted channels. */
+  age_confirmed?: boolean;
   channel_overrides?: (NotificationSettings & { channel_id: Id })[];
 }
 

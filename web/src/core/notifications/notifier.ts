@@ -90,14 +90,16 @@ export class Notifier {
       body:
         messages.length > 1
           ? getStrings(noticeStrings).more(messages.length)
-          : this.#notifications.describe(summaryOf(last), guild) || getStrings(noticeStrings).file,
+          : this.#store.isAgeGated(channel)
+            ? getStrings(noticeStrings).ageRestricted
+            : this.#notifications.describe(summaryOf(last), guild) || getStrings(noticeStrings).file,
       // A later one of the same channel takes the place of this one.
       tag: last.channel_id,
       data: path,
       silent: true,
       ...(author.avatar && { icon: `${folder}/${author.avatar}.png` }),
     };
-    const title = guild ? `${name} · #${channel.name}` : name;
+    const title = guild ? `${name} · #${this.#store.titleOf(channel)}` : name;
     this.#shown.set(last.channel_id, { message: last.id });
     if (this.#worker.notify(title, options)) return;
     const notification = new Notification(title, options);

@@ -1,4 +1,6 @@
+import { noticeStrings } from "strings/notice";
 import { serverNow } from "../clock";
+import { getStrings } from "../i18n/strings";
 import { compareIds, idAt, isAfter } from "../model/ids";
 import { channelPermissions, directPermissions, guildPermissions, Permission } from "../model/permissions";
 import {
@@ -116,7 +118,7 @@ export class MemoryStore extends LiveTables implements Store {
   }
 
   typing(channel: Id): readonly Id[] {
-    return this.typists.get(channel) ?? noIds;
+    return this.channels.get(channel)?.is_message_request ? noIds : (this.typists.get(channel) ?? noIds);
   }
 
   lastMessage(channel: Id): Id | null {
@@ -166,7 +168,9 @@ export class MemoryStore extends LiveTables implements Store {
     return nick || known?.global_name || known?.username || "?";
   }
 
-  titleOf({ name, recipients = [] }: Channel): string {
+  titleOf(channel: Channel): string {
+    const { name, recipients = [] } = channel;
+    if (channel.thread_metadata && this.isAgeGated(channel)) return getStrings(noticeStrings).ageRestricted;
     // The last person in a group is its only name.
     return name || recipients.map(({ id }) => this.nameOf(id)).join(", ") || this.nameOf(this.me.get()?.id ?? "");
   }
@@ -215,6 +219,16 @@ export class MemoryStore extends LiveTables implements Store {
   isHidden({ id, guild_id: guild = "" }: Channel): boolean {
     const isListed = this.guildSettings.get(guild)?.hidden_channel_ids?.includes(id);
     return Boolean(isListed && this.guilds.get(guild)?.features.includes("GUILD_ONBOARDING"));
+  }
+
+  isAgeGated(channel: Channel | undefined): boolean {
+    const source = channel?.thread_metadata ? this.channels.get(channel.parent_id ?? "") : channel;
+    return Boolean(source?.nsfw && !this.guildSettings.get(source.guild_id ?? "")?.age_confirmed);
+  }
+
+  mayBeAgeGated(channel: Id, guild: Id | null | undefined): boolean {
+    const known = this.channels.get(channel);
+    return (known || !guild ? [known] : this.channelsOf(guild)).some((one) => this.isAgeGated(one));
   }
 
   /** Recomputes permissions in case a timeout has ended. */

@@ -57,7 +57,7 @@ export interface Store extends LiveTables {
   lastSeq(channel: Id): number;
   /** The last message that the person has read, or the moment at which they joined the guild. */
   readUpTo(channel: Id): Id | null;
-  /** Who writes in the channel at this moment, without oneself. */
+  /** Who writes in the channel at this moment, without oneself. Nobody in a message request. */
   typing(channel: Id): readonly Id[];
   /** How far the others have read, in a direct message. */
   receipts(channel: Id): Table<Receipt>;
@@ -72,6 +72,10 @@ export interface Store extends LiveTables {
   notificationSettings(channel: Channel): readonly (NotificationSettings | undefined)[];
   /** Whether the person has left a channel out of their sidebar. */
   isHidden(channel: Channel): boolean;
+  /** Whether a channel, or a thread's parent, is age-restricted and the person has not agreed to see it. */
+  isAgeGated(channel: Channel | undefined): boolean;
+  /** The same by id. The store lacks most archived threads, so an unknown channel counts as gated if any of its guild is. */
+  mayBeAgeGated(channel: Id, guild: Id | null | undefined): boolean;
   /** Direct messages, the last one written in first. */
   directChannels(): readonly Channel[];
   /** The DMs of strangers that wait to be accepted, the latest first. They are never unread, and not among `directChannels`. */
@@ -81,7 +85,7 @@ export interface Store extends LiveTables {
   /** The name and colour that a person has in a guild, or everywhere. */
   nameOf(user: Id, guild?: Id): string;
   colorOf(user: Id, guild?: Id): number;
-  /** A channel's name, or the names of the people in a conversation without one. */
+  /** A channel's name, or the names of the people in a conversation without one. An age-gated thread's name is hidden. */
   titleOf(channel: Channel): string;
   /** Returns the user with their nickname and avatar in a guild. */
   displayUser(user: User, guild?: Id): User;

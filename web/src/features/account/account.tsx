@@ -17,7 +17,7 @@ import { useTitle } from "../../ui/title";
 import { useValue } from "../../ui/value";
 import { AwaitingApproval, approvalError, ReasonField } from "./approval";
 import { FormError } from "./form-error";
-import { userNameFrom } from "./name";
+import { isUserName, loginFrom, userNameFrom } from "./name";
 
 export const AuthStep = lazy(() => import("./steps").then((steps) => steps.AuthStep));
 const SecondFactorStep = lazy(() => import("./steps").then((steps) => steps.SecondFactorStep));
@@ -109,37 +109,41 @@ function useSubmit<K extends string>() {
 function Register({ invite, headline, needsApproval }: { invite?: string; headline: boolean; needsApproval: boolean }) {
   const t = useStrings(accountStrings);
   const [name, setName] = useState("");
+  const [chosen, setChosen] = useState<string>();
   const [password, setPassword] = useState("");
   const approval = useStrings(approvalStrings);
   const [reason, setReason] = useState("");
   const [applicant, setApplicant] = useState<{ login: string; password: string }>();
   const [chance] = useState(Math.random);
-  const { errors, setErrors, busy, send } = useSubmit<"name" | "password" | "reason">();
+  const { errors, setErrors, busy, send } = useSubmit<"name" | "username" | "password" | "reason">();
   useTitle(t.register);
   const shown = name.trim();
-  const found = userNameFrom(shown, chance);
+  // It follows the name until the person changes it.
+  const typed = chosen ?? (shown && userNameFrom(shown, chance));
+  const username = typed.trim().toLowerCase();
   const check = () => ({
     ...(shown ? {} : { name: t.nameMissing }),
+    ...(isUserName(username) ? {} : { username: t.usernameInvalid }),
     ...([...password].length < 8 ? { password: t.passwordShort(8 - [...password].length) } : {}),
     ...(needsApproval && !reason.trim() ? { reason: approval.reasonMissing } : {}),
   });
   const register = async () => {
     try {
       const { pending } = await client.register({
-        username: found,
+        username,
         password,
-        ...(found === shown ? {} : { global_name: shown }),
+        ...(username === shown ? {} : { global_name: shown }),
         ...(invite ? { invite } : {}),
         ...(needsApproval ? { reason } : {}),
       });
-      if (pending) setApplicant({ login: found, password });
+      if (pending) setApplicant({ login: username, password });
     } catch (error) {
       const fields = error instanceof ApiError ? error.fields : {};
       const refusal = approvalError(error);
       // The mode may have changed while the form was open.
       if (fields.reason) client.queries.invalidate("methods");
       if (refusal) setErrors({ all: refusal });
-      else if (fields.username) setErrors({ name: t.nameTaken(found) });
+      else if (fields.username) setErrors({ username: t.nameTaken(username) });
       else if (fields.password) setErrors({ password: fields.password.message });
       else if (error instanceof ApiError && error.status === 403) setErrors({ all: t.closed });
       else setErrors({ all: `${t.failed}: ${errorMessage(error)}` });
@@ -155,15 +159,25 @@ function Register({ invite, headline, needsApproval }: { invite?: string; headli
       )}
       <Field
         label={t.name}
-        hint={shown ? t.foundAs(found) : t.nameHint}
+        hint={t.nameHint}
         error={errors.name}
         value={name}
         onChange={setName}
         maxLength={32}
+        autoComplete="nickname"
+        dir="auto"
+      />
+      <Field
+        label={t.username}
+        hint={t.usernameHint}
+        error={errors.username}
+        name="username"
+        value={typed}
+        onChange={setChosen}
+        maxLength={32}
         autoComplete="username"
         autoCapitalize="none"
         spellCheck={false}
-        dir="auto"
       />
       <Field
         label={t.password}
@@ -195,8 +209,7 @@ function LogIn({ onSecondStep }: { onSecondStep(step: SecondStep): void }) {
   });
   const logIn = async () => {
     try {
-      // People write their name as it is shown to them.
-      onSecondStep(await client.logIn({ login: login.trim().replace(/^@/, ""), password }));
+      onSecondStep(await client.logIn({ login: loginFrom(login), password }));
     } catch (error) {
       const wrong = error instanceof ApiError && error.status === 401;
       const locked = error instanceof ApiError && error.code === 20013;

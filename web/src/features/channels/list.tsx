@@ -134,6 +134,7 @@ function ChannelLink({ channel, isOpen, isCollapsed }: ChannelLinkProps) {
   const { unread, mentions } = useValue(() => client.store.unread({ channel: channel.id }), [channel.id]);
   const isMuted = useValue(() => client.store.notificationSettings(channel).some(isMuteActive), [channel]);
   const hasDraft = useValue(() => client.drafts.has(channel.id), [channel.id]);
+  const name = useValue(() => client.store.titleOf(channel), [channel]);
   const isMentioned = mentions > 0;
   const isNew = unread && !isMuted;
   if (isCollapsed && !isOpen && !isMentioned && !isNew) return null;
@@ -157,8 +158,9 @@ function ChannelLink({ channel, isOpen, isCollapsed }: ChannelLinkProps) {
       >
         <Icon name={icon} />
         <span className="name" dir="auto">
-          <b>{channel.name}</b>
+          <b>{name}</b>
         </span>
+        {channel.nsfw && !channel.thread_metadata && <span className="tag">18+</span>}
         {notes.length > 0 && <span className="hidden">, {notes.join(", ")}</span>}
         {hasDraft && !isOpen && <Icon name="edit" />}
         <Badge of={mentions} />

@@ -37,9 +37,11 @@ export function mentionablesIn(channel: Id): Computed<Mentionables> {
     const roles = allRoles
       .filter(({ mentionable }) => mentionable || canMentionAll)
       .map(({ id, name, color }) => ({ key: id, names: [name], id, color }));
-    const channels = (guild ? store.channelsOf(guild) : [])
-      .filter(({ type }) => type !== ChannelType.category)
-      .map((channel) => ({ key: channel.id, names: [channel.name ?? ""], channel }));
+    const parents = (guild ? store.channelsOf(guild) : []).filter(({ type }) => type !== ChannelType.category);
+    const channels = [
+      ...parents,
+      ...parents.flatMap((one) => (store.isAgeGated(one) ? [] : store.threadsOf(one.id))),
+    ].map((channel) => ({ key: channel.id, names: [channel.name ?? ""], channel }));
     return {
       people,
       roles,
@@ -47,7 +49,13 @@ export function mentionablesIn(channel: Id): Computed<Mentionables> {
       names: {
         people: firstOf(people.map(({ user }) => [user.username, user.id])),
         roles: firstOf(allRoles.map(({ id, name }) => [name, id])),
-        channels: firstOf(channels.map(({ channel }) => [channel.name ?? "", channel.id])),
+        // Anybody can name a thread, so `#1` must not turn into one.
+        channels: firstOf(
+          channels.map(({ channel: { id, name, thread_metadata } }) => [
+            thread_metadata ? `"${name}"` : (name ?? ""),
+            id,
+          ]),
+        ),
         emoji: firstOf(
           store.guildOrder
             .get()

@@ -11,6 +11,8 @@ export function useSendTyping(channel: Id): (() => void) & { stop(): void } {
     let last = 0;
     const send = () => {
       if (Date.now() - last < typingIntervalMs || client.connection.get().state !== "open") return;
+      // The sender of a request must not learn that it was opened.
+      if (client.store.channels.peek(channel)?.is_message_request) return;
       last = Date.now();
       client.api.post(`/channels/${channel}/typing`).catch(() => {});
     };

@@ -68,10 +68,7 @@ function Row({ reminder, isDue, onRemove }: { reminder: Reminder; isDue: boolean
   const { jump } = useStrings(inboxStrings);
   const { id, type, channel_id, due_at } = reminder;
   const channel = useChannel(type === "message" ? (channel_id ?? undefined) : undefined);
-  const place = useValue(
-    () => channel && (channel.guild_id ? `#${channel.name}` : client.store.titleOf(channel)),
-    [channel],
-  );
+  const place = useValue(() => channel && (channel.guild_id ? "#" : "") + client.store.titleOf(channel), [channel]);
   const text = useValue(() => textOfReminder(reminder, 300), [reminder]);
   const time = Date.parse(due_at);
   const remove = () => {

@@ -1,3 +1,4 @@
+import { noticeStrings } from "strings/notice";
 import { reminderEntryStrings } from "strings/reminderEntry";
 import { getStrings } from "../../core/i18n/strings";
 import type { Id } from "../../core/model/types";
@@ -21,7 +22,9 @@ export const dueCount = () => dueReminders().data?.length ?? 0;
 export const refreshReminders = () => client.queries.invalidate("reminders/");
 
 /** Its text in one line, with names for mentions. */
-export function textOfReminder({ text, guild_id }: Reminder, maxLength?: number): string {
+export function textOfReminder({ type, text, guild_id, channel_id }: Reminder, maxLength?: number): string {
+  if (type === "message" && client.store.mayBeAgeGated(channel_id ?? "", guild_id))
+    return getStrings(noticeStrings).ageRestricted;
   return excerpt(text, namesIn(guild_id ?? undefined), maxLength);
 }
 
@@ -48,7 +51,9 @@ function show(reminder: Reminder): void {
   toast(`${t[reminder.type]}: ${about}`, { label: t.view, run: () => navigate(reminderPath(reminder)) });
   const { preferences, permission } = client.notifications;
   if (document.hasFocus() || !preferences.get().desktop || permission.get() !== "granted") return;
-  withWorker((worker) => worker.showNotification(...reminderNotification(reminder)));
+  withWorker((worker) =>
+    worker.showNotification(...reminderNotification({ ...reminder, text: textOfReminder(reminder) })),
+  );
 }
 
 /** Closes the notification of a reminder that was dismissed, perhaps on another device. */

@@ -67,7 +67,9 @@ function rankTargets(typed: string, now: number, filter?: (target: Target) => bo
     for (const { id, name } of typed ? (store.events.get(guild.id) ?? []) : []) {
       add({ kind: "event", key: id, name, near: guild.name, match: none, guild }, [name], -0.05);
     }
-    for (const channel of store.channelsOf(guild.id).flatMap((one) => [one, ...store.threadsOf(one.id)])) {
+    for (const channel of store
+      .channelsOf(guild.id)
+      .flatMap((one) => (store.isAgeGated(one) ? one : [one, ...store.threadsOf(one.id)]))) {
       if (channel.type === ChannelType.category) continue;
       const isMentioned = store.unread({ channel: channel.id }).mentions > 0;
       const name = channel.name ?? "";

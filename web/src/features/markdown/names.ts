@@ -19,7 +19,10 @@ export function namesIn(guild: Id | undefined): Names {
   return {
     user: (id) => store.nameOf(id, guild),
     role: (id) => (guild && store.roles(guild).get(id)?.name) || getStrings(markdownStrings).deletedRole,
-    channel: (id) => store.channels.get(id)?.name || getStrings(markdownStrings).hiddenChannel,
+    channel: (id) => {
+      const channel = store.channels.get(id);
+      return channel?.name ? store.titleOf(channel) : getStrings(markdownStrings).hiddenChannel;
+    },
     time: formatTimestamp,
   };
 }

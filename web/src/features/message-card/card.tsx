@@ -1,8 +1,10 @@
 import { type Ref, useState } from "react";
 import { messageStrings } from "strings/message";
+import { noticeStrings } from "strings/notice";
 import { formatDateTime } from "../../core/i18n/times";
 import { type Channel, type Id, isByWebhook, type Message, RelationshipType, textOf } from "../../core/model/types";
 import { client } from "../../core/start";
+import { shownMessage } from "../../core/store/shown-message";
 import { Avatar } from "../../ui/avatar";
 import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
@@ -22,7 +24,11 @@ interface CardProps {
 }
 
 /** A message outside its channel, as in search, pins and the inbox. That of a blocked person is folded. */
-export function MessageCard({ message, guild, title, bodyRef }: CardProps) {
+export function MessageCard({ message: whole, guild, title, bodyRef }: CardProps) {
+  const message = useValue(() => shownMessage(client.store, whole), [whole]);
+  const channel = useChannel(message.channel_id);
+  const isGated = useValue(() => client.store.isAgeGated(channel), [channel]);
+  const { ageRestricted } = useStrings(noticeStrings);
   const t = useStrings(messageStrings);
   const { author } = message;
   // Its list hears of an edit or a deletion only while the channel is watched.
@@ -41,6 +47,8 @@ export function MessageCard({ message, guild, title, bodyRef }: CardProps) {
       {t.blocked(1)} <b>{isUnfolded ? t.hide : t.show}</b>
     </button>
   );
+  // An archived thread has to be fetched before its age restriction is known.
+  if (!channel || isGated) return <p className="message-card withheld">{isGated ? ageRestricted : t.loading}</p>;
   if (isBlocked && !isUnfolded) return <div className="message-card">{toggle}</div>;
   const shown = [
     textOf(message),

@@ -14,6 +14,7 @@ import {
   suppressEmbedsFlag,
 } from "../../core/model/types";
 import { client } from "../../core/start";
+import { shownMessage } from "../../core/store/shown-message";
 import { Avatar } from "../../ui/avatar";
 import { Boundary, lazy } from "../../ui/boundary";
 import { Icon } from "../../ui/icon";
@@ -51,7 +52,8 @@ interface MessageViewProps {
 
 /** A message, with all that can be done to it. */
 export const MessageView = memo(function MessageView(props: MessageViewProps) {
-  const { message, isTarget } = props;
+  const { isTarget } = props;
+  const message = useValue(() => shownMessage(client.store, props.message), [props.message]);
   const context = useChannelContext();
   const id = useId();
   const me = useValue(() => client.store.me.get()?.id, []);
@@ -82,7 +84,7 @@ export const MessageView = memo(function MessageView(props: MessageViewProps) {
     >
       <Boundary of={message.edited_timestamp ?? ""}>
         {isByUser ? (
-          <UserMessage {...props} id={id} isContinued={isContinued} />
+          <UserMessage {...props} message={message} id={id} isContinued={isContinued} />
         ) : (
           <SystemLine message={message} id={id} />
         )}

@@ -4,6 +4,7 @@ import { Permission } from "../../core/model/permissions";
 import { type Channel, type Id, isByWebhook, RelationshipType, textOf } from "../../core/model/types";
 import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
+import { shownMessage } from "../../core/store/shown-message";
 import { Avatar } from "../../ui/avatar";
 import { Link } from "../../ui/link";
 import { useStrings } from "../../ui/strings";
@@ -19,7 +20,8 @@ export function LinkedMessage({ channel, message }: { channel: Id; message: Id }
       client.store.permissions({ channel }) & Permission.readHistory ? client.store.channels.get(channel) : undefined,
     [channel],
   );
-  return readable && <ReadableMessage channel={readable} id={message} />;
+  const isGated = useValue(() => client.store.isAgeGated(readable), [readable]);
+  return readable && !isGated && <ReadableMessage channel={readable} id={message} />;
 }
 
 function ReadableMessage({ channel, id }: { channel: Channel; id: Id }) {
@@ -31,7 +33,7 @@ function ReadableMessage({ channel, id }: { channel: Channel; id: Id }) {
     const { author } = message;
     const isKnown = !isByWebhook(message) && store.users.get(author.id);
     const name = isKnown ? store.nameOf(author.id, channel.guild_id) : author.global_name || author.username;
-    const text = textOf(message) || textOf(message.message_snapshots?.[0]?.message ?? {});
+    const text = textOf(message) || textOf(shownMessage(store, message).message_snapshots?.[0]?.message ?? {});
     return { name, text: excerpt(text, namesIn(channel.guild_id), 300) };
   }, [message, channel]);
   if (!message || !shown || !(shown.text || message.attachments.length > 0)) return null;

@@ -16,7 +16,10 @@ export function Previews({ message }: { message: Message }) {
   const mayRemove = useValue(() => mayRemoveEmbeds(message), [message]);
   const [first] = message.embeds;
   const isAlone =
-    first?.url === message.content && !message.edited_timestamp && /^(image|gifv)$/.test(first.type ?? "");
+    first?.url === message.content &&
+    first.thumbnail?.proxy_url &&
+    !message.edited_timestamp &&
+    /^(image|gifv)$/.test(first.type ?? "");
   return (
     <div className={`previews ${message.message_snapshots ? "forwarded" : ""} ${isAlone ? "alone" : ""}`}>
       <div>

@@ -3,8 +3,10 @@ import { searchStrings } from "strings/search";
 import { subscribe } from "../../core/event-bus";
 import { type Id, isThread, type Message } from "../../core/model/types";
 import { channelPath } from "../../core/routes";
+import { client } from "../../core/start";
 import { Link } from "../../ui/link";
 import { useStrings } from "../../ui/strings";
+import { useValue } from "../../ui/value";
 import { MessageCard, useChannel } from "../message-card/card";
 import { highlightPattern } from "./query";
 
@@ -27,6 +29,7 @@ export function Hit({ message, guild, text, onClose }: HitProps) {
   const started = useChannel(message.flags & hasThread ? message.id : undefined);
   // The words may stand in the title alone.
   const title = isThread(channel) ? channel?.name : started?.name;
+  const place = useValue(() => (channel ? client.store.titleOf(channel) : ""), [channel]);
   const body = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the title arrives later, and is marked too
   useEffect(() => (body.current ? mark(body.current, text) : undefined), [text, title]);
@@ -42,7 +45,7 @@ export function Hit({ message, guild, text, onClose }: HitProps) {
         to={channelPath(guild ? { id, guild_id: guild } : { id }, message.id)}
         onClick={reveal}
       >
-        {guild && channel?.name ? t.showIn(channel.name) : t.show}
+        {guild && channel?.name ? t.showIn(place) : t.show}
       </Link>
     </li>
   );

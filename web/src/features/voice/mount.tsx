@@ -42,7 +42,9 @@ function StartCall({ channel }: { channel: Id }) {
   );
 }
 
-subscribe({ CHANNEL_PRESSED: (channel: Channel) => isVoice(channel) && join(channel) });
+subscribe({
+  CHANNEL_PRESSED: (channel: Channel) => isVoice(channel) && !client.store.isAgeGated(channel) && join(channel),
+});
 mount("header", StartCall, ({ channel, guild }) => !guild && !isLive(channel));
 mount("composer-tool", RecordButton, mayRecord);
 mount("room", Room, ({ channel }) => isVoice(channel) || isLive(channel.id));

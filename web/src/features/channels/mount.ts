@@ -1,0 +1,21 @@
+import { ageGateStrings } from "strings/ageGate";
+import { channelStrings } from "strings/channel";
+import { saveGuildSettings } from "../../core/actions";
+import { getStrings } from "../../core/i18n/strings";
+import type { GuildSettings } from "../../core/model/types";
+import { client } from "../../core/start";
+import { tryOrToast } from "../../ui/toast";
+import { contribute } from "../slots/slots";
+
+contribute("guild-menu", ({ guild }) => {
+  const settings = client.store.guildSettings.get(guild);
+  const save = (change: Partial<GuildSettings>) =>
+    tryOrToast(getStrings(channelStrings).notKept, () => saveGuildSettings(guild, change));
+  return [
+    settings?.age_confirmed && {
+      label: getStrings(ageGateStrings).hide,
+      icon: "eye",
+      run: () => save({ age_confirmed: false }),
+    },
+  ];
+});
