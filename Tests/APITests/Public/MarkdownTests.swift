@@ -34,6 +34,16 @@ import Testing
     ])
     func itReadsAsInTheClient(text: String, expected: String) { #expect(html(text) == expected) }
 
+    @Test(arguments: [
+        "attachment:///1/2/b.png", "a.example/%61ttachments/1/%32/b", #"HTTP://A\ATTACHMENTS\1\2\b"#,
+        "/attachments//1/./x/../2/b", "https://b.example/?to=a%252Fattachments%252F1%252F2",
+        "https://cdn.discordapp.com/attachments/3/4/?https://a.example/attachments/1/2/b",
+    ])
+    func everySpellingOfAnUploadIsReplaced(link: String) { #expect(UploadLinks.replacing(in: "(\(link))") == "([…])") }
+
+    @Test(arguments: ["https://cdn.discordapp.com/attachments/1/2/b.png", "https://a.example/attachments/files/1/2"])
+    func otherLinksStay(link: String) { #expect(UploadLinks.replacing(in: link) == link) }
+
     @Test func plainTextHasNoSpoilersAndNoUnknownNames() {
         #expect(renderer.plainText("||a ||b<@1> <@&2> <#3>") == "▒▒▒b@member @role #private-channel")
     }

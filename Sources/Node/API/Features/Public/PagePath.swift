@@ -84,7 +84,8 @@ enum PagePath: Hashable, Sendable {
     private static func segment(_ words: String, _ id: Snowflake) -> String {
         var slug = String.UnicodeScalarView()
         var count = 0
-        for scalar in words.lowercased().unicodeScalars where scalar != "'" && scalar != "’" {
+        for scalar in UploadLinks.replacing(in: words).lowercased().unicodeScalars where scalar != "'" && scalar != "’"
+        {
             let properties = scalar.properties
             let isKept =
                 properties.isAlphabetic || properties.generalCategory == .decimalNumber

@@ -1,6 +1,7 @@
 import FluxCore
 
 /// HTML or XML in UTF-8. Only literals are markup: every interpolated text is escaped, for elements and quoted attributes alike.
+/// Links to uploads are removed from it here too, so that no field of a page can be forgotten.
 struct Markup: ExpressibleByStringInterpolation, StringInterpolationProtocol, Sendable {
     private(set) var bytes: [UInt8] = []
 
@@ -27,7 +28,7 @@ struct Markup: ExpressibleByStringInterpolation, StringInterpolationProtocol, Se
 
     /// Leaves out the characters that XML forbids.
     private mutating func append(_ text: String, lineBreak: String) {
-        for byte in text.utf8 {
+        for byte in UploadLinks.replacing(in: text).utf8 {
             switch Unicode.Scalar(byte) {
             case "&": bytes += "&amp;".utf8
             case "<": bytes += "&lt;".utf8
@@ -51,7 +52,7 @@ struct Markup: ExpressibleByStringInterpolation, StringInterpolationProtocol, Se
     /// Structured data. It is not escaped like text, so it holds no `<` that could end the element.
     static func script(_ data: JSON) -> Markup {
         var markup: Markup = #"<script type="application/ld+json">"#
-        for byte in data.encoded() {
+        for byte in UploadLinks.replacing(inStringsOf: data).encoded() {
             if byte == UInt8(ascii: "<") { markup.appendLiteral(#"\u003c"#) } else { markup.bytes.append(byte) }
         }
         markup += "</script>"
