@@ -151,6 +151,7 @@ extension GuildState {
             known.channelID == wanted.channelID && known.inviterID == wanted.inviterID
                 && known.maxAge == wanted.maxAge && known.maxUses == wanted.maxUses
                 && known.temporary == wanted.temporary && !known.isSpent(at: now)
+                && known.code != channels[known.channelID]?.publication?.inviteCode
         }.min { ($0.createdAt, $0.code) < ($1.createdAt, $1.code) }
     }
 

@@ -11,6 +11,9 @@ extension GuildState {
         guard let old = channels[id], old.kind.isPublishable else { throw .wrongChannelKind }
         var channel = old
         channel.publication = isPublished ? try readPublication(of: old, request) : nil
+        if channel.publication?.includesPast == true, old.publication?.includesPast != true {
+            guard held.contains(.readMessageHistory) else { throw .missingPermissions }
+        }
         return GuildPlan(
             changes: channel == old ? [] : [.channelUpdated(channel)], reply: .ok { channel.write(to: &$0) })
     }
@@ -35,9 +38,9 @@ extension GuildState {
         if channel.publication != nil, !mayBePublic(channel) { channel.publication = nil }
     }
 
-    /// The changes of a plan, with the end of the publications that they rule out.
+    /// The changes of a plan, with the end of the publications that they rule out, and of the invites that no page shows any more.
     func unpublishingClosedChannels(_ changes: [GuildChange]) -> [GuildChange] {
-        changes.flatMap { change -> [GuildChange] in
+        let changes = changes.flatMap { change -> [GuildChange] in
             switch change {
             case .channelUpdated(var channel):
                 unpublishIfClosed(&channel)
@@ -53,6 +56,17 @@ extension GuildState {
             default: return [change]
             }
         }
+        return changes + deletionsOfJoinInvites(after: changes)
+    }
+
+    /// Search engines keep the code of a Join button, so it ends with the button.
+    private func deletionsOfJoinInvites(after changes: [GuildChange]) -> [GuildChange] {
+        var codes: Set<String> = []
+        for case .channelUpdated(let channel) in changes {
+            guard let code = channels[channel.id]?.publication?.inviteCode, invites[code] != nil else { continue }
+            if code != channel.publication?.inviteCode { codes.insert(code) }
+        }
+        return codes.sorted().map { .inviteDeleted(code: $0) }
     }
 
     private func mayBePublic(_ channel: Channel, everyone: Role? = nil) -> Bool {

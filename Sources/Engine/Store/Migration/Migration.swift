@@ -71,5 +71,6 @@ public struct Migration: Sendable {
         Migration(47, "passkeys_and_approval", PackageResources._047_passkeys_and_approval_sql, oldestReader: 11),
         Migration(48, "retention", PackageResources._048_retention_sql, oldestReader: 11),
         Migration(49, "partition_lock", PackageResources._049_partition_lock_sql, oldestReader: 11),
+        Migration(50, "derived", PackageResources._050_derived_sql, oldestReader: 11),
     ]
 }

@@ -21,6 +21,8 @@ enum Failure {
         case StoreError.refused(sqlState: "53100", message: _):
             logger.warning("request refused: Postgres's disk is full")
             return .serviceUnavailable
+        case StoreError.constraint("login_ended", _):
+            return .unauthorized
         case StorageError.full:
             return .diskFull
         case StorageError.unavailable(let reason):

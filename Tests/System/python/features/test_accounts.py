@@ -94,6 +94,20 @@ def archive_of(who):
     return who.post("/users/@me/archive", {"password": who.password})["url"].removeprefix("/api/v10")
 
 
+def test_the_archive_holds_guild_profiles_and_ones_own_titles(club):
+    ada, threads = club.member, f"/channels/{club.channel}/threads"
+    ada.patch(f"/guilds/{club.guild}/members/@me", {"nick": "Marmot", "bio": "Sleeps late"})
+    kept, edited, taken, deleted = (ada.post(threads, {"name": "hers", "type": 11})["id"] for _ in range(4))
+    club.owner.post(threads, {"name": "his", "type": 11})
+    club.owner.patch(f"/channels/{kept}", {"archived": True})
+    ada.patch(f"/channels/{edited}", {"name": "hers too"})
+    club.owner.patch(f"/channels/{taken}", {"name": "his"})
+    club.owner.delete(f"/channels/{deleted}")
+    archive = ada.get(archive_of(ada))
+    assert {one["id"]: one["name"] for one in archive["threads"]} == {kept: "hers", edited: "hers too", taken: None}
+    assert [(one["guild_id"], one["nick"], one["bio"]) for one in archive["guild_profiles"]] == [(club.guild, "Marmot", "Sleeps late")]
+
+
 def test_the_archive_holds_ones_own_data(club):
     ada, bob = club.member, club.owner
     ada.put(f"/users/@me/notes/{bob.id}", {"note": "42"})

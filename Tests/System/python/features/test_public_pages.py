@@ -49,6 +49,10 @@ class Site:
     def publish(self, channel=None, **terms):
         return self.owner.put(f"/channels/{channel or self.forum}/publication", terms)
 
+    def publish_with_invite(self, channel):
+        code = self.owner.post(f"/channels/{channel}/invites", {"max_age": 0})["code"]
+        return self.publish(channel, invite_code=code)["publication"]["invite_code"]
+
     def post(self, title, text, by=None, **more):
         id = (by or self.member).post(f"/channels/{self.forum}/threads", {"name": title, "message": {"content": text}, **more})["id"]
         return SimpleNamespace(id=id, path=f"/public/{self.forum}/{id}")
@@ -230,11 +234,76 @@ def test_every_other_removal_follows_at_once(site):
         ("nick-name", lambda: member.patch(f"/guilds/{site.guild}/members/@me", {"nick": None})),
         (member.name, lambda: member.post("/users/@me/delete", {"password": member.password})),
         ("first-words", lambda: owner.delete(f"/channels/{post.id}/messages/{post.id}")),
-        ("Stove", lambda: owner.delete(f"/channels/{site.forum}")),
+        ("gear-help", lambda: owner.delete(f"/channels/{site.forum}")),
         ("Other", lambda: owner.delete(f"/guilds/{site.guild}")),
     ]:
         site.check_removal(text, change)
     assert site.news not in site.visitor.get("/sitemap.xml").text
+
+
+def test_a_title_goes_with_the_first_message(site):
+    site.publish()
+    site.publish(site.news)
+    post = site.post("regretted", "text")
+    site.owner.send(post.id, "kept-reply")
+    site.owner.send(site.news, f"see <#{post.id}>")
+    site.check_removal("regretted", lambda: site.member.delete(f"/channels/{post.id}/messages/{post.id}"))
+    assert "kept-reply" in site.visitor.read(post.path)
+
+
+def test_no_field_gives_away_an_upload(site):
+    file = site.owner.post(f"/channels/{site.news}/messages", files={"files[0]": ("a", b"private")})["attachments"][0]
+    url = file["url"]
+    short = url[url.index("/attachments"):]
+    site.publish()
+    post = site.post(short, url.replace("/", "%2F"))
+    site.owner.send(post.id, f"<#{post.id}>", embeds=[{"title": "Plan", "url": url}])
+    site.owner.post(f"/channels/{post.id}/messages", files={"files[0]": ("b.png", PNG)},
+                    data={"payload_json": json.dumps({"attachments": [{"id": 0, "description": url}]})})
+    hook = site.owner.post(f"/channels/{site.forum}/webhooks", {"name": short})
+    site.owner.post(f"/webhooks/{hook['id']}/{hook['token']}?wait=1&thread_id={post.id}", {"content": "hooked"})
+    shown = site.everything()
+    assert "hooked" in shown and file["id"] not in shown
+
+
+def test_leaving_and_returning_reveal_no_name_behind_a_nickname(site):
+    site.publish()
+    own = f"/guilds/{site.guild}/members/@me"
+    site.member.patch(own, {"nick": "Marmot"})
+    post = site.post("Stove", f"by <@{site.member.id}>")
+    site.check_removal("Marmot", lambda: site.owner.delete(f"/guilds/{site.guild}/members/{site.member.id}"))
+    assert site.member.name not in site.everything()
+    site.owner.invite(site.member, site.news)
+    assert site.member.name not in site.everything()
+    site.member.patch(own, {"nick": "Ibex"})
+    assert "Ibex" in site.visitor.read(post.path)
+
+
+def test_the_join_invite_ends_with_its_button(cluster, site, person):
+    stranger = person()
+
+    def is_valid(code):
+        return stranger.request("GET", f"/invites/{code}").is_success
+
+    replaced, code = site.publish_with_invite(site.forum), site.publish_with_invite(site.forum)
+    plain = site.owner.post(f"/channels/{site.forum}/invites", {"max_age": 0})["code"]
+    configure(cluster.nodes[0], "public_pages.enabled", "off")
+    try:
+        assert stranger.refusal("POST", f"/invites/{code}", {}) == (404, 10006) and is_valid(plain)
+    finally:
+        configure(cluster.nodes[0], "public_pages.enabled", "on")
+    site.publish(include_past=True)
+    assert is_valid(code) and not is_valid(replaced)
+    site.owner.delete(f"/channels/{site.forum}/publication")
+    assert not is_valid(code) and is_valid(plain)
+
+
+def test_publishing_the_past_needs_the_history(site):
+    channel = f"/channels/{site.forum}"
+    site.owner.put(f"{channel}/permissions/{site.member.id}", {"type": 1, "allow": str(PUBLISH_CHANNELS), "deny": str(1 << 16)})
+    for _ in "unpublished", "published":
+        assert site.member.refusal("PUT", f"{channel}/publication", {"include_past": True}) == (403, 50013)
+        assert not site.member.put(f"{channel}/publication", {})["publication"]["include_past"]
 
 
 def test_a_name_can_be_withheld(site):
@@ -252,7 +321,7 @@ def test_a_name_can_be_withheld(site):
 def test_closing_a_channel_unpublishes_it_for_good(site, way):
     owner, channel, role = site.owner, f"/channels/{site.news}", f"/guilds/{site.guild}/roles/{site.guild}"
     category = site.create("staff", 4, permission_overwrites=[{"id": site.guild, "type": 0, "deny": "1024"}])["id"]
-    site.publish(site.news)
+    code = site.publish_with_invite(site.news)
     assert site.statuses(f"/public/{site.news}") == {200}
     session = owner.connect()
     {
@@ -264,6 +333,7 @@ def test_closing_a_channel_unpublishes_it_for_good(site, way):
     }[way]()
     assert site.statuses(f"/public/{site.news}") == {404}
     session.expect("CHANNEL_UPDATE", id=site.news, publication=None)
+    session.expect("INVITE_DELETE", code=code)
     owner.patch(role, {"permissions": str(1 << 10 | 1 << 16)})
     assert owner.patch(channel, {"nsfw": False, "type": 5, "permission_overwrites": []})["publication"] is None
     assert site.statuses(f"/public/{site.news}") == {404}

@@ -2,6 +2,7 @@ import { useState } from "react";
 import { publicNoticeStrings } from "strings/publicNotice";
 import { publishingStrings } from "strings/publishing";
 import { publishingReasonsStrings } from "strings/publishingReasons";
+import { ApiError } from "../../core/api/api";
 import { addErrorMessages } from "../../core/i18n/error-messages";
 import { Permission } from "../../core/model/permissions";
 import type { Channel, Id, Invite } from "../../core/model/types";
@@ -38,6 +39,12 @@ export function PublicationDialog({ channel, onClose }: { channel: Id; onClose()
   );
 }
 
+const isRevoked = (code: string) =>
+  client.api.get(`/invites/${code}`).then(
+    () => false,
+    (error: unknown) => error instanceof ApiError && error.status === 404,
+  );
+
 interface Choices {
   past?: boolean;
   join?: boolean;
@@ -68,13 +75,13 @@ function PublicationForm({ id }: { id: Id }) {
       const channel = await request();
       client.applyOptimistic("CHANNEL_UPDATE", channel);
       setChoices({});
-      // Search engines keep copies of the Join link. Revoking it takes a permission that a publisher may lack.
-      if (code && !channel.publication?.invite_code) await client.api.delete(`/invites/${code}`).catch(() => {});
     });
   const code = publication?.invite_code;
-  // The server hands out an equal invite again, and a new one if that was revoked.
+  // The server deletes this invite with the Join button, so it must not be one that was handed out before.
   const invite = async () =>
-    mayInvite ? (await client.api.post<Invite>(`/channels/${id}/invites`, { max_age: 0 })).code : code;
+    !mayInvite || (code && !(await isRevoked(code)))
+      ? code
+      : (await client.api.post<Invite>(`/channels/${id}/invites`, { max_age: 0, unique: true })).code;
   const publish = () =>
     change(t.notPublished, async () =>
       client.api.put<Channel>(path, { include_past: past, invite_code: join ? await invite() : null }),

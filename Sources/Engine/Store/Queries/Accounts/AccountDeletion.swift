@@ -39,6 +39,7 @@ extension Statement {
             identities AS (DELETE FROM identities WHERE user_id = $1),
             claims AS (UPDATE imported_authors SET is_forgotten = true WHERE claimed_by = $1),
             calendar AS (DELETE FROM calendar_feeds WHERE user_id = $1),
+            nicknames AS (DELETE FROM lost_nicknames WHERE user_id = $1),
             email AS (DELETE FROM verified_emails WHERE user_id = $1),
             tickets AS (DELETE FROM account_tickets WHERE holder = $1::text),
             relationships AS (DELETE FROM relationships WHERE user_id = $1),

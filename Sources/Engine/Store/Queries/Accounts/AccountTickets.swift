@@ -67,12 +67,7 @@ public struct AccountTickets: Sendable {
         return Ticket(holder: try row.text(0), detail: try row.text(1))
     }
 
-    /// Voids every ticket that leads into the account.
-    public func revoke(of userID: UserID) async throws(StoreError) {
-        try await database.run(Statement(Queries.revoke, [.text(userID.description)]))
-    }
-
-    private enum Queries {
+    enum Queries {
         static let purge = PreparedQuery(
             "tickets.purge",
             """
@@ -100,6 +95,7 @@ public struct AccountTickets: Sendable {
             "tickets.spend", "UPDATE account_tickets SET hash = NULL WHERE \(isGood) RETURNING holder, detail",
             [.bytea, .int2])
 
+        // Every ticket that leads into the account.
         static let revoke = PreparedQuery(
             "tickets.revoke",
             "UPDATE account_tickets SET hash = NULL WHERE holder = $1 AND purpose <> \(Purpose.verifyEmail.rawValue)",

@@ -29,7 +29,7 @@ public struct Logins: Sendable {
     /// The time after a refresh within which a spent token may come without harm: 10 s.
     public static let graceSeconds: Int64 = 10
 
-    private let database: Database
+    let database: Database
 
     public init(_ database: Database) { self.database = database }
 
@@ -78,6 +78,11 @@ public struct Logins: Sendable {
             ended.append(try row.id(0))
         }
         return ended
+    }
+
+    /// Whether any of these is a login of the person that has not ended.
+    package func isAnyCurrent(_ loginIDs: [LoginID], of userID: UserID) async throws(StoreError) -> Bool {
+        try await !database.run(Statement(Queries.anyCurrent, [.id(userID), .ids(loginIDs)])).isEmpty
     }
 
     /// The person's logins that have not ended, the newest use first, at most 100.
@@ -150,6 +155,17 @@ public struct Logins: Sendable {
             """
             UPDATE logins SET ended_at = $3 WHERE id = ANY ($2) AND user_id = $1 AND ended_at IS NULL RETURNING id
             """, [.int8, .int8Array, .timestamptz])
+
+        static let endOthers = PreparedQuery(
+            "logins.endOthers",
+            "UPDATE logins SET ended_at = $3 WHERE id <> ALL ($2) AND user_id = $1 AND ended_at IS NULL RETURNING id",
+            [.int8, .int8Array, .timestamptz])
+
+        static let require = PreparedQuery("logins.require", "SELECT require_login($1, $2)", [.int8, .int8])
+
+        static let anyCurrent = PreparedQuery(
+            "logins.anyCurrent", "SELECT FROM logins WHERE user_id = $1 AND id = ANY ($2) AND ended_at IS NULL LIMIT 1",
+            [.int8, .int8Array])
 
         static let current = PreparedQuery(
             "logins.current",

@@ -68,11 +68,6 @@ package struct Passkeys: Sendable {
             .affectedCount > 0
     }
 
-    /// Leaves a person's passkeys as second factors only.
-    package func requirePassword(of userID: UserID) async throws(StoreError) {
-        try await database.run(Statement(Queries.requirePassword, [.id(userID)]))
-    }
-
     /// Nil unless the person has this passkey.
     package func rename(_ id: Snowflake, of userID: UserID, to name: String) async throws(StoreError) -> JSON? {
         try await database.listing(Queries.rename, [.id(userID), .id(id), .text(name)]).first
@@ -97,7 +92,7 @@ package struct Passkeys: Sendable {
         ])
     }
 
-    private enum Queries {
+    enum Queries {
         private static let shown = "id, name, is_passwordless AS passwordless, created_at, last_used_at"
 
         // Two removals at once must not each count on the other's factor.

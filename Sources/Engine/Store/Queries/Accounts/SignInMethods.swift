@@ -83,7 +83,7 @@ public struct SignInMethods: Sendable {
         Statement(Queries.link, [.text(identity.issuer), .text(identity.subject), .id(userID)])
     }
 
-    private enum Queries {
+    enum Queries {
         private static let verifiedUsers = "users u JOIN verified_emails v ON v.user_id = u.id AND v.email = u.email"
 
         static let summary = PreparedQuery(

@@ -19,7 +19,7 @@ public struct InviteClaims: Sendable {
         """
         UPDATE invites i SET claimed_uses = greatest(i.claimed_uses, i.uses) + 1 FROM guilds g
         WHERE i.code = ANY ($1) AND g.id = i.guild_id AND g.deleted_at IS NULL AND 'INVITES_DISABLED' <> ALL (g.features)
-            AND (i.expires_at IS NULL OR i.expires_at > now())
+            AND (i.expires_at IS NULL OR i.expires_at > now()) AND NOT \(Invites.Queries.isSuspended)
             AND (i.max_uses = 0 OR greatest(i.claimed_uses, i.uses) < i.max_uses)
             AND NOT EXISTS (SELECT FROM account_locks l WHERE l.user_id = i.inviter_id)
             AND NOT EXISTS (SELECT FROM guild_safety s WHERE s.guild_id = g.id AND s.body ->> 'lockdown_from' IS NOT NULL)

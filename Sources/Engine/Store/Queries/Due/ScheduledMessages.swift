@@ -16,7 +16,8 @@ public struct ScheduledMessages: Sendable {
     }
 
     private static let stopped = APIError(
-        status: 403, code: 640_102, message: "The account was logged out everywhere after this was scheduled.")
+        status: 403, code: 640_102,
+        message: "A device was logged out or the password was changed after this was scheduled.")
 
     private let database: Database
 
@@ -32,20 +33,26 @@ public struct ScheduledMessages: Sendable {
     }
 
     /// Stores a new one. - Returns: it, or the author's earlier one with this nonce; nil at the limit.
-    public func add(_ message: ScheduledMessage, nonce: String?) async throws(StoreError) -> ScheduledMessage? {
+    public func add(_ message: ScheduledMessage, nonce: String?, by login: LoginID? = nil) async throws(StoreError)
+        -> ScheduledMessage?
+    {
         let answers = try await database.transaction([
-            Statement(Queries.turn, [.id(message.authorID)]), .insertScheduledMessage(message, nonce: nonce),
+            .lockUserRow(message.authorID, requiring: login), .insertScheduledMessage(message, nonce: nonce),
             Statement(Queries.added, [.id(message.id), .id(message.authorID), .text(nonce)]),
         ])
         return try answers.last?.first.map(Self.read)
     }
 
     /// Stores an edit. False if the message has changed since it was read, or is being sent.
-    public func update(_ message: ScheduledMessage) async throws(StoreError) -> Bool {
+    public func update(_ message: ScheduledMessage, by login: LoginID? = nil) async throws(StoreError) -> Bool {
         let values: [SQLValue] = [
             .timestamp(message.sendAt), .bytes(message.body.encoded()), .bool(message.failure != nil),
         ]
-        return try await database.run(Statement(Queries.update, message.attempt.values + values)).affectedCount > 0
+        let answers = try await database.transaction([
+            .lockUserRow(message.authorID, requiring: login),
+            Statement(Queries.update, message.attempt.values + values),
+        ])
+        return answers[1].affectedCount > 0
     }
 
     /// Cancels one. Nil if it is gone, or is being sent.
@@ -62,8 +69,8 @@ public struct ScheduledMessages: Sendable {
     }
 
     /// Fails a person's waiting ones, because somebody else may have written them.
-    public func stopAll(of user: UserID) async throws(StoreError) {
-        try await database.run(Statement(Queries.failOfAuthor, [.id(user), .bytes(Self.stopped.encoded())]))
+    static func stoppingAll(of user: UserID) -> Statement {
+        Statement(Queries.failOfAuthor, [.id(user), .bytes(stopped.encoded())])
     }
 
     // MARK: Sending
@@ -153,8 +160,6 @@ public struct ScheduledMessages: Sendable {
             "list", "SELECT \(columns) FROM scheduled_messages WHERE user_id = $1 ORDER BY send_at, id", [.int8])
         static let find = query(
             "find", "SELECT \(columns) FROM scheduled_messages WHERE id = $1 AND user_id = $2", [.int8, .int8])
-        // One at a time, for the limit, and wholly before or after the account's deletion.
-        static let turn = query("turn", "SELECT FROM users WHERE id = $1 FOR NO KEY UPDATE", [.int8])
         static let insert = query(
             "insert",
             """

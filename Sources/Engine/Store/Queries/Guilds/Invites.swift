@@ -16,6 +16,11 @@ public struct Invites: Sendable {
         return try Self.read(row)
     }
 
+    /// Whether it is the invite of a public page that the operator's setting hides.
+    package func isSuspended(_ code: String) async throws(StoreError) -> Bool {
+        try await !database.run(Statement(Queries.suspended, [.storedForms(of: code, in: .inviteCode)])).isEmpty
+    }
+
     /// The invites of a guild, or of one of its channels, the newest first.
     public func list(guildID: GuildID, channelID: ChannelID? = nil) async throws(StoreError) -> [Invite] {
         let rows = try await database.run(
@@ -44,6 +49,15 @@ public struct Invites: Sendable {
             SELECT \(columns) FROM invites i JOIN guilds g ON g.id = i.guild_id AND g.deleted_at IS NULL
             WHERE i.code = ANY ($1)
             """, [.textArray])
+
+        /// Whether the invite `i` is suspended.
+        static let isSuspended = """
+            (EXISTS (SELECT FROM publications WHERE channel_id = i.channel_id AND invite_code = i.code)
+                AND NOT \(PublicContent.Queries.enabled))
+            """
+
+        static let suspended = PreparedQuery(
+            "invites.suspended", "SELECT FROM invites i WHERE i.code = ANY ($1) AND \(isSuspended)", [.textArray])
 
         static let list = PreparedQuery(
             "invites.list",

@@ -63,7 +63,7 @@ public struct OAuthGrants: Sendable {
     }
 
     /// Adds the code's scopes to its grant and stores the code. False beyond the limit, or if the person or the application is gone.
-    public func issue(_ code: Code, hash: [UInt8]) async throws(StoreError) -> Bool {
+    public func issue(_ code: Code, hash: [UInt8], by login: LoginID? = nil) async throws(StoreError) -> Bool {
         let grant: [SQLValue] = [.id(code.userID), .id(code.applicationID)]
         let scopes = SQLValue.scopes(code.scopes)
         let details: [SQLValue] = [
@@ -71,7 +71,7 @@ public struct OAuthGrants: Sendable {
             .id(code.guildID), .id(code.webhookID),
         ]
         let answers = try await database.transaction([
-            Statement(Queries.lockPerson, [.id(code.userID)]), Statement(Queries.issue, grant + details),
+            .lockUserRow(code.userID, requiring: login), Statement(Queries.issue, grant + details),
             Statement(Queries.trimCodes, grant),
         ])
         return answers[1].affectedCount > 0
@@ -110,10 +110,6 @@ public struct OAuthGrants: Sendable {
 
         static let hasRoom = PreparedQuery("oauthGrants.hasRoom", "SELECT \(room)", [.int8, .int8])
 
-        static let lockPerson = PreparedQuery(
-            "oauthGrants.lockPerson", "SELECT 1 FROM pg_advisory_xact_lock(hashtext('oauth_grants'), hashint8($1))",
-            [.int8])
-
         // The row locks make a deletion of the account or the application come wholly before or after this.
         static let issue = PreparedQuery(
             "oauthGrants.issue",
@@ -144,6 +140,9 @@ public struct OAuthGrants: Sendable {
             SELECT user_id, application_id, scopes, redirect_uri, names_redirect, challenge, guild_id, webhook_id FROM oauth_codes c
             WHERE hash = $1 AND expires_at > now() AND NOT EXISTS (SELECT FROM account_locks l WHERE l.user_id = c.user_id)
             """, [.bytea])
+
+        static let deleteOfPerson = PreparedQuery(
+            "oauthGrants.deleteOfPerson", "DELETE FROM oauth_grants WHERE user_id = $1", [.int8])
 
         static let delete = PreparedQuery(
             "oauthGrants.delete", "DELETE FROM oauth_grants WHERE \(ofGrant)", [.int8, .int8])

@@ -21,6 +21,7 @@ package struct PublicChannel: Sendable {
 /// A public post of a forum.
 package struct PublicPost: Sendable {
     package var id: ChannelID
+    /// Empty once its first message is gone.
     package var title: String
     package var tags: [Snowflake]
     package var isPinned: Bool
@@ -31,7 +32,7 @@ package struct PublicPost: Sendable {
 
 /// What visitors may know of a user.
 package struct PublicUser: Sendable {
-    /// Nil if it is withheld or the account is deleted.
+    /// Nil if it is withheld, the person has left, or the account is deleted.
     package var name: String?
     package var isDeleted: Bool
     package var isBot: Bool

@@ -47,7 +47,7 @@ extension PublicContent {
     private static let postEntries = PreparedQuery(
         "publicContent.postEntries",
         """
-        SELECT t.id, (SELECT name FROM channels WHERE id = t.id),
+        SELECT t.id, \(Queries.title),
             (SELECT id FROM messages WHERE channel_id = t.id AND id > t.id ORDER BY id DESC LIMIT 1), NULL::timestamptz
         FROM posts t WHERE t.forum_id = $1 AND t.id > $2 ORDER BY t.id LIMIT \(sitemapLength)
         """, [.int8, .int8])

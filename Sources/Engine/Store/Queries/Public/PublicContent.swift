@@ -123,7 +123,7 @@ package struct PublicContent: Sendable {
     }
 
     enum Queries {
-        private static let enabled = "EXISTS (SELECT FROM shared_settings WHERE key = '\(switchKey)' AND value = 'on')"
+        static let enabled = "EXISTS (SELECT FROM shared_settings WHERE key = '\(switchKey)' AND value = 'on')"
         static let afterID = "CASE WHEN p.includes_past THEN 0 ELSE p.after_id END"
         /// The public channels `c`, with their publications `p` and guilds `g`.
         static let published = """
@@ -132,6 +132,11 @@ package struct PublicContent: Sendable {
             """
         /// Whether the message `m` is shown: no notice, and no copy from a followed channel (flag 2), which may be private.
         static let isShown = "m.deleted_seq IS NULL AND m.kind IN (0, 19, 20, 23) AND m.flags & 2 = 0"
+        /// The title of the post `t`. It is part of the first message, so it is empty once that is gone, however it went.
+        static let title = """
+            (SELECT coalesce((SELECT named.name FROM messages m WHERE m.channel_id = t.id AND m.id = t.id AND m.deleted_seq IS NULL), '')
+                FROM channels named WHERE named.id = t.id)
+            """
 
         static let isEnabled = PreparedQuery("publicContent.isEnabled", "SELECT \(enabled)")
 
@@ -148,7 +153,7 @@ package struct PublicContent: Sendable {
             PreparedQuery(
                 "publicContent.\(name)",
                 """
-                SELECT t.id, (SELECT name FROM channels WHERE id = t.id), t.tags, t.is_pinned, t.answer_id,
+                SELECT t.id, \(title), t.tags, t.is_pinned, t.answer_id,
                     (SELECT count(*) FROM (
                         SELECT FROM messages m WHERE m.channel_id = t.id AND m.id > t.id AND \(isShown) LIMIT $3) replies)
                 FROM posts t WHERE t.forum_id = $1 AND t.id > $2 AND \(rest)
@@ -177,14 +182,16 @@ package struct PublicContent: Sendable {
             CROSS JOIN LATERAL (\(shown) AND m.channel_id = wanted.channel_id AND m.id = wanted.id LIMIT 1) found
             """, [.int8Array, .int8Array])
 
-        // An imported author has no login with which to withhold their name.
+        // An imported author has no login with which to withhold their name. Who has left may have written under a nickname.
         static let users = PreparedQuery.forEach(
             "publicContent.users", order: nil, [.int8],
             """
             SELECT CASE WHEN NOT (is_deleted_person(u.is_bot, u.username)
                         OR withholds_name((SELECT settings FROM user_settings WHERE user_id = u.id))
                         OR EXISTS (SELECT FROM imported_authors WHERE guild_id = $2 AND user_id = u.id))
-                    THEN coalesce(m.nick, u.global_name, u.username) END,
+                    THEN coalesce(m.nick, CASE WHEN u.is_bot
+                        OR m.user_id IS NOT NULL AND NOT EXISTS (SELECT FROM lost_nicknames WHERE user_id = u.id AND guild_id = $2)
+                        THEN coalesce(u.global_name, u.username) END) END,
                 is_deleted_person(u.is_bot, u.username), u.is_bot, m.user_id IS NOT NULL
             FROM users u LEFT JOIN members m ON m.guild_id = $2 AND m.user_id = u.id WHERE u.id = wanted.id LIMIT 1
             """)
@@ -192,7 +199,7 @@ package struct PublicContent: Sendable {
         static let mentions = PreparedQuery.forEach(
             "publicContent.mentions", order: nil, [.int8],
             """
-            SELECT c.id, c.name, (SELECT name FROM channels WHERE id = t.id)
+            SELECT c.id, c.name, \(title)
             FROM \(published) LEFT JOIN posts t ON t.id = wanted.id AND t.forum_id = c.id AND t.id > \(afterID)
             WHERE p.guild_id = $2 AND (c.id = wanted.id OR t.id IS NOT NULL) LIMIT 1
             """)

@@ -16,8 +16,13 @@ package struct CalendarFeeds: Sendable {
     }
 
     /// Replaces the person's feed.
-    package func set(_ digest: [UInt8], of userID: UserID, at now: Timestamp) async throws(StoreError) {
-        _ = try await database.run(Statement(Queries.set, [.id(userID), .bytes(digest), .timestamp(now)]))
+    package func set(_ digest: [UInt8], of userID: UserID, by login: LoginID?, at now: Timestamp)
+        async throws(StoreError)
+    {
+        _ = try await database.transaction([
+            .lockUserRow(userID, requiring: login),
+            Statement(Queries.set, [.id(userID), .bytes(digest), .timestamp(now)]),
+        ])
     }
 
     package func remove(of userID: UserID) async throws(StoreError) {

@@ -22,7 +22,7 @@ struct AccountArchive {
                 "version": .integer, "created_at": .time, "user": .ownUser, "settings": .object,
                 "logins": .list(.object), "relationships": .list(.object), "guilds": .list(.object),
                 "scheduled_messages": .list(.object), "messages": .list(.object), "passkeys": .list(.passkey),
-                "origin": .accountOrigin,
+                "origin": .accountOrigin, "guild_profiles": .list(.object), "threads": .list(.object),
             ]
         ) { request in
             let ticket = try request.text("code")
@@ -125,6 +125,7 @@ struct AccountArchive {
             writer.field("owner", guild.ownerID == userID)
             if let ids = answers[guild.id] { writer.field("onboarding_responses", ids) }
         }
+        writer.field("guild_profiles", JSON.array(try await AuthoredTexts(database).guildProfiles(of: userID)))
         let requests = try await JoinRequests(database).list(of: userID, withApproved: true, limit: 10_000)
         writer.field("join_requests", JSON.array(requests.map(\.request.json)))
     }
@@ -148,6 +149,19 @@ struct AccountArchive {
                     buffer.writeString(separator + "\n")
                     buffer.writeBytes(writer.bytes)
                     separator = ","
+                }
+                try await output.write(buffer)
+            }
+            try await output.write(ByteBuffer(string: #"],"threads":["#))
+            var last: ChannelID?
+            while case let page = try await AuthoredTexts(system.database).threads(of: user.id, after: last),
+                !page.isEmpty
+            {
+                var buffer = ByteBuffer()
+                for thread in page {
+                    buffer.writeString(last == nil ? "\n" : ",\n")
+                    buffer.writeBytes(thread.encoded())
+                    last = thread["id"]?.snowflakeValue
                 }
                 try await output.write(buffer)
             }

@@ -224,7 +224,7 @@ public struct AccountFeature: Feature {
             throw APIError.form(
                 ["session_ids"], code: "BASE_TYPE_BAD_LENGTH", message: "Must be between 1 and 100 in length.")
         }
-        try await system.logins.end(list.compactMap(\.snowflakeValue), of: request.caller.userID)
+        try await system.logins.logOut(list.compactMap(\.snowflakeValue), by: request.caller)
         return .noContent
     }
 

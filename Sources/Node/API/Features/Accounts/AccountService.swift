@@ -10,11 +10,8 @@ public struct AccountService: Sendable {
 
     let secondFactor: SecondFactorService
     let methods: SignInMethods
-    private let tickets: AccountTickets
-    private let feeds: CalendarFeeds
     private let users: Users
     private let accounts: Accounts
-    private let scheduled: ScheduledMessages
     private let hasher: PasswordHasher
     private let logins: LoginService
     private let mintID: @Sendable () throws -> Snowflake
@@ -26,11 +23,8 @@ public struct AccountService: Sendable {
     ) {
         secondFactor = SecondFactorService(database: database, origin: origin, logger: logger, now: now)
         methods = SignInMethods(database)
-        tickets = AccountTickets(database)
-        feeds = CalendarFeeds(database)
         users = Users(database)
         accounts = Accounts(database)
-        scheduled = ScheduledMessages(database)
         self.hasher = hasher
         self.logins = logins
         self.mintID = mintID
@@ -90,19 +84,10 @@ public struct AccountService: Sendable {
     }
 
     /// Gives a person another password and ends their logins but for `loginID`: whoever knew the old one is out.
-    /// A reset, which keeps no login, also stops their scheduled messages.
+    /// Without a login to keep, it is a reset.
     func changePassword(to password: String, of userID: UserID, keeping loginID: LoginID?) async throws {
-        try await accounts.setPassword(hash: hash(password), of: userID, at: now())
-        try await tickets.revoke(of: userID)
-        // An intruder may have added a passkey, which must not let them back in.
-        if loginID == nil { try await secondFactor.passkeys.store.requirePassword(of: userID) }
-        try await feeds.remove(of: userID)
-        while true {
-            let others = try await logins.current(of: userID).map(\.id).filter { $0 != loginID }
-            if others.isEmpty { break }
-            try await logins.end(others, of: userID)
-        }
-        if loginID == nil { try await scheduled.stopAll(of: userID) }
+        let revocation = loginID.map(Revocation.passwordChange) ?? .passwordReset
+        try await logins.revoke(revocation, of: userID, passwordHash: hash(password))
     }
 
     private func requireFreshLogin(of caller: Credential) async throws {

@@ -113,6 +113,22 @@ public struct LoginService: Sendable {
         await spread(endOf: ending, of: userID, at: moment)
     }
 
+    /// Ends the logins that a person has chosen. If another device is among them, it may be an intruder's, so that is a revocation.
+    func logOut(_ loginIDs: [LoginID], by caller: Credential) async throws {
+        if try await logins.isAnyCurrent(loginIDs.filter { $0 != caller.loginID }, of: caller.userID) {
+            try await revoke(.deviceLogout(loginIDs), of: caller.userID)
+        } else {
+            try await end(loginIDs, of: caller.userID)
+        }
+    }
+
+    /// Ends logins as `end` does, and with them what they may have left behind.
+    func revoke(_ revocation: Revocation, of userID: UserID, passwordHash: String? = nil) async throws {
+        let moment = now()
+        let ending = try await logins.revoke(revocation, of: userID, passwordHash: passwordHash, at: moment)
+        await spread(endOf: ending, of: userID, at: moment)
+    }
+
     /// Logins have ended with their account: their access tokens are refused at once here, and on other nodes within five seconds.
     func haveEnded(_ loginIDs: [LoginID]) { ended.insert(loginIDs, at: now()) }
 

@@ -79,7 +79,7 @@ extension Administration {
         guard try await users.setLockedUnlessAdministrator(action != .unlock, id, reason: reason) else {
             return "administrator"
         }
-        if action != .unlock { try await logOut(user) }
+        if action != .unlock { try await system.logins.revoke(.lock, of: id) }
         guard action == .delete else { return nil }
         do {
             try await AccountDeletion(system: system, services: services).delete(id)

@@ -54,7 +54,6 @@ extension Administration {
         ) { request in
             let user = try await account(request.text("user"))
             try await logOut(user)
-            try await ScheduledMessages(system.database).stopAll(of: user.id)
             return try await details(user.id)
         }
         admin(
@@ -166,7 +165,7 @@ extension Administration {
         if isLocked == false { try await users.unlock(user.id) }
         if isLocked == true {
             try await users.lock(user.id, reason: reason)
-            try await logOut(user)
+            try await system.logins.revoke(.lock, of: user.id)
         }
         return try await details(user.id)
     }
@@ -187,13 +186,12 @@ extension Administration {
     }
 
     /// Ends a person's logins. A bot gets a token that nobody knows, and loses its endpoint, which a thief of the token may have set.
-    func logOut(_ user: User) async throws {
+    private func logOut(_ user: User) async throws {
         if user.isBot {
             _ = try await applications.newToken(user.id, for: applications.find(ofBot: user.id).owner.id)
             try await users.endInteractions(of: user.id)
-        }
-        while case let logins = try await system.logins.current(of: user.id), !logins.isEmpty {
-            try await system.logins.end(logins.map(\.id), of: user.id)
+        } else {
+            try await system.logins.revoke(.administratorLogout, of: user.id)
         }
     }
 

@@ -150,7 +150,9 @@ struct AuthorizationRoutes: Sendable {
             let meaning = OAuthGrants.Code(
                 userID: caller, applicationID: id, scopes: asked.scopes, redirectURI: redirect,
                 namesRedirect: asked.namesRedirect, challenge: asked.challenge, guildID: guild, webhookID: webhook)
-            guard try await grants.issue(meaning, hash: code.hash) else { throw Self.tooManyGrants }
+            guard try await grants.issue(meaning, hash: code.hash, by: request.caller.loginID) else {
+                throw Self.tooManyGrants
+            }
             answer.insert(("code", code.text), at: 0)
         }
         return asked.location(answer, issuer: issuer)

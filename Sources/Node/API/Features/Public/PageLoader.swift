@@ -42,6 +42,8 @@ struct PageLoader: Sendable {
             guard let channel = try await find(id) else { return .missing }
             subjects.insert(id)
             let entries = try await content.sitemap(of: channel, after: after)
+            // A post's title goes with its first message, whose changes name only the post.
+            if channel.isForum { subjects.formUnion(entries.map(\.id)) }
             let isFirst = after.rawValue == 0
             guard isFirst || !entries.isEmpty else { return .missing }
             return Page(Sitemaps(origin: layout.origin).list(entries, of: channel, isFirst: isFirst), "application/xml")

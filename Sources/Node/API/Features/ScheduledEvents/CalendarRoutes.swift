@@ -42,7 +42,8 @@ struct CalendarRoutes {
             limit: .applicationCreate, response: ["url": .text, "created_at": .time]
         ) { request in
             let (secret, now) = (SecureRandom.text(byteCount: 32), Timestamp.now())
-            try await feeds.set(Digest.sha256(secret.utf8), of: request.caller.userID, at: now)
+            try await feeds.set(
+                Digest.sha256(secret.utf8), of: request.caller.userID, by: request.caller.loginID, at: now)
             let url = "\(services.mediaBase.origin)/api/v10/calendars/\(secret)/events.ics"
             return .secret(["url": .string(url), "created_at": .string(now.iso8601)])
         }

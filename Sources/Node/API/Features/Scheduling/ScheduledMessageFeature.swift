@@ -69,7 +69,7 @@ public struct ScheduledMessageFeature: Feature {
                     id: services.owners.mintID(), authorID: request.caller.userID, channelID: channelID, request: body,
                     files: files, contentLimit: services.messageLength(), at: .now())
                 let nonce = try MessageDraft(json: ["nonce": body["nonce"] ?? .null]).nonceText
-                guard let stored = try await messages.add(message, nonce: nonce) else {
+                guard let stored = try await messages.add(message, nonce: nonce, by: request.caller.loginID) else {
                     throw APIError.tooManyScheduledMessages
                 }
                 if stored.id == message.id {
@@ -102,7 +102,7 @@ public struct ScheduledMessageFeature: Feature {
         }
         var message = former
         try message.edit(body, contentLimit: services.messageLength(), at: .now())
-        guard try await messages.update(message) else { throw try await conflict(request) }
+        guard try await messages.update(message, by: request.caller.loginID) else { throw try await conflict(request) }
         await sender.announce(former, stillFails: message.failure != nil)
         return response(message)
     }

@@ -77,7 +77,8 @@ struct MarkdownRenderer {
         case .codeBlock(let code): code + "\n"
         case .user(let id): "@" + (users[id].flatMap { $0.isMember ? $0.name : nil } ?? words[.member])
         case .role: "@" + words[.role]
-        case .channel(let id): "#" + (mentions[id].map { $0.postTitle ?? $0.channelName } ?? words[.privateChannel])
+        case .channel(let id):
+            "#" + (mentions[id].map { $0.postTitle.map(words.title) ?? $0.channelName } ?? words[.privateChannel])
         case .emoji(let name, _, _): ":\(name):"
         case .time(let time): time.minuteText
         case .close(.paragraph), .close(.heading), .close(.subtext), .close(.item), .open(.list): "\n"

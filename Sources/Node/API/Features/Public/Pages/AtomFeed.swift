@@ -36,7 +36,7 @@ struct AtomFeed {
         return """
             <entry>
             <id>\(origin)/public/\(view.channel.id)/\(message.id)</id>
-            <title>\(post?.title ?? view.title(of: message))</title>
+            <title>\(post.map { view.words.title($0.title) } ?? view.title(of: message))</title>
             <link rel="alternate" type="text/html" href="\(origin + path)"/>
             <author><name>\(view.authorName(of: message))</name></author>
             <published>\(message.createdAt.secondText)</published>

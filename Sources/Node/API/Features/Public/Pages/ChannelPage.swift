@@ -28,7 +28,8 @@ struct ChannelPage {
     }
 
     private func row(_ post: PublicPost) -> Markup {
-        var html: Markup = #"<li><h2 dir="auto"><a href="\#(view.path(of: post))">\#(post.title)</a></h2>"#
+        var html: Markup =
+            #"<li><h2 dir="auto"><a href="\#(view.path(of: post))">\#(view.words.title(post.title))</a></h2>"#
         var author = Markup()
         if let first = view.messages[post.id] {
             html += #"<p dir="auto">\#(view.text(of: first).excerpt(160))</p>"#

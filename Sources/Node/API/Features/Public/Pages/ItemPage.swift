@@ -19,11 +19,12 @@ struct ItemPage {
         func article(_ message: Message, anchor: String? = nil) -> Markup {
             view.article(message, anchor: anchor ?? "m\(message.id)", link: link(message), linkTo: link)
         }
-        var main = heading(post.title)
+        let title = words.title(post.title)
+        var main = heading(title)
         main += "<p>\(view.labels(of: post))</p>"
         let answer = after == nil ? post.answerID.flatMap { view.messages[$0] } : nil
         if after == nil {
-            main += first.map { article($0) } ?? #"<p class="faint">\#(words[.deletedFirst])</p>"#
+            if let first { main += article(first) }
             // Visitors come for the answer, so it follows the question.
             if let answer, answer.id != replies.first?.id { main += article(answer, anchor: "answer") }
         }
@@ -37,7 +38,7 @@ struct ItemPage {
 
         let data = StructuredData(view: view) { layout.origin + link($0) }
         let head = PageLayout.Head(
-            title: post.title, description: first.map(view.text) ?? post.title, path: ownPath,
+            title: title, description: first.map(view.text) ?? title, path: ownPath,
             data: first.map { data.post(post, first: $0, answer: answer, replies: replies) })
         return layout.page(head, view, appPath: "\(post.id)", main: main)
     }

@@ -15,6 +15,11 @@ struct PageWords {
 
     subscript(word: Word) -> String { Self.translations(of: word)[language] }
 
+    /// What visitors read for `PublicPost.title`.
+    func title(_ stored: String) -> String {
+        stored.isEmpty ? self[.deletedFirst] : UploadLinks.replacing(in: stored, with: self[.privateFile])
+    }
+
     func replies(_ count: Int, orMore: Bool = false) -> String {
         "\(count)\(orMore ? "+" : "") \(self[count == 1 ? .reply : .replies])"
     }

@@ -1,0 +1,148 @@
+"""The access test for credentials: what each way of taking an account back ends (docs/api/accounts.md).
+
+Every table that holds a secret needs an entry in CREDENTIALS or EXEMPT.
+"""
+from copy import copy
+
+import httpx
+import pytest
+from authenticator import Authenticator
+from client import TIMEOUT, Client
+from dashboard import Dashboard
+from machine import log_in, sql
+from test_accounts import archive_of
+from test_scheduling import SCHEDULED, later, path, schedule
+
+PASSWORD = "another long password"
+
+
+class Account:
+    """A person's `own` login and an `intruder`'s. Both use one node, where a login ends at once."""
+
+    def __init__(self, cluster):
+        self.cluster, self.node = cluster, cluster.nodes[0]
+        self.own, self.stranger = Client(self.node.url).register(), Client(self.node.url)
+        self.intruder = copy(self.own)
+        self.intruder.token = log_in(self.own.url, self.own.name, self.own.password).token
+        self.login, = (one["id"] for one in self.own.get("/auth/sessions")["user_sessions"] if not one["current"])
+        self.app = Dashboard(self.own)
+        guild = self.own.post("/guilds", {"name": "Club"})["id"]
+        self.channel = self.own.post(f"/guilds/{guild}/channels", {"name": "talk"})["id"]
+
+    def administer(self, method, rest="", **body):
+        httpx.request(method, f"{self.node.admin_url}/admin/v1/users/{self.own.id}{rest}", json=body, headers={"X-Flux-Admin": "1"},
+                      trust_env=False, timeout=TIMEOUT).raise_for_status()
+
+    def has_row(self, source):
+        return sql(self.cluster.database, f"SELECT count(*) FROM {source}") != "0"
+
+
+WAYS = {
+    "device logout": lambda a: a.own.post("/auth/sessions/logout", {"session_ids": [a.login]}),
+    "password change": lambda a: a.own.patch("/users/@me", {"password": a.own.password, "new_password": PASSWORD}),
+    "password reset": lambda a: a.administer("POST", "/password", password=PASSWORD),
+    "administrator's logout": lambda a: a.administer("POST", "/logout"),
+    "lock and unlock": lambda a: [a.administer("PATCH", locked=locked) for locked in (True, False)],
+}
+
+# Each of these makes a credential, and returns a function that says whether it still works.
+
+
+def login(a):
+    return lambda: a.intruder.request("GET", "/users/@me").is_success
+
+
+def ticket(a):
+    archive_of(a.intruder)
+    return lambda: a.has_row(f"account_tickets WHERE holder = '{a.own.id}' AND hash IS NOT NULL")
+
+
+def feed(a):
+    address = a.intruder.post("/users/@me/calendar")["url"].partition("/api/v10")[2]
+    return lambda: a.stranger.request("GET", address).is_success
+
+
+def scheduled_message(a):
+    schedule(a.intruder, a.channel, "not my words")
+    return lambda: a.has_row(f"scheduled_messages WHERE user_id = {a.own.id} AND due IS NOT NULL")
+
+
+def oauth_code(a):
+    codes = [a.app.code(a.intruder) for _ in range(2)]
+    return lambda: a.app.exchange(codes.pop()).is_success
+
+
+def oauth_token(a):
+    bearer = a.app.sign_in(a.intruder)
+    return lambda: bearer.request("GET", "/users/@me").is_success or a.app.refresh(bearer).is_success
+
+
+def client_secret(a):
+    return lambda: a.app.ask(grant_type="client_credentials", scope="identify").is_success
+
+
+def bot_token(a):
+    bot = Client(a.own.url, "Bot " + a.intruder.post(f"/applications/{a.app.id}/bot", {})["token"])
+    return lambda: bot.request("GET", "/users/@me").is_success
+
+
+def identity(a):
+    # The shared cluster has no provider.
+    sql(a.cluster.database, f"INSERT INTO identities (issuer, subject, user_id) VALUES ('https://id.example', '{a.login}', {a.own.id})")
+    return lambda: a.has_row(f"identities WHERE user_id = {a.own.id}")
+
+
+def passkey(a):
+    key, door = Authenticator().add(a.intruder), a.stranger
+    return lambda: door.request("POST", "/auth/passkey/finish", {"passkey": key.get(door, door.post("/auth/passkey/start", {}))}).is_success
+
+
+# By table: how to make one, and the ways that end it.
+CREDENTIALS = {
+    "logins": (login, WAYS),
+    "account_tickets": (ticket, WAYS),
+    "calendar_feeds": (feed, WAYS),
+    "scheduled_messages": (scheduled_message, WAYS),
+    "oauth_codes": (oauth_code, WAYS.keys() - {"lock and unlock"}),
+    "oauth_tokens": (oauth_token, WAYS.keys() - {"lock and unlock"}),
+    "applications": (client_secret, ()),
+    "bot_tokens": (bot_token, ()),
+    "identities": (identity, {"password reset"}),
+    "passkeys": (passkey, {"password reset"}),
+}
+
+EXEMPT = {
+    "It works only while its login does.": "refresh_tokens push_subscriptions reminder_pushes",
+    "It is what the person logs in with, or has applied with.": "passwords second_factors registrations",
+    "It belongs to a guild, and opens no account.": "invites publications webhooks guild_templates proofs moves bridges bridged_channels",
+    "It lets a bot answer one command.": "interactions",
+    "It belongs to the server.": "signing_keys join_tokens acme_certificates",
+}
+
+
+def test_every_table_with_a_secret_has_an_entry(cluster):
+    found = sql(cluster.database, """SELECT DISTINCT table_name FROM information_schema.columns WHERE table_schema = current_schema()
+        AND column_name ~ '(^|_)(hash|digest|token|secret|password|codes?|login_id|(public|private|api)_key)$'""").split()
+    assert set(found) - CREDENTIALS.keys() == set(" ".join(EXEMPT.values()).split())
+
+
+@pytest.mark.parametrize("way", WAYS)
+def test_taking_an_account_back(cluster, way):
+    account = Account(cluster)
+    checks = {table: make(account) for table, (make, _) in CREDENTIALS.items()}
+    account.own.post("/auth/sessions/logout", {"session_ids": ["1"]})
+    assert [table for table, works in checks.items() if not works()] == []
+    WAYS[way](account)
+    assert {table for table, works in checks.items() if not works()} == {table for table, (_, ways) in CREDENTIALS.items() if way in ways}
+    assert account.own.request("GET", "/users/@me").is_success == (way in ("device logout", "password change"))
+
+
+def test_an_ended_login_leaves_nothing_on_a_node_that_has_not_heard_of_its_end(cluster):
+    account = Account(cluster)
+    intruder, message = account.intruder, {"channel_id": account.channel, "content": "late", "scheduled_timestamp": later()}
+    earlier = schedule(intruder, account.channel, "early")
+    # Nodes ask only for the logins that ended lately.
+    sql(cluster.database, f"UPDATE logins SET ended_at = now() - interval '1 hour' WHERE id = {account.login}")
+    for request in ("POST", "/users/@me/calendar"), ("POST", account.app.link(), {}), ("POST", SCHEDULED, message), ("PATCH", path(earlier), message):
+        assert intruder.refusal(*request)[0] == 401, request
+    assert intruder.get("/users/@me/calendar")["created_at"] is None
