@@ -248,10 +248,6 @@ def test_running_a_community(server, people):
     page.get_by_label("Name", exact=True).fill("Guides")
     page.get_by_role("button", name="Green").click()
     page.get_by_role("switch", name="Show separately").check()
-    # Another page is looked at: what was not saved waits.
-    go(page, f"/channels/{guild}/settings/members")
-    expect(page.get_by_role("heading", name="Members")).to_be_visible()
-    page.go_back()
     expect(page.get_by_text("3 unsaved changes")).to_be_visible()
     page.get_by_role("button", name="Save").click()
     expect(page.get_by_text("unsaved change")).to_have_count(0)

@@ -80,4 +80,6 @@ export interface Client {
   wake(): void;
   /** Brings members of a large guild into `store.members`. */
   loadMembers(guild: Id, which: MemberFilter): Promise<void>;
+  /** Loads the members that the store may lack, in batches and each only once. */
+  needMembers(guild: Id, users: Iterable<Id>): void;
 }

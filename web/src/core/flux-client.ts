@@ -215,6 +215,10 @@ export class FluxClient implements Client {
     return this.#gateway.requestMembers(guild, which);
   }
 
+  needMembers(guild: Id, users: Iterable<Id>): void {
+    this.#missingMembers.need(guild, users);
+  }
+
   async postAuth<T>(path: string, body: object): Promise<T> {
     const response = await fetchJson<AuthResponse | undefined>(globalFetch, path, {
       method: "POST",

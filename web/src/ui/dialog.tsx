@@ -59,9 +59,11 @@ export function Modal({
         event.preventDefault();
         if (event.target === event.currentTarget) onClose();
       }}
-      // A browser may close it without asking, as at a second Escape.
-      onClose={(event) => {
-        if (event.target === event.currentTarget) onClose();
+      // A browser may close it without asking, as at a second Escape. Only its owner decides that.
+      onClose={({ target, currentTarget: dialog }) => {
+        if (target !== dialog) return;
+        if (dialog.isConnected && !dialog.open) dialog.showModal();
+        onClose();
       }}
       onMouseDown={(event) => {
         if (event.target === event.currentTarget && !ignoreBackdrop) onClose();

@@ -1,11 +1,12 @@
-import { useEffect } from "react";
+import { type FocusEvent, useEffect, useRef } from "react";
 import { editStrings } from "strings/edit";
 import { Cell } from "../core/reactive";
 import { Button } from "./button";
 import { useStrings } from "./strings";
+import { useUnsavedChanges } from "./unsaved-changes";
 import { useValue } from "./value";
 
-/** Unsaved edits, by the name of their form. They are kept while the person looks at another page. */
+/** Unsaved edits, by the name of their form. They outlive its view, so that a save that fails late loses nothing. */
 const edits = new Cell<Readonly<Record<string, object>>>({});
 
 export interface FormEdits<T extends object> {
@@ -15,11 +16,13 @@ export interface FormEdits<T extends object> {
   readonly count: number;
   change(part: Partial<T>): void;
   undo(): void;
+  /** Forgets these changes, and keeps those that were made while they were being saved. */
+  markSaved(): void;
   /** Only what differs: what a PATCH takes. */
   readonly changes: Partial<T>;
 }
 
-/** Tracks a form's unsaved changes. They are kept under `name` while the user visits other pages. */
+/** Tracks a form's unsaved changes. Leaving its page asks first. */
 export function useFormEdits<T extends object>(name: string, saved: T): FormEdits<T> {
   const edited = useValue(() => edits.get()[name], [name]) as Partial<T> | undefined;
   const changes = changedFields(edited ?? {}, saved);
@@ -28,11 +31,14 @@ export function useFormEdits<T extends object>(name: string, saved: T): FormEdit
       const { [name]: _, ...rest } = all;
       return part ? { ...rest, [name]: part } : rest;
     });
+  const count = Object.keys(changes).length;
+  useUnsavedChanges(count > 0, () => put(undefined));
   return {
     value: { ...saved, ...edited },
-    count: Object.keys(changes).length,
+    count,
     changes,
     change: (part) => put({ ...(edits.get()[name] as Partial<T> | undefined), ...part }),
+    markSaved: () => put(changedFields(edits.get()[name] ?? {}, edited ?? {})),
     undo: () => put(undefined),
   };
 }
@@ -56,20 +62,22 @@ interface UnsavedBarProps {
 /** The bar that saves or discards a form's changes. */
 export function UnsavedBar({ edit, onSave }: UnsavedBarProps) {
   const t = useStrings(editStrings);
+  // The bar goes away with the changes, so the focus returns to where it came from.
+  const previous = useRef<HTMLElement | null>(null);
+  const remember = ({ currentTarget, relatedTarget }: FocusEvent) => {
+    if (relatedTarget instanceof HTMLElement && !currentTarget.contains(relatedTarget))
+      previous.current = relatedTarget;
+  };
   const isChanged = edit.count > 0;
   useEffect(() => {
-    if (!isChanged) return;
-    // The browser asks before it closes a page on which something waits.
-    const ask = (event: BeforeUnloadEvent) => event.preventDefault();
-    addEventListener("beforeunload", ask);
-    return () => removeEventListener("beforeunload", ask);
+    if (!isChanged && document.activeElement === document.body) previous.current?.focus({ preventScroll: true });
   }, [isChanged]);
   if (!isChanged) return null;
   const save = async () => {
-    if (await onSave()) edit.undo();
+    if (await onSave()) edit.markSaved();
   };
   return (
-    <section className="unsaved" aria-label={t.unsaved(edit.count)}>
+    <section className="unsaved" onFocus={remember} aria-label={t.unsaved(edit.count)}>
       <b>{t.unsaved(edit.count)}</b>
       <Button kind="plain" onClick={edit.undo}>
         {t.undo}

@@ -22,7 +22,20 @@ function pushExtraEntry(): void {
   hasExtraEntry = true;
 }
 
+let guard: ((proceed: () => void) => void) | undefined;
+
+/** Holds back every navigation. The guard lets one go on by removing itself and calling `proceed`. */
+export function setNavigationGuard(next: typeof guard): void {
+  guard = next;
+}
+
 globalThis.addEventListener?.("popstate", () => {
+  if (guard && readLocation() !== currentPath.get()) {
+    // Back and Forward cannot be cancelled, so the page's address is put on top again.
+    history.pushState(null, "", currentPath.get());
+    hasExtraEntry = false;
+    return guard(() => history.go(hasExtraEntry ? -2 : -1));
+  }
   const leftExtra = hasExtraEntry && readLocation() === currentPath.get();
   hasExtraEntry = history.state === "layer";
   currentPath.set(readLocation());
@@ -45,6 +58,10 @@ export function closeOnBack(close: () => void): () => void {
 /** Goes to a path. `replace` overwrites the current history entry. */
 export function navigate(to: string, replace = false): void {
   if (to === currentPath.get()) return;
+  if (guard) {
+    guard(() => navigate(to, replace));
+    return;
+  }
   if (replace || hasExtraEntry) history.replaceState(null, "", to);
   else history.pushState(null, "", to);
   hasExtraEntry = false;

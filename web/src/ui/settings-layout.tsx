@@ -13,6 +13,8 @@ import { tooltip } from "./tooltip";
 export interface PageDefinition {
   readonly id: string;
   readonly label: string;
+  /** The title above the page, where it is not the label. */
+  readonly heading?: string | undefined;
   readonly icon: IconName;
   readonly view: () => ReactNode;
 }
@@ -41,12 +43,15 @@ export function SettingsLayout({ title, head, groups, open, pathOf, home, footer
   const isList = !useMediaQuery(wideScreen) && !open;
   const List = isList ? "main" : "section";
   const main = useRef<HTMLElement>(null);
-  useTitle(page ? `${page.label}, ${title}` : title);
+  useTitle(page ? `${page.heading ?? page.label}, ${title}` : title);
 
   useEffect(() => {
     const key = (event: KeyboardEvent) => {
       const isBusy = event.defaultPrevented || document.querySelector("dialog:modal, .float");
-      if (event.key === "Escape" && !isBusy) navigate(home);
+      if (event.key !== "Escape" || isBusy) return;
+      // Otherwise the same press would close the question about unsaved changes.
+      event.preventDefault();
+      navigate(home);
     };
     document.addEventListener("keydown", key);
     return () => document.removeEventListener("keydown", key);
@@ -55,7 +60,7 @@ export function SettingsLayout({ title, head, groups, open, pathOf, home, footer
   useEffect(() => {
     // In braces: what newer browsers answer is none of React's business.
     main.current?.scrollTo(0, 0);
-  }, [page?.id]);
+  }, [page?.id, page?.heading]);
 
   return (
     <div className="pages" data-open={open ? "page" : undefined}>
@@ -96,7 +101,7 @@ export function SettingsLayout({ title, head, groups, open, pathOf, home, footer
             <>
               <header>
                 <IconButton className="only-phone" icon="back" label={t.back} onClick={() => navigate(pathOf())} />
-                <h1>{page.label}</h1>
+                <h1>{page.heading ?? page.label}</h1>
               </header>
               <Boundary of={page.id}>{page.view()}</Boundary>
             </>

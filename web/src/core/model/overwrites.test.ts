@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { isPrivate, stateOf, withPrivacy, withState } from "./overwrites";
+import { isPrivate, sameOverwrites, stateOf, withPrivacy, withState, withView } from "./overwrites";
 import { Permission } from "./permissions";
 import type { Overwrite } from "./types";
 
@@ -30,4 +30,17 @@ test("whoever closes a channel stays in it, and what else it says stays as well"
   assert.equal(stateOf(shut[2] ?? empty, Permission.viewChannel), "allow");
   assert.ok(!isPrivate(withPrivacy(shut, "1", "me", false), "1"));
   assert.deepEqual(shut[0], list[0]);
+});
+
+test("being synced ignores order and empty overwrites, and nothing else", () => {
+  const list = withPrivacy([], "1", "me", true);
+  assert.ok(sameOverwrites(list, [empty, ...list].reverse()));
+  assert.ok(!sameOverwrites(list, list.slice(1)));
+  assert.ok(!sameOverwrites(list, withView(list, { id: "me", type: 1 }, "deny")));
+});
+
+test("taking access away keeps a role's other overrides", () => {
+  for (const list of [[], [withState(empty, Permission.sendMessages, "deny")]]) {
+    assert.deepEqual(withView(withView(list, empty, "allow"), empty, "follow"), list);
+  }
 });

@@ -33,8 +33,33 @@ export function isPrivate(list: readonly Overwrite[], everyone: Id): boolean {
 
 /** Makes a channel private or public. The user who makes it private keeps access. */
 export function withPrivacy(list: readonly Overwrite[], everyone: Id, self: Id, isHidden: boolean): Overwrite[] {
-  const find = (id: Id, type: 0 | 1) => list.find((one) => one.id === id) ?? { id, type, allow: "0", deny: "0" };
-  const view = Permission.viewChannel;
-  const next = withOverwrite(list, withState(find(everyone, 0), view, isHidden ? "deny" : "follow"));
-  return isHidden ? withOverwrite(next, withState(find(self, 1), view, "allow")) : next;
+  const next = withView(list, { id: everyone, type: 0 }, isHidden ? "deny" : "follow");
+  return isHidden ? withView(next, { id: self, type: 1 }, "allow") : next;
+}
+
+/** A role (type 0) or a member (type 1). */
+export type Subject = Pick<Overwrite, "id" | "type">;
+
+/** Returns a subject's overwrite, or one that changes nothing. */
+export function overwriteFor(list: readonly Overwrite[], { id, type }: Subject): Overwrite {
+  return list.find((one) => one.id === id) ?? { id, type, allow: "0", deny: "0" };
+}
+
+const hasEffect = ({ allow, deny }: Overwrite) => allow !== "0" || deny !== "0";
+
+/** Sets whether a subject can view the channel, and keeps the rest of its overwrite. */
+export function withView(list: readonly Overwrite[], subject: Subject, state: OverwriteState): Overwrite[] {
+  const next = withState(overwriteFor(list, subject), Permission.viewChannel, state);
+  return hasEffect(next) ? withOverwrite(list, next) : list.filter(({ id }) => id !== subject.id);
+}
+
+/** A channel is synced if this holds of it and its category. Order and empty overwrites do not count. */
+export function sameOverwrites(a: readonly Overwrite[], b: readonly Overwrite[]): boolean {
+  const key = (list: readonly Overwrite[]) =>
+    list
+      .filter(hasEffect)
+      .map(({ id, type, allow, deny }) => `${id} ${type} ${allow} ${deny}`)
+      .sort()
+      .join();
+  return key(a) === key(b);
 }

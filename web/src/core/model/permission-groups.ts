@@ -1,4 +1,5 @@
 import type { Permission } from "./permissions";
+import { type Channel, ChannelType, isVoice } from "./types";
 
 export type PermissionName = Exclude<keyof typeof Permission, "sendSpoken">;
 
@@ -52,19 +53,19 @@ export const permissionGroups: readonly {
 ];
 
 /** The permissions that a channel's overwrites can change. */
-export const channelPermissionNames: readonly PermissionName[] = [
-  ...chat,
-  ...chatModeration,
-  "createInvites",
-  ...voice,
-  ...voiceModeration,
-  "createEvents",
-  "manageEvents",
-  "manageChannels",
-  "manageRoles",
-  "manageWebhooks",
-  "publishChannels",
-];
+export function channelPermissionNames(channel: Channel): PermissionName[] {
+  const ofVoice = [...voice, ...voiceModeration, "createEvents", "manageEvents"] as const;
+  return [
+    ...chat,
+    ...chatModeration,
+    "createInvites",
+    ...(isVoice(channel) || channel.type === ChannelType.category ? ofVoice : []),
+    "manageChannels",
+    "manageRoles",
+    "manageWebhooks",
+    "publishChannels",
+  ];
+}
 
 /** These permissions allow damage that is hard to undo. */
 export const dangerousPermissions: ReadonlySet<PermissionName> = new Set([

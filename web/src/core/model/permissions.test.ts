@@ -89,6 +89,8 @@ test("a time-out leaves viewing and reading, but for administrators", () => {
 test("the role editor lists each permission once, and the channel editor a part of them", () => {
   const listed = permissionGroups.flatMap(({ names }) => names);
   assert.deepEqual([...listed, "sendSpoken"].sort(), Object.keys(Permission).sort());
-  assert.equal(new Set(channelPermissionNames).size, channelPermissionNames.length);
-  assert.ok(channelPermissionNames.includes("sendMessages") && !channelPermissionNames.includes("banMembers"));
+  const ofCategory = channelPermissionNames({ id: "1", type: 4 });
+  assert.equal(new Set(ofCategory).size, ofCategory.length);
+  assert.ok(ofCategory.includes("speak") && !ofCategory.includes("banMembers"));
+  assert.ok(!channelPermissionNames({ id: "1", type: 0 }).includes("speak"));
 });

@@ -4,6 +4,7 @@ import { errorMessage } from "../../core/i18n/error-messages";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Field } from "../../ui/field";
+import { useFormEdits } from "../../ui/form-edits";
 import { useStrings } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 import { type Application, refreshApplications } from "./applications";
@@ -11,7 +12,8 @@ import { type Application, refreshApplications } from "./applications";
 /** The address at which a bot takes its interactions by HTTP, and the key that it checks them with. */
 export function Endpoint({ application }: { application: Application }) {
   const t = useStrings(botStrings);
-  const [url, setUrl] = useState(application.interactions_endpoint_url ?? "");
+  const edit = useFormEdits(`endpoint ${application.id}`, { url: application.interactions_endpoint_url ?? "" });
+  const { url } = edit.value;
   const [error, setError] = useState<string>();
   const [busy, setBusy] = useState(false);
   const save = async (event: FormEvent) => {
@@ -19,8 +21,9 @@ export function Endpoint({ application }: { application: Application }) {
     setBusy(true);
     setError(undefined);
     try {
-      await client.api.patch(`/applications/${application.id}`, { interactions_endpoint_url: url.trim() });
-      refreshApplications();
+      const body = { interactions_endpoint_url: url.trim() };
+      refreshApplications(await client.api.patch<Application>(`/applications/${application.id}`, body));
+      edit.markSaved();
       toast(t.endpointSaved);
     } catch (problem) {
       setError(errorMessage(problem));
@@ -34,7 +37,7 @@ export function Endpoint({ application }: { application: Application }) {
       <form className="bot-endpoint" noValidate onSubmit={save}>
         <Field label={t.applicationId} readOnly value={application.id} />
         <Field label={t.publicKey} readOnly value={application.verify_key} />
-        <Field label={t.endpointUrl} type="url" error={error} value={url} onChange={setUrl} />
+        <Field label={t.endpointUrl} type="url" error={error} value={url} onChange={(url) => edit.change({ url })} />
         <div className="start-line">
           <Button kind="plain" submit busy={busy}>
             {t.endpointSave}

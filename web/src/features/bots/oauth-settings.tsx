@@ -7,6 +7,7 @@ import { ConfirmButton } from "../../ui/confirm-button";
 import { Field, Switch } from "../../ui/field";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
+import { useUnsavedChanges } from "../../ui/unsaved-changes";
 import { type Application, refreshApplications } from "./applications";
 import { showSecret } from "./secret-dialog";
 
@@ -17,6 +18,7 @@ export function OAuthSettings({ application }: { application: Application }) {
   const [url, setUrl] = useState("");
   const [error, setError] = useState<string>();
   const [busy, setBusy] = useState(false);
+  useUnsavedChanges(url !== "", () => setUrl(""));
   const change = async (fields: Partial<Application>) => {
     refreshApplications(await client.api.patch<Application>(`/applications/${id}`, fields));
   };

@@ -6,6 +6,7 @@ export interface Move {
   readonly id: Id;
   readonly position: number;
   readonly parent_id: Id | null;
+  readonly lock_permissions?: boolean;
 }
 
 const isCategory = ({ type }: Channel) => type === ChannelType.category;

@@ -1,17 +1,37 @@
 import { channelListStrings } from "strings/channelList";
 import { optimistic } from "../../core/actions";
 import { getStrings } from "../../core/i18n/strings";
-import type { Channel, Id } from "../../core/model/types";
+import type { Channel, Id, Overwrite } from "../../core/model/types";
 import { client } from "../../core/start";
 import { tryOrToast } from "../../ui/toast";
+import { confirmMove } from "../category-sync/move";
 import type { Move } from "./order";
 
 export { movesForDrop, movesForStep } from "./order";
 
+/** Moves channels. Where one enters another category, it asks about its permissions first. */
 export function reorderChannels(guild: Id, moves: readonly Move[]): void {
-  if (moves.length === 0) return;
+  for (const move of moves) {
+    const channel = client.store.channels.peek(move.id);
+    if (!channel || (channel.parent_id ?? null) === move.parent_id) continue;
+    confirmMove(channel, move.parent_id, (synced) =>
+      send(
+        guild,
+        moves.map((one) => (one === move && synced ? { ...one, lock_permissions: true } : one)),
+        synced,
+      ),
+    );
+    return;
+  }
+  if (moves.length > 0) send(guild, moves);
+}
+
+function send(guild: Id, moves: readonly Move[], synced: Overwrite[] = []): void {
   const previous = moves.flatMap(({ id }) => client.store.channels.peek(id) ?? []);
-  const next = previous.map((channel) => ({ ...channel, ...moves.find(({ id }) => id === channel.id) }));
+  const next = previous.map((channel) => {
+    const { lock_permissions, ...place }: Partial<Move> = moves.find(({ id }) => id === channel.id) ?? {};
+    return { ...channel, ...place, ...(lock_permissions && { permission_overwrites: synced }) };
+  });
   const events = (channels: readonly Channel[]) => channels.map((channel) => ["CHANNEL_UPDATE", channel] as const);
   tryOrToast(getStrings(channelListStrings).notMoved, () =>
     optimistic(events(next), events(previous), () => client.api.patch(`/guilds/${guild}/channels`, moves)),

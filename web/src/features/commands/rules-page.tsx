@@ -9,6 +9,7 @@ import { UnsavedBar, useFormEdits } from "../../ui/form-edits";
 import { useQuery } from "../../ui/query";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
+import { confirmDiscard } from "../../ui/unsaved-changes";
 import { useValue } from "../../ui/value";
 import { nameOf } from "./entries";
 import { labelOf, MenuField } from "./menu-field";
@@ -43,7 +44,14 @@ export function RulesPage({ guild }: { guild: Id }) {
   return (
     <div className="sheet">
       <p>{subject ? t.rulesText : t.none}</p>
-      {subject && <Select label={t.rulesFor} value={subject.value} options={subjects} onChange={setChosen} />}
+      {subject && (
+        <Select
+          label={t.rulesFor}
+          value={subject.value}
+          options={subjects}
+          onChange={(id) => confirmDiscard(() => setChosen(id))}
+        />
+      )}
       {subject && <Rules guild={guild} application={subject.application} id={subject.value} />}
     </div>
   );

@@ -8,6 +8,7 @@ import { Dialog } from "../../ui/dialog";
 import { Field } from "../../ui/field";
 import { readAsDataUrl } from "../../ui/picture-field";
 import { useStrings } from "../../ui/strings";
+import { useConfirmedClose } from "../../ui/unsaved-changes";
 import { fitWithin } from "../files/kind";
 import { stickerPath } from "../files/stickers";
 
@@ -24,6 +25,7 @@ export function StickerForm({ guild, sticker, onClose }: { guild: Id; sticker: S
   const [name, setName] = useState(sticker?.name ?? "");
   const [tags, setTags] = useState(sticker?.tags ?? "");
   const [description, setDescription] = useState(sticker?.description ?? "");
+  const cancel = useConfirmedClose([picture, name, tags, description], onClose);
   const [error, setError] = useState<{ file?: string; name?: string }>({});
   const [busy, setBusy] = useState(false);
   const choose = async (file: File) => {
@@ -53,7 +55,7 @@ export function StickerForm({ guild, sticker, onClose }: { guild: Id; sticker: S
     }
   };
   return (
-    <Dialog title={sticker ? t.edit(sticker.name) : t.upload} onClose={onClose} onSubmit={save}>
+    <Dialog title={sticker ? t.edit(sticker.name) : t.upload} onClose={cancel} onSubmit={save}>
       <div className={error.file ? "field bad" : "field"}>
         <div className="picture-field">
           {picture && <img className="sticker-sample" src={picture} alt="" />}

@@ -1,9 +1,9 @@
 import { useState } from "react";
+import { channelStrings } from "strings/channel";
 import { guildSettingsStrings } from "strings/guildSettings";
 import { deleteChannel } from "../../core/deletions";
-import { isPrivate, withPrivacy } from "../../core/model/overwrites";
 import { Permission } from "../../core/model/permissions";
-import { type Channel, ChannelType, type Guild, isForum, isVoice } from "../../core/model/types";
+import { type Channel, ChannelType, type Guild, type Id, isForum, isVoice } from "../../core/model/types";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { ConfirmButton } from "../../ui/confirm-button";
@@ -13,10 +13,14 @@ import { Link } from "../../ui/link";
 import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
+import { discardChanges } from "../../ui/unsaved-changes";
 import { useValue } from "../../ui/value";
+import { confirmMove } from "../category-sync/move";
+import { overwritesOf } from "../category-sync/sync";
 import { Slot } from "../slots/slots";
-import { AccessList } from "./access-list";
+import { ChannelAccess, type OverwritesProps } from "./channel-access";
 import { ForumFields, forumValues } from "./forum-fields";
+import { Overrides } from "./overrides";
 import { save } from "./saving";
 import { SlowModeSelect } from "./slow-mode-select";
 
@@ -24,7 +28,8 @@ import { SlowModeSelect } from "./slow-mode-select";
 export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel }) {
   const t = useStrings(guildSettingsStrings);
   const [error, setError] = useState<string>();
-  const me = useValue(() => client.store.me.get()?.id ?? "", []);
+  const overwrites = useValue(() => overwritesOf(channel), [channel]);
+  const words = useStrings(channelStrings);
   const mayAccess = useValue(
     () => Boolean(client.store.permissions({ channel: channel.id }) & Permission.manageRoles),
     [channel.id],
@@ -42,14 +47,23 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
     user_limit: channel.user_limit ?? 0,
     nsfw: channel.nsfw ?? false,
     type: channel.type,
-    permission_overwrites: channel.permission_overwrites ?? [],
+    permission_overwrites: overwrites,
     ...forumValues(channel),
   });
   const { value } = edit;
   const isCategory = channel.type === ChannelType.category;
   const isText = channel.type === ChannelType.text || channel.type === ChannelType.news;
   const list = routePath({ at: "guild-settings", guild: guild.id, page: "channels" });
-  const access = value.permission_overwrites;
+  const access: OverwritesProps = {
+    guild: guild.id,
+    channel: { ...channel, parent_id: value.parent_id || null, permission_overwrites: value.permission_overwrites },
+    disabled: !mayAccess,
+    onChange: (permission_overwrites) => edit.change({ permission_overwrites }),
+  };
+  const move = (parent_id: Id) =>
+    confirmMove(access.channel, parent_id || null, (synced) =>
+      edit.change({ parent_id, ...(synced && { permission_overwrites: synced }) }),
+    );
   const submit = async () => {
     if (!value.name.trim()) {
       setError(t.nameMissing);
@@ -69,6 +83,7 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
   };
   const remove = () => {
     void tryOrToast(t.notDeleted, () => deleteChannel(channel));
+    discardChanges();
     navigate(list);
   };
   const isStage = channel.type === ChannelType.stage;
@@ -81,6 +96,8 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
       <p>
         <Link to={list}>{t.allChannels}</Link>
       </p>
+      <ChannelAccess {...access} />
+      <h2>{t.overview}</h2>
       <Field
         label={t.name}
         error={error}
@@ -106,7 +123,7 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
           <Select
             label={t.category}
             value={value.parent_id}
-            onChange={(parent_id) => edit.change({ parent_id })}
+            onChange={move}
             options={[
               { value: "", label: t.noCategory },
               ...categories.map(({ id, name }) => ({ value: id, label: name ?? "" })),
@@ -144,42 +161,30 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
           </div>
         </>
       )}
-      <div className="options">
-        {!isCategory && (
+      {!isCategory && (
+        <div className="options">
           <Switch label={t.adult} hint={t.adultHint} checked={value.nsfw} onChange={(nsfw) => edit.change({ nsfw })} />
-        )}
-        {isText && (
-          <Switch
-            label={t.announcement}
-            hint={t.announcementHint}
-            checked={value.type === ChannelType.news}
-            onChange={(isOn) => edit.change({ type: isOn ? ChannelType.news : ChannelType.text })}
-          />
-        )}
-        <Switch
-          label={t.private}
-          hint={t.privateHint}
-          checked={isPrivate(access, guild.id)}
-          disabled={!mayAccess}
-          onChange={(isClosed) => edit.change({ permission_overwrites: withPrivacy(access, guild.id, me, isClosed) })}
-        />
-      </div>
-      <AccessList
-        guild={guild}
-        list={access}
-        disabled={!mayAccess}
-        onChange={(permission_overwrites) => edit.change({ permission_overwrites })}
-      />
+          {isText && (
+            <Switch
+              label={t.announcement}
+              hint={t.announcementHint}
+              checked={value.type === ChannelType.news}
+              onChange={(isOn) => edit.change({ type: isOn ? ChannelType.news : ChannelType.text })}
+            />
+          )}
+        </div>
+      )}
+      <Overrides {...access} />
       <Slot name="channel-settings" props={{ channel: channel.id, guild: guild.id }} />
       <div className="start-line">
         <ConfirmButton
           icon="delete"
-          label={t.deleteChannel}
+          label={isCategory ? t.deleteCategory : t.deleteChannel}
           title={t.deleteChannelTitle(channel.name ?? "")}
           danger
           onConfirm={remove}
         >
-          <p>{t.deleteChannelText}</p>
+          <p>{isCategory ? words.deleteCategoryText : t.deleteChannelText}</p>
         </ConfirmButton>
       </div>
       <UnsavedBar edit={edit} onSave={submit} />

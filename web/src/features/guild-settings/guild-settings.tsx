@@ -48,6 +48,7 @@ export function GuildSettings({ guild: id, page, item, home, tools }: GuildSetti
       Boolean(page === "channels" && item && client.store.permissions({ channel: item }) & Permission.manageChannels),
     [page, item],
   );
+  const channelName = useValue(() => client.store.channels.get(item ?? "")?.name ?? undefined, [item]);
   const isOwner = useValue(() => client.store.me.get()?.id === guild?.owner_id, [guild?.owner_id]);
   const { manageGuild, manageRoles, manageChannels, manageEmoji, banMembers, kickMembers } = Permission;
   const may = (any: bigint) => Boolean(permissions & any);
@@ -74,6 +75,7 @@ export function GuildSettings({ guild: id, page, item, home, tools }: GuildSetti
             (may(manageChannels) || runsChannel) && {
               id: "channels",
               label: t.channels,
+              heading: channelName,
               icon: "text",
               view: () => <ChannelsPage guild={guild} item={item} />,
             },

@@ -14,6 +14,7 @@ import { Link } from "../../ui/link";
 import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
+import { discardChanges } from "../../ui/unsaved-changes";
 import { useValue } from "../../ui/value";
 import { useRank } from "./roles-page";
 import { save } from "./saving";
@@ -41,6 +42,7 @@ export function RoleForm({ guild, role }: { guild: Guild; role: Role }) {
   };
   const remove = () => {
     void tryOrToast(t.notDeleted, () => deleteRole(guild.id, role));
+    discardChanges();
     navigate(list);
   };
   return (

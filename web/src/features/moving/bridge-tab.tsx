@@ -13,6 +13,7 @@ import { Switch } from "../../ui/field";
 import { useQuery } from "../../ui/query";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
+import { useUnsavedChanges } from "../../ui/unsaved-changes";
 import { useValue } from "../../ui/value";
 import { importKey, isOwner } from "./imported";
 import { Checklist, TokenField } from "./parts";
@@ -90,6 +91,11 @@ function BridgeForm({ guild, bridge }: { guild: Id; bridge: Bridge }) {
   );
   const chosen =
     edited ?? bridge.channels.map(({ id }) => id).filter((id) => bridge.available_channel_ids.includes(id));
+  const reset = () => {
+    setToken("");
+    setEdited(undefined);
+  };
+  useUnsavedChanges(Boolean(edited || token), reset);
   const save = (event: FormEvent) => {
     event.preventDefault();
     if (chosen.length === 0) return setError(t.channelMissing);
@@ -98,8 +104,7 @@ function BridgeForm({ guild, bridge }: { guild: Id; bridge: Bridge }) {
       const body = { token: token.trim() || undefined, channel_ids: chosen };
       client.queries.set(keyOf(guild), await client.api.put(pathOf(guild), body));
       client.queries.invalidate(importKey(guild));
-      setToken("");
-      setEdited(undefined);
+      reset();
     });
   };
   return (

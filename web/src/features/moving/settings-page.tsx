@@ -13,6 +13,7 @@ import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 import { Tabs } from "../../ui/tabs";
 import { toast } from "../../ui/toast";
+import { useUnsavedChanges } from "../../ui/unsaved-changes";
 import { useValue } from "../../ui/value";
 import { BridgeTab } from "./bridge-tab";
 import { claimsOf } from "./claims/authors";
@@ -62,6 +63,7 @@ function SignInTab({ guild, state }: { guild: Id; state: ImportState }) {
   const { busy, error, setError, attempt } = useAttempt(t.notSaved);
   const saved = state.client_id ?? "";
   const id = (edited ?? saved).trim();
+  useUnsavedChanges(id !== saved, () => setEdited(undefined));
   const save = () =>
     attempt(async () => {
       if (!/^\d{0,20}$/.test(id)) return setError(t.applicationWrong);

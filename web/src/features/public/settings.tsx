@@ -14,6 +14,7 @@ import { Switch } from "../../ui/field";
 import { useQuery } from "../../ui/query";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
+import { useUnsavedChanges } from "../../ui/unsaved-changes";
 import { useValue } from "../../ui/value";
 import type { Slots } from "../slots/slots";
 import { publicPath } from "./publication";
@@ -66,6 +67,7 @@ function PublicationForm({ id }: { id: Id }) {
     join: Boolean(publication?.invite_code),
   };
   const { past, join } = { ...saved, ...choices };
+  useUnsavedChanges(past !== saved.past || join !== saved.join, () => setChoices({}));
   const isOff = server.data?.enabled === false;
   const path = `/channels/${id}/publication`;
   const address = new URL(publicPath(id), client.store.origin.get() || location.origin).href;

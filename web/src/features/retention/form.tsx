@@ -10,6 +10,7 @@ import { openDialog } from "../../ui/dialog-host";
 import { Select, Switch } from "../../ui/field";
 import { useStrings } from "../../ui/strings";
 import { toast, tryOrToast } from "../../ui/toast";
+import { useUnsavedChanges } from "../../ui/unsaved-changes";
 import { useValue } from "../../ui/value";
 import { expires } from "./policy";
 
@@ -31,7 +32,9 @@ export function RetentionForm({ guild, channel }: { guild: Id; channel?: Id }) {
   const inherited = useValue(() => client.store.guilds.get(guild)?.retention ?? forever, [guild]);
   const own = useValue(() => client.store.channels.get(channel ?? "")?.retention, [channel]);
   const [draft, setDraft] = useState<Retention | "inherit">();
-  const choice = draft ?? (channel ? (own ?? "inherit") : inherited);
+  const stored = channel ? (own ?? "inherit") : inherited;
+  const choice = draft ?? stored;
+  useUnsavedChanges(JSON.stringify(choice) !== JSON.stringify(stored), () => setDraft(undefined));
   const value = choice === "inherit" ? inherited : choice;
   const outlasts = (files: number, messages: number | null) => messages !== null && files >= messages;
 

@@ -8,6 +8,7 @@ import { Button } from "../../ui/button";
 import { SettingsLayout } from "../../ui/settings-layout";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
+import { confirmDiscard } from "../../ui/unsaved-changes";
 import { useContributions } from "../slots/slots";
 import { AccountPage } from "./account-page";
 import { LoginsPage } from "./logins-page";
@@ -66,7 +67,7 @@ export function Settings({ page, home, keys, apps, bots }: SettingsProps) {
           kind="quiet"
           icon="leave"
           className="log-out"
-          onClick={() => tryOrToast(t.notLoggedOut, () => client.logOut())}
+          onClick={() => confirmDiscard(() => tryOrToast(t.notLoggedOut, () => client.logOut()))}
         >
           {t.logOut}
         </Button>

@@ -14,6 +14,7 @@ import { Link } from "../../ui/link";
 import { useQuery } from "../../ui/query";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
+import { useUnsavedChanges } from "../../ui/unsaved-changes";
 import type { Template } from "./template";
 
 const keyOf = (guild: Id) => `templates/guild/${guild}`;
@@ -48,6 +49,10 @@ function Details({ guild, template }: { guild: Id; template: Template | undefine
   const { busy, error, setError, attempt } = useAttempt(t.notSaved);
   const body = { name: name.trim(), description: description.trim() || null };
   const isSaved = template?.name === body.name && (template.description || null) === body.description;
+  useUnsavedChanges(template ? !isSaved : Boolean(body.name || body.description), () => {
+    setName(template?.name ?? "");
+    setDescription(template?.description ?? "");
+  });
   const save = (event: FormEvent) => {
     event.preventDefault();
     if (!body.name) return setError(t.nameMissing);

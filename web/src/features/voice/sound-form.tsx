@@ -8,6 +8,7 @@ import { Dialog } from "../../ui/dialog";
 import { Field } from "../../ui/field";
 import { readAsDataUrl } from "../../ui/picture-field";
 import { useStrings } from "../../ui/strings";
+import { useConfirmedClose } from "../../ui/unsaved-changes";
 import { EmojiGlyph } from "../emoji/glyph";
 import { EmojiPopover } from "../emoji/popover";
 import { VolumeSlider } from "./slider";
@@ -31,6 +32,7 @@ export function SoundForm({ guild, sound, onClose }: SoundFormProps) {
   const [volume, setVolume] = useState(sound?.volume ?? 1);
   const [emoji, setEmoji] = useState({ emoji_id: sound?.emoji_id ?? null, emoji_name: sound?.emoji_name ?? null });
   const [picker, setPicker] = useState<Element>();
+  const cancel = useConfirmedClose([file?.name, name, volume, emoji], onClose);
   const [error, setError] = useState<{ file?: string; name?: string }>({});
   const [busy, setBusy] = useState(false);
   const choose = async (chosen: File) => {
@@ -56,7 +58,7 @@ export function SoundForm({ guild, sound, onClose }: SoundFormProps) {
     }
   };
   return (
-    <Dialog title={sound ? t.edit(sound.name) : t.upload} onClose={onClose} onSubmit={save}>
+    <Dialog title={sound ? t.edit(sound.name) : t.upload} onClose={cancel} onSubmit={save}>
       {!sound && (
         <div className={error.file ? "field bad" : "field"}>
           <div className="start-line">

@@ -10,6 +10,7 @@ import { Dialog } from "../../ui/dialog";
 import { Field, Select } from "../../ui/field";
 import { PictureField } from "../../ui/picture-field";
 import { useStrings } from "../../ui/strings";
+import { useConfirmedClose } from "../../ui/unsaved-changes";
 import { discordAddress, type Webhook, webhookAuthor } from "./webhook";
 
 function channelChoices(guild: Id) {
@@ -27,6 +28,7 @@ export function WebhookForm({ guild, webhook, onClose }: { guild: Id; webhook: W
   const [name, setName] = useState(webhook?.name ?? "");
   const [channel, setChannel] = useState(webhook?.channel_id ?? channels[0]?.value ?? "");
   const [avatar, setAvatar] = useState<string | null>();
+  const cancel = useConfirmedClose([name, channel, avatar], onClose);
   const [error, setError] = useState<string>();
   const [busy, setBusy] = useState(false);
   const keepsPicture = avatar === undefined && webhook?.avatar;
@@ -44,7 +46,7 @@ export function WebhookForm({ guild, webhook, onClose }: { guild: Id; webhook: W
     }
   };
   return (
-    <Dialog title={webhook ? t.edit(webhook.name) : t.make} onClose={onClose} onSubmit={save}>
+    <Dialog title={webhook ? t.edit(webhook.name) : t.make} onClose={cancel} onSubmit={save}>
       <Field
         label={t.name}
         error={error}

@@ -10,6 +10,7 @@ import { Button } from "../../../ui/button";
 import { Dialog } from "../../../ui/dialog";
 import { Field, Select, Switch, TextField } from "../../../ui/field";
 import { useStrings } from "../../../ui/strings";
+import { useConfirmedClose } from "../../../ui/unsaved-changes";
 import { useValue } from "../../../ui/value";
 import { DurationSelect } from "./duration-select";
 import { bodyOf, formOf, type List, lines, presets, type Rule, Trigger } from "./rule";
@@ -29,6 +30,7 @@ export function RuleDialog({ guild, path, rule, onClose }: RuleProps) {
   const roles = useValue(() => [...client.store.roles(guild).values()].filter(({ id }) => id !== guild), [guild]);
   const permissions = useValue(() => client.store.permissions({ guild }), [guild]);
   const [form, setForm] = useState(() => formOf(rule));
+  const cancel = useConfirmedClose(form, onClose);
   const [fault, setFault] = useState<string>();
   const [isSaving, setSaving] = useState(false);
   const change = (part: Partial<typeof form>) => setForm({ ...form, ...part });
@@ -88,7 +90,7 @@ export function RuleDialog({ guild, path, rule, onClose }: RuleProps) {
       </fieldset>
     );
   return (
-    <Dialog title={titles[trigger]} wide ignoreBackdrop onClose={onClose} onSubmit={save}>
+    <Dialog title={titles[trigger]} wide ignoreBackdrop onClose={cancel} onSubmit={save}>
       <Field
         label={fields.name}
         value={form.name}

@@ -1,0 +1,85 @@
+import { useEffect, useRef, useState } from "react";
+import { guildSettingsStrings } from "strings/guildSettings";
+import { matcher } from "../../core/i18n/fold";
+import { searchMembers } from "../../core/member-search";
+import type { Subject } from "../../core/model/overwrites";
+import type { Id } from "../../core/model/types";
+import { client } from "../../core/start";
+import { Button } from "../../ui/button";
+import { Field } from "../../ui/field";
+import { useStrings } from "../../ui/strings";
+import { useValue } from "../../ui/value";
+import { useRoles } from "./roles-page";
+
+export function useSubjectName(guild: Id, { id, type }: Subject): string {
+  useEffect(() => client.needMembers(guild, type === 1 ? [id] : []), [guild, id, type]);
+  return useValue(
+    () => (type === 0 ? (client.store.roles(guild).get(id)?.name ?? "") : client.store.nameOf(id, guild)),
+    [guild, id, type],
+  );
+}
+
+interface SubjectPickerProps {
+  guild: Id;
+  label: string;
+  isOffered(subject: Subject): boolean;
+  onPick(subject: Subject): unknown;
+}
+
+const maxShown = 12;
+
+/** A field that finds roles and members by name. Once it has had the focus, it offers some without any typing. */
+export function SubjectPicker({ guild, label, isOffered, onPick }: SubjectPickerProps) {
+  const t = useStrings(guildSettingsStrings);
+  const [query, setQuery] = useState<string>();
+  const field = useRef<HTMLInputElement>(null);
+  const roles = useRoles(guild);
+  useEffect(() => searchMembers(guild, query ?? "", 200), [guild, query]);
+  const found = useValue(() => {
+    if (query === undefined) return undefined;
+    const matches = matcher(query);
+    const all: (Subject & { name: string })[] = roles
+      .map(({ id, name }) => ({ id, name, type: 0 as const }))
+      .filter((role) => matches(role.name) && isOffered(role));
+    for (const { user, nick } of client.store.members(guild).values()) {
+      if (all.length >= maxShown) break;
+      if (!matches(nick, user.global_name, user.username) || !isOffered({ id: user.id, type: 1 })) continue;
+      // Anybody can take another's display name.
+      const name = nick || user.global_name;
+      all.push({ id: user.id, type: 1, name: name ? `${name} (@${user.username})` : user.username });
+    }
+    return all.slice(0, maxShown);
+  }, [query, roles, guild, isOffered]);
+  const pick = ({ id, type }: Subject) => {
+    field.current?.focus();
+    setQuery("");
+    onPick({ id, type });
+  };
+  return (
+    <div>
+      <div className="short">
+        <Field
+          ref={field}
+          type="search"
+          label={label}
+          autoComplete="off"
+          value={query ?? ""}
+          onFocus={() => setQuery(query ?? "")}
+          onChange={setQuery}
+        />
+      </div>
+      {found && (
+        <ul className="found">
+          {found.length === 0 && <li>{t.noResults}</li>}
+          {found.map((one) => (
+            <li key={one.id}>
+              <Button kind="plain" icon={one.type === 0 ? "shield" : "person"} onClick={() => pick(one)}>
+                {one.name}
+              </Button>
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}
