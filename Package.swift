@@ -254,7 +254,7 @@ let package = Package(
                 "FluxFuzzing",
                 nioCore, nioPosix, nioEmbedded, concurrencyHelpers, logging,
             ],
-            path: "Tests/RealtimeTests", swiftSettings: strict),
+            path: "Tests/RealtimeTests", exclude: ["Fuzz/wire.txt"], swiftSettings: strict),
         .testTarget(
             name: "GatewayTests",
             dependencies: [

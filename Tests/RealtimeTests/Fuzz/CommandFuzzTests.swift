@@ -236,193 +236,35 @@ import Testing
 
     // MARK: Between nodes
 
-    /// Checks that a value decoded from damaged bytes has an encoding of its own, which means the same.
-    private func reread<Value: WireCodable & Equatable>(_ type: Value.Type, _ bytes: [UInt8]) -> Bool {
-        guard let value = try? Value(decoding: bytes) else { return false }
-        let again = try? Value(decoding: value.encoded())
-        if again != value, value == value { Issue.record("\(value) became \(String(describing: again))") }
+    /// Whether the bytes can be read. A value from damaged bytes must have an encoding of its own, which means the same.
+    private func reread(_ type: any WireCodable.Type, _ bytes: [UInt8], in version: WireVersion) -> Bool {
+        func differs<Value: Equatable>(_ value: Value, _ other: Any?) -> Bool {
+            value == value && value != other as? Value
+        }
+        guard let value = try? type.init(decoding: bytes, version: version) else { return false }
+        let written = value.encoded(version: version)
+        let again = try? type.init(decoding: written, version: version)
+        // Events lose what an older version lacks, so only the lengths are compared: sets have no order.
+        guard let comparable = value as? any Equatable, !(value is WireStreamEvent || value is RelayWelcome) else {
+            return again?.encoded(version: version).count == written.count
+        }
+        if differs(comparable, again) { Issue.record("\(value) became \(String(describing: again))") }
         return true
     }
 
-    /// Returns one message of each kind that nodes exchange about a moving session.
-    private static func moves(of key: SessionKey, _ events: [StreamEvent]) -> [SessionMoveMessage] {
-        let position = StreamPosition(epoch: 4, number: 1 << 40)
-        let streams: [StreamKey] = [.user(UserID(7)), .guild(GuildID(9))]
-        var acknowledgements = PendingAcknowledgements()
-        let first = acknowledgements.begin(ChannelID(3)) ?? 0
-        _ = acknowledgements.begin(ChannelID(3))
-        _ = acknowledgements.begin(ChannelID(4))
-        _ = acknowledgements.finish(first + 1, of: ChannelID(3), with: [7])
-        let state = SessionState(
-            moves: 2, lastSequence: 500, dispatchCount: 2, countsAsOffline: true, unavailableGuilds: [GuildID(10)],
-            presence: SessionPresence(),
-            places: [
-                .init(key: streams[0], position: position, visibility: nil),
-                .init(
-                    key: streams[1], position: position, visibility: ChannelVisibility([ChannelID(3), ChannelID(4)])),
-                .init(key: .guild(GuildID(10)), position: nil, visibility: nil),
-            ],
-            acknowledgements: acknowledgements,
-            unroutedSends: [.init(channelID: ChannelID(5), ticket: 3, body: ["content": "c"])],
-            memberRequests: [
-                MemberRequest(
-                    guildID: GuildID(9), query: "q", limit: 5, userIDs: [], wantsPresences: true, nonce: "n")
-            ])
-        let description = SessionDescription(
-            identity: GatewayIdentity(userID: UserID(7), isBot: true, loginID: LoginID(8)),
-            request: IdentifyRequest(
-                intents: .all, largeThreshold: 50, shard: (index: 1, count: 4), presence: ["status": "idle"]),
-            streams: streams)
-        return [
-            .ask(ticket: 1, key: key, userID: UserID(7), sequence: 9), .refused(ticket: 1, .unknown),
-            .refused(ticket: 1, .movedTo(NodeID(rawValue: 3)!)), .refused(ticket: 1, .notNow),
-            .refused(ticket: 1, .impossible), .described(ticket: 1, description),
-            .take(ticket: 1, key: key, streams.map { StreamHead(key: $0, position: position) }),
-            .state(ticket: 1, state), .dispatches(ticket: 1, events.map(MovedDispatch.init)),
-            .offer(ticket: 1, key: key, userID: UserID(7), sequence: 9),
-            .confirm(ticket: 1), .heard(ticket: 1),
-            .settle(ticket: 1, key: key), .settled(ticket: 1, isYours: true),
-            .answer(ticket: 1, key: key, ForwardedResponse(send: 4, channelID: ChannelID(5), body: [1, 2])),
-        ]
-    }
-
-    @Test func commandsAndCallsBetweenNodes() {
+    @Test(arguments: [WireVersion.oldest, .current]) func commandsAndCallsBetweenNodes(version: WireVersion) {
         var generator = FuzzGenerator(seed: 84)
         let caller = Caller(userID: UserID(7), isBot: true)
-        let file = Attachment(
-            id: AttachmentID(3), filename: "a.png", size: 9, contentType: "image/png", width: 1, height: 2)
-        let presence = SessionPresence(
-            json: ["status": "dnd", "activities": [["name": "a", "type": 0, "created_at": 1]]],
-            now: Timestamp(milliseconds: 1_780_000_000_000))
-        let key = SessionKey(nodeID: 3, random: 99)
-        var samples: [(name: String, bytes: [UInt8], read: ([UInt8]) -> Bool)] = []
-        func add<Value: WireCodable & Equatable>(_ value: Value) {
-            samples.append(("\(Value.self)", value.encoded(), { self.reread(Value.self, $0) }))
-        }
-        /// Adds a value that cannot be compared, so it only has to re-encode to the same length: sets have no order.
-        func addIncomparable<Value: WireCodable>(_ value: Value) {
-            samples.append(
-                (
-                    "\(Value.self)", value.encoded(),
-                    { bytes in
-                        guard let read = try? Value(decoding: bytes) else { return false }
-                        let written = read.encoded()
-                        return (try? Value(decoding: written))?.encoded().count == written.count
-                    }
-                ))
-        }
+        var values = WireSample.all.map(\.value)
         for (operation, body) in Self.guildCommands {
-            add(GuildCommand(caller: caller, reason: "r", idempotencyKey: 5, operation: operation, body: body))
+            values.append(
+                GuildCommand(caller: caller, reason: "r", idempotencyKey: 5, operation: operation, body: body))
         }
         for (operation, body) in Self.userCommands {
-            add(UserCommand(caller: caller, operation: operation, body: body))
+            values.append(UserCommand(caller: caller, operation: operation, body: body))
         }
-        for operation: ChannelOperation in [
-            .send(attachments: [file]), .edit(MessageID(5), attachments: []),
-            .history(.around(MessageID(9)), limit: 50),
-            .removeReaction(MessageID(5), Emoji(id: EmojiID(4), name: "x", animated: true), UserID(3)),
-            .pins(before: Timestamp(milliseconds: 5), limit: 5, legacy: false), .events(after: 5, limit: 9, epoch: 3),
-            .onBehalf(
-                WebhookSender(face: WebhookProfile(name: "w"), interaction: ["a": 1]),
-                .edit(MessageID(5), attachments: [file])),
-            .setRinging(true), .changeGroup(.edit), .changeGroup(.add(UserID(3))), .changeGroup(.remove(UserID(3))),
-            .voters(MessageID(5), answer: 2, after: UserID(3), limit: 25), .expunge(MessageID(5), file: file.id),
-            .expire([MessageID(5), MessageID(6)]),
-            .expungeMany([MessageID(5), MessageID(6)]), .createPost(ChannelID(5), attachments: [file]),
-            .posts([ChannelID(5)]), .onBehalf(WebhookSender(), .createPost(ChannelID(5), attachments: [])),
-            .showPreviews(MessageID(5), editedAt: nil, links: ["https://a.example/"]),
-            .crosspost(.publish(MessageID(5))), .imports(.announce, MessageID(5)), .imports(.send, MessageID(5)),
-            .crosspost(.deliver(MessageID(5), from: ChannelID(3), in: GuildID(7), by: WebhookID(9))),
-        ] {
-            add(ChannelCommand(caller: caller, operation: operation, body: ["content": "c"]))
-        }
-        add(SendRequest(caller: caller, body: ["content": "c", "nonce": "n"]))
-        add(Sent(id: MessageID(1), sequence: 2, epoch: 3))
-        add(CommandReply(status: 200, body: Array("{}".utf8)))
-        add(
-            DirectEvent(
-                channelID: ChannelID(4), kind: .messageCreate, body: [1, 2], opening: [3],
-                head: DirectHead(lastMessageID: MessageID(8), lastSequence: 4, epoch: 1), isLogged: true,
-                messageID: MessageID(8)))
-        add(
-            DirectLogRequest(
-                recipientID: UserID(7), head: ChannelHead(channelID: ChannelID(4), sequence: 3, epoch: 1)))
-        add(
-            DirectCorrection(
-                channelID: ChannelID(4), standsUpTo: 2,
-                missed: [
-                    DirectEvent(
-                        channelID: ChannelID(4), kind: .messageDelete, body: [1], head: DirectHead(), isLogged: true)
-                ], head: DirectHead(lastSequence: 4, epoch: 1), epoch: 2, isComplete: true, isTruncated: false))
-        add(MemberChunks(bodies: [[1], [2, 3]]))
-        if let range = MemberListRange(guildID: GuildID(9), channelID: ChannelID(4), first: 100, last: 199) {
-            add(MemberListRequest(range: range, knownDigest: -5))
-        }
-        add(
-            MemberListPage(
-                memberCount: 3, groups: [1], digest: 7, rows: [.init(userID: UserID(8), member: [2], presence: [])]))
-        let members = MemberRequest(
-            guildID: GuildID(9), query: "q", limit: 5, userIDs: [], wantsPresences: true, nonce: "n")
-        add(
-            MemberChunkRequest(
-                asker: UserID(7), request: members, part: .init(index: 1, count: 3, userIDs: [UserID(8)])))
-        add(MemberChunk(body: [1, 2], rest: [UserID(8), UserID(9)]))
-        if let presence {
-            add(SessionAttachment(session: key, isBot: false, loginID: nil, presence: presence))
-            add(SessionUpdate(session: key, home: nil, news: .presence(presence)))
-            add(RollCallEntry(userID: UserID(7), session: key, node: NodeID(rawValue: 3)!))
-            add(GuildPresenceRequest(guildID: GuildID(9)))
-        }
-        let node = NodeID(rawValue: 1)!
-        let address = ActorAddress(kind: .session, key: Snowflake(key.rawValue))
-        add(SessionUpdate(session: key, news: .absent, reference: .init(address: address, loginID: LoginID(8))))
-        add(SessionAttachment(session: key, isBot: true, presence: SessionPresence(), address: address))
-        add(SessionUpdate(session: key, home: SessionHome(node: node, moves: 3), news: .ended))
-        add(SessionRequest(session: key))
-        let voice = VoiceState(
-            userID: UserID(7), session: key, channelID: ChannelID(4), requestedToSpeakAt: Timestamp(milliseconds: 5))
-        add(VoiceRequest.wish(VoiceStateRequest(state: voice, guildID: GuildID(9))))
-        add(VoiceRequest.yield(UserID(7), before: voice.wishedAt))
-        add(VoiceClaim(host: .guild(GuildID(9)), session: key, wishedAt: voice.wishedAt))
-        add(CallUpdate(channelID: ChannelID(4), states: [voice], ringing: [UserID(8)], opening: [1]))
-        add(GuildOperation.voice(.openStage, ChannelID(4)))
-        add(GuildOperation.voice(.channelInfo, GuildID(9)))
-        add(MediaSignal.message(op: 2, ["ssrc": 1]))
-        add(MediaSignal.close(code: 4014, reason: "r"))
-        for content in [VoiceFrame.Content.identify(token: "t", resuming: true), .message(op: 1, [:]), .leaving] {
-            add(
-                VoiceFrame(
-                    socket: VoiceSocketID(node: node, loop: 1, number: 2), hostID: GuildID(9), userID: UserID(7),
-                    content: content))
-        }
-        add(SessionLocation(node: node))
-        add(GuildWatch(userID: UserID(1), node: node))
-        let head = ChannelHead(channelID: ChannelID(3), sequence: 4, epoch: 5)
-        let view = RelayView(heads: [head], version: 6)
-        add(
-            RelayRegistration(
-                node: node, number: 1, position: StreamPosition(epoch: 1, number: 2), view: view,
-                listeners: [UserID(1)]))
-        let change = AccessChange(
-            userID: UserID(1), visibility: ChannelVisibility([ChannelID(3)]), revealed: [], hidden: [])
-        let events = [
-            StreamEvent(
-                position: StreamPosition(epoch: 1, number: 2), kind: .messageCreate, body: [1, 2],
-                audience: .viewers(of: ChannelID(3)), intents: .guildMessages, subject: UserID(1),
-                mark: .log(head, .messageCreate, messageID: MessageID(7))),
-            StreamEvent(kind: .channelUpdate, body: [], audience: .nobody, control: .access([change])),
-        ]
-        for event in events { addIncomparable(WireStreamEvent(event)) }
-        addIncomparable(
-            RelayWelcome(
-                owner: node,
-                continuation: .succeeds(
-                    StreamPosition(epoch: 2, number: 1), view,
-                    [ChannelCorrection(channelID: ChannelID(3), standsUpTo: 1, missed: events)])))
-        add(StreamHead(key: .guild(GuildID(1)), position: StreamPosition(epoch: 1, number: 2)))
-        add(RelayClaim(key: .user(UserID(1)), registration: 7, position: StreamPosition(epoch: 3, number: 9)))
-        for message in Self.moves(of: key, events) { addIncomparable(message) }
-        for sample in samples { #expect(sample.read(sample.bytes), "\(sample.name)") }
+        let samples = values.map { (type: type(of: $0), bytes: $0.encoded(version: version)) }
+        for sample in samples { #expect(reread(sample.type, sample.bytes, in: version), "\(sample.type)") }
 
         var refused = 0
         for _ in 0..<FuzzBudget.inputs {
@@ -430,7 +272,7 @@ import Testing
             let bytes =
                 generator.oneIn(10)
                 ? generator.bytes(upTo: 80) : generator.mutate(sample.bytes, alphabet: [0, 1, 0x7F, 0x80, 0xFF])
-            if !sample.read(bytes) { refused += 1 }
+            if !reread(sample.type, bytes, in: version) { refused += 1 }
         }
         #expect(refused > FuzzBudget.inputs / 20)
     }
