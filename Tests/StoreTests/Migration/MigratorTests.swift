@@ -1,3 +1,4 @@
+import FluxCore
 import FluxTestSupport
 import Testing
 
@@ -58,6 +59,57 @@ import Testing
             let applied6 = try await migrate(database, [Self.first, Self.expands])
             #expect(applied6.isEmpty)
             await #expect(throws: StoreError.self) { try await migrate(database, [Self.first]) }
+        }
+    }
+
+    /// Runs the body while another transaction holds the locks that pg_dump takes.
+    private func whileDumping(_ tables: String, _ database: Database, _ body: () async throws -> Void) async throws {
+        let isDone = Locked(false)
+        let (locked, signal) = AsyncStream.makeStream(of: Void.self)
+        async let dump: Void = database.transaction(timeout: .seconds(600)) { transaction throws(StoreError) in
+            defer { signal.finish() }
+            try transaction.run(Statement(PreparedQuery("test.lock", "LOCK \(tables) IN ACCESS SHARE MODE")))
+            signal.finish()
+            while !isDone.withLock({ $0 }) {
+                try transaction.run(Statement(PreparedQuery("test.sleep", "SELECT 1 FROM pg_sleep(0.02)")))
+            }
+        }
+        for await _ in locked {}
+        do {
+            defer { isDone.withLock { $0 = true } }
+            try await body()
+        }
+        try await dump
+    }
+
+    @Test func aDumpDelaysAnUpgradeButNeitherAStartNorWrites() async throws {
+        try await withDatabase { database in
+            _ = try await migrate(database, [Self.first])
+            var upgrade: Task<[Int], any Error>?
+            try await whileDumping("one, schema_migrations", database) {
+                let applied = try await migrate(database, [Self.first])
+                #expect(applied.isEmpty)
+                upgrade = Task { try await migrate(database, [Self.first, Self.expands]) }
+                let waiting = PreparedQuery(
+                    "test.waiting", "SELECT pid FROM pg_locks WHERE NOT granted AND relation = 'one'::regclass")
+                while try await database.run(Statement(waiting)).isEmpty {
+                    try await Task.sleep(for: .milliseconds(20))
+                }
+                try await database.run(Statement(PreparedQuery("test.write", "INSERT INTO one VALUES (1)")))
+            }
+            #expect(try await upgrade?.value == [2])
+        }
+    }
+
+    @Test func newPartitionsAreLeftUntilAfterADump() async throws {
+        try await withDatabase { database in
+            _ = try await migrate(database, Migration.all)
+            let later = Timestamp.now().adding(seconds: 100 * 86_400)
+            try await whileDumping("messages, reactions", database) {
+                let made = try await Maintenance(database).extendPartitions(at: later)
+                #expect(made == 0)
+            }
+            #expect(try await Maintenance(database).extendPartitions(at: later) > 0)
         }
     }
 

@@ -40,11 +40,12 @@ def answers(url):
 
 
 @needs_root
-def test_any_user_number_and_a_group_writable_volume(machine):
+def test_any_user_number_and_a_group_writable_volume(machine, tmp_path):
     user = next(n for n in range(41_000, 42_000) if n not in {one.pw_uid for one in pwd.getpwall()})
     machine.data.mkdir()
-    # By its descriptor, because that user may not reach the build's directory.
-    with open(machine.program, "rb") as program:
+    # By its descriptor, because that user may not enter the program's folder.
+    tmp_path.chmod(0o700)
+    with open(shutil.copy(machine.program, tmp_path), "rb") as program:
         command = [f"/proc/self/fd/{program.fileno()}", "node", "run", "--config", machine.config, *machine.ports]
         options = dict(user=user, group=user, extra_groups=[], cwd="/", env=NO_PREVIEWS, pass_fds=[program.fileno()])
         assert f"not writable by user {user}" in run(*command, status=73, **options).stderr

@@ -43,6 +43,14 @@ def test_a_challenge_logs_in_once(person, door, signed, make):
     assert Client(ada.url, token).get("/users/@me")["id"] == ada.id
 
 
+@pytest.mark.parametrize("without", [["publicKey", "authenticatorData", "transports"], ["publicKey", "attestationObject"]])
+def test_a_password_manager_need_not_copy_the_key(person, door, signed, without):
+    for private in None, ed25519.Ed25519PrivateKey.generate(), rsa.generate_private_key(65537, 2048):
+        ada = person()
+        key = Authenticator(private, without=without).add(ada)
+        assert Client(ada.url, door.post(FINISH, signed(key))["token"]).get("/users/@me")["id"] == ada.id
+
+
 def test_wrong_responses_are_refused(person, cluster, door, signed):
     ada = person()
     for weak in rsa.generate_private_key(65537, 1024), ec.generate_private_key(ec.SECP192R1()):
