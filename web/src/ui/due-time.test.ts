@@ -14,7 +14,8 @@ test("mornings are at nine on both sides of a clock change", () => {
 });
 
 test("Monday is the next one, and is left out when it is tomorrow", () => {
-  assert.deepEqual(mornings("2027-01-04T08:00"), ["2027-01-05T08:00:00.000Z", "2027-01-11T08:00:00.000Z"]);
+  assert.deepEqual(mornings("2027-01-04T02:00"), ["2027-01-05T08:00:00.000Z", "2027-01-04T08:00:00.000Z"]);
+  assert.deepEqual(mornings("2027-01-04T09:00"), ["2027-01-05T08:00:00.000Z", "2027-01-11T08:00:00.000Z"]);
   assert.deepEqual(mornings("2027-01-03T23:59"), ["2027-01-04T08:00:00.000Z"]);
 });
 

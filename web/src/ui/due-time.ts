@@ -14,13 +14,13 @@ export function presets(now: number): Preset[] {
     const date = new Date(now);
     return new Date(date.getFullYear(), date.getMonth(), date.getDate() + days, 9).getTime();
   };
-  const untilMonday = 7 - ((new Date(now).getDay() + 6) % 7);
+  const untilMonday = (8 - new Date(now).getDay()) % 7 || (now < morning(0) ? 0 : 7);
   return [
     { name: "halfHour", time: now + 30 * minute },
     { name: "hour", time: now + 60 * minute },
     { name: "fourHours", time: now + 240 * minute },
     { name: "tomorrow", time: morning(1) },
-    ...(untilMonday > 1 ? [{ name: "monday", time: morning(untilMonday) } as const] : []),
+    ...(untilMonday !== 1 ? [{ name: "monday", time: morning(untilMonday) } as const] : []),
   ];
 }
 

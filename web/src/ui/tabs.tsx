@@ -4,7 +4,7 @@ interface TabsProps<V extends string> {
   /** The name of the choice that the tabs offer. */
   label: string;
   value: V;
-  tabs: readonly { value: V; label: string; count?: number }[];
+  tabs: readonly { value: V; label: ReactNode; count?: number }[];
   onChange(value: V): void;
   /** The content of the open tab. */
   children: ReactNode;

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from "react";
 import { dueTimeStrings } from "strings/dueTime";
 import { errorMessage } from "../core/i18n/error-messages";
-import { formatFullDate, formatTime, now } from "../core/i18n/times";
+import { formatDayAndTime, formatFullDate, now } from "../core/i18n/times";
 import { Button } from "./button";
 import { Dialog } from "./dialog";
 import { farthest, presets, toField } from "./due-time";
@@ -51,7 +51,7 @@ export function TimeDialog({ title, confirmLabel, failed, initial, onConfirm, on
       <div className="time-presets">
         {presets(present).map(({ name, time }) => (
           <button key={name} type="button" onClick={() => confirm(time)}>
-            <b>{t[name]}</b> <small>{formatTime(time)}</small>
+            <b>{t[name]}</b> <small>{formatDayAndTime(time)}</small>
           </button>
         ))}
       </div>

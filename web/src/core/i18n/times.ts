@@ -58,6 +58,11 @@ export function formatDateTime(time: number): string {
   return formatWith(time, { dateStyle: "long", timeStyle: "short" });
 }
 
+/** "Thu 17 Dec, 17:04" */
+export function formatDayAndTime(time: number): string {
+  return formatWith(time, { weekday: "short", day: "numeric", month: "short", hour: "numeric", minute: "2-digit" });
+}
+
 /** "Thursday, 17 December 2026 at 17:04" */
 export const formatFullDate = cachedByMinute({ dateStyle: "full", timeStyle: "short" });
 

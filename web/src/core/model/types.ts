@@ -268,6 +268,7 @@ export const MessageType = {
   thread: 18,
   reply: 19,
   menuCommand: 23,
+  autoMod: 24,
   pollResult: 46,
 } as const;
 
@@ -314,7 +315,11 @@ export function isByWebhook(message: Pick<Message, "author" | "webhook_id" | "ap
 
 /** Whether a user wrote the message, as opposed to a system message. */
 export function isUserMessage({ type }: Message): boolean {
-  return type === MessageType.plain || type === MessageType.reply || (type >= 20 && type !== MessageType.pollResult);
+  return (
+    type === MessageType.plain ||
+    type === MessageType.reply ||
+    (type >= 20 && type !== MessageType.autoMod && type !== MessageType.pollResult)
+  );
 }
 
 /** A message, or one of its components. */

@@ -64,6 +64,7 @@ contribute("message-menu", ({ message, guild }) => [
   isOther(message.author.id) && {
     label: getStrings(adminEntryStrings).report,
     icon: "flag",
+    danger: true,
     run: () =>
       openDialog((close) => (
         <ReportDialog about={`/channels/${message.channel_id}/messages/${message.id}`} guild={guild} onClose={close} />

@@ -51,7 +51,8 @@ export const Composer = memo(function Composer(props: ComposerProps) {
   return <ComposerForm {...props} />;
 });
 
-function ReadOnlyNotice({ channel, why }: { channel: Id; why: string }) {
+/** Says why the person cannot write. */
+export function ReadOnlyNotice({ channel, why }: { channel: Id; why: string }) {
   useGlobalInput(channel, { onFiles: () => toast(why) });
   return (
     <Slot name="read-only" props={{ channel, guild: client.store.channels.peek(channel)?.guild_id }}>

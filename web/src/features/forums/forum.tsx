@@ -5,6 +5,7 @@ import { parseRoute } from "../../core/routes";
 import { client } from "../../core/start";
 import { currentPath } from "../../ui/router";
 import { useValue } from "../../ui/value";
+import { ReadOnlyNotice } from "../composer/composer";
 import { readOnlyReason } from "../composer/restrictions";
 import { useWatch } from "../message-card/use-watch";
 import { isPageFocused } from "../messages/channel-session";
@@ -18,7 +19,8 @@ export function Forum({ forum }: { forum: Channel }) {
   const { id } = forum;
   const [visit] = useState(() => Visit.of(forum));
   const list = useValue(() => visit.list.get(), [visit]);
-  const mayPost = useValue(() => !readOnlyReason(id), [id]);
+  const readOnly = useValue(() => readOnlyReason(id), [id]);
+  const mayPost = !readOnly;
   const isWriting = useValue(() => visit.isWriting.get(), [visit]) && mayPost;
   const open = useValue(() => channelRoute()?.thread, []);
   const element = useRef<HTMLDivElement>(null);
@@ -58,6 +60,7 @@ export function Forum({ forum }: { forum: Channel }) {
           <SearchBar visit={visit} onWrite={mayPost ? write : undefined} />
           <Filters forum={forum} visit={visit} filter={list.filter} />
           <Posts forum={forum} visit={visit} list={list} open={open} mayPost={mayPost} />
+          {readOnly && <ReadOnlyNotice channel={id} why={readOnly} />}
         </>
       )}
     </div>

@@ -138,6 +138,12 @@ export function NewPost({ forum, onClose, onPosted }: NewPostProps) {
 
   return (
     <div className="post-writing">
+      {forum.topic && (
+        <section className="post-aside" aria-label={t.guidelines}>
+          <h2>{t.guidelines}</h2>
+          <Markdown text={forum.topic} guild={guild} />
+        </section>
+      )}
       <form
         ref={form}
         className="post-form"
@@ -251,12 +257,6 @@ export function NewPost({ forum, onClose, onPosted }: NewPostProps) {
         />
       )}
       <SimilarPosts forum={id} title={title} />
-      {forum.topic && (
-        <section className="post-aside" aria-label={t.guidelines}>
-          <h2>{t.guidelines}</h2>
-          <Markdown text={forum.topic} guild={guild} />
-        </section>
-      )}
     </div>
   );
 }

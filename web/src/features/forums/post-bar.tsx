@@ -3,6 +3,7 @@ import { emit } from "../../core/event-bus";
 import { isPinned } from "../../core/model/forum";
 import type { Channel } from "../../core/model/types";
 import { client } from "../../core/start";
+import { IconButton } from "../../ui/button";
 import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
 import { setMember } from "../threads/actions";
@@ -27,6 +28,7 @@ export function PostBar({ post }: { post: Channel }) {
         <AppliedTags post={post} />
       </div>
       <div className="forum-chips">
+        <IconButton icon="up" label={t.toTop} onClick={() => emit("JUMP_PRESSED", { channel_id: id, id })} />
         {answer && (
           <button
             type="button"

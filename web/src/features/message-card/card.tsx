@@ -1,8 +1,17 @@
 import { type Ref, useState } from "react";
 import { messageStrings } from "strings/message";
 import { noticeStrings } from "strings/notice";
-import { formatDateTime } from "../../core/i18n/times";
-import { type Channel, type Id, isByWebhook, type Message, RelationshipType, textOf } from "../../core/model/types";
+import { serverNow } from "../../core/clock";
+import { daysBetween, formatDateTime, formatDay, formatTime } from "../../core/i18n/times";
+import {
+  type Channel,
+  type Id,
+  isByWebhook,
+  type Message,
+  RelationshipType,
+  suppressEmbedsFlag,
+  textOf,
+} from "../../core/model/types";
 import { client } from "../../core/start";
 import { shownMessage } from "../../core/store/shown-message";
 import { Avatar } from "../../ui/avatar";
@@ -10,6 +19,7 @@ import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { Attachments } from "../files/attachments";
+import { fileOf } from "../files/embed-file";
 import { Stickers } from "../files/stickers";
 import { Markdown } from "../markdown/markdown";
 import { useWatch } from "./use-watch";
@@ -50,19 +60,32 @@ export function MessageCard({ message: whole, guild, title, bodyRef }: CardProps
   // An archived thread has to be fetched before its age restriction is known.
   if (!channel || isGated) return <p className="message-card withheld">{isGated ? ageRestricted : t.loading}</p>;
   if (isBlocked && !isUnfolded) return <div className="message-card">{toggle}</div>;
+  const forwarded = message.message_snapshots?.[0]?.message;
+  const body = { ...message, ...forwarded };
+  const embeds = (body.flags | message.flags) & suppressEmbedsFlag ? [] : body.embeds;
   const shown = [
-    textOf(message),
+    textOf(body),
     message.content && message.poll?.question.text,
-    ...message.embeds.flatMap((embed) => [embed.title, embed.description]),
-    ...(message.message_snapshots ?? []).map((snapshot) => textOf(snapshot.message)),
+    ...embeds.flatMap(({ type, title, description, fields = [] }) => [
+      title,
+      description,
+      // The fields of the server's own embeds are for programs.
+      ...(type === "rich" ? fields.map(({ name, value }) => `**${name}** ${value}`) : []),
+    ]),
   ];
+  const pictures = embeds.flatMap(
+    ({ type = "", image, thumbnail }) => fileOf(/^(image|gifv)$/.test(type) ? thumbnail : image) ?? [],
+  );
+  const time = Date.parse(message.timestamp);
   return (
     <div className="message-card">
       {toggle}
       <p className="message-card-author">
         <Avatar user={face} size="tiny" />
         <b dir="auto">{face.global_name || face.username}</b>
-        <time dateTime={message.timestamp}>{formatDateTime(Date.parse(message.timestamp))}</time>
+        <time dateTime={message.timestamp}>
+          {daysBetween(time, serverNow()) < 2 ? `${formatDay(time)}, ${formatTime(time)}` : formatDateTime(time)}
+        </time>
       </p>
       <div ref={bodyRef}>
         {title && (
@@ -71,9 +94,19 @@ export function MessageCard({ message: whole, guild, title, bodyRef }: CardProps
             {title}
           </p>
         )}
+        {forwarded && <small>{t.forwarded}</small>}
         <Markdown text={shown.filter(Boolean).join("\n")} guild={guild} everyone={message.mention_everyone} />
-        <Attachments files={message.attachments} />
-        <Stickers items={message.sticker_items} />
+        {message.poll && (
+          <ul className="message-card-poll">
+            {message.poll.answers.map(({ answer_id, poll_media }) => (
+              <li key={answer_id} dir="auto">
+                {poll_media.text}
+              </li>
+            ))}
+          </ul>
+        )}
+        <Attachments files={[...body.attachments, ...pictures]} />
+        <Stickers items={body.sticker_items} />
       </div>
     </div>
   );

@@ -9,6 +9,7 @@ import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { IconButton } from "../../ui/button";
 import { copyToClipboard } from "../../ui/copy";
+import { copyIdItem } from "../../ui/copy-id";
 import { ConfirmDialog } from "../../ui/dialog";
 import { openDialog } from "../../ui/dialog-host";
 import { isTouch } from "../../ui/media";
@@ -26,6 +27,8 @@ import { JumpToDate } from "./jump-to-date";
 import { isEditable, isText, useMessagePermissions } from "./permissions";
 import { togglePin } from "./pin";
 import { QuickReactions } from "./quick-reactions";
+import { confirmClear, Reactors } from "./reactors";
+import { RemoveAttachment } from "./remove-attachment";
 import { useHasToolbar, useShiftHeld } from "./toolbar";
 
 interface ActionsProps {
@@ -121,9 +124,18 @@ function MessageMenu({
   const link = () =>
     location.origin +
     channelPath({ id: context.channel, ...(context.guild && { guild_id: context.guild }) }, message.id);
+  const hasReactions = Boolean(message.reactions?.length);
+  // Something has to be left of the message.
+  const mayRemoveFile = isOwn && isEditable(message) && message.attachments.length > (message.content ? 0 : 1);
+  const dangerous = contributed.filter((item) => item !== "separator" && item.danger);
   const items: MenuItems = [
     permissions.write && { label: t.answer, icon: "answer", shortcut: "R", run: () => context.reply(message) },
     permissions.react && { label: t.react, icon: "emoji", shortcut: "+", run: onReact },
+    hasReactions && {
+      label: t.viewReactions,
+      icon: "members",
+      run: () => openDialog((close) => <Reactors message={message} guild={context.guild} onClose={close} />),
+    },
     isText(message) && {
       label: t.forward,
       icon: "passOn",
@@ -144,6 +156,7 @@ function MessageMenu({
       run: () => copyToClipboard(message.content, t.copied),
     },
     { label: t.copyLink, icon: "link", run: () => copyToClipboard(link(), t.copied) },
+    copyIdItem(message.id),
     { label: t.unread, icon: "bell", run: () => markUnread(message, context) },
     {
       label: t.toDay,
@@ -151,8 +164,17 @@ function MessageMenu({
       run: () => openDialog((close) => <JumpToDate onChoose={context.jumpTo} onClose={close} />),
     },
     "separator",
-    ...contributed,
+    ...contributed.filter((item) => !dangerous.includes(item)),
     "separator",
+    hasReactions &&
+      permissions.manage && { label: t.clearReactions, icon: "close", danger: true, run: () => confirmClear(message) },
+    mayRemoveFile && {
+      label: t.removeFile,
+      icon: "file",
+      danger: true,
+      run: () => openDialog((close) => <RemoveAttachment message={message} onClose={close} />),
+    },
+    ...dangerous,
     (isOwn || permissions.manage) && {
       label: t.remove,
       icon: "delete",

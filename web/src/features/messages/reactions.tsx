@@ -44,11 +44,11 @@ export function Reactions({ message }: { message: Message }) {
 }
 
 /** Who has reacted so. The number is part of the question: when it changes, the answer does. */
-export function reactors(message: Message, { emoji, count }: Reaction): readonly User[] | undefined {
+function reactors(message: Message, { emoji, count }: Reaction): readonly User[] | undefined {
   const key = keyOf(emoji);
   const path = `/channels/${message.channel_id}/messages/${message.id}/reactions/${encodeURIComponent(key)}`;
   return client.queries.get(`reactions/${message.id}/${key}/${count}`, (signal) =>
-    client.api.get<User[]>(path, { limit: 100 }, signal),
+    client.api.get<User[]>(path, { limit: maxNames }, signal),
   ).data;
 }
 
@@ -60,7 +60,7 @@ function ReactionButton({ message, reaction }: { message: Message; reaction: Rea
   const openAll = () =>
     openDialog((close) => (
       <Boundary>
-        <Reactors message={message} guild={context.guild} onClose={close} />
+        <Reactors message={message} guild={context.guild} start={keyOf(reaction.emoji)} onClose={close} />
       </Boundary>
     ));
   const press = longPress(openAll);

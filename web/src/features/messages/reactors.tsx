@@ -1,33 +1,132 @@
+import { useEffect, useState } from "react";
 import { messageStrings } from "strings/message";
-import type { Id, Message } from "../../core/model/types";
-import { Dialog } from "../../ui/dialog";
+import { messageMenuStrings } from "strings/messageMenu";
+import { errorMessage } from "../../core/i18n/error-messages";
+import { getStrings } from "../../core/i18n/strings";
+import type { Id, Message, Reaction, User } from "../../core/model/types";
+import { client } from "../../core/start";
+import { Button, IconButton } from "../../ui/button";
+import { ConfirmDialog, Dialog } from "../../ui/dialog";
+import { openDialog } from "../../ui/dialog-host";
+import { useQuery } from "../../ui/query";
 import { useStrings } from "../../ui/strings";
+import { Tabs } from "../../ui/tabs";
+import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { MemberAvatar } from "../avatars/member-avatar";
 import { EmojiGlyph } from "../emoji/glyph";
-import { keyOf, nameOf, reactors } from "./reactions";
+import { useMessagePermissions } from "./permissions";
+import { keyOf, nameOf } from "./reactions";
 
-/** All reactions of a message, with the people they are from. */
-export function Reactors({ message, guild, onClose }: { message: Message; guild: Id | undefined; onClose(): void }) {
-  const t = useStrings(messageStrings);
-  const all = useValue(
-    () =>
-      (message.reactions ?? []).flatMap((reaction) =>
-        (reactors(message, reaction) ?? []).map((user) => ({ user, emoji: keyOf(reaction.emoji) })),
-      ),
+const pageSize = 100;
+
+/** The route of a message's reactions, or of those with one emoji. It is also the prefix of their queries. */
+function reactionsPath({ channel_id, id }: Message, reaction?: Reaction): string {
+  const all = `/channels/${channel_id}/messages/${id}/reactions`;
+  return reaction ? `${all}/${encodeURIComponent(keyOf(reaction.emoji))}` : all;
+}
+
+const textOf = ({ emoji }: Reaction) => (emoji.id ? `:${emoji.name}:` : emoji.name);
+
+/** Removes everybody's reactions, or those with one emoji. */
+export function confirmClear(message: Message, reaction?: Reaction): void {
+  const t = getStrings(messageMenuStrings);
+  const title = reaction ? t.clearEmoji(textOf(reaction)) : t.clearReactions;
+  const clear = () => tryOrToast(t.notCleared, () => client.api.delete(reactionsPath(message, reaction)));
+  openDialog((close) => (
+    <ConfirmDialog title={title} confirmLabel={title} danger onConfirm={clear} onClose={close}>
+      <p>{t.clearHint}</p>
+    </ConfirmDialog>
+  ));
+}
+
+interface ReactorsProps {
+  message: Message;
+  guild: Id | undefined;
+  /** The emoji whose tab is open first. */
+  start?: string;
+  onClose(): void;
+}
+
+/** Who has reacted to a message, by emoji. Moderators remove reactions here. */
+export function Reactors({ message, guild, start, onClose }: ReactorsProps) {
+  const { whoReacted } = useStrings(messageStrings);
+  const t = useStrings(messageMenuStrings);
+  const { manage } = useMessagePermissions(message.channel_id);
+  const reactions = useValue(
+    () => client.histories.get(message.channel_id)?.messages.find(({ id }) => id === message.id)?.reactions ?? [],
     [message],
   );
+  const [chosen, setChosen] = useState(start);
+  const open = reactions.find(({ emoji }) => keyOf(emoji) === chosen) ?? reactions[0];
+  const path = reactionsPath(message, open);
+  useEffect(() => {
+    if (!open) return onClose();
+    // Many reactions in a row cost one request.
+    const timer = setTimeout(() => client.queries.invalidate(path), 500);
+    return () => clearTimeout(timer);
+  }, [open, path, onClose]);
+  if (!open) return null;
+  const tabs = reactions.map(({ emoji, count }) => ({
+    value: keyOf(emoji),
+    label: (
+      <>
+        <EmojiGlyph emoji={keyOf(emoji)} /> {count}
+      </>
+    ),
+  }));
   return (
-    <Dialog title={t.whoReacted} onClose={onClose}>
-      <ul className="reactors">
-        {all.map(({ user, emoji }) => (
-          <li key={`${user.id} ${emoji}`}>
+    <Dialog title={whoReacted} onClose={onClose}>
+      <Tabs label={whoReacted} value={keyOf(open.emoji)} tabs={tabs} onChange={setChosen}>
+        <ul className="reactors">
+          <Page key={path} path={path} guild={guild} mayRemove={manage} />
+        </ul>
+      </Tabs>
+      {manage && (
+        <div className="answers">
+          <Button kind="plain" icon="delete" onClick={() => confirmClear(message, open)}>
+            {t.clearEmoji(textOf(open))}
+          </Button>
+        </div>
+      )}
+    </Dialog>
+  );
+}
+
+/** One page of people, followed by the next one on request. */
+function Page(props: { path: string; guild: Id | undefined; mayRemove: boolean; after?: Id }) {
+  const { path, guild, mayRemove, after } = props;
+  const t = useStrings(messageMenuStrings);
+  const [showsNext, setShowsNext] = useState(false);
+  const { data: users, error } = useQuery(`${path}?${after}`, (signal) =>
+    client.api.get<User[]>(path, { limit: pageSize, after }, signal),
+  );
+  if (!users) return <li aria-busy={!error}>{error ? errorMessage(error) : "…"}</li>;
+  const last = users[pageSize - 1];
+  const remove = (user: Id) =>
+    tryOrToast(t.notCleared, () => client.api.delete(`${path}/${user}`).then(() => client.queries.invalidate(path)));
+  return (
+    <>
+      {users.map((user) => {
+        const name = nameOf(user.id, user.global_name || user.username, guild);
+        return (
+          <li key={user.id}>
             <MemberAvatar guild={guild} user={user} size="little" />
-            <span dir="auto">{nameOf(user.id, user.username, guild)}</span>
-            <EmojiGlyph emoji={emoji} />
+            <span dir="auto">{name}</span>
+            {mayRemove && <IconButton icon="close" label={t.removeReaction(name)} onClick={() => remove(user.id)} />}
+          </li>
+        );
+      })}
+      {last &&
+        (showsNext ? (
+          <Page {...props} after={last.id} />
+        ) : (
+          <li>
+            <Button kind="plain" onClick={() => setShowsNext(true)}>
+              {t.loadMore}
+            </Button>
           </li>
         ))}
-      </ul>
-    </Dialog>
+    </>
   );
 }

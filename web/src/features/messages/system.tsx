@@ -2,12 +2,19 @@ import { messageStrings } from "strings/message";
 import { getStrings } from "../../core/i18n/strings";
 import { formatFullDate, formatTime } from "../../core/i18n/times";
 import { type Id, type Message, MessageType } from "../../core/model/types";
-import { Icon } from "../../ui/icon";
+import { Icon, type IconName } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
+import { userButtonProps } from "../avatars/user-handlers";
 import { Slot } from "../slots/slots";
 import { authorName } from "./author";
 import { useChannelContext } from "./channel-context";
+
+const icons: Record<number, IconName> = {
+  [MessageType.join]: "personAdd",
+  [MessageType.pin]: "pin",
+  [MessageType.autoMod]: "shield",
+};
 
 /** A line for a channel event that nobody wrote, such as a join or a pin. */
 export function SystemLine({ message, id }: { message: Message; id: string }) {
@@ -15,16 +22,21 @@ export function SystemLine({ message, id }: { message: Message; id: string }) {
   const t = useStrings(messageStrings);
   const text = useValue(() => sentence(message, context.guild), [message, context.guild]);
   const time = Date.parse(message.timestamp);
+  const isAboutAuthor = message.type === MessageType.join || message.type === MessageType.autoMod;
   const pinned = message.type === MessageType.pin ? message.message_reference?.message_id : undefined;
   return (
     <>
-      <Icon
-        name={message.type === MessageType.join ? "personAdd" : message.type === MessageType.pin ? "pin" : "info"}
-      />
+      <Icon name={icons[message.type] ?? "info"} />
       <p>
         <span id={`${id}who`} dir="auto">
           <Slot name="notice" props={{ message, guild: context.guild }}>
-            {text}
+            {isAboutAuthor ? (
+              <button type="button" className="about" {...userButtonProps(message.author.id, context.guild)}>
+                {text}
+              </button>
+            ) : (
+              text
+            )}
           </Slot>
         </span>
         {pinned && (
@@ -42,7 +54,7 @@ export function SystemLine({ message, id }: { message: Message; id: string }) {
   );
 }
 
-function sentence(message: Message, guild: Id | undefined): string {
+export function sentence(message: Message, guild: Id | undefined): string {
   const t = getStrings(messageStrings);
   const name = authorName(message, guild);
   const [author = message.author] = message.mentions;
@@ -54,6 +66,7 @@ function sentence(message: Message, guild: Id | undefined): string {
     [MessageType.icon]: t.newIcon(name),
     [MessageType.pin]: t.pinned(name),
     [MessageType.join]: t.joined(name),
+    [MessageType.autoMod]: t.flagged(name),
     [MessageType.thread]: t.startedThread(name),
   };
   return sentences[message.type] || t.changed(name);

@@ -1,5 +1,5 @@
 export { Application, AppliedCards, AppliedGuilds } from "./application";
 export { Arrival } from "./arrival";
-export { RulesBar } from "./rules";
+export { AcceptedRules, RulesBar, RulesDialog } from "./rules";
 export { SidebarLinks } from "./sidebar";
 export { WelcomeDialog } from "./welcome";

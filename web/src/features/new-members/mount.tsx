@@ -15,6 +15,8 @@ import type { JoinRequest } from "./types";
 
 const Arrival = lazy(async () => (await import("./lazy")).Arrival);
 const RulesBar = lazy(async () => (await import("./lazy")).RulesBar);
+const RulesDialog = lazy(async () => (await import("./lazy")).RulesDialog);
+const AcceptedRules = lazy(async () => (await import("./lazy")).AcceptedRules);
 const SidebarLinks = lazy(async () => (await import("./lazy")).SidebarLinks);
 const AppliedGuilds = lazy(async () => (await import("./lazy")).AppliedGuilds);
 const AppliedCards = lazy(async () => (await import("./lazy")).AppliedCards);
@@ -57,6 +59,14 @@ mount("start", AppliedCards, () => appliedGuilds().data?.length);
 mount("screen", Application, ({ address }) => /^\/member-verification\/\d+$/.test(address));
 
 contribute("guild-menu", ({ guild }) => [
+  isOn(guild, "screening") && {
+    label: getStrings(newMemberMenuStrings).rules,
+    icon: "file",
+    run: () => {
+      const Rules = ownMember(guild)?.pending ? RulesDialog : AcceptedRules;
+      openDialog((close) => <Rules guild={guild} onClose={close} />);
+    },
+  },
   isOn(guild, "welcome") && {
     label: getStrings(newMemberMenuStrings).welcome,
     icon: "star",

@@ -1,5 +1,6 @@
 import { useEffect } from "react";
 import { newMemberStrings } from "strings/newMember";
+import { newMemberMenuStrings } from "strings/newMemberMenu";
 import type { Id } from "../../core/model/types";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
@@ -9,7 +10,7 @@ import { useValue } from "../../ui/value";
 import type { Slots } from "../slots/slots";
 import { Loaded } from "./parts";
 import { useScreening } from "./queries";
-import { ScreeningForm } from "./screening-form";
+import { RuleList, ScreeningForm } from "./screening-form";
 import { ownMember } from "./steps";
 
 export function openRules(guild: Id): void {
@@ -44,6 +45,22 @@ export function RulesDialog({ guild, onClose }: { guild: Id; onClose(): void }) 
             onSent={onClose}
           />
         )}
+      </Loaded>
+    </Dialog>
+  );
+}
+
+/** The rules, to read again after they were accepted. */
+export function AcceptedRules({ guild, onClose }: { guild: Id; onClose(): void }) {
+  const t = useStrings(newMemberMenuStrings);
+  const query = useScreening(guild);
+  return (
+    <Dialog title={t.rules} onClose={onClose}>
+      <Loaded query={query}>
+        {({ form_fields }) => {
+          const rules = form_fields.find(({ field_type }) => field_type === "TERMS")?.values;
+          return rules ? <RuleList rules={rules} /> : <p>{t.noRules}</p>;
+        }}
       </Loaded>
     </Dialog>
   );

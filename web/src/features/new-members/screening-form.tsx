@@ -89,14 +89,7 @@ function Question({ field, isMissing, onChange }: QuestionProps) {
       return (
         <fieldset className={isMissing ? "field bad" : "field"}>
           <legend>{t.readRules}</legend>
-          <ol className="screening-rules">
-            {field.values?.map((rule, index) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: a rule has no id
-              <li key={index} dir="auto">
-                {rule}
-              </li>
-            ))}
-          </ol>
+          <RuleList rules={field.values} />
           <div className="options">
             <Switch label={t.agree} checked={field.response === true} onChange={onChange} />
           </div>
@@ -118,4 +111,17 @@ function Question({ field, isMissing, onChange }: QuestionProps) {
     default:
       return <Field {...common} placeholder={field.placeholder} maxLength={150} onChange={onChange} />;
   }
+}
+
+export function RuleList({ rules }: { rules: readonly string[] | undefined }) {
+  return (
+    <ol className="screening-rules">
+      {rules?.map((rule, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a rule has no id
+        <li key={index} dir="auto">
+          {rule}
+        </li>
+      ))}
+    </ol>
+  );
 }

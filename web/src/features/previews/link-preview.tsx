@@ -5,6 +5,7 @@ import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
 import { hexColor } from "../../ui/tint";
 import { Attachments } from "../files/attachments";
+import { fileOf } from "../files/embed-file";
 import { fitWithin } from "../files/kind";
 import { pathOf, sources } from "../files/path";
 
@@ -42,15 +43,6 @@ export function LinkPreview({ embed }: { embed: Embed }) {
       {picture && type === "video" && <Poster picture={picture} url={url} site={host} />}
     </div>
   );
-}
-
-/** A picture as a file, so that it opens in the viewer like an upload. */
-function fileOf(picture: Embed["thumbnail"]): Attachment | undefined {
-  if (!picture?.proxy_url || !picture.width || !picture.height) return undefined;
-  const { url, proxy_url, width, height } = picture;
-  const filename = pathOf(url).split("/").at(-1) || "image";
-  // Its bytes are not known, so it counts as large.
-  return { id: url, filename, size: Number.POSITIVE_INFINITY, url: proxy_url, content_type: "image/*", width, height };
 }
 
 function Thumbnail({ url }: { url: string }) {
