@@ -3,6 +3,7 @@ import type { Settings } from "../core/model/types";
 import { persisted } from "../core/persisted";
 import { Computed } from "../core/reactive";
 import { client } from "../core/start";
+import { reducesMotion } from "../ui/animated-image";
 
 /** The user's appearance settings. They are stored in localStorage, so the field names must stay. */
 interface Appearance {
@@ -11,6 +12,7 @@ interface Appearance {
   readonly isCompact: boolean;
   readonly isStill: boolean;
   readonly isMirrored: boolean;
+  readonly textSize?: Settings["text_size"];
 }
 
 const defaults: Appearance = { theme: "system", language: null, isCompact: false, isStill: false, isMirrored: false };
@@ -26,6 +28,7 @@ const chosen = new Computed((): Appearance => {
     language: languages.find((one) => one === settings.client_language) ?? null,
     isCompact: settings.message_display_compact === true,
     isStill: settings.less_motion === true,
+    textSize: settings.text_size,
     isMirrored: settings.right_to_left === true,
   };
 });
@@ -49,6 +52,7 @@ let requestedLanguage: Language | undefined;
 export function syncAppearance(): Promise<void> {
   const dark = matchMedia("(prefers-color-scheme: dark)");
   const contrast = matchMedia("(prefers-contrast: more)");
+  const motion = matchMedia("(prefers-reduced-motion: reduce)");
   const apply = () => {
     const appearance = chosen.get();
     const { dataset } = document.documentElement;
@@ -57,14 +61,15 @@ export function syncAppearance(): Promise<void> {
     dataset.contrast =
       appearance.theme === "contrast" || (appearance.theme === "system" && contrast.matches) ? "more" : "";
     dataset.density = appearance.isCompact ? "compact" : "";
-    dataset.motion = appearance.isStill ? "less" : "";
+    dataset.text = appearance.textSize ?? "";
+    reducesMotion.set(appearance.isStill || motion.matches);
+    dataset.motion = reducesMotion.get() ? "less" : "";
     document.dir = appearance.isMirrored ? "rtl" : "ltr";
     if (client.phase.get() === "in") last.set(appearance);
     return switchLanguage(appearance.language ?? preferredLanguage());
   };
   const first = apply();
   chosen.subscribe(apply);
-  dark.addEventListener("change", apply);
-  contrast.addEventListener("change", apply);
+  for (const query of [dark, contrast, motion]) query.addEventListener("change", apply);
   return first;
 }

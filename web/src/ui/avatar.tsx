@@ -1,6 +1,7 @@
 import { useState } from "react";
 import { uiStrings } from "strings/ui";
 import { graphemes } from "../core/i18n/graphemes";
+import { AnimatedImage } from "./animated-image";
 import { useStrings } from "./strings";
 
 export type AvatarSize = "tiny" | "little" | "normal" | "big" | "huge";
@@ -58,7 +59,7 @@ const pixels = { tiny: 64, little: 64, normal: 128, big: 256, huge: 256 };
 export function OptionalImage({ url }: { url: string }) {
   const [broken, setBroken] = useState<string>();
   if (broken === url) return null;
-  return <img src={url} alt="" draggable={false} decoding="async" onError={() => setBroken(url)} />;
+  return <AnimatedImage src={url} alt="" draggable={false} decoding="async" onError={() => setBroken(url)} />;
 }
 
 function hueOf(id: string): number {

@@ -438,6 +438,8 @@ export interface Settings {
   client_language?: string | null;
   right_to_left?: boolean;
   less_motion?: boolean;
+  /** Of messages. */
+  text_size?: "small" | "normal" | "large" | "larger";
   message_display_compact?: boolean;
   /** Whether `:)` is sent as an emoji; on unless false. */
   convert_emoticons?: boolean;

@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from "react";
 import { commandStrings } from "strings/command";
 import type { Attachment } from "../../core/model/types";
+import { AnimatedImage } from "../../ui/animated-image";
 import { useStrings } from "../../ui/strings";
 import { Attachments } from "../files/attachments";
 import { kindOf, spoilerFlag } from "../files/kind";
@@ -64,7 +65,11 @@ export function Media({ media, description, spoiler }: Picture) {
       ) : (
         <a href={proxy ? pathOf(proxy) : media.url} target="_blank" rel="noopener noreferrer">
           {proxy ? (
-            <img {...shared} src={resized(proxy, { width: 800, height: 600 })} alt={description || t.picture} />
+            <AnimatedImage
+              {...shared}
+              src={resized(proxy, { width: 800, height: 600 })}
+              alt={description || t.picture}
+            />
           ) : (
             t.pictureOn(new URL(media.url).host)
           )}

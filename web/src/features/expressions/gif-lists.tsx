@@ -3,6 +3,7 @@ import { expressionPickerStrings } from "strings/expressionPicker";
 import { errorMessage } from "../../core/i18n/error-messages";
 import { queries } from "../../core/query/shared";
 import { client } from "../../core/start";
+import { AnimatedImage } from "../../ui/animated-image";
 import { Button, IconButton } from "../../ui/button";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
@@ -84,7 +85,12 @@ function Tile({ gif, onPick }: { gif: Gif; onPick(gif: Gif): void }) {
   return (
     <div className="gif-tile" style={{ aspectRatio: aspectOf(gif) }}>
       <button type="button" className="pick" title={title} onClick={() => onPick(gif)}>
-        <img src={gif.preview ?? `${gif.url}?width=320&format=webp`} alt={title} loading="lazy" draggable={false} />
+        <AnimatedImage
+          src={gif.preview ?? `${gif.url}?width=320&format=webp`}
+          alt={title}
+          loading="lazy"
+          draggable={false}
+        />
       </button>
       <IconButton icon="star" label={t.star(title)} aria-pressed={isStarred} onClick={() => toggleFavorite(gif)} />
     </div>

@@ -1,6 +1,7 @@
 import { expressionPickerStrings } from "strings/expressionPicker";
 import type { Id, StickerItem } from "../../core/model/types";
 import { client } from "../../core/start";
+import { AnimatedImage } from "../../ui/animated-image";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { stickerPath } from "../files/stickers";
@@ -39,7 +40,7 @@ export function StickerList({ guild, mayUseOthers, query, onPick }: StickerListP
             title={name}
             onClick={() => onPick({ id, name, format_type })}
           >
-            <img src={stickerPath({ id, name, format_type })} alt={name} loading="lazy" draggable={false} />
+            <AnimatedImage src={stickerPath({ id, name, format_type })} alt={name} loading="lazy" draggable={false} />
           </button>
         ))}
       </div>

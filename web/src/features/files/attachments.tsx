@@ -1,6 +1,7 @@
 import { useState } from "react";
 import { fileStrings } from "strings/file";
 import type { Attachment } from "../../core/model/types";
+import { AnimatedImage } from "../../ui/animated-image";
 import { Boundary, lazy } from "../../ui/boundary";
 import { openDialog } from "../../ui/dialog-host";
 import { Icon } from "../../ui/icon";
@@ -89,7 +90,7 @@ function Picture({ file, isAlone, onOpen }: PictureProps) {
           <Blur hash={file.placeholder} />
         </Boundary>
       )}
-      <img
+      <AnimatedImage
         loading="lazy"
         {...(isSmall ? { src: file.url } : sources(file.url, box))}
         alt=""
@@ -99,6 +100,7 @@ function Picture({ file, isAlone, onOpen }: PictureProps) {
         onError={() => setState("missing")}
       />
       {isHidden && <Icon name="eye" />}
+      {file.content_type === "image/gif" && <span className="tag">GIF</span>}
     </button>
   );
 }

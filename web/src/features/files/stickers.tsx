@@ -1,6 +1,7 @@
 import { useState } from "react";
 import { noticeStrings } from "strings/notice";
 import type { StickerItem } from "../../core/model/types";
+import { AnimatedImage } from "../../ui/animated-image";
 import { useStrings } from "../../ui/strings";
 
 const gifFormat = 4;
@@ -19,6 +20,12 @@ function StickerPicture({ item }: { item: StickerItem }) {
   const [isMissing, setMissing] = useState(false);
   if (isMissing) return <span className="sticker missing">{name}</span>;
   return (
-    <img className="sticker" src={stickerPath(item)} alt={name} title={item.name} onError={() => setMissing(true)} />
+    <AnimatedImage
+      className="sticker"
+      src={stickerPath(item)}
+      alt={name}
+      title={item.name}
+      onError={() => setMissing(true)}
+    />
   );
 }

@@ -8,6 +8,7 @@ import { isAfter, timeOf } from "../../core/model/ids";
 import { type Channel, type Id, type Message, type Reaction, textOf } from "../../core/model/types";
 import { showOverlay } from "../../core/overlays";
 import { client } from "../../core/start";
+import { AnimatedImage } from "../../ui/animated-image";
 import { Badge } from "../../ui/badge";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
@@ -130,7 +131,7 @@ function Picture({ message, isGallery }: { message: Message; isGallery: boolean 
   if (!url || url === missing) return null;
   const side = isGallery ? 520 : 160;
   return (
-    <img
+    <AnimatedImage
       className="post-picture"
       {...sources(url, { width: side, height: side })}
       alt={file?.description ?? ""}

@@ -82,12 +82,18 @@ export function Grid(props: GridProps) {
     setWanted({ id });
   };
 
+  const scrolled = (element: HTMLElement) => {
+    // In a low window the bars above give way.
+    if (element.getBoundingClientRect().bottom > innerHeight + 1) element.scrollIntoView({ block: "nearest" });
+    onScroll(element.scrollTop);
+  };
+
   const drawn = ids.slice(first, end).map((id, index) => ({ id, index: first + index }));
   const kept = { id: focused ?? "", index: ids.indexOf(focused ?? "") };
   if (kept.index >= end) drawn.push(kept);
   else if (kept.index >= 0 && kept.index < first) drawn.unshift(kept);
   return (
-    <div ref={scroller} className="forum-grid" onScroll={(event) => onScroll(event.currentTarget.scrollTop)}>
+    <div ref={scroller} className="forum-grid" onScroll={({ currentTarget }) => scrolled(currentTarget)}>
       <ul aria-label={label} style={{ height: Math.ceil(ids.length / columns) * step }} onKeyDown={move}>
         {isMeasured &&
           drawn.map(({ id, index }) => (

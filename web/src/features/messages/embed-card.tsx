@@ -2,6 +2,7 @@ import { useState } from "react";
 import { messageStrings } from "strings/message";
 import { formatDateTime } from "../../core/i18n/times";
 import type { Embed } from "../../core/model/types";
+import { AnimatedImage } from "../../ui/animated-image";
 import { useStrings } from "../../ui/strings";
 import { hexColor } from "../../ui/tint";
 import { resized } from "../files/path";
@@ -63,7 +64,7 @@ function SmallPicture({ proxy, className }: { proxy: string | undefined; classNa
   const [broken, setBroken] = useState<string>();
   if (!proxy || broken === proxy) return null;
   const source = resized(proxy, { width: 160, height: 160 });
-  return <img className={className} src={source} alt="" onError={() => setBroken(proxy)} />;
+  return <AnimatedImage className={className} src={source} alt="" onError={() => setBroken(proxy)} />;
 }
 
 /** Only `proxy_url` is loaded, because `url` would tell its owner who reads here. A picture that the server cannot get is a link. */
@@ -79,5 +80,7 @@ function EmbedPicture({ url, proxy_url: proxy, width, height, description = "" }
     );
   // One size, because a copy of a small picture is not enlarged, and `srcset` would show it at half its size.
   const source = resized(proxy, { width: 800, height: 600 });
-  return <img src={source} alt={description} width={width} height={height} onError={() => setBroken(proxy)} />;
+  return (
+    <AnimatedImage src={source} alt={description} width={width} height={height} onError={() => setBroken(proxy)} />
+  );
 }

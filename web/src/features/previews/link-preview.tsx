@@ -1,6 +1,7 @@
 import { useState } from "react";
 import { previewStrings } from "strings/preview";
 import type { Attachment, Embed } from "../../core/model/types";
+import { AnimatedImage } from "../../ui/animated-image";
 import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
 import { hexColor } from "../../ui/tint";
@@ -49,7 +50,7 @@ function Thumbnail({ url }: { url: string }) {
   const [isBroken, setBroken] = useState(false);
   if (isBroken) return null;
   return (
-    <img
+    <AnimatedImage
       className="preview-thumbnail"
       loading="lazy"
       {...sources(url, thumbnailSize)}
@@ -71,7 +72,7 @@ function Poster({ picture, url, site }: { picture: Attachment; url: string; site
       {...outside}
       aria-label={t.play(site)}
     >
-      <img loading="lazy" {...sources(picture.url, maxSize)} alt="" />
+      <AnimatedImage loading="lazy" {...sources(picture.url, maxSize)} alt="" />
       <Icon name="play" />
     </a>
   );

@@ -1,5 +1,6 @@
 import type { CSSProperties } from "react";
 import type { User } from "../../core/model/types";
+import { AnimatedImage } from "../../ui/animated-image";
 import { hexColor } from "../../ui/tint";
 
 /** The wide picture behind a person's face; without one, their colour. */
@@ -17,7 +18,7 @@ export function Banner({
   const style = paint ? ({ "--c": hexColor(paint) } as CSSProperties) : undefined;
   return (
     <div className="banner" style={style}>
-      {picture && <img src={`/banners/${user.id}/${picture}.webp?size=1024`} alt="" />}
+      {picture && <AnimatedImage src={`/banners/${user.id}/${picture}.webp?size=1024`} alt="" />}
     </div>
   );
 }

@@ -1,4 +1,5 @@
 import { settingsStrings } from "strings/settings";
+import { textSizeStrings } from "strings/textSize";
 import { saveGuildSettings, saveSettings } from "../../core/actions";
 import { type Language, languages } from "../../core/i18n/strings";
 import type { Guild, Settings } from "../../core/model/types";
@@ -20,6 +21,7 @@ function useSettings(): [Settings, (change: Settings) => void] {
 }
 
 export function AppearancePage() {
+  const sizes = useStrings(textSizeStrings);
   const t = useStrings(settingsStrings);
   const [settings, save] = useSettings();
   return (
@@ -35,6 +37,14 @@ export function AppearancePage() {
           { value: "contrast", label: t.contrast, hint: t.contrastHint },
         ]}
       />
+      <div className="short">
+        <Select<NonNullable<Settings["text_size"]>>
+          label={sizes.label}
+          value={settings.text_size ?? "normal"}
+          onChange={(text_size) => save({ text_size })}
+          options={(["small", "normal", "large", "larger"] as const).map((value) => ({ value, label: sizes[value] }))}
+        />
+      </div>
       <div className="options">
         <Switch
           label={t.compact}

@@ -2,6 +2,7 @@ import { emit } from "../../core/event-bus";
 import { ChannelType, type Id } from "../../core/model/types";
 import { channelPath, parseRoute, routePath } from "../../core/routes";
 import { client } from "../../core/start";
+import { keepFocus } from "../../ui/keep-focus";
 import { currentPath, navigate } from "../../ui/router";
 import { nextAfter, shortcutName } from "./keys";
 
@@ -90,3 +91,5 @@ document.addEventListener("keydown", (event) => {
   event.preventDefault();
   run(route, keys);
 });
+
+keepFocus();

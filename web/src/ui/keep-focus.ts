@@ -1,0 +1,62 @@
+import { focusable } from "./popover";
+
+/** Where an element stood, for when it is gone: it and each of its ancestors, with their neighbours. */
+type Position = readonly { element: HTMLElement; neighbours: readonly (Element | null)[] }[];
+
+/** A view has this long to place the focus by itself. */
+const delayMs = 50;
+
+const isLost = () => document.activeElement === document.body;
+
+/** Moves the focus to something nearby whenever the focused element is removed, so that it never falls to the page. */
+export function keepFocus(): void {
+  let last: { position: Position; layer: Element | null; byKeyboard: boolean; path: string } | undefined;
+  /** The last position outside of dialogs and popovers. */
+  let onPage: Position = [];
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const check = () => {
+    timer = undefined;
+    if (!last || !isLost()) return;
+    const { position, layer, byKeyboard, path } = last;
+    last = undefined;
+    // A click beside everything takes the focus away on purpose.
+    if (position[0]?.element.isConnected) return;
+    if (path === location.pathname) focusNear(layer?.isConnected ? position : onPage, byKeyboard);
+    if (isLost()) document.querySelector("main")?.focus({ preventScroll: true });
+  };
+  document.addEventListener("focusin", ({ target }) => {
+    if (!(target instanceof HTMLElement)) return;
+    const [position, layer] = [positionOf(target), target.closest("dialog, .float")];
+    last = { position, layer, byKeyboard: target.matches(":focus-visible"), path: location.pathname };
+    if (!layer) onPage = position;
+  });
+  // Not every browser sends an event for a removed element.
+  new MutationObserver(() => {
+    if (last && isLost()) timer ??= setTimeout(check, delayMs);
+  }).observe(document.body, { childList: true, subtree: true });
+}
+
+function positionOf(element: HTMLElement | null): Position {
+  if (!element || element === document.body) return [];
+  return [
+    { element, neighbours: [element.nextElementSibling, element.previousElementSibling] },
+    ...positionOf(element.parentElement),
+  ];
+}
+
+/** The keyboard goes on at a neighbouring control. After a click the container takes the focus, which opens no phone's keyboard. */
+function focusNear(position: Position, byKeyboard: boolean): void {
+  const index = position.findIndex(({ element }) => element.isConnected);
+  const controls = `[data-focus], ${focusable}`;
+  for (const neighbour of (byKeyboard && position[index - 1]?.neighbours) || []) {
+    const control = neighbour?.matches(controls) ? neighbour : neighbour?.querySelector(controls);
+    if (control instanceof HTMLElement && isLost()) control.focus({ preventScroll: true });
+  }
+  const container = position[index]?.element;
+  if (!container || !isLost()) return;
+  if (!container.matches(`[tabindex], ${focusable}`)) {
+    container.tabIndex = -1;
+    container.addEventListener("blur", () => container.removeAttribute("tabindex"), { once: true });
+  }
+  container.focus({ preventScroll: true });
+}
