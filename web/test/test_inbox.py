@@ -32,7 +32,7 @@ def test_mentions_and_bookmarks(server, people):
     rows = inbox.get_by_role("listitem")
     expect(rows).to_contain_text(["leave at six", "rope"])
     look(bob, "inbox")
-    inbox.get_by_label("Include @everyone").uncheck()
+    inbox.get_by_role("button", name="Include @everyone", pressed=True).click()
     expect(rows).to_have_count(1)
 
     typo = say(f"{at_bob} and the mpa")

@@ -414,6 +414,7 @@ export interface GuildSettings extends NotificationSettings {
   guild_id: Id | null;
   suppress_everyone?: boolean;
   suppress_roles?: boolean;
+  hide_muted_channels?: boolean;
   /** Left out of the sidebar while the guild has onboarding. */
   hidden_channel_ids?: Id[];
   /** The `joined_at` of the membership whose welcome screen the person has seen. */

@@ -70,6 +70,8 @@ export interface Store extends LiveTables {
   followedThreads(channel: Id): readonly Channel[];
   /** The settings of a channel, its parent and its parent's category, in that order. */
   notificationSettings(channel: Channel): readonly (NotificationSettings | undefined)[];
+  /** Whether a channel, or anything around it, is muted. */
+  isMuted(channel: Channel): boolean;
   /** Whether the person has left a channel out of their sidebar. */
   isHidden(channel: Channel): boolean;
   /** Whether a channel, or a thread's parent, is age-restricted and the person has not agreed to see it. */

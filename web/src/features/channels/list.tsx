@@ -1,13 +1,16 @@
+import { useState } from "react";
 import { channelListStrings } from "strings/channelList";
 import { emit } from "../../core/event-bus";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Id, isForum, isVoice } from "../../core/model/types";
 import { showOverlay } from "../../core/overlays";
+import { firstPaint } from "../../core/page/first-paint";
 import { parseStringList, persisted } from "../../core/persisted";
 import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { isMuteActive } from "../../core/store/muting";
 import { Badge } from "../../ui/badge";
+import { Boundary, lazy } from "../../ui/boundary";
 import { Button, IconButton } from "../../ui/button";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
@@ -17,6 +20,8 @@ import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { Slot } from "../slots/slots";
 import { iconOf } from "./kind";
+
+const SidebarScrolling = lazy(() => firstPaint.then(() => import("./scrolling")).then((view) => view.SidebarScrolling));
 
 const collapsed = persisted<readonly Id[]>("folded", [], parseStringList);
 
@@ -42,64 +47,68 @@ export function ChannelList({ guild, open, isPage }: { guild: Id; open: Id | und
       ),
   });
   const hidden = useValue(() => list.filter((channel) => isLeftOut(channel, open)), [list, open]);
+  const [element, setElement] = useState<HTMLElement | null>(null);
   const groups = groupByCategory(list, hidden);
 
   return (
-    <nav className="channels" aria-label={t.channels}>
-      {/* The empty row holds the place until the features are mounted. */}
-      <Slot name="channel-list" props={{ guild }}>
-        {hasEvents && <div className="channel events-row" />}
-      </Slot>
-      {groups.map(({ category, channels }) => {
-        const isCollapsed = category !== undefined && closed.includes(category.id);
-        return (
-          <section key={category?.id ?? ""} aria-label={category?.name ?? undefined}>
-            {category && (
-              <h3
-                aria-level={isPage ? 2 : undefined}
-                {...(canManage ? item(category.id) : {})}
-                {...menuOf(category.id)}
-              >
-                <button
-                  type="button"
-                  aria-expanded={!isCollapsed}
-                  onClick={() => setCollapsed(category.id, !isCollapsed)}
+    <div className="channels-frame">
+      <nav ref={setElement} className="channels" aria-label={t.channels}>
+        {/* The empty row holds the place until the features are mounted. */}
+        <Slot name="channel-list" props={{ guild }}>
+          {hasEvents && <div className="channel events-row" />}
+        </Slot>
+        {groups.map(({ category, channels }) => {
+          const isCollapsed = category !== undefined && closed.includes(category.id);
+          return (
+            <section key={category?.id ?? ""} aria-label={category?.name ?? undefined}>
+              {category && (
+                <h3
+                  aria-level={isPage ? 2 : undefined}
+                  {...(canManage ? item(category.id) : {})}
+                  {...menuOf(category.id)}
                 >
-                  <Icon name="down" />
-                  <span dir="auto">{category.name}</span>
-                </button>
-                {canManage && (
-                  <IconButton
-                    icon="add"
-                    label={t.newIn(category.name ?? "")}
-                    onClick={() => showOverlay({ type: "new-channel", guild, parent: category.id })}
-                  />
-                )}
-              </h3>
+                  <button
+                    type="button"
+                    aria-expanded={!isCollapsed}
+                    onClick={() => setCollapsed(category.id, !isCollapsed)}
+                  >
+                    <Icon name="down" />
+                    <span dir="auto">{category.name}</span>
+                  </button>
+                  {canManage && (
+                    <IconButton
+                      icon="add"
+                      label={t.newIn(category.name ?? "")}
+                      onClick={() => showOverlay({ type: "new-channel", guild, parent: category.id })}
+                    />
+                  )}
+                </h3>
+              )}
+              <ul>
+                {channels.map((channel) => (
+                  <li key={channel.id} {...(canManage ? item(channel.id) : {})} {...menuOf(channel.id)}>
+                    <ChannelLink channel={channel} isOpen={open === channel.id} isCollapsed={isCollapsed} />
+                    <Threads parent={channel.id} open={open} isCollapsed={isCollapsed} />
+                  </li>
+                ))}
+              </ul>
+            </section>
+          );
+        })}
+        {isHere && list.every(({ type }) => type === ChannelType.category) && (
+          <div className="nothing">
+            <b>{t.none}</b>
+            <p>{t.noneHint}</p>
+            {canManage && (
+              <Button kind="plain" icon="add" onClick={() => showOverlay({ type: "new-channel", guild })}>
+                {t.makeFirst}
+              </Button>
             )}
-            <ul>
-              {channels.map((channel) => (
-                <li key={channel.id} {...(canManage ? item(channel.id) : {})} {...menuOf(channel.id)}>
-                  <ChannelLink channel={channel} isOpen={open === channel.id} isCollapsed={isCollapsed} />
-                  <Threads parent={channel.id} open={open} isCollapsed={isCollapsed} />
-                </li>
-              ))}
-            </ul>
-          </section>
-        );
-      })}
-      {isHere && list.every(({ type }) => type === ChannelType.category) && (
-        <div className="nothing">
-          <b>{t.none}</b>
-          <p>{t.noneHint}</p>
-          {canManage && (
-            <Button kind="plain" icon="add" onClick={() => showOverlay({ type: "new-channel", guild })}>
-              {t.makeFirst}
-            </Button>
-          )}
-        </div>
-      )}
-    </nav>
+          </div>
+        )}
+      </nav>
+      <Boundary onError={() => {}}>{element && <SidebarScrolling list={element} open={open} />}</Boundary>
+    </div>
   );
 }
 
@@ -179,7 +188,10 @@ interface Group {
 function isLeftOut(channel: Channel, open: Id | undefined): boolean {
   const { store } = client;
   const calls = ({ id }: Channel) => id === open || store.unread({ channel: id }).mentions > 0;
-  return store.isHidden(channel) && ![channel, ...store.threadsOf(channel.id)].some(calls);
+  const hidesMuted = store.guildSettings.get(channel.guild_id ?? "")?.hide_muted_channels;
+  const isHidden =
+    store.isHidden(channel) || (hidesMuted === true && store.notificationSettings(channel).some(isMuteActive));
+  return isHidden && ![channel, ...store.threadsOf(channel.id)].some(calls);
 }
 
 /** A category goes with the last of its channels that is hidden. */

@@ -8,6 +8,7 @@ import { channelPath, routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { isMuteActive } from "../../core/store/muting";
 import { copyToClipboard } from "../../ui/copy";
+import { copyIdItem } from "../../ui/copy-id";
 import { ConfirmDialog } from "../../ui/dialog";
 import { openDialog } from "../../ui/dialog-host";
 import { Menu } from "../../ui/menu";
@@ -17,6 +18,7 @@ import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { useContributions } from "../slots/slots";
+import { duplicateItem } from "./duplicate";
 import { movesForStep } from "./order";
 import { reorderChannels } from "./reorder";
 
@@ -67,12 +69,14 @@ export function ChannelMenu({ id, at, onClose }: ChannelMenuProps) {
           icon: "link",
           run: () => copyToClipboard(location.origin + channelPath(channel), t.copied),
         },
+        copyIdItem(id),
         "separator",
         manages && {
           label: t.edit,
           icon: "settings",
           run: () => navigate(routePath({ at: "guild-settings", guild, page: "channels", item: id })),
         },
+        arranges && !isCategory && duplicateItem(channel),
         arranges && { label: t.up, icon: "up", shortcut: "Alt+↑", run: () => move(-1) },
         arranges && { label: t.down, icon: "down", shortcut: "Alt+↓", run: () => move(1) },
         "separator",

@@ -1,5 +1,6 @@
 import { ageGateStrings } from "strings/ageGate";
 import { channelStrings } from "strings/channel";
+import { sidebarStrings } from "strings/sidebar";
 import { saveGuildSettings } from "../../core/actions";
 import { getStrings } from "../../core/i18n/strings";
 import type { GuildSettings } from "../../core/model/types";
@@ -11,7 +12,14 @@ contribute("guild-menu", ({ guild }) => {
   const settings = client.store.guildSettings.get(guild);
   const save = (change: Partial<GuildSettings>) =>
     tryOrToast(getStrings(channelStrings).notKept, () => saveGuildSettings(guild, change));
+  const hidesMuted = settings?.hide_muted_channels ?? false;
   return [
+    {
+      label: getStrings(sidebarStrings).hideMuted,
+      icon: "eye",
+      checked: hidesMuted,
+      run: () => save({ hide_muted_channels: !hidesMuted }),
+    },
     settings?.age_confirmed && {
       label: getStrings(ageGateStrings).hide,
       icon: "eye",

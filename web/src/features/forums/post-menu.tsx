@@ -7,6 +7,7 @@ import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { copyToClipboard } from "../../ui/copy";
+import { copyIdItem } from "../../ui/copy-id";
 import { ConfirmDialog, Dialog } from "../../ui/dialog";
 import { openDialog } from "../../ui/dialog-host";
 import { Field } from "../../ui/field";
@@ -58,6 +59,7 @@ export function PostMenu({ id, at, onClose }: { id: Id; at: Anchor; onClose(): v
           icon: "link",
           run: () => copyToClipboard(location.origin + channelPath(post), shared.copied),
         },
+        copyIdItem(post.id),
         ...contributed,
         "separator",
         may.edit && {

@@ -7,6 +7,7 @@ import { showOverlay } from "../../core/overlays";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { isMuteActive } from "../../core/store/muting";
+import { copyIdItem } from "../../ui/copy-id";
 import { ConfirmDialog } from "../../ui/dialog";
 import { openDialog } from "../../ui/dialog-host";
 import { Menu } from "../../ui/menu";
@@ -97,6 +98,7 @@ export function GuildMenu({ id, at, side = "beside", onClose }: GuildMenuProps) 
         ...steps,
         { label: folder.move, icon: "category", run: () => showOverlay({ type: "folder-choice", id, at }) },
         isInFolder && { label: folder.takeOut, icon: "close", run: () => changeRail((rail) => takeOut(rail, id)) },
+        copyIdItem(id),
         "separator",
         !isOwner && { label: t.leave, icon: "leave", danger: true, run: () => leave(guild) },
       ]}

@@ -20,13 +20,14 @@ import { ReminderList } from "./reminder-list";
 import { dueCount } from "./reminders";
 import { bookmarks, type MentionFilter, mentions, type Source } from "./sources";
 import { inboxAnchor, openTab, setBookmark } from "./state";
+import { Unreads } from "./unreads";
 
 // It stays for when the inbox opens again, because Jump closes it.
 const mentionFilter = new Cell<MentionFilter>({ guild: "", everyone: true, roles: true });
 
 const close = () => inboxAnchor.set(undefined);
 
-/** The person's recent mentions, bookmarks and reminders. */
+/** The person's recent mentions, unread channels, bookmarks and reminders. */
 export function Inbox() {
   const t = useStrings(inboxStrings);
   const { inbox, remove } = useStrings(inboxEntryStrings);
@@ -47,12 +48,14 @@ export function Inbox() {
         value={tab}
         tabs={[
           { value: "mentions", label: t.mentions },
+          { value: "unreads", label: t.unreads },
           { value: "bookmarks", label: t.bookmarks },
           { value: "reminders", label: t.reminders, count: due },
         ]}
         onChange={(value) => openTab.set(value)}
       >
         {tab === "mentions" && <Mentions />}
+        {tab === "unreads" && <Unreads />}
         {tab === "reminders" && <ReminderList />}
         {tab === "bookmarks" && (
           <Messages
@@ -88,14 +91,14 @@ function Mentions() {
           ))}
         </select>
         {(["everyone", "roles"] as const).map((kind) => (
-          <label key={kind}>
-            <input
-              type="checkbox"
-              checked={chosen[kind]}
-              onChange={(event) => change({ [kind]: event.target.checked })}
-            />
+          <button
+            key={kind}
+            type="button"
+            aria-pressed={chosen[kind]}
+            onClick={() => change({ [kind]: !chosen[kind] })}
+          >
             {t[kind]}
-          </label>
+          </button>
         ))}
       </div>
       <Messages source={source} empty={t.noMentions} removeLabel={t.dismiss} remove={dismiss} />

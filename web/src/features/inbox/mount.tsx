@@ -71,6 +71,16 @@ function SidebarButton() {
   );
 }
 
+function BookmarkMark() {
+  const t = useStrings(inboxEntryStrings);
+  return (
+    <span className="pin-mark inbox-mark" role="img" aria-label={t.mark}>
+      <Icon name={icons.bookmark} />
+    </span>
+  );
+}
+
+mount("message", BookmarkMark, ({ message }) => isBookmarked(message.id));
 mount("header", HeaderButton);
 mount("side", SidebarButton);
 mount("over", Inbox, () => inboxAnchor.get());

@@ -15,14 +15,15 @@ export const icons = {
 export const inboxAnchor = new Cell<Anchor | undefined>(undefined);
 
 /** It stays for when the inbox opens again. */
-export const openTab = new Cell<"mentions" | "bookmarks" | "reminders">("mentions");
+export const openTab = new Cell<"mentions" | "unreads" | "bookmarks" | "reminders">("mentions");
 
 export const bookmarkIdsKey = "bookmark-ids";
 
 /** Read it inside `useValue`. False until the ids have arrived. */
 export function isBookmarked(message: Id): boolean {
   const fetch = (signal: AbortSignal) => client.api.get<Id[]>("/users/@me/saved-messages/ids", {}, signal);
-  return client.queries.get(bookmarkIdsKey, fetch).data?.includes(message) ?? false;
+  // Every message asks, and events keep it fresh.
+  return client.queries.get(bookmarkIdsKey, fetch, Number.POSITIVE_INFINITY).data?.includes(message) ?? false;
 }
 
 /** Answers whether it worked. */

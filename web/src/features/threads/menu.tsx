@@ -6,6 +6,7 @@ import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { copyToClipboard } from "../../ui/copy";
+import { copyIdItem } from "../../ui/copy-id";
 import { ConfirmDialog, Dialog } from "../../ui/dialog";
 import { openDialog } from "../../ui/dialog-host";
 import { Field, Select } from "../../ui/field";
@@ -40,6 +41,7 @@ export function ThreadMenu({ id, at, onClose }: { id: Id; at: Anchor; onClose():
         { label: t.toParent, icon: "text", run: () => navigate(parent) },
         { label: t.read, icon: "check", run: () => client.histories.markAllRead([id]) },
         { label: t.copy, icon: "link", run: () => copyToClipboard(location.origin + channelPath(thread), t.copied) },
+        copyIdItem(thread.id),
         ...contributed,
         "separator",
         {
