@@ -92,7 +92,7 @@ def community_screens(nia, greta, node: Node) -> Screens:
     menu = "Community menu"
     return {
         "poll-and-components": at("plans"),
-        "new-poll": at("plans", "Create poll"),
+        "new-poll": at("plans", "Add to message", "Create poll"),
         "thread": at("Ropes"),
         "threads": at("plans", "Threads"),
         "forum": forum(),

@@ -27,6 +27,11 @@ def picker(page):
     return page.get_by_role("dialog", name="GIFs and stickers")
 
 
+def open_picker(page, tab):
+    page.get_by_role("button", name="Emoji", exact=True).click()
+    picker(page).get_by_role("tab", name=tab).click()
+
+
 def expect_loaded(picture):
     expect(picture).to_be_visible()
     expect(picture).not_to_have_js_property("naturalWidth", 0)
@@ -48,7 +53,7 @@ def test_a_sticker(club):  # noqa: F811
 
     field = lin.page.get_by_role("textbox", name=re.compile("^Message"))
     field.fill("stays")
-    lin.page.get_by_role("button", name="Stickers").click()
+    open_picker(lin.page, "Stickers")
     picker(lin.page).get_by_role("searchbox").fill("HELL")
     expect_loaded(picker(lin.page).get_by_role("img", name="Wave"))
     inspect(lin, "sticker-picker")
@@ -78,11 +83,11 @@ def test_the_communitys_gifs_and_favorites(server, people):
     ada.until(lambda: len(ada.stored(channel)), 1)
     page.locator(".message:has(.picture) time").click(button="right")
     page.get_by_role("menuitem", name="Add GIF to favorites").click()
-    page.get_by_role("button", name="GIFs", exact=True).click()
-    expect(picker(page).get_by_role("tab")).to_have_text(["Community", "Favorites", "Stickers"])
+    open_picker(page, "GIFs")
+    expect(picker(page).get_by_role("tab")).to_have_text(["GIFs", "Stickers", "Emoji"])
     expect_loaded(picker(page).get_by_role("img", name="dance"))
     expect(picker(page).get_by_role("button", name="Favorite: dance")).to_have_attribute("aria-pressed", "true")
-    picker(page).get_by_role("tab", name="Favorites").click()
+    picker(page).get_by_role("button", name="Favorites").click()
     picker(page).get_by_role("button", name="dance", exact=True).click()
     ada.until(lambda: [one["attachments"][0]["filename"] for one in ada.stored(channel)], ["dance.gif"] * 2)
 
@@ -102,7 +107,7 @@ def test_a_providers_gifs(provided, people, device):
     ada, loaded = people("ada", node, **device), []
     ada.context.on("request", lambda request: loaded.append(request.url))
     channel, page = alone(ada), ada.page
-    page.get_by_role("button", name="GIFs", exact=True).click()
+    open_picker(page, "GIFs")
     expect_loaded(picker(page).get_by_role("img", name="trending 0", exact=True))
     page.get_by_placeholder("Search KLIPY").fill("cat")
     picker(page).get_by_role("button", name="Favorite: cat 1", exact=True).click()
@@ -110,7 +115,7 @@ def test_a_providers_gifs(provided, people, device):
     picker(page).get_by_role("button", name="Load more").click()
     expect(picker(page).locator(".pick")).to_have_count(48)
     ada.until(lambda: [one["title"] for one in ada.call("GET", "/users/@me/settings").get("favorite_gifs", [])], ["cat 1"])
-    picker(page).get_by_role("tab", name="Favorites").click()
+    picker(page).get_by_role("button", name="Favorites").click()
     picker(page).get_by_role("button", name="cat 1", exact=True).click()
     ada.until(lambda: [one["content"] for one in ada.stored(channel)], [f"{provider.url}/md/1.gif"])
     expect_loaded(page.locator(".message img[src^='/external/']"))

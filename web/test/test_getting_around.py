@@ -282,8 +282,8 @@ def test_a_phones_composer_and_double_tap(scene):
     ada, ben, place = scene(**PHONE)
     page = ada.page
     page.set_viewport_size({"width": 360, "height": 740})
-    page.get_by_role("button", name="GIFs").tap()
-    expect(page.locator(".expressions")).to_be_focused()
+    page.get_by_role("button", name="Emoji").tap()
+    expect(page.locator(".composer-picker")).to_be_focused()
     page.go_back()
     page.get_by_role("button", name="Add to message").tap()
     assert field(page).bounding_box()["width"] >= 120

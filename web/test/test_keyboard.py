@@ -43,7 +43,7 @@ def two(server, people):
 def test_daily_life(two, server, people):
     ada, ben = two
     page = ada.page
-    press(page, "Create poll")
+    press(page, "Add to message", "Create poll")
     write(page, "Question", "When?")
     for day in ("Friday", "Sunday\n"):
         page.keyboard.press("Tab")

@@ -35,7 +35,8 @@ def inspect(person, screen):
 def test_a_poll(club):
     ada, lin, guild, channel = club
     page = ada.go(f"/channels/{guild}/{channel}")
-    page.get_by_role("button", name="Create poll").click()
+    page.get_by_role("button", name="Add to message").click()
+    page.get_by_role("menuitem", name="Create poll").click()
     page.get_by_label("Question").fill("When do we walk?")
     page.keyboard.press("Enter")
     expect(page.get_by_text("Enter at least two answers.")).to_be_visible()

@@ -35,7 +35,8 @@ def test_scheduling_and_reminding(server, people):
 
     field = page.get_by_role("textbox", name="Message #")
     field.fill("I do :smile:")
-    page.get_by_role("button", name="Schedule message").click()
+    page.get_by_role("button", name="Add to message").click()
+    page.get_by_role("menuitem", name="Schedule message").click()
     dialog = page.get_by_role("dialog", name="Schedule message")
     day = (datetime.now(timezone.utc) + timedelta(days=3)).date()
     dialog.get_by_label("Custom time").fill(f"{day}T18:30")
@@ -104,9 +105,8 @@ def test_editing_failing_and_snoozing(server, people, size):
 
     def schedule(text):
         field.fill(text)
-        if size == "phone":
-            page.get_by_role("button", name="Add to message").click()
-        page.get_by_role("menuitem" if size == "phone" else "button", name="Schedule message").click()
+        page.get_by_role("button", name="Add to message").click()
+        page.get_by_role("menuitem", name="Schedule message").click()
         return page.get_by_role("dialog", name="Schedule message")
 
     choose("Reply")

@@ -15,7 +15,6 @@ import { useStrings } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { whenEmojiLoaded } from "../emoji/load";
-import { EmojiPopover } from "../emoji/popover";
 import { Slot } from "../slots/slots";
 import { checkFiles } from "./check-files";
 import { convertEmoticons } from "./emoticons";
@@ -27,6 +26,7 @@ import { TextBox, type TextBoxHandle } from "./text-box";
 import { useSendTyping } from "./typing";
 import { fromWire, toWire } from "./wire";
 
+const Picker = lazy(() => import("./picker").then((view) => view.Picker));
 const DraftFiles = lazy(() => import("../files/draft-files").then((view) => view.DraftFiles));
 
 interface ComposerProps {
@@ -40,6 +40,7 @@ interface ComposerProps {
   ref?: Ref<Pick<TextBoxHandle, "focus">>;
 }
 
+const paperclip = "M16 9.5l-5.8 5.8a3.7 3.7 0 0 1-5.3-5.3l6-6a2.5 2.5 0 0 1 3.5 3.5l-6 6a1.2 1.2 0 0 1-1.7-1.7L12 6.5";
 const emptyDraft: Draft = { content: "", files: [] };
 /** So close to the limit, the number of characters left shows. */
 const nearLimit = 200;
@@ -76,7 +77,8 @@ function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps)
   const [text, setText] = useState(() => typed(draft));
   const [known, setKnown] = useState(draft);
   const [problem, setProblem] = useState<string>();
-  const [picking, setPicking] = useState<Element>();
+  const [pickerTab, setPickerTab] = useState<string>();
+  const pickerButton = useRef<HTMLButtonElement>(null);
   const box = useRef<TextBoxHandle>(null);
   const [form, setForm] = useState<HTMLFormElement | null>(null);
   const field = form?.querySelector<HTMLTextAreaElement>(":scope > .line textarea");
@@ -118,6 +120,8 @@ function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps)
   useEffect(
     () =>
       subscribe({
+        PICKER_PRESSED: (tab: string) =>
+          isActiveChannel(channel) && setPickerTab((now) => (now === tab ? undefined : tab)),
         MENTION_PRESSED: (user: Id) => {
           if (!isActiveChannel(channel)) return;
           box.current?.focus();
@@ -203,7 +207,7 @@ function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps)
       <div className="line">
         {mayAddFiles && (
           <IconButton
-            icon="add"
+            icon={paperclip}
             className="in-add-menu"
             label={t.addFile}
             shortcut="Ctrl+Shift+U"
@@ -244,23 +248,26 @@ function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps)
           icon="emoji"
           label={t.emoji}
           shortcut="Ctrl+E"
-          aria-expanded={picking !== undefined}
-          onClick={(event) => setPicking(picking ? undefined : event.currentTarget)}
+          ref={pickerButton}
+          aria-expanded={pickerTab !== undefined}
+          onClick={() => setPickerTab(pickerTab ? undefined : "emoji")}
         />
         <button type="submit" className="send" aria-label={t.send}>
           <Icon name="send" />
         </button>
       </div>
-      {picking && (
-        <EmojiPopover
-          // Above the whole form, so that the text stays in sight.
-          at={picking}
-          beside={form ?? undefined}
-          guild={guild}
-          channel={channel}
-          onPick={(emoji) => box.current?.insertEmoji(emoji)}
-          onClose={() => setPicking(undefined)}
-        />
+      {pickerTab && pickerButton.current && (
+        <Boundary>
+          <Picker
+            tab={pickerTab}
+            at={pickerButton.current}
+            guild={guild}
+            channel={channel}
+            onTab={setPickerTab}
+            onEmoji={(emoji) => box.current?.insertEmoji(emoji)}
+            onSent={onSent}
+          />
+        </Boundary>
       )}
     </form>
   );

@@ -9,6 +9,7 @@ import { tones } from "./forms";
 import { tone as chosenTone, frequentEmoji, recordEmojiUse, setTone } from "./frequent";
 import { EmojiGlyph } from "./glyph";
 import { emojiIndex, loadEmojiIndex } from "./load";
+import { useSearchFocus } from "./search-focus";
 
 interface EmojiPickerProps {
   /** The character, or `name:id` for one that a community has made. */
@@ -44,7 +45,8 @@ export function EmojiPicker({ onPick, onClose, guild, channel, plain }: EmojiPic
   const [tab, setTab] = useState(0);
   const [over, setOver] = useState<EmojiOption>();
   const grid = useRef<HTMLDivElement>(null);
-  const field = useRef<HTMLInputElement>(null);
+  const searchFocus = useSearchFocus();
+  const field = searchFocus.ref;
   /** The search that Enter confirmed before the names were loaded. */
   const early = useRef<string | undefined>(undefined);
   const id = useId();
@@ -54,10 +56,6 @@ export function EmojiPicker({ onPick, onClose, guild, channel, plain }: EmojiPic
     loadEmojiIndex().catch(() => setFailed(true));
   };
   useEffect(load, []);
-  useEffect(() => {
-    // On a phone the field would bring up the keyboard over the emoji.
-    if (matchMedia("(hover: hover)").matches) field.current?.focus({ preventScroll: true });
-  }, []);
 
   const all = custom.flatMap(({ emoji }) => emoji);
   const sections: Section[] = [];
@@ -116,7 +114,7 @@ export function EmojiPicker({ onPick, onClose, guild, channel, plain }: EmojiPic
     // biome-ignore lint/a11y/noStaticElementInteractions: it hears the keys of what is within
     <div className="emoji" onKeyDown={key}>
       <input
-        ref={field}
+        {...searchFocus}
         className="search"
         type="search"
         placeholder={t.search}

@@ -6,7 +6,6 @@ import { Permission } from "../../core/model/permissions";
 import type { Id, Message } from "../../core/model/types";
 import { client } from "../../core/start";
 import { lazy } from "../../ui/boundary";
-import { IconButton } from "../../ui/button";
 import { openDialog } from "../../ui/dialog-host";
 import { useStrings } from "../../ui/strings";
 import { contribute, mount } from "../slots/slots";
@@ -20,11 +19,6 @@ const mayStart = ({ channel }: { channel: Id }) =>
   Boolean(client.store.permissions({ channel }) & Permission.sendPolls);
 const start = (channel: Id) => openDialog((close) => <NewPoll channel={channel} onClose={close} />);
 
-function StartPoll({ channel }: { channel: Id }) {
-  const t = useStrings(pollStrings);
-  return <IconButton icon="poll" label={t.start} className="in-add-menu" onClick={() => start(channel)} />;
-}
-
 function Result({ message }: { message: Message }) {
   const t = useStrings(pollStrings);
   const fact = (wanted: string) => message.embeds[0]?.fields?.find(({ name }) => name === wanted)?.value ?? "";
@@ -35,7 +29,6 @@ function Result({ message }: { message: Message }) {
 
 trackVotes();
 addErrorMessages(pollReasonsStrings);
-mount("composer-tool", StartPoll, mayStart);
 contribute("add-menu", ({ channel }) => [
   mayStart({ channel }) && { label: getStrings(pollStrings).start, icon: "poll", run: () => start(channel) },
 ]);

@@ -10,7 +10,7 @@ import { type Id, type Message, scheduledFlag } from "../../core/model/types";
 import { type Reminder, scheduledPath } from "../../core/reminders";
 import { client } from "../../core/start";
 import { lazy } from "../../ui/boundary";
-import { Button, IconButton } from "../../ui/button";
+import { Button } from "../../ui/button";
 import { openDialog } from "../../ui/dialog-host";
 import { Icon } from "../../ui/icon";
 import { navigate } from "../../ui/router";
@@ -29,11 +29,6 @@ function schedule(channel: Id): void {
   const { content, files } = client.drafts.get(channel);
   if (content.trim() || files.length > 0) openDialog((close) => <ScheduleDialog channel={channel} onClose={close} />);
   else showList();
-}
-
-function ScheduleButton({ channel }: { channel: Id }) {
-  const t = useStrings(scheduledEntryStrings);
-  return <IconButton icon="clock" label={t.schedule} className="in-add-menu" onClick={() => schedule(channel)} />;
 }
 
 /** A node that dies may not tell that it has sent a message, so the list is fetched again while one is overdue. */
@@ -74,7 +69,6 @@ function OpenList({ home }: { home: string }) {
   return null;
 }
 
-mount("composer-tool", ScheduleButton);
 mount("composer", ScheduledBar, ({ channel }) => scheduledIn(channel).length > 0);
 mount("screen", OpenList, ({ address }) => address === scheduledPath);
 contribute("add-menu", ({ channel }) => [

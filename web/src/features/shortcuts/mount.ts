@@ -44,6 +44,8 @@ function button(_: Here, keys: string): void {
   (find(".thread-panel:focus-within") ?? find("main"))?.click();
 }
 
+const picker = (_: Here, keys: string) => emit("PICKER_PRESSED", keys === "Ctrl+G" ? "gifs" : "stickers");
+
 /** Forwards a shortcut to the open channel. */
 const forward = (action: string) => () => emit("SHORTCUT", action);
 
@@ -68,8 +70,8 @@ const shortcuts: Readonly<Record<string, (here: Here, keys: string) => void>> = 
   PageDown: forward("pageDown"),
   "Shift+PageUp": forward("firstUnread"),
   "Ctrl+E": button,
-  "Ctrl+G": button,
-  "Ctrl+S": button,
+  "Ctrl+G": picker,
+  "Ctrl+S": picker,
   "Ctrl+P": button,
   "Ctrl+U": button,
   "Ctrl+Shift+U": button,
@@ -86,7 +88,7 @@ document.addEventListener("keydown", (event) => {
   if (!run || route.at !== "channel" || client.phase.get() !== "in") return;
   // What lies over or beside the channel keeps its keys, but a picker closes by those that opened it.
   const isElsewhere = event.target instanceof Element && event.target.closest(".float, .panel, select");
-  if (isElsewhere && run !== button) return;
+  if (isElsewhere && run !== button && run !== picker) return;
   if (keys.includes("Page") && event.target instanceof Element && event.target.closest("nav, aside")) return;
   event.preventDefault();
   run(route, keys);

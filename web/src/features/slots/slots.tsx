@@ -60,12 +60,17 @@ export interface Slots {
   screen: { address: string; home: string };
 }
 
+/** A tab of the picker calls `onPicked` to close it, and `onSent` when it has sent a message. */
+export type PickerTabProps = Slots["composer-tool"] & { onPicked(): void };
+
 /** The lists that a feature can add to: their subject, and their entries. */
 interface Lists {
   "message-menu": [Slots["message"], MenuItems[number]];
   "guild-menu": [{ guild: Id }, MenuItems[number]];
   "channel-menu": [InChannel, MenuItems[number]];
-  /** The "+" of a narrow composer. The button that an item replaces has the class `in-add-menu`. */
+  /** The tabs before Emoji in the composer's picker. */
+  picker: [object, { value: string; label: string; View: ComponentType<PickerTabProps> }];
+  /** The composer's "+". */
   "add-menu": [InChannel, MenuItems[number]];
   "own-menu": [object, MenuItems[number]];
   settings: [{ item: string | undefined }, PageDefinition | false];
