@@ -20,6 +20,7 @@ export interface OwnUser extends User {
   email: string | null;
   locale: string;
   bio: string;
+  pronouns?: string;
 }
 
 export interface Member {
@@ -43,6 +44,8 @@ export interface Role {
   hoist: boolean;
   managed: boolean;
   mentionable: boolean;
+  icon?: string | null;
+  unicode_emoji?: string | null;
 }
 
 export interface Overwrite {
@@ -341,6 +344,8 @@ export interface Presence {
   status: Status;
   /** The text of the custom status, when there is one. */
   text: string | null;
+  /** What they play, stream, listen to or watch. `type` is Discord's number. */
+  activity?: { type: number; name: string };
 }
 
 /** That somebody is in a voice channel, and whether they can speak and hear there. */

@@ -440,9 +440,14 @@ function putMember(store: MemoryStore, guild: Id, member: Member): void {
 function putPresence(store: MemoryStore, d: WirePresence): void {
   const custom = d.activities.find(({ type }) => type === 4);
   const text = custom ? [custom.emoji?.name, custom.state].filter(Boolean).join(" ") : null;
-  const presence: Presence = { status: d.status, text: text || null };
+  const doing = d.activities.find(({ type }) => type !== 4);
+  const presence: Presence = {
+    status: d.status,
+    text: text || null,
+    ...(doing && { activity: { type: doing.type, name: doing.name } }),
+  };
   const known = store.presences.peek(d.user.id);
-  if (known?.status === presence.status && known.text === presence.text) return;
+  if (JSON.stringify(known) === JSON.stringify(presence)) return;
   if (presence.status === "offline") store.presences.delete(d.user.id);
   else store.presences.put(d.user.id, presence);
 }

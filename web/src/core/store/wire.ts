@@ -20,7 +20,7 @@ export interface WirePresence {
   user: { id: Id };
   guild_id?: Id;
   status: Status;
-  activities: { type: number; state?: string; emoji?: { name: string } }[];
+  activities: { type: number; name: string; state?: string; emoji?: { name: string } }[];
 }
 
 export interface MentionsUpdate {

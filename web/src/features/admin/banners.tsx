@@ -1,9 +1,11 @@
 import { adminEntryStrings } from "strings/adminEntry";
 import { saveSettings } from "../../core/actions";
+import { subscribe } from "../../core/event-bus";
+import { Cell } from "../../core/reactive";
 import { parseRoute, routePath } from "../../core/routes";
 import { serverStatus } from "../../core/server-status";
 import { client } from "../../core/start";
-import { Button } from "../../ui/button";
+import { Button, IconButton } from "../../ui/button";
 import { Link } from "../../ui/link";
 import { currentPath } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
@@ -52,6 +54,10 @@ export function NoticeBanner() {
   );
 }
 
+/** The banner stays closed until the next report, or the next visit. */
+const dismissed = new Cell<readonly string[]>([]);
+subscribe({ REPORT_UPDATE: () => dismissed.set([]) });
+
 /** Tells administrators, and the moderators of the open guild, that reports wait. */
 export function ReportsBanner() {
   const t = useStrings(adminEntryStrings);
@@ -61,14 +67,16 @@ export function ReportsBanner() {
   }, []);
   const inGuild = useValue(() => (guild ? openReports(guild) : 0), [guild]);
   const onServer = useValue(() => (serverStatus().data?.administrator ? openReports() : 0), []);
-  if (inGuild + onServer === 0) return null;
   const to = guild && inGuild ? routePath({ at: "guild-settings", guild, page: "reports" }) : "/admin/reports";
+  const isDismissed = useValue(() => dismissed.get().includes(to), [to]);
+  if (inGuild + onServer === 0 || isDismissed) return null;
   return (
-    <div className="strip">
+    <div className="strip admin-reports">
       <b>{t.waiting(inGuild + onServer)}</b>
       <Link className="button quiet" to={to}>
         {t.look}
       </Link>
+      <IconButton icon="close" label={t.later} onClick={() => dismissed.update((all) => [...all, to])} />
     </div>
   );
 }

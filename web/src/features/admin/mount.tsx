@@ -6,7 +6,6 @@ import { getStrings } from "../../core/i18n/strings";
 import { type ServerStatus, serverStatus } from "../../core/server-status";
 import { client } from "../../core/start";
 import { lazy } from "../../ui/boundary";
-import { Button } from "../../ui/button";
 import { openDialog } from "../../ui/dialog-host";
 import { navigate } from "../../ui/router";
 import { contribute, mount } from "../slots/slots";
@@ -36,23 +35,15 @@ mount("strip", NoticeBanner);
 mount("strip", ReportsBanner);
 mount("strip", RegistrationsBanner);
 mount("screen", Administration, ({ address }) => /^\/admin(\/|$)/.test(address));
-mount(
-  "person",
-  ({ user, guild, onClose }) => (
-    <Button
-      kind="quiet"
-      icon="flag"
-      onClick={() => {
-        onClose();
-        openDialog((close) => <ReportDialog about={`/users/${user}`} guild={guild} onClose={close} />);
-      }}
-    >
-      {getStrings(adminEntryStrings).report}
-    </Button>
-  ),
-  ({ user }) => isOther(user),
-);
 
+contribute("person-menu", ({ user, guild }) => [
+  isOther(user) && {
+    label: getStrings(adminEntryStrings).report,
+    icon: "flag",
+    danger: true,
+    run: () => openDialog((close) => <ReportDialog about={`/users/${user}`} guild={guild} onClose={close} />),
+  },
+]);
 contribute("own-menu", () => [
   serverStatus().data?.administrator && {
     label: getStrings(adminEntryStrings).administration,

@@ -15,6 +15,7 @@ import { contextMenu } from "../../ui/press";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { useFreshPresence } from "../avatars/fresh-presence";
+import { statusText } from "../avatars/status-text";
 import { ChooseFriends } from "./choose-friends";
 import { GroupAvatar } from "./group-avatar";
 
@@ -91,7 +92,7 @@ function Conversation({ channel, isOpen }: { channel: Channel; isOpen: boolean }
   const presence = useValue(() => client.store.presences.get(peer?.id ?? ""), [peer?.id]);
   const hasDraft = useValue(() => client.drafts.has(channel.id), [channel.id]) && !isOpen;
   const isMuted = useValue(() => client.store.notificationSettings(channel).some(isMuteActive), [channel]);
-  const below = peer ? presence?.text : t.people((channel.recipients?.length ?? 0) + 1);
+  const below = peer ? statusText(presence) : t.people((channel.recipients?.length ?? 0) + 1);
   return (
     <Link
       to={channelPath(channel)}

@@ -4,6 +4,7 @@ import { client } from "../../core/start";
 import { Avatar } from "../../ui/avatar";
 import { useValue } from "../../ui/value";
 import { useFreshPresence } from "../avatars/fresh-presence";
+import { statusText } from "../avatars/status-text";
 import { GroupAvatar } from "./group-avatar";
 import { ConversationMenuButton, openGroup } from "./tools";
 
@@ -39,7 +40,7 @@ export function DirectTitle({ channel }: { channel: Channel }) {
           {name}
         </button>
       </h1>
-      <p dir="auto">{presence?.text}</p>
+      <p dir="auto">{statusText(presence)}</p>
       <ConversationMenuButton channel={channel} />
     </>
   );

@@ -16,6 +16,7 @@ import { useTitle } from "../../ui/title";
 import { tryOrToast } from "../../ui/toast";
 import { tooltip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
+import { statusText } from "../avatars/status-text";
 import { userMenuProps } from "../avatars/user-handlers";
 import { AddFriend } from "./add-friend";
 
@@ -128,7 +129,7 @@ function Friend({ relationship: { id, type, user } }: { relationship: Relationsh
       ? t.incoming
       : type === RelationshipType.outgoing
         ? t.outgoing
-        : presence?.text || `@${known.username}`;
+        : statusText(presence) || `@${known.username}`;
   return (
     <li>
       <Link className="person" to={routePath({ at: "person", user: id })} {...userMenuProps(id)}>

@@ -13,6 +13,7 @@ import { roleColorProps } from "../../ui/tint";
 import { useValue } from "../../ui/value";
 import { useFreshPresence } from "../avatars/fresh-presence";
 import { MemberAvatar } from "../avatars/member-avatar";
+import { statusText } from "../avatars/status-text";
 import { userButtonProps } from "../avatars/user-handlers";
 import { byName, groupMembers, layOut, type MemberPage, type MemberRow, rangeAround, viewersOf } from "./groups";
 import { followRange, memberPages } from "./ranges";
@@ -167,7 +168,7 @@ function MemberItem({ guild, id, isFound }: { guild: Id; id: Id; isFound: boolea
           {isOwner && <Icon name="crown" />}
           {user.bot && <i className="tag">{t.bot}</i>}
         </span>
-        {presence?.text && <small dir="auto">{presence.text}</small>}
+        {statusText(presence) && <small dir="auto">{statusText(presence)}</small>}
       </span>
       {isOwner && <span className="hidden">, {t.owner}</span>}
     </button>

@@ -22,7 +22,7 @@ export function ModerationMenu({ guild, user }: { guild: Id; user: Id }) {
   const t = useStrings(toolStrings);
   const name = useValue(() => client.store.nameOf(user, guild), [guild, user]);
   const items = useMemberItems(guild, user);
-  return items.length > 0 && <MenuButton label={t.menu(name)} items={() => items} />;
+  return items.length > 0 && <MenuButton icon="shield" label={t.menu(name)} items={() => items} />;
 }
 
 /** The same actions as items for another menu. */

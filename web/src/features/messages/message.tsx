@@ -138,6 +138,7 @@ function UserMessage({ message, id, isContinued, isEdited, editText }: MessageVi
         ) : (
           <div className="who">
             <Author message={message} id={id} />
+            {context.guild && <Slot name="author" props={{ user: message.author.id, guild: context.guild }} />}
             {(message.author.bot || isByWebhook(message)) && (
               <span className="tag">
                 {message.flags & copyFlag ? t.community : isByWebhook(message) ? t.webhook : t.bot}

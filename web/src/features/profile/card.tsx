@@ -11,6 +11,7 @@ import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { useFreshPresence } from "../avatars/fresh-presence";
 import { MemberAvatar } from "../avatars/member-avatar";
+import { statusText } from "../avatars/status-text";
 import { Markdown } from "../markdown/markdown";
 import { Slot } from "../slots/slots";
 import { Banner } from "./banner";
@@ -35,6 +36,7 @@ export function UserCard({ user: id, guild, at, tools, onClose }: UserCardProps)
   const name = useValue(() => client.store.nameOf(id, guild), [id, guild]);
   useFreshPresence(id, guild ?? data?.mutual_guilds?.[0]?.id);
   const presence = useValue(() => client.store.presences.get(id), [id]);
+  const joined = useValue(() => guild && client.store.members(guild).get(id)?.joined_at, [id, guild]);
   if (!user) return null;
   const bio = data?.guild_member_profile?.bio || data?.user_profile.bio;
   return (
@@ -52,16 +54,21 @@ export function UserCard({ user: id, guild, at, tools, onClose }: UserCardProps)
             </Link>
             {user.bot && <span className="tag">{t.bot}</span>}
           </h2>
-          <small>{t.since({ name: user.username, date: formatLongDate(timeOf(id)) })}</small>
+          {data?.user_profile.pronouns && <p dir="auto">{data.user_profile.pronouns}</p>}
+          <small>
+            {joined
+              ? t.since({ name: user.username, date: formatLongDate(Date.parse(joined)) })
+              : t.sinceAccount({ name: user.username, date: formatLongDate(timeOf(id)) })}
+          </small>
         </div>
-        {presence?.text && <p dir="auto">{presence.text}</p>}
+        {statusText(presence) && <p dir="auto">{statusText(presence)}</p>}
         {bio && (
           <div className="bio" dir="auto">
             <Markdown text={bio} />
           </div>
         )}
         {guild && <MemberRoles user={id} guild={guild} />}
-        <RelationshipActions user={user} name={name} onNavigate={onClose} />
+        <RelationshipActions user={user} name={name} guild={guild} onNavigate={onClose} />
         <Slot name="person" props={{ user: id, guild, onClose }} />
       </div>
     </Popover>

@@ -16,6 +16,7 @@ import { tryOrToast } from "../../ui/toast";
 import { tooltip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
 import { useFreshPresence } from "../avatars/fresh-presence";
+import { statusText } from "../avatars/status-text";
 import { Markdown } from "../markdown/markdown";
 import { Banner } from "./banner";
 import { useProfile } from "./profile";
@@ -55,9 +56,10 @@ export function UserPage({ user: id, back }: { user: Id; back: string }) {
             {name}
             {user.bot && <span className="tag">{t.bot}</span>}
           </h1>
-          <small>{t.since({ name: user.username, date: formatLongDate(timeOf(id)) })}</small>
+          {data?.user_profile.pronouns && <p dir="auto">{data.user_profile.pronouns}</p>}
+          <small>{t.sinceAccount({ name: user.username, date: formatLongDate(timeOf(id)) })}</small>
         </div>
-        {presence?.text && <p dir="auto">{presence.text}</p>}
+        {statusText(presence) && <p dir="auto">{statusText(presence)}</p>}
         {data?.user_profile.bio && (
           <div className="bio" dir="auto">
             <Markdown text={data.user_profile.bio} />

@@ -17,12 +17,21 @@ import { currentPath, navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
+import { useContributions } from "../slots/slots";
+
+interface RelationshipProps {
+  user: User;
+  name: string;
+  guild?: Id | undefined;
+  onNavigate?: () => void;
+}
 
 /** The relationship with a user, and the buttons that change it. */
-export function RelationshipActions({ user, name, onNavigate }: { user: User; name: string; onNavigate?: () => void }) {
+export function RelationshipActions({ user, name, guild, onNavigate }: RelationshipProps) {
   const t = useStrings(profileStrings);
   const type = useValue(() => client.store.relationships.get(user.id)?.type, [user.id]);
   const isMe = useValue(() => client.store.me.get()?.id === user.id, [user.id]);
+  const contributed = useContributions("person-menu", { user: user.id, guild });
   if (isMe) {
     return (
       <Button
@@ -36,7 +45,7 @@ export function RelationshipActions({ user, name, onNavigate }: { user: User; na
     );
   }
   const write = () => openConversation(user.id, onNavigate);
-  const items = () => relationItems(user, name);
+  const items = () => [...relationItems(user, name), ...contributed];
   const asks = type === RelationshipType.incoming;
   const canAdd = !user.bot && (!type || asks);
   const says = {
@@ -121,6 +130,7 @@ export function UserMenu({ user: id, guild, at, tools, onClose }: UserMenuProps)
     const channel = route.at === "channel" ? route.channel : undefined;
     return channel !== undefined && (client.store.permissions({ channel }) & Permission.sendMessages) !== 0n;
   }, []);
+  const contributed = useContributions("person-menu", { user: id, guild });
   const other = id === client.store.me.get()?.id ? undefined : user;
   const asks = type === RelationshipType.incoming;
   const items: MenuItems = [
@@ -139,6 +149,7 @@ export function UserMenu({ user: id, guild, at, tools, onClose }: UserMenuProps)
     ...tools,
     "separator",
     ...(other ? relationItems(other, name) : []),
+    ...contributed,
   ];
   return <Menu label={t.more(name)} at={at} items={items} onClose={onClose} />;
 }

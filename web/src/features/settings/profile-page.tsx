@@ -24,6 +24,7 @@ export function ProfilePage() {
   const says = useValue(() => client.store.settings.get().custom_status, []);
   const edit = useFormEdits("profile", {
     global_name: me?.global_name ?? "",
+    pronouns: me?.pronouns ?? "",
     bio: me?.bio ?? "",
     avatar: me?.avatar ?? null,
     banner: me?.banner ?? null,
@@ -88,6 +89,14 @@ export function ProfilePage() {
         onChange={(global_name) => edit.change({ global_name })}
         maxLength={32}
         autoComplete="nickname"
+        dir="auto"
+      />
+      <Field
+        label={t.pronouns}
+        value={value.pronouns}
+        onChange={(pronouns) => edit.change({ pronouns })}
+        maxLength={40}
+        autoComplete="off"
         dir="auto"
       />
       <TextField

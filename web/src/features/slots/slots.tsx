@@ -16,6 +16,8 @@ interface InChannel {
 export interface Slots {
   /** Below a message's text, files and embeds. */
   message: { message: Message; guild: Id | undefined };
+  /** Behind the name of a message's author. */
+  author: { user: Id; guild: Id };
   /** In the place of a system message's sentence. */
   notice: Slots["message"];
   /** Above the field. A `keydown` listener on `field`, or a `submit` listener on its form, takes the event with `preventDefault`. */
@@ -72,6 +74,7 @@ interface Lists {
   picker: [object, { value: string; label: string; View: ComponentType<PickerTabProps> }];
   /** The composer's "+". */
   "add-menu": [InChannel, MenuItems[number]];
+  "person-menu": [{ user: Id; guild: Id | undefined }, MenuItems[number]];
   "own-menu": [object, MenuItems[number]];
   settings: [{ item: string | undefined }, PageDefinition | false];
   "guild-settings": [{ guild: Id; item: string | undefined }, PageDefinition | false];
