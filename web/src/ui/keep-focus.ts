@@ -32,7 +32,7 @@ export function keepFocus(): void {
   });
   // Not every browser sends an event for a removed element.
   new MutationObserver(() => {
-    if (last && isLost()) timer ??= setTimeout(check, delayMs);
+    if (last && !timer && isLost()) timer = setTimeout(check, delayMs);
   }).observe(document.body, { childList: true, subtree: true });
 }
 
