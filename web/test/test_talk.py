@@ -430,7 +430,7 @@ def test_the_emoji_picker_shows_the_tab_that_was_pressed_last(server, people):
     place = club(ada)
     ada.page.get_by_role("button", name="Emoji").click()
     # All within one turn of the page, before anything was drawn.
-    ada.page.get_by_role("tab").first.wait_for()
+    ada.page.get_by_role("tab", name="Flags").wait_for()
     ada.page.evaluate("""() => { for (let round = 0; round < 5; round += 1)
         for (const tab of document.querySelectorAll(".emoji [role=tab]")) tab.click(); }""")
     expect(ada.page.get_by_role("tab", name="Flags")).to_have_attribute("aria-selected", "true")
