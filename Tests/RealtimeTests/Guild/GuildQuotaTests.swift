@@ -169,7 +169,7 @@ import Testing
             world.refusal(.createChannel, full),
             world.refusal(.updateChannel(general), ["permission_overwrites": overwrites(1)]),
             world.refusal(.setOverwrite(general, target: plain), overwrite(deny: .sendMessages)),
-            world.refusal(.updateChannel(ids[0]), ["permission_overwrites": overwrites(400, deny: 1)]),
+            world.refusal(.updateChannel(ids[0]), ["permission_overwrites": overwrites(1_000, deny: 1)]),
             world.refusal(.deleteChannel(ids[0])), world.refusal(.createChannel, full),
         ]
         #expect(refusals == [30060, 30060, 30060, nil, nil, nil])

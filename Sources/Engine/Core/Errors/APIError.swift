@@ -113,7 +113,7 @@ extension APIError {
 
     public static let tooManyGuilds = APIError(status: 400, code: 30001, message: "Maximum number of guilds reached")
     public static let tooManyPins = APIError(
-        status: 400, code: 30003, message: "Maximum number of pins reached for the channel (50)")
+        status: 400, code: 30003, message: "Maximum number of pins reached for the channel (250)")
     public static let tooManyRoles = APIError(
         status: 400, code: 30005, message: "Maximum number of guild roles reached (250)")
     public static let tooManyEmojis = APIError(

@@ -43,7 +43,7 @@ extension Channel {
         bitrate = reader.integer("bitrate", in: 8_000...384_000).value ?? bitrate
         userLimit = reader.integer("user_limit", in: 0...(kind == .stage ? 10_000 : 99)).value ?? 0
         overwrites =
-            reader.parts("permission_overwrites", count: 0...400, Overwrite.init(imported:)).value?.compactMap(\.self)
+            reader.parts("permission_overwrites", count: 0...1_000, Overwrite.init(imported:)).value?.compactMap(\.self)
             ?? []
         guard kind.isThread else { return }
         ownerID = reader.snowflake("owner_id").value

@@ -6,7 +6,7 @@ import FluxStore
 
 /// Pinning messages, and listing what is pinned (protocol 5.6).
 extension ChannelActor {
-    static var maximumPins: Int { 50 }
+    static var maximumPins: Int { 250 }
 
     func pins(before: Timestamp?, limit: Int, legacy: Bool, _ command: ChannelCommand) async throws -> CommandReply {
         try require(.readMessageHistory, of: command.caller)
@@ -15,9 +15,9 @@ extension ChannelActor {
         let listed: [Pins.Pin]
         do {
             listed = try await services.pins.list(
-                in: channelID, guildID: state.guildID, before: before, limit: legacy ? Self.maximumPins : limit + 1)
+                in: channelID, guildID: state.guildID, before: before, limit: limit + 1)
         } catch { throw APIError.notCommitted }
-        let shown = legacy ? listed[...] : listed.prefix(limit)
+        let shown = listed.prefix(limit)
         let messages = shown.map(\.message)
         let hasMore = listed.count > limit
         if command.body == MessageOutline.accepted, try await !services.renderer.fits(messages) {

@@ -5,7 +5,7 @@ enum GuildLimits {
     /// Channels under one category.
     static let children = 50
     /// Overwrites of one channel.
-    static let overwrites = 400
+    static let overwrites = 1_000
     /// Overwrites of all channels together.
     static let overwritesOfGuild = 10_000
     /// Overwrites that one request adds, changes or removes, those copied from a category included.

@@ -81,8 +81,8 @@ def guilds(w):
     yield "reorder 500 channels", reorder("channels", channels)
     yield "reorder 250 roles", reorder("roles", roles)
     denials = iter(range(1, 1000))
-    yield "set 400 overwrites", lambda client: client.patch(f"/channels/{channels[0]}", {
-        "permission_overwrites": [{"id": str(id), "type": 1, "deny": str(deny)} for deny in [next(denials)] for id in range(1, 401)]})
+    yield "set 1,000 overwrites", lambda client: client.patch(f"/channels/{channels[0]}", {
+        "permission_overwrites": [{"id": str(id), "type": 1, "deny": str(deny)} for deny in [next(denials)] for id in range(1, 1001)]})
     yield "give 249 roles", call("PATCH", f"/guilds/{guild}/members/{w.owner.id}", {"roles": [id for id in roles if id != guild]})
     yield "logs of 100 channels", call("POST", "/channels/events", {"channels": [{"id": id, "after_seq": 0} for id in channels[:100]]})
     yield "identify with large guilds", lambda client: client.connect().socket.close()

@@ -17,6 +17,14 @@ import { togglePin } from "../messages/pin";
 
 interface Page {
   items: { pinned_at: string; message: Message }[];
+  has_more: boolean;
+}
+
+/** All pins of a channel, which fill five pages at most. */
+async function loadPins(channel: Id, signal: AbortSignal, before?: string): Promise<Message[]> {
+  const page = await client.api.get<Page>(`/channels/${channel}/messages/pins`, before ? { before } : {}, signal);
+  const older = page.has_more ? await loadPins(channel, signal, page.items.at(-1)?.pinned_at) : [];
+  return [...page.items.map(({ message }) => message), ...older];
 }
 
 // Unpinning or deleting an older pin leaves the time of the last one as it is.
@@ -35,10 +43,8 @@ export function Pins({ channel: id, at, onClose }: { channel: Id; at: Element; o
   const { unpin } = useStrings(messageMenuStrings);
   const mayUnpin = useMessagePermissions(id).pin;
   const channel = useValue(() => client.store.channels.get(id), [id]);
-  const { data, error } = useQuery(`pins/${id}/${channel?.last_pin_timestamp}`, (signal) =>
-    client.api.get<Page>(`/channels/${id}/messages/pins`, {}, signal),
-  );
-  const pins = useValue(() => current(data?.items.map(({ message }) => message) ?? [], id), [data, id]);
+  const { data, error } = useQuery(`pins/${id}/${channel?.last_pin_timestamp}`, (signal) => loadPins(id, signal));
+  const pins = useValue(() => current(data ?? [], id), [data, id]);
   if (!channel) return null;
   return (
     <Popover className="pins" label={t.pinned} at={at} side="end" onClose={onClose}>

@@ -8,8 +8,8 @@ public struct Pins: Sendable {
         public var pinnedAt: Timestamp
     }
 
-    /// The most pins that one call returns; a channel has at most 50.
-    public static let pageLimit = 50
+    /// The most pins that one call returns: a page of 50, and one that shows whether there are more.
+    public static let pageLimit = 51
 
     private let database: Database
 

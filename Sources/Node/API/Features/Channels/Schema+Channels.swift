@@ -8,7 +8,7 @@ extension Schema {
             "rate_limit_per_user?": .range(0, 21600), "bitrate?": .range(8000, 384_000),
             "user_limit?": .range(0, 10_000), "default_auto_archive_duration?": .archiveMinutes,
             "default_thread_rate_limit_per_user?": .range(0, 21600),
-            "permission_overwrites?": .list(.overwrite, 0, 400), "available_tags?": .list(.forumTag, 0, 20),
+            "permission_overwrites?": .list(.overwrite, 0, 1000), "available_tags?": .list(.forumTag, 0, 20),
             "default_reaction_emoji?": .nullable(.forumEmoji), "default_sort_order?": .nullable(.choice(0, 1)),
             "default_forum_layout?": .choice(0, 1, 2), "default_tag_setting?": .tagSetting, "flags?": .integer,
         ])
