@@ -19,6 +19,7 @@ public enum UserOperation: Sendable, Equatable {
     /// Body: `nickname`.
     case updateRelationship(UserID)
 
+    /// Body: none, or `limit` and `after`.
     case listDirectMessages
     /// Body: `recipient_id` or `recipients`.
     case openDirectMessage

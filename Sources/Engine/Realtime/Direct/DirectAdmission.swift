@@ -127,7 +127,7 @@ extension UserActor {
     func tellConversationsOfAdmissions() async {
         // From the store, because a conversation that somebody else has begun may not have come here yet. Where it cannot be asked, those
         // that are known here are told.
-        let stored = try? await services.directMessages.list(of: userID, closed: true).map(\.channel)
+        let stored = try? await services.directMessages.all(of: userID)
         await tellConversationsOfAdmissions(stored ?? Array(directs.values))
     }
 
@@ -136,7 +136,8 @@ extension UserActor {
         let addresses = channels.filter { $0.kind == .directMessage }
             .map { ChannelLocation(guildID: nil).address(of: $0.id) }
         await withTaskGroup(of: Void.self) { group in
-            for address in addresses {
+            for (index, address) in addresses.enumerated() {
+                if index >= DirectMessages.pageLimit { await group.next() }
                 // One that nobody uses asks when it is woken.
                 group.addTask { _ = try? await system.invoke(ChannelCalls.admissionsChanged, on: address, Nothing()) }
             }

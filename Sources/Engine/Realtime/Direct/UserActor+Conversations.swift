@@ -40,10 +40,16 @@ extension UserActor {
 
     /// Puts a DM on the user's list. - Parameter body: the `d` of its CHANNEL_CREATE.
     func openIfClosed(_ channelID: ChannelID, body: [UInt8], shown: Shown) {
+        let needsStoring = directActivity.needsStoring(channelID, atMilliseconds: services.clock.milliseconds)
+        let wasOmitted = directActivity.takeOmitted(channelID)
         // Asked first: to insert what is there would have the digest computed anew, for every message.
-        guard !openDirects.contains(channelID) else { return }
-        openDirects.insert(channelID)
-        commitOpening(of: channelID)
+        if openDirects.contains(channelID) {
+            if needsStoring { commitOpening(.touchDirectMessage(channelID, userID: userID)) }
+            guard wasOmitted else { return }
+        } else {
+            openDirects.insert(channelID)
+            commitOpening(.openDirectMessage(channelID, userID: userID))
+        }
         emit(.channelCreate, body: state.markingRequest(body, of: channelID), shown: shown)
     }
 

@@ -16,9 +16,19 @@ extension UserActor {
                 event, isFollowed: isFollowed, reign: reign(over: event.channelID), at: services.clock.milliseconds))
     }
 
-    /// The conversations that the user has open.
-    func listDirectMessages() async throws -> CommandReply {
-        let list: [(channel: Channel, others: [User])] = try await openConversations()
+    /// The most recently active of the conversations that the user has open, or a page of all.
+    func listDirectMessages(_ page: JSON) async throws -> CommandReply {
+        await settleOpenings()
+        let stored: [DirectMessage]
+        do {
+            if let limit = page["limit"]?.intValue {
+                stored = try await services.directMessages.page(
+                    of: userID, after: page["after"]?.snowflakeValue, limit: limit)
+            } else {
+                stored = try await services.directMessages.list(of: userID)
+            }
+        } catch { throw APIError.notCommitted }
+        let list = try await conversations(stored)
         return .ok { write(list, to: &$0) }
     }
 
@@ -38,17 +48,14 @@ extension UserActor {
             }
         } catch is StoreError { throw APIError.notCommitted }
         services.channels.learn(channelID, ChannelLocation(guildID: nil))
-        if openDirects.contains(channelID) {
-            try await commitNothing()
-        } else {
-            try await commit([.openDirectMessage(channelID, userID: userID)])
-        }
+        try await commit([.openDirectMessage(channelID, userID: userID)])
         var reply = try await services.channel(channelID).perform(
             ChannelCommand(caller: command.caller, operation: .get))
         // The other one has opened it too, but asked for nothing yet.
         if try ChannelReply(reply).lastMessageID == nil { await acceptMessageRequest(channelID) }
         reply = CommandReply(status: reply.status, body: state.markingRequest(reply.body, of: channelID))
-        if openDirects.insert(channelID).inserted { emit(.channelCreate, body: reply.body) }
+        let wasOmitted = directActivity.takeOmitted(channelID)
+        if openDirects.insert(channelID).inserted || wasOmitted { emit(.channelCreate, body: reply.body) }
         return reply
     }
 
@@ -59,7 +66,7 @@ extension UserActor {
         if let reply = try await replyToEarlierTry(of: command) { return reply }
         let reply = try await services.channel(channelID).perform(
             ChannelCommand(caller: command.caller, operation: .get))
-        if openDirects.contains(channelID) {
+        if try await isOpen(channelID) {
             let newest = try ChannelReply(reply).lastMessageID
             try await commit(
                 [.closeDirectMessage(channelID, userID: userID, newest: newest)],
@@ -72,12 +79,10 @@ extension UserActor {
         return reply
     }
 
-    /// The open conversations with the others in them, by growing id.
-    func openConversations() async throws -> [(channel: Channel, others: [User])] {
-        await settleOpenings()
-        do {
-            return try await conversations(try await services.directMessages.list(of: userID))
-        } catch { throw APIError.notCommitted }
+    /// The actor knows only the most recently active conversations.
+    private func isOpen(_ channelID: ChannelID) async throws(APIError) -> Bool {
+        if openDirects.contains(channelID) { return true }
+        do { return try await services.directMessages.isOpen(channelID, for: userID) } catch { throw .notCommitted }
     }
 
     /// Conversations with their people, as far as Postgres and the actor know.

@@ -64,11 +64,11 @@ extension UserActor {
 
     /// Leaves every group, so that none stays with an owner who is gone.
     func leaveGroups(_ command: UserCommand) async throws {
-        guard let list = try? await services.directMessages.list(of: userID, closed: true) else {
+        guard let list = try? await services.directMessages.all(of: userID) else {
             throw APIError.notCommitted
         }
-        for direct in list where direct.channel.kind == .groupDirectMessage {
-            _ = try await leaveGroup(direct.channel.id, command)
+        for group in list where group.kind == .groupDirectMessage {
+            _ = try await leaveGroup(group.id, command)
         }
     }
 

@@ -16,7 +16,7 @@ extension UserActor {
         case .updateProfile: return try await updateProfile(command)
         case .secondFactorChanged: return try await readSecondFactor()
         case .delete: return try await deleteAccount(command)
-        case .listDirectMessages: return try await listDirectMessages()
+        case .listDirectMessages: return try await listDirectMessages(command.body)
         case .openDirectMessage: return try await openDirectMessage(command)
         case .closeDirectMessage(let id): return try await closeDirectMessage(id, command)
         case .publish(let kind):

@@ -27,7 +27,7 @@ extension UserActor {
         let restricting: [GuildID]
         do {
             restricting = try await services.memberships.guildIDs(restricting: userID)
-            channels = try await services.directMessages.list(of: userID, closed: true).map(\.channel)
+            channels = try await services.directMessages.all(of: userID)
         } catch { throw APIError.notCommitted }
         let notices = try guildNotices(and: Set(restricting)) + relationshipEndings()
         let left = try await commitDeletion(notices, record(of: command, answered: .nothing))

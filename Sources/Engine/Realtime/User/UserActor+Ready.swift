@@ -22,6 +22,9 @@ extension UserActor {
     func personSections(
         _ parts: ReadyParts
     ) async throws -> (sections: [UserOpening.Section], readStates: [ReadStateSpan]) {
+        if parts.directMessages.count == DirectMessages.pageLimit {
+            directActivity.omit(openDirects.subtracting(parts.directMessages.map(\.channel.id)))
+        }
         let conversations: [(channel: Channel, others: [User])]
         let stored = parts.readStates
         let peers: [UserID: User]

@@ -28,6 +28,7 @@ distributed actor UserActor: KeyedActor {
     var directs: [ChannelID: Channel]
     /// DMs that the user has open.
     var openDirects: Set<ChannelID> { didSet { ownDigest = nil } }
+    var directActivity = DirectActivity()
     /// The groups that the user has left last. Events from before may still be on their way.
     var leftGroups: [ChannelID] = []
     /// How far the conversations were shown.
@@ -288,12 +289,12 @@ distributed actor UserActor: KeyedActor {
     /// it.
     func commitNothing() async throws { try await commit([]) }
 
-    /// Commits that a conversation is open, without making its event wait.
-    func commitOpening(of channelID: ChannelID) {
+    /// Commits that a conversation is open or active, without making its event wait.
+    func commitOpening(_ statement: Statement) {
         unsettledOpenings += 1
         do {
             try loop.commit(
-                .statements([.openDirectMessage(channelID, userID: userID)]), slot: slot, epoch: epoch
+                .statements([statement]), slot: slot, epoch: epoch
             ) { [weak self] _ in self?.assumeIsolated { $0.openingSettled() } }
         } catch {
             openingSettled()

@@ -53,7 +53,30 @@ public struct DirectMessages: Sendable {
         return try rows.map { row throws(StoreError) in try row.id(0) }
     }
 
-    /// The DMs in a person's list with their heads and recipients, those that are closed too if `closed`.
+    /// Whether a person's list shows a conversation.
+    public func isOpen(_ channelID: ChannelID, for userID: UserID) async throws(StoreError) -> Bool {
+        try await !database.run(Statement(Queries.findOpen, [.id(userID), .id(channelID)])).isEmpty
+    }
+
+    /// A page of a person's whole list, by growing id.
+    public func page(
+        of userID: UserID, closed: Bool = false, after: ChannelID?, limit: Int = pageLimit
+    ) async throws(StoreError) -> [DirectMessage] {
+        let parameters: [SQLValue] = [.ids([userID]), .bool(closed), .int(limit), .id(after ?? ChannelID(0))]
+        return try Self.readAll(try await database.run(Statement(Queries.page, parameters)))
+    }
+
+    /// Every conversation of a person, open or closed, for what must miss none.
+    public func all(of userID: UserID) async throws(StoreError) -> [Channel] {
+        var channels: [Channel] = []
+        while true {
+            let page = try await page(of: userID, closed: true, after: channels.last?.id)
+            channels += page.map(\.channel)
+            if page.count < Self.pageLimit { return channels }
+        }
+    }
+
+    /// A person's most recently active DMs with their heads and recipients, by growing id. With `closed`, closed ones fill up the list.
     public func list(of userID: UserID, closed: Bool = false) async throws(StoreError) -> [DirectMessage] {
         try Self.readAll(try await database.run(Self.statement(of: [userID], closed: closed)))
     }
@@ -128,20 +151,45 @@ public struct DirectMessages: Sendable {
             INSERT INTO channels (id, kind, recipients) SELECT channel_id, $4, ARRAY[$1, $2] FROM made
             """, [.int8, .int8, .int8, .int2], repeatable: true)
 
-        // OFFSET 0 keeps Postgres from beginning with all channels where it has no statistics.
+        static let touch = PreparedQuery(
+            "directMessages.touch", "UPDATE dm_members SET active_at = now() WHERE user_id = $1 AND channel_id = $2",
+            [.int8, .int8])
+
+        static let findOpen = PreparedQuery(
+            "directMessages.findOpen",
+            "SELECT 1 FROM dm_members d WHERE d.user_id = $1 AND d.channel_id = $2 AND \(isOpen)", [.int8, .int8])
+
         static let list = PreparedQuery.forEach(
             "directMessages.list", order: 1, [.bool, .int4],
+            listing("ORDER BY d.is_open DESC, d.active_at DESC, d.channel_id DESC"))
+
+        static let page = PreparedQuery.forEach(
+            "directMessages.page", order: 1, [.bool, .int4, .int8],
+            listing("AND d.channel_id > $4 ORDER BY d.channel_id"))
+
+        // OFFSET 0 keeps Postgres from beginning with all channels where it has no statistics.
+        private static func listing(_ order: String) -> String {
             """
-            SELECT \(ChannelRow.columns), \(isOpen) AS is_open FROM dm_members d
-                CROSS JOIN LATERAL (SELECT * FROM channels WHERE id = d.channel_id OFFSET 0) c \(ChannelRow.heads)
-            WHERE d.user_id = wanted.id AND ($2 OR \(isOpen)) AND c.deleted_at IS NULL
-                AND (c.kind <> \(ChannelKind.groupDirectMessage.rawValue) OR wanted.id = ANY (c.recipients))
-            ORDER BY d.channel_id LIMIT $3
-            """)
+            SELECT \(ChannelRow.columns), c.is_open FROM (
+                SELECT c.*, \(isOpen) AS is_open FROM dm_members d
+                    CROSS JOIN LATERAL (SELECT * FROM channels WHERE id = d.channel_id OFFSET 0) c
+                WHERE d.user_id = wanted.id AND ($2 OR \(isOpen)) AND c.deleted_at IS NULL
+                    AND (c.kind <> \(ChannelKind.groupDirectMessage.rawValue) OR wanted.id = ANY (c.recipients))
+                \(order) LIMIT $3
+            ) c \(ChannelRow.heads)
+            """
+        }
 
         static let receipts = PreparedQuery(
             "receipts.list",
             "SELECT user_id, message_id, seq, read_at FROM receipts WHERE channel_id = $1 ORDER BY user_id LIMIT 100",
             [.int8])
+    }
+}
+
+extension Statement {
+    /// Makes a conversation the most recently active one in a person's list.
+    public static func touchDirectMessage(_ channelID: ChannelID, userID: UserID) -> Statement {
+        Statement(DirectMessages.Queries.touch, [.id(userID), .id(channelID)])
     }
 }

@@ -98,7 +98,7 @@ extension Statement {
             "directMessages.open",
             """
             INSERT INTO dm_members (user_id, channel_id, is_open) VALUES ($1, $2, true)
-            ON CONFLICT (user_id, channel_id) DO UPDATE SET is_open = true
+            ON CONFLICT (user_id, channel_id) DO UPDATE SET is_open = true, active_at = now()
             """, [.int8, .int8])
 
         static let closeDirect = PreparedQuery(

@@ -6,8 +6,15 @@ struct DirectMessageRoutes {
     let services: Services
 
     @RouteBuilder var routes: [Route] {
-        Route(.get, "/users/@me/channels", "List direct conversations", access: .person, response: .list(.channel)) {
-            try await services.perform(.listDirectMessages, $0)
+        Route(
+            .get, "/users/@me/channels", "List direct conversations", access: .person,
+            query: ["after?": .id, "limit?": .range(1, 1000)], response: .list(.channel)
+        ) { request in
+            let after = try request.query.snowflake("after")
+            let limit = try request.query.integer("limit", in: 1...1000)
+            let page: JSON = ["after": JSON(after ?? Snowflake(0)), "limit": JSON(limit ?? 1000)]
+            return try await services.perform(
+                .listDirectMessages, request, body: after == nil && limit == nil ? .null : page)
         }
         Route(
             .post, "/users/@me/channels", "Open a direct conversation", access: .user,
