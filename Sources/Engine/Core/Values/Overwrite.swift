@@ -1,5 +1,5 @@
 /// The permissions that a channel grants or denies to one role or member (protocol 4 and 6.4).
-public struct Overwrite: Sendable, Equatable {
+public struct Overwrite: Sendable, Hashable {
     /// Whom an overwrite is for; the raw value is the `type` of the wire.
     public enum Kind: Int, Sendable {
         case role = 0

@@ -70,10 +70,8 @@ extension GuildState {
         if let overwrites = readOverwrites(&reader) { channel.overwrites = overwrites }
         try reader.finish()
         try checkGrants(from: old.overwrites, to: channel.overwrites, held: held, actor)
-        try checkLimits(ofChannels: [channel])
         unpublishIfClosed(&channel)
-        return GuildPlan(
-            changes: channel == old ? [] : [.channelUpdated(channel)], reply: .ok { channel.write(to: &$0) })
+        return GuildPlan(changes: try updates(to: channel), reply: .ok { channel.write(to: &$0) })
     }
 
     mutating func deleteChannel(
@@ -119,7 +117,7 @@ extension GuildState {
                 case .null: channel.parentID = nil
                 case .value(let parentID): channel.parentID = parentID
                 }
-                if locks, let parent = channel.parentID.flatMap({ channels[$0] }) {
+                if locks, let parent = channel.parentID.flatMap({ channels[$0] }), !channel.isSynced(with: parent) {
                     channel.overwrites = parent.overwrites
                 }
                 moved[id] = channel

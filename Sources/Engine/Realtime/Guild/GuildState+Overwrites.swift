@@ -29,8 +29,7 @@ extension GuildState {
             channel.overwrites.append(overwrite)
         }
         try checkGrants(from: old, to: channel.overwrites, held: held, actor)
-        try checkLimits(ofChannels: [channel])
-        return GuildPlan(changes: old == channel.overwrites ? [] : [.channelUpdated(channel)], reply: .nothing)
+        return GuildPlan(changes: try updates(to: channel), reply: .nothing)
     }
 
     mutating func deleteOverwrite(
@@ -42,7 +41,7 @@ extension GuildState {
         let old = channel.overwrites
         channel.overwrites.remove(at: index)
         try checkGrants(from: old, to: channel.overwrites, held: held, actor)
-        return GuildPlan(changes: [.channelUpdated(channel)], reply: .nothing)
+        return GuildPlan(changes: try updates(to: channel), reply: .nothing)
     }
 
     /// Reads `permission_overwrites`; nil where it is missing. Those for roles that do not exist are refused, those for

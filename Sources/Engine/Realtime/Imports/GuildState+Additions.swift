@@ -101,6 +101,7 @@ extension GuildState {
                 if parent != .category || channel.kind == .category { channel.parentID = nil }
                 overwrites += channel.overwrites.count
                 if let old = channels[channel.id] {
+                    // A category opens without its closed channels, because each may be private at the source.
                     guard old.overwrites == [.closing(guild.id)] else { continue }
                     if overwrites <= GuildLimits.overwritesOfGuild {
                         changes.append(.channelUpdated(old.opened(as: channel)))

@@ -77,12 +77,14 @@ extension GuildState {
             if member.timedOutUntil == gained.timedOutUntil { member.timedOutUntil = nil }
             if member != old { changes.append(.memberUpdated(member)) }
         }
+        var restored: [Channel] = []
         for var channel in orderedChannels {
             guard let overwrite = gained.overwrites[channel.id] else { continue }
             channel.overwrites.removeAll { $0.id == id || $0.id == overwrite.id }
             if channel.overwrites.count < GuildLimits.overwrites { channel.overwrites.append(overwrite) }
-            changes.append(.channelUpdated(channel))
+            restored.append(channel)
         }
+        changes += withSyncedChannels(restored).map(GuildChange.channelUpdated)
         return GuildPlan(changes: changes, reply: .nothing)
     }
 }
