@@ -36,7 +36,12 @@ extension StreamEvent {
         guard kind == .messageCreate || kind == .messageUpdate, let body = ReplyTarget.removed(from: body) else {
             return self
         }
-        return StreamEvent(
+        return with(body: body)
+    }
+
+    /// The same event with another body.
+    func with(body: [UInt8]) -> StreamEvent {
+        StreamEvent(
             position: position, kind: kind, body: body, audience: audience, intents: intents, subject: subject,
             control: control, mark: mark, mentioned: mentioned)
     }

@@ -58,6 +58,8 @@ package final class Subscription {
     package var indexInGroup = 0
     /// Set for a guild's stream if the subscriber has a `watchList`.
     var watched: WatchedGuild?
+    /// Empty unless it lacks READ_MESSAGE_HISTORY somewhere.
+    var seenMessages = SeenMessages()
 
     package init(subscriber: any StreamSubscriber, key: StreamKey) {
         self.subscriber = subscriber

@@ -162,7 +162,15 @@ package final class SubscriptionRegistry {
         case .everyone, .viewers:
             let isOfCrowd = run.events[0].isOfCrowd
             for group in stream.groups where group.filter.admits(topic, isOfCrowd: isOfCrowd) {
-                if let version = readers.version(for: group.visibility) { handOut(version, to: group) }
+                switch readers.access(with: group.visibility) {
+                case .denied: break
+                case .full: handOut(run, to: group)
+                case .withoutHistory:
+                    handedOut += UInt64(group.members.count * run.events.count)
+                    for member in group.members {
+                        if let version = readers.version(forAddressed: member) { member.subscriber.receive(version) }
+                    }
+                }
             }
         case .users(let users), .threadReaders(let users, _):
             let goesSingly = run.events.contains { $0.kind.mayNameSession }
@@ -170,7 +178,7 @@ package final class SubscriptionRegistry {
             for user in users {
                 for subscription in stream.byUser[user] ?? [] {
                     guard subscription.group?.filter.admits(topic, isOfCrowd: false) == true,
-                        let version = readers.version(for: subscription.visibility)
+                        let version = readers.version(forAddressed: subscription)
                     else { continue }
                     if mayEndAccess { subscription.watched?.dropUnsafeRecounts() }
                     handedOut += UInt64(run.events.count)
@@ -308,8 +316,12 @@ package final class SubscriptionRegistry {
         if let guild = subscription.watched { passed = watching.filter(event, for: guild) }
         guard let event = passed else { return }
         handedOut += 1
-        let hidesHistory = event.audience.channel.map { subscription.visibility?.hidesHistory(of: $0) == true } ?? false
-        subscriber.receive(hidesHistory ? event.withoutReplyTarget : event)
+        if let channel = event.audience.channel, subscription.visibility?.hidesHistory(of: channel) == true {
+            var run = RunWithoutHistory(EventRun([event]))
+            subscriber.receive(run.version(for: subscription).events[0])
+        } else {
+            subscriber.receive(event)
+        }
         if subscription.key.kind == .user, let list = subscriber.watchList { watching.follow(event, for: list) }
     }
 

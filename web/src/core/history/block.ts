@@ -41,6 +41,8 @@ export function applyEvent(block: Block, event: LogEvent, me: Id, following: boo
     case "MESSAGE_CREATE":
       return withMessage(block, event.d as unknown as Message, following);
     case "MESSAGE_UPDATE": {
+      // It has no content, which must not replace what an earlier session has shown.
+      if ((event.d as { redacted?: boolean }).redacted) return block;
       const { reactions, ...next } = event.d as unknown as Message;
       return replaceMessage(updateQuotes(block, [next.id], next), next.id, (message) =>
         message.reactions ? { ...next, reactions: message.reactions } : next,
