@@ -28,11 +28,12 @@ public struct RoleHierarchy: Sendable {
         self.ownerID = ownerID
     }
 
-    /// The place of a member with these roles (without `@everyone`, which is below all of them).
+    /// The place of a member with these roles (without `@everyone`, which is below all of them). Roles that members choose
+    /// for themselves do not count.
     public func place(of userID: UserID, roles: some Sequence<Role>) -> HierarchyPlace {
         if userID == ownerID { return .owner }
         var highest = HierarchyPlace.role(position: 0, id: guildID)
-        for role in roles { highest = max(highest, place(of: role)) }
+        for role in roles where !role.isInPrompt { highest = max(highest, place(of: role)) }
         return highest
     }
 

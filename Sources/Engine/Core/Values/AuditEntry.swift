@@ -53,6 +53,8 @@ public struct AuditEntry: Sendable, Equatable {
     /// An object of strings, or null.
     public var options: JSON
     public var reason: String?
+    /// Stored, but not shown. Nil stands for the channels that the entry names.
+    public var scope: AuditScope?
 
     public init(
         id: Snowflake, guildID: GuildID, action: Action, userID: UserID?, targetID: Snowflake?, changes: [JSON] = [],
@@ -77,19 +79,20 @@ public struct AuditEntry: Sendable, Equatable {
             id: id, guildID: guildID, action: action, userID: json["user_id"]?.snowflakeValue,
             targetID: json["target_id"]?.snowflakeValue, changes: json["changes"]?.arrayValue ?? [],
             options: json["options"] ?? .null, reason: json["reason"]?.stringValue)
+        scope = json["scope"].map(AuditScope.init(json:))
     }
 
     /// The entry object, which is also the body of its event.
-    public var json: JSON { .written(write) }
+    public var json: JSON { .written { write(to: &$0, withScope: false) } }
 
-    /// `json` in UTF-8.
-    public func encoded() -> [UInt8] {
+    /// `json` in UTF-8. The stored form also has the scope.
+    public func encoded(withScope: Bool = false) -> [UInt8] {
         var writer = JSONWriter()
-        write(to: &writer)
+        write(to: &writer, withScope: withScope)
         return writer.bytes
     }
 
-    private func write(to writer: inout JSONWriter) {
+    private func write(to writer: inout JSONWriter, withScope: Bool) {
         writer.beginObject()
         writer.field("id", id)
         writer.field("guild_id", guildID)
@@ -99,6 +102,7 @@ public struct AuditEntry: Sendable, Equatable {
         if !changes.isEmpty { writer.field("changes", JSON.array(changes)) }
         if !options.isNull { writer.field("options", options) }
         if let reason { writer.field("reason", reason) }
+        if withScope, let scope { writer.field("scope", scope.json) }
         writer.endObject()
     }
 

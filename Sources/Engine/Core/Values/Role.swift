@@ -20,6 +20,8 @@ public struct Role: Sendable, Equatable {
     public var unicodeEmoji: String?
     /// The bot to which a managed role belongs.
     public var botID: UserID?
+    /// Whether an answer in onboarding has it (the flag IN_PROMPT). The guild derives this, so it is not stored.
+    public var isInPrompt = false
 
     public init(
         id: RoleID, guildID: GuildID, name: String, permissions: Permissions = [], color: Int = 0,
@@ -67,7 +69,7 @@ public struct Role: Sendable, Equatable {
         writer.field("mentionable", mentionable)
         writer.field("icon", icon)
         writer.field("unicode_emoji", unicodeEmoji)
-        writer.field("flags", 0)
+        writer.field("flags", isInPrompt ? 1 : 0)
         if let botID {
             writer.key("tags")
             writer.beginObject()

@@ -22,6 +22,7 @@ extension ChannelActor {
             // It has waited (I7).
             try channel.requireHistory(of: command.caller)
             try channel.conversation.checkMaySend(voter)
+            try channel.home?.state?.checkLock(of: channel.channelID, for: voter)
             guard poll.isOpen(at: .now()) else { throw APIError.pollExpired }
             try await channel.replace(tally, by: tally.choosing(poll.choice(in: command.body)), of: voter, id, poll)
         }

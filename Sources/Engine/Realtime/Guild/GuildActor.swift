@@ -29,6 +29,7 @@ distributed actor GuildActor: KeyedActor {
         loop.guilds[home.guildID] = home
         home.actor = self
         home.watchIdleThreads()
+        home.watchTimeouts()
     }
 
     var services: RealtimeServices { loop.services }

@@ -3,6 +3,8 @@ import FluxCommands
 import FluxCore
 import FluxStore
 
+import struct NIOCore.Scheduled
+
 /// A guild in memory, as its actor and those of its channels share it. All of them run on the loop of its slot, so that a
 /// permission change and a send meet here.
 ///
@@ -26,6 +28,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
     weak var actor: GuildActor?
     /// Whether a look for idle threads is scheduled.
     var isWatchingThreads = false
+    var timeoutTimer: Scheduled<Void>?
     /// Whether the member list was asked for since the last look at its expiry.
     var wasMemberListRead = false
     /// They wait while the members are sorted. `CallLimits.runningPerActor` bounds them.
@@ -100,6 +103,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
         reviewVoice(after: plan.changes)
         unloadPosts(among: state?.threads.posts ?? [])
         watchIdleThreads()
+        watchTimeouts()
     }
 
     /// Hands a statement to the lane, unless that is full. Nobody waits for it.

@@ -113,7 +113,7 @@ extension GuildState {
         case .integrationDeleted(let old):
             let ids: JSON = ["id": JSON(old.bot.id), "application_id": JSON(old.bot.id)]
             return integrationEvents(.integrationDelete, ids, at: now)
-        case .audited(let entry): return [auditEvent(entry, at: now)]
+        case .audited(let entry): return auditEvents(entry, at: now)
         }
     }
 
@@ -236,7 +236,7 @@ extension GuildState {
         }
     }
 
-    private func roleEvent(_ kind: EventKind, _ role: Role) -> GuildEvent {
+    func roleEvent(_ kind: EventKind, _ role: Role) -> GuildEvent {
         GuildEvent(kind) { writer in
             writer.beginObject()
             writer.field("guild_id", guild.id)

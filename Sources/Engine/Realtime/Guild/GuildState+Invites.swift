@@ -99,7 +99,10 @@ extension GuildState {
             mayList = mayList || held.contains(.manageChannels)
         }
         guard mayList else { throw .missingPermissions }
+        // Hiding the channel's name would not do, because the code tells it.
+        let visible = visibility(of: actor.userID)?.channels ?? []
         let listed = invites.values
+            .filter { visible.contains($0.channelID) }
             .filter { !$0.isSpent(at: request.now) && (channelID == nil || $0.channelID == channelID) }
             .sorted { ($0.createdAt, $0.code) < ($1.createdAt, $1.code) }
         return GuildPlan(

@@ -52,8 +52,16 @@ extension GuildState {
         return !isReadOnly(userID, at: now) || Permissions.whileTimedOut.isSuperset(of: needed)
     }
 
-    mutating func auditEvent(_ entry: AuditEntry, at now: Timestamp) -> GuildEvent {
-        GuildEvent(
-            .guildAuditLogEntryCreate, body: entry.encoded(), audience: bots(holding: .viewAuditLog, at: now))
+    /// An entry's event, and a redacted one for the bots that cannot view its channel.
+    mutating func auditEvents(_ entry: AuditEntry, at now: Timestamp) -> [GuildEvent] {
+        var (readers, others): ([UserID], [UserID]) = ([], [])
+        for id in bots(holding: .viewAuditLog, at: now).users ?? [] {
+            let isReadable = entry.isReadable(with: permissions(of: id)) { permissions(of: id, in: $0, at: now) }
+            if isReadable { readers.append(id) } else { others.append(id) }
+        }
+        func event(_ entry: AuditEntry, for users: [UserID]) -> GuildEvent {
+            GuildEvent(.guildAuditLogEntryCreate, body: entry.encoded(), audience: .users(users))
+        }
+        return [event(entry, for: readers)] + (others.isEmpty ? [] : [event(entry.redacted, for: others)])
     }
 }

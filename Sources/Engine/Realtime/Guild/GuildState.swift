@@ -39,6 +39,8 @@ package struct GuildState {
     private(set) var newMembers = NewMemberSettings()
     /// The roles that answers to onboarding give.
     private(set) var selfAssignedRoles: Set<RoleID> = []
+    /// When members' timeouts end. Each stays until `endTimeouts` has seen it.
+    var timeouts: [UserID: Timestamp] = [:]
     var stages: [ChannelID: StageInstance] = [:]
     var scheduledEvents = ScheduledEventTable()
     /// The voice states that were announced. The guild's `VoiceCoordinator` decides them.
@@ -158,6 +160,11 @@ extension GuildState {
     mutating func setNewMembers(_ settings: NewMemberSettings) {
         newMembers = settings
         selfAssignedRoles = settings.onboarding.isEnabled ? settings.onboarding.roleIDs : []
+        let offered = settings.onboarding.roleIDs
+        for var role in roles.values where role.isInPrompt != offered.contains(role.id) {
+            role.isInPrompt.toggle()
+            setRole(role)
+        }
     }
 
     mutating func markDeleted() { isDeleted = true }
@@ -231,12 +238,16 @@ extension GuildState {
         if members[member.userID] == nil { memberIDs.insert(member.userID, at: memberIDs.place(for: member.userID)) }
         members[member.userID] = MemberEntry(member: member, user: user, access: accessKey(of: member))
         absentTimeOuts[member.userID] = nil
+        timeouts[member.userID] = member.timedOutUntil
         if user.isBot { botIDs.insert(user.id) }
         memberOrder?.changed.insert(user.id)
     }
 
     mutating func replace(_ member: Member) {
         let access = accessKey(of: member)
+        if member.timedOutUntil != members[member.userID]?.member.timedOutUntil {
+            timeouts[member.userID] = member.timedOutUntil
+        }
         members[member.userID]?.member = member
         members[member.userID]?.access = access
         memberOrder?.changed.insert(member.userID)
@@ -257,6 +268,7 @@ extension GuildState {
     mutating func removeMember(_ userID: UserID) {
         guard let entry = members.removeValue(forKey: userID) else { return }
         absentTimeOuts[userID] = entry.member.timedOutUntil
+        timeouts[userID] = nil
         botIDs.remove(userID)
         lastSends[userID] = nil
         let place = memberIDs.place(for: userID)

@@ -45,7 +45,6 @@ class Entry:
     names: dict = field(default_factory=dict)  # Other attributes for the route's segments.
     by: str = "person"  # Or their "bot". With "owner", everybody else is refused.
     filters: bool = False  # It changes nothing shared, and may leave out what is lost instead of refusing.
-    shows: str = ""  # Why it may name what its caller cannot see.
     answer: str = ""  # Of an opcode: a pattern for the Listener's line that says that it worked.
     places: list = field(default_factory=list)
 
@@ -68,7 +67,6 @@ COMMAND = {"name": "ping", "description": "Text"}
 RULE = {"name": "{staff_secret}", "event_type": 1, "trigger_type": 1, "enabled": True, "actions": [{"type": 1}],
         "trigger_metadata": {"keyword_filter": ["casino"]}}
 JOIN = {"guild_id": "{host}", "channel_id": "{channel}", "self_mute": False, "self_deaf": False}
-AS_DISCORD = "As on Discord, this permission covers hidden channels too."
 E = G + "/scheduled-events/{event}"
 
 # The member who keeps access makes these in order, so an entry that destroys something stands after those that use it.
@@ -223,9 +221,9 @@ ENTRIES = [
         *(entry(f"GET {G}{path}", STAFF) for path in (
             "/bans", "/safety", "/webhooks", "/reports", "/auto-moderation/rules", "/auto-moderation/rules/{rule}",
             "/integrations", "/vanity-url", "/prune")),
-        entry(f"GET {G}/audit-logs", STAFF, shows=AS_DISCORD),
-        entry(f"GET {G}/invites", STAFF, shows=AS_DISCORD),
-        entry(f"GET {G}/templates", STAFF, shows=AS_DISCORD),
+        entry(f"GET {G}/audit-logs", STAFF),
+        entry(f"GET {G}/invites", STAFF),
+        entry(f"GET {G}/templates", STAFF),
         entry(f"GET {G}/bans/{{user}}", STAFF, user="banned"),
         entry(f"GET {G}/members", VIEW, query="limit=100"),
         entry(f"GET {G}/members/search", VIEW, query="query=p&limit=100"),

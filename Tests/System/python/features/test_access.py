@@ -164,8 +164,7 @@ class Run:
             is_read = request.method == "GET" or request.entry.filters
             if not (request.is_lost or is_read) or (response := request.make()) is None:
                 continue
-            if not request.entry.shows or request.is_lost:
-                self.check_secrets(request.loss, response.text, request.title)
+            self.check_secrets(request.loss, response.text, request.title)
             allowed = [is_refusal(response) and (request.is_lost or request.entry.filters),
                        response.is_success and (not request.is_lost or request.entry.filters)]
             if not any(allowed):
@@ -198,12 +197,6 @@ class Run:
                 for place in places:
                     if ids[place] in text and member.loss in place.lost_by(need):
                         self.faults["events", member.loss].append(f"{name} of the {place.name}")
-                if name == "GUILD_AUDIT_LOG_ENTRY_CREATE":
-                    # It names hidden channels, as the audit log does.
-                    continue
-                if name == "MESSAGE_UPDATE" and member.loss in HISTORY:
-                    # An edit or a pin shows its own message to every viewer, as on Discord.
-                    text = json.dumps({**frame["d"], "content": ""})
                 self.check_secrets(member.loss, text, name or f"op {frame['op']}")
 
 

@@ -2,14 +2,18 @@ import type { Guild, Id, Member, Role } from "./types";
 
 type Known = Pick<Member, "roles"> & { user: { id: Id } };
 
+/** Members choose such a role themselves in onboarding, so it gives no rank. */
+const inPromptFlag = 1;
+
 /** The place of somebody's highest role; the owner stands above all. */
 export function rankOf(
   member: Known,
   guild: Pick<Guild, "owner_id">,
-  roleOf: (id: Id) => Pick<Role, "position"> | undefined,
+  roleOf: (id: Id) => Pick<Role, "position" | "flags"> | undefined,
 ): number {
   if (member.user.id === guild.owner_id) return Number.POSITIVE_INFINITY;
-  return Math.max(0, ...member.roles.map((id) => roleOf(id)?.position ?? 0));
+  const ranking = member.roles.map((id) => roleOf(id)).filter((role) => !((role?.flags ?? 0) & inPromptFlag));
+  return Math.max(0, ...ranking.map((role) => role?.position ?? 0));
 }
 
 /** Whether one member may kick, ban, rename or time out another, given the right to do so at all. Nobody may with the owner, or with equals. */

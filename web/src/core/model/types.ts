@@ -46,6 +46,7 @@ export interface Role {
   mentionable: boolean;
   icon?: string | null;
   unicode_emoji?: string | null;
+  flags?: number;
 }
 
 export interface Overwrite {

@@ -33,6 +33,7 @@ extension GuildState {
         details.idleMinutes = parent.threadDefaults.idleMinutes
         post.name = reader.require("name", reader.name("name", GuildLimits.channelName)) ?? ""
         Self.readFields(of: &post, &details, &reader, defaults: parent.threadDefaults)
+        Self.keepDefaultSlowmode(of: parent, in: &post, held: new.permissions ?? [])
         let tags = reader.snowflakes("applied_tags", count: 0...PostDetails.tagLimit).value ?? []
         try reader.finish()
         try Self.check(tags: tags, was: [], in: forum, isModerator: new.permissions?.contains(.manageThreads) == true)

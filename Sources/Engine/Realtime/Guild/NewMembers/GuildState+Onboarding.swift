@@ -39,9 +39,17 @@ extension GuildState {
         try new.assignIDs(from: old, mint: request.planning.mint)
         var settings = newMembers
         settings.onboarding = current(new)
+        try checkRemoval(of: newMembers.onboarding.roleIDs.subtracting(settings.onboarding.roleIDs), actor)
         return GuildPlan(
             changes: changes(to: settings),
             reply: .ok { $0.json(settings.onboarding.json.overlaid(with: ["guild_id": JSON(guild.id)])) })
+    }
+
+    /// A role that leaves onboarding gives rank again, so an editor could choose a high one and then remove it.
+    private func checkRemoval(of ids: Set<RoleID>, _ actor: ActingMember) throws(APIError) {
+        for role in ids.sorted().compactMap({ roles[$0] }) where !hierarchy.mayManage(role, from: actor.place) {
+            throw .form(["prompts"], code: "ROLE_INVALID", message: "\(role.name) is not below your highest role.")
+        }
     }
 
     /// Gives the roles of the chosen options, and takes those of the options that are no longer chosen. Other roles stay.

@@ -49,9 +49,11 @@ extension GuildState {
     mutating func apply(_ change: NewMemberChange, at now: Timestamp, _ listens: (UserID) -> Bool) -> [GuildEvent] {
         switch change {
         case .settingsChanged(let settings):
+            let former = roles
             setNewMembers(settings)
-            // Clients load the settings again on this event.
-            return [GuildEvent(.guildUpdate) { writeGuild(to: &$0, withCounts: false) }]
+            let flagged = orderedRoles.filter { $0 != former[$0.id] }.map { roleEvent(.guildRoleUpdate, $0) }
+            // Clients load the settings again on GUILD_UPDATE.
+            return flagged + [GuildEvent(.guildUpdate) { writeGuild(to: &$0, withCounts: false) }]
         case .pendingCleared:
             var events: [GuildEvent] = []
             for id in memberIDs {

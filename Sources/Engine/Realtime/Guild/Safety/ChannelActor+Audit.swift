@@ -12,10 +12,12 @@ extension ChannelActor {
         options: JSON = .null
     ) throws(APIError) -> AuditEntry? {
         guard let guildID = state.guildID else { return nil }
-        return AuditEntry(
+        var entry = AuditEntry(
             id: try services.identifiers.next(), guildID: guildID, action: action,
             userID: command.caller == .nobody ? nil : command.caller.userID, targetID: target, changes: changes,
             options: options, reason: command.reason)
+        entry.scope = conversation.channel(channelID)?.auditScope
+        return entry
     }
 
     /// The entry for a moderator's deletion of one message, or of several.
@@ -34,7 +36,7 @@ extension ChannelActor {
 
     /// Sends the event of a stored entry.
     func announce(_ entry: AuditEntry?) {
-        guard let entry, let home, let event = home.state?.auditEvent(entry, at: .now()) else { return }
-        home.publish(event)
+        guard let entry, let home else { return }
+        for event in home.state?.auditEvents(entry, at: .now()) ?? [] { home.publish(event) }
     }
 }

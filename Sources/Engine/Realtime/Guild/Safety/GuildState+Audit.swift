@@ -24,14 +24,34 @@ extension GuildState {
         default: break
         }
         var entries: [AuditEntry] = []
-        for deed in changes.flatMap({ deeds(of: $0, operation) }) {
-            entries.append(
-                AuditEntry(
+        for change in changes {
+            for deed in deeds(of: change, operation) {
+                var entry = AuditEntry(
                     id: try request.mint(), guildID: guild.id, action: deed.action, userID: request.callerID,
-                    targetID: deed.target,
-                    changes: deed.changes, options: deed.options, reason: request.reason))
+                    targetID: deed.target, changes: deed.changes, options: deed.options, reason: request.reason)
+                entry.scope = auditScope(of: change, named: entry.namedChannelIDs)
+                entries.append(entry)
+            }
         }
         return entries
+    }
+
+    /// Nil if the channels that the entry names say it all.
+    private func auditScope(of change: GuildChange, named: [ChannelID]) -> AuditScope? {
+        switch change {
+        case .threadCreated(let thread), .threadUpdated(let thread): thread.auditScope
+        case .threadDeleted(let id): threads[id]?.auditScope
+        // Nobody views a deleted channel, so its name stays readable only if it was no secret.
+        case .channelDeleted(let id): channels[id].map(isViewedByAll) == true ? AuditScope() : nil
+        case .scheduledEvent(.saved(let event)): AuditScope(channelIDs: named + [event.channelID].compactMap(\.self))
+        case .webhookChanged(let webhook, _): AuditScope(channelIDs: named + [webhook.channelID])
+        default: nil
+        }
+    }
+
+    private func isViewedByAll(_ channel: Channel) -> Bool {
+        roles[guild.id]?.permissions.contains(.viewChannel) == true
+            && !channel.overwrites.contains { $0.deny.contains(.viewChannel) }
     }
 
     private func deeds(of change: GuildChange, _ operation: GuildOperation) -> [Deed] {
@@ -164,5 +184,13 @@ extension GuildOperation {
         case .kick, .ban, .bulkBan, .prune, .deleteIntegration: true
         default: false
         }
+    }
+}
+
+extension Channel {
+    /// The scope of the audit entries about a thread; nil for other channels.
+    var auditScope: AuditScope? {
+        guard kind.isThread, let parentID else { return nil }
+        return AuditScope(channelIDs: [parentID], privateThreadID: kind == .privateThread ? id : nil)
     }
 }

@@ -39,6 +39,12 @@ extension ChannelActor {
     func checkThread(allows kind: EventKind, by caller: Caller) throws(APIError) {
         let isFrozen = isArchived && home?.state?.threads[channelID]?.post == nil
         if isFrozen, kind != .messageDelete, kind != .messageDeleteBulk { throw .threadArchived }
-        if isArchived || kind == .messageUpdate { try home?.state?.checkLock(of: channelID, for: caller.userID) }
+        switch kind {
+        // A lock keeps nobody from taking back their own words, or from cleaning up.
+        case .messageDelete, .messageDeleteBulk, .messageReactionRemove, .messageReactionRemoveAll,
+            .messageReactionRemoveEmoji:
+            break
+        default: try home?.state?.checkLock(of: channelID, for: caller.userID)
+        }
     }
 }

@@ -17,6 +17,19 @@ extension GuildHome {
         }
     }
 
+    /// Ends the timeouts that are over, and sets a timer for the next. It waits a minute at most, because the clock may be set.
+    func watchTimeouts() {
+        timeoutTimer?.cancel()
+        guard loop.guilds[guildID] === self else { return }
+        let now = Timestamp.now()
+        for event in state?.endTimeouts(at: now, listens: watchers.contains) ?? [] { publish(event) }
+        guard let next = state?.timeouts.values.min() else { return }
+        let wait = TimeAmount.microseconds(min(next.microseconds - now.microseconds, 60_000_000))
+        timeoutTimer = loop.executor.eventLoop.scheduleTask(in: wait) { [weak self, weak loop] in
+            if loop != nil { self?.watchTimeouts() }
+        }
+    }
+
     /// Keeps a thread's counts. Loading the guild counts new messages again, so only a deletion is stored.
     func count(_ kind: EventKind, body: [UInt8], about messageID: MessageID?, inThread id: ChannelID) {
         let deleted: [MessageID?] =

@@ -9,13 +9,13 @@ extension GuildState {
     /// A channel or a thread.
     func channel(_ id: ChannelID) -> Channel? { channels[id] ?? threads[id] }
 
-    /// A time-out does not count, because it ends without an event.
     mutating func sight(of userID: UserID, under parentID: ChannelID?) -> ThreadSight {
         guard let key = members[userID]?.access, let parentID, let index = slots.index(of: parentID) else {
             return .nothing
         }
         let held = accessClass(key).permissions[index]
-        return held.contains(.manageThreads) ? .all : held.contains(.viewChannel) ? .publicAndJoined : .nothing
+        if held.contains(.manageThreads), held.contains(.administrator) || !isRestricted(userID) { return .all }
+        return held.contains(.viewChannel) ? .publicAndJoined : .nothing
     }
 
     mutating func sees(_ userID: UserID, _ thread: Channel) -> Bool {
@@ -79,7 +79,7 @@ extension GuildState {
             case .memberUpdated(let member): users.insert(member.userID)
             case .guildUpdated(let changed): users.formUnion([guild.ownerID, changed.ownerID])
             case .channelUpdated(let channel) where channel.overwrites == channels[channel.id]?.overwrites: break
-            case .channelUpdated, .roleUpdated, .roleDeleted: concernsAll = true
+            case .channelUpdated, .roleUpdated, .roleDeleted, .newMembers(.pendingCleared): concernsAll = true
             default: break
             }
         }
@@ -89,7 +89,7 @@ extension GuildState {
         var known: [AccessKey: [ChannelID: ThreadSight]] = [:]
         var sights: [UserID: ThreadSights] = [:]
         for userID in listeners {
-            guard let access = members[userID]?.access else { continue }
+            guard let access = sightKey(of: userID) else { continue }
             if known[access] == nil {
                 known[access] = Dictionary(uniqueKeysWithValues: parents.map { ($0, sight(of: userID, under: $0)) })
             }
@@ -108,7 +108,7 @@ extension GuildState {
         // By the member's class before and after.
         var views: [[AccessKey]: View] = [:]
         for (userID, former) in sights {
-            guard let access = members[userID]?.access else { continue }
+            guard let access = sightKey(of: userID) else { continue }
             var view = views[[former.access, access]] ?? View()
             if views[[former.access, access]] == nil {
                 for (parentID, old) in former.byParent {

@@ -93,6 +93,7 @@ extension GuildState {
             parent.threadDefaults.idleMinutes, parent.threadDefaults.slowmodeSeconds
         )
         Self.readFields(of: &channel, &details, &reader, defaults: parent.threadDefaults)
+        Self.keepDefaultSlowmode(of: parent, in: &channel, held: held)
         try reader.finish()
         try screen(title: channel.name, by: userID, in: parentID, at: now)
         if let messageID, self.channel(messageID) != nil { throw .threadExists }
@@ -122,6 +123,12 @@ extension GuildState {
         reader.choice("auto_archive_duration", of: ThreadDetails.idleChoices)
             .apply(to: &details.idleMinutes, default: defaults.idleMinutes)
         if channel.kind == .privateThread { reader.bool("invitable").apply(to: &details.isInvitable, default: true) }
+    }
+
+    /// Only moderators start a thread with a shorter slow mode. Others are not refused, because some libraries send 0 for "not set".
+    static func keepDefaultSlowmode(of parent: Channel, in thread: inout Channel, held: Permissions) {
+        guard !held.contains(.manageThreads) else { return }
+        thread.slowmodeSeconds = max(thread.slowmodeSeconds, parent.threadDefaults.slowmodeSeconds)
     }
 
     private mutating func requireRoomForActiveThread(of userID: UserID, under parentID: ChannelID?) throws(APIError) {

@@ -74,7 +74,7 @@ extension Statement {
             [
                 .id(entry.guildID), .id(entry.id), .id(entry.userID), .int(entry.action.rawValue),
                 SealedColumn.inviteActions.contains(Int(entry.action.rawValue))
-                    ? .secret(entry.encoded(), in: .auditEntry) : .json(entry.encoded()),
+                    ? .secret(entry.encoded(withScope: true), in: .auditEntry) : .json(entry.encoded(withScope: true)),
             ])
     }
 }

@@ -32,11 +32,17 @@ public struct ModerationFeature: Feature {
         ) { request in
             let (guild, query) = (try request.id("guild"), request.query)
             try await services.access(of: request.caller.userID, in: guild).require(.viewAuditLog)
-            let entries = try await AuditLog(database).page(
+            let stored = try await AuditLog(database).page(
                 of: guild, by: query.snowflake("user_id"), about: query.snowflake("target_id"),
                 action: query.integer("action_type", in: 0...32_767),
                 before: query.snowflake("before"), after: query.snowflake("after"),
                 limit: query.integer("limit", in: 1...100) ?? 50)
+            // After the query, so that the access is no older than any entry (I7).
+            let access = try await services.access(of: request.caller.userID, in: guild, channels: .all)
+            let entries = stored.compactMap(AuditEntry.init(json:)).map { entry -> JSON in
+                let isReadable = entry.isReadable(with: access.permissions) { access.channels[$0] ?? [] }
+                return isReadable ? entry.json : entry.redacted.json
+            }
             let named = entries.flatMap { entry in ["user_id", "target_id"].compactMap { entry[$0]?.snowflakeValue } }
             let users = try await Users(database).batch(Array(Set(named)))
             return .writing { writer in

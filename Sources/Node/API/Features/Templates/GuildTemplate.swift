@@ -65,6 +65,18 @@ enum GuildTemplate {
         ])
     }
 
+    /// Whether a source has a channel that not everybody could view, with texts that no channel of `visible` has.
+    static func hasPrivateChannels(_ source: JSON, beyond visible: JSON) -> Bool {
+        func texts(_ channel: JSON) -> [UInt8] { channel.keeping(["name", "topic", "available_tags"]).encoded() }
+        func hasView(_ bits: JSON?) -> Bool { bits.flatMap(Permissions.init(json:))?.contains(.viewChannel) == true }
+        let known = Set(visible.elements("channels").map(texts))
+        let isOpenByDefault = hasView(source.elements("roles").first?["permissions"])
+        return source.elements("channels").contains { channel in
+            let isOpen = isOpenByDefault && !channel.elements("permission_overwrites").contains { hasView($0["deny"]) }
+            return !isOpen && !known.contains(texts(channel))
+        }
+    }
+
     private static func categoriesFirst(_ channels: [JSON]) -> [JSON] {
         let category = JSON(ChannelKind.category.rawValue)
         return channels.filter { $0["type"] == category } + channels.filter { $0["type"] != category }

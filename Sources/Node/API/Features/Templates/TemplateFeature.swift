@@ -20,7 +20,13 @@ package struct TemplateFeature: Feature {
         Route(.get, "/guilds/{guild}/templates", "List templates", access: .user, response: .list(.template)) {
             request in
             guard let template = try await templates.find(of: managedGuild(request)) else { return .json([] as JSON) }
-            return .json([try await json(template, isDirty: template.source != source(request))] as JSON)
+            let (visible, reader) = (try await source(request), try request.caller.userID)
+            // Leaving out the hidden channels would not do, because the code shows them.
+            if reader != template.creator, GuildTemplate.hasPrivateChannels(template.source, beyond: visible) {
+                let access = try await services.access(of: reader, in: template.guild)
+                guard access.permissions.contains(.administrator) else { return .json([] as JSON) }
+            }
+            return .json([try await json(template, isDirty: template.source != visible)] as JSON)
         }
         Route(
             .post, "/guilds/{guild}/templates", "Create a template", access: .user, limit: .guildChange,

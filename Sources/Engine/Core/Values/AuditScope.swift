@@ -1,0 +1,60 @@
+/// The channels whose texts an audit entry may hold. Whoever cannot view all of them gets the entry without its texts.
+public struct AuditScope: Sendable, Equatable {
+    /// A thread is listed as its parent, which outlives it.
+    public var channelIDs: [ChannelID]
+    public var privateThreadID: ChannelID?
+
+    public init(channelIDs: [ChannelID] = [], privateThreadID: ChannelID? = nil) {
+        (self.channelIDs, self.privateThreadID) = (channelIDs, privateThreadID)
+    }
+
+    init(json: JSON) {
+        channelIDs = json.elements("channel_ids").compactMap(\.snowflakeValue)
+        privateThreadID = json["private_thread_id"]?.snowflakeValue
+    }
+
+    var json: JSON {
+        [
+            "channel_ids": .array(channelIDs.map { JSON($0) }),
+            "private_thread_id": privateThreadID.map { JSON($0) } ?? .null,
+        ]
+    }
+}
+
+extension AuditEntry {
+    /// The channels and threads that the entry itself names.
+    public var namedChannelIDs: [ChannelID] {
+        var ids = [options["channel_id"]?.snowflakeValue]
+        for change in changes where change["key"]?.stringValue == "channel_id" {
+            ids += [change["old_value"]?.snowflakeValue, change["new_value"]?.snowflakeValue]
+        }
+        switch action {
+        case .channelCreate, .channelUpdate, .channelDelete, .overwriteCreate, .overwriteUpdate, .overwriteDelete,
+            .threadCreate, .threadUpdate, .threadDelete:
+            ids.append(targetID)
+        default: break
+        }
+        return ids.compactMap(\.self)
+    }
+
+    /// Whether a reader of the log may see the entry's texts.
+    /// - Parameters:
+    ///   - base: their permissions in the guild as a whole.
+    ///   - held: their permissions in a channel or thread; empty if it is gone.
+    public func isReadable(with base: Permissions, in held: (ChannelID) -> Permissions) -> Bool {
+        if base.contains(.administrator) { return true }
+        // These do not name their channel.
+        if scope == nil, action == .eventUpdate || action == .webhookUpdate { return false }
+        let scope = scope ?? AuditScope(channelIDs: namedChannelIDs)
+        let isOutsideThread = scope.privateThreadID.map { !held($0).contains(.viewChannel) } ?? false
+        return scope.channelIDs.allSatisfy { held($0).contains(isOutsideThread ? .manageThreads : .viewChannel) }
+    }
+
+    /// The entry without its reason and the values of its changes. It still says who did what.
+    public var redacted: AuditEntry {
+        var entry = self
+        entry.changes = changes.map { ["key": $0["key"] ?? .null] }
+        entry.reason = nil
+        return entry
+    }
+}
