@@ -136,6 +136,13 @@ def copies(node, folder, file):
     return list(node.data.glob(f"image-cache/*/{hashlib.sha256(key.encode()).hexdigest()[:32]}_*"))
 
 
+def test_a_client_gets_the_original_after_32_copies(club):
+    url = send(club, "flag.png", png(40, 20))["attachments"][0]["url"]
+    original = get(url).content
+    assert [get(f"{url}?width=10&height={20 + more}").content == original for more in range(34)] == [False] * 32 + [True] * 2
+    assert get(f"{url}?width=10&height=51").content != original
+
+
 def test_copies_are_few_and_go_with_their_original_on_every_node(club, cluster):
     message = send(club, "flag.png", png(40, 20))
     file, folder = message["attachments"][0], f"attachments/{club.channel}"

@@ -3,6 +3,7 @@ import FluxPictures
 import FluxSecurity
 import Logging
 import Metrics
+import NIOConcurrencyHelpers
 import NIOCore
 import NIOPosix
 
@@ -18,6 +19,8 @@ public final class ImageResizer: Sendable {
         let open: @Sendable (RequestedRange?) async throws -> OpenObject?
     }
 
+    private struct OverBudget: Error {}
+
     /// What an operator does if the library is missing.
     public static let remedy = "Install libvips (apt-get install libvips42), and restart the node."
 
@@ -25,6 +28,7 @@ public final class ImageResizer: Sendable {
     private let converter: ImageConverter
     /// By client address.
     private let queue: FairQueue<[UInt8]>
+    private let budget = NIOLockedValueBox(ConversionBudget())
     private let threads: NIOThreadPool
     private let logger: Logger
 
@@ -71,13 +75,17 @@ public final class ImageResizer: Sendable {
         let client = request.context.clientAddress.limitingPrefix
         do {
             let copy = try await cache.open(.init(source.name, variant: variant.name), lifetime: source.lifetime) {
-                try await self.queue.run(for: client) { try await self.make(variant, of: source) }
+                let now = NIODeadline.now().uptimeNanoseconds / 1_000_000
+                guard self.budget.withLockedValue({ $0.take(of: source.name, for: client, at: now) }) else {
+                    throw OverBudget()
+                }
+                return try await self.queue.run(for: client) { try await self.make(variant, of: source) }
             }
             return copy.size == 0 ? nil : try await response.picture(copy, to: request)
         } catch let error as APIError where error == .notFound {
             throw error
         } catch {
-            // The node is busy or its disk is full, or few browsers can show the original: the next request may fare better.
+            // The node is busy, its disk or the budget is used up, or few browsers can show the original: a later request may fare better.
             if !(error is ImageCache.Failure) || type == "image/heic" { response.forbidCaching() }
             return nil
         }
