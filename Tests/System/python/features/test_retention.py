@@ -197,3 +197,17 @@ def test_a_pass_survives_the_death_of_each_node(own_cluster):
     assert [id for event in events for id in sorted(event["ids"])] == sent
     assert [event["seq"] for event in events] == list(range(len(sent) + 1, len(sent) + 1 + len(events)))
     assert (owner.get(f"/guilds/{guild}")["retention"], owner.get(f"/channels/{rules}")["retention"], said(owner, rules)) == (policy, own, ["kept"])
+
+
+def test_a_failing_channel_holds_up_no_other(own_cluster):
+    cluster = own_cluster(1)
+    owner = Client(cluster.nodes[0].url).register()
+    guild = owner.post("/guilds", {"name": "Club"})["id"]
+    broken, later = (owner.post(f"/guilds/{guild}/channels", {"name": name})["id"] for name in ("broken", "later"))
+    owner.send(broken, "old")
+    age(owner.send(later, "old")["id"])
+    sql(cluster.database, f"""CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE check_violation; END';
+        CREATE TRIGGER refuse BEFORE UPDATE OR DELETE ON messages FOR EACH ROW WHEN (OLD.channel_id = {broken}) EXECUTE FUNCTION refuse()""")
+    owner.put(f"/guilds/{guild}/retention", {"message_seconds": 1})
+    until(lambda: said(owner, later) == [])
+    assert said(owner, broken) == ["old"]
