@@ -269,6 +269,8 @@ class Discord:
     def answer_channel(self, method: str, channel: str, parts: list[str], query: dict[str, str], body: Json) -> Answer:
         history, limit = self.histories[channel], int(query.get("limit", 50))
         match parts:
+            case []:
+                return 200, self.channels[channel]
             case ["messages"]:
                 start = bisect.bisect_right(history.ids, int(query["after"])) if "after" in query else max(0, len(history.ids) - limit)
                 return 200, [self.shown(message) for number in reversed(history.ids[start:start + limit]) if (message := history.get(number))]

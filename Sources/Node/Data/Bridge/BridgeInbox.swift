@@ -12,9 +12,12 @@ final class BridgeInbox: Sendable {
         var changed: Set<MessageID> = []
         /// Events may have been missed, so the recent messages are compared.
         var hasGap = false
+        /// The channel or a role may have changed there.
+        var hasNewPermissions = false
 
         mutating func merge(_ other: Work) {
             (hasNew, hasGap) = (hasNew || other.hasNew, hasGap || other.hasGap)
+            hasNewPermissions = hasNewPermissions || other.hasNewPermissions
             changed.formUnion(other.changed)
             created.formUnion(other.created)
             if changed.count + created.count > BridgeInbox.changeLimit { (changed, created, hasGap) = ([], [], true) }

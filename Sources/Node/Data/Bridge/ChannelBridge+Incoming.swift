@@ -26,8 +26,14 @@ extension ChannelBridge {
         }
     }
 
+    /// A response can overtake the event of the change that made it private, so the overwrites are read again after it.
+    private func messages(after cursor: MessageID) async throws -> [(id: MessageID, json: JSON)] {
+        remote.overwrites = nil
+        return try await client.messages(in: state.id, after: cursor)
+    }
+
     private func readPage() async throws {
-        let page = try await client.messages(in: state.id, after: state.remoteCursor)
+        let page = try await messages(after: state.remoteCursor)
         let known = try await pairs.find(remote: page.map(\.id))
         for (id, json) in page {
             if known[id] == nil { try await take(json, id: id) }
@@ -51,6 +57,7 @@ extension ChannelBridge {
     private func synchronize(_ id: MessageID) async throws {
         let pair = try await pairs.find(remote: [id])[id]
         let json: JSON
+        remote.overwrites = nil
         do { json = try await client.get("/channels/\(state.id)/messages/\(id)") } catch let error as DiscordError
             where error.code == APIError.unknownMessage.code
         {
@@ -75,7 +82,7 @@ extension ChannelBridge {
         guard let first = recent.first?.remote, let last = recent.last?.remote else { return }
         var missing = Dictionary(uniqueKeysWithValues: recent.map { ($0.remote, $0) })
         var cursor = MessageID(first.rawValue - 1)
-        while cursor < last, case let page = try await client.messages(in: state.id, after: cursor),
+        while cursor < last, case let page = try await messages(after: cursor),
             let end = page.last?.id
         {
             for (id, json) in page {
@@ -91,6 +98,7 @@ extension ChannelBridge {
     private func carry(_ original: JSON, replacing stored: Message?) async throws {
         guard original["type"]?.intValue.flatMap(MessageKind.init)?.isSentByPeople == true else { return }
         if let author = original["author"]?["id"]?.snowflakeValue, try await authors.isBanned(author) { return }
+        try await requireSameViewers()
         let source = DiscordMedia(downloads)
         let (media, survey) = (bridge.media(source), ExportedGuild(GuildLayout(id: bridge.guild, name: "")))
         let (json, files) = try await downloads.withFiles(Self.carried(of: original, keeping: stored), in: state.id)

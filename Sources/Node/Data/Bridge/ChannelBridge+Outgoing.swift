@@ -101,6 +101,7 @@ extension ChannelBridge {
         guard let message = try await messages.find(id, in: state.id, guildID: bridge.guild), !message.isEmpty else {
             return nil
         }
+        try await requireSameViewers()
         var copy = BridgedCopy(message, origin: bridge.runner.publicOrigin)
         var named = [message.authorID] + ScannedMentions(scanning: message.content).users.prefix(100)
         var target: Message?

@@ -21,6 +21,7 @@ final class ChannelBridge {
     var sendsAt = ContinuousClock.now
     /// Why the last message that Discord refused did not get there.
     var lastRefusal: String?
+    var remote = RemotePermissions()
 
     init(
         _ state: Bridges.BridgedChannel, of bridge: DiscordBridge, inbox: BridgeInbox, downloads: DiscordDownloads,
@@ -59,6 +60,7 @@ final class ChannelBridge {
     private func step() async throws -> Bool {
         try Task.checkCancellation()
         work.merge(inbox.take())
+        if work.hasNewPermissions { (remote, work.hasNewPermissions) = (RemotePermissions(), false) }
         let maySend = sendsAt <= .now
         let settlesDoubt = state.pending != nil && maySend
         guard !work.isEmpty || settlesDoubt || maySend && inbox.head > state.localSeq else { return false }

@@ -102,7 +102,13 @@ struct DiscordBridge: Sendable {
                     guard sessions <= Self.sessionsPerClient else {
                         throw Stop(description: "Discord keeps ending the bot's session.")
                     }
-                    for inbox in inboxes.values { inbox.add(.init(hasNew: true, hasGap: true)) }
+                    for inbox in inboxes.values {
+                        inbox.add(.init(hasNew: true, hasGap: true, hasNewPermissions: true))
+                    }
+                } else if event.name == "CHANNEL_UPDATE", let id = event.data["id"]?.snowflakeValue {
+                    inboxes[id]?.add(.init(hasNewPermissions: true))
+                } else if event.name.hasPrefix("GUILD_ROLE_"), event.data["guild_id"]?.snowflakeValue == guild {
+                    for inbox in inboxes.values { inbox.add(.init(hasNewPermissions: true)) }
                 } else if event.name == "INTERACTION_CREATE" {
                     try? await answer(event.data, downloads)
                 } else if let inbox = event.data["channel_id"]?.snowflakeValue.flatMap({ inboxes[$0] }) {

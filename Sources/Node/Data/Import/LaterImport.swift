@@ -18,7 +18,7 @@ struct LaterImport {
     /// - Parameter addsParts: false if only messages are wanted.
     mutating func prepare(_ job: GuildImport, addsParts: Bool) async throws {
         guard let here = try await GuildLoading(job.database).load(job.guildID) else { throw APIError.unknownGuild }
-        let closed = addsParts ? Self.closedAtSource(job, here) : []
+        let closed = Self.closedAtSource(job, here)
         if addsParts { try await addParts(job, to: here, without: closed) }
         bridgeWebhooks = try await job.run.known(.webhook)
         channels = try await job.run.existing(channels: Array(job.survey.layout.channels.keys)).own
@@ -30,16 +30,14 @@ struct LaterImport {
     /// Settings here stay, so a channel that has become private at the source must not go on filling an open one.
     /// - Returns: those channels and their threads.
     private static func closedAtSource(_ job: GuildImport, _ here: LoadedGuild) -> Set<ChannelID> {
-        func isOpen(_ channel: Channel, to everyone: Role?) -> Bool {
-            let own = channel.overwrites.first { $0.id == job.guildID }
-            return (everyone?.permissions ?? []).subtracting(own?.deny ?? []).union(own?.allow ?? [])
-                .contains(.viewChannel)
-        }
-        let (layout, everyone) = (job.survey.layout, here.roles.first(where: \.isEveryone))
+        let layout = job.survey.layout
+        let roles = layout.roles.values.filter { $0.isEveryone || layout.knowsPermissions(of: $0.id) }
         var closed: Set<ChannelID> = []
         for channel in here.channels where !channel.kind.isThread && channel.kind != .category {
             guard let source = layout.channels[channel.id], layout.knowsPermissions(of: source.id),
-                isOpen(channel, to: everyone), !isOpen(source, to: layout.roles[job.guildID])
+                ChannelViewers(roles: roles, overwrites: source.overwrites, in: job.guildID)
+                    .isMorePrivate(
+                        than: ChannelViewers(roles: here.roles, overwrites: channel.overwrites, in: job.guildID))
             else { continue }
             closed.insert(channel.id)
             let text = "new messages skipped: it is private at the source; make it private here, and import again"

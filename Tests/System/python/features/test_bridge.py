@@ -102,6 +102,32 @@ def test_it_catches_up_and_doubles_nothing_whose_answer_was_lost(discord, bridge
 
 
 @pytest.mark.standalone
+@pytest.mark.parametrize("side", ["on Discord", "here"])
+def test_a_channel_pauses_while_it_is_private_on_one_side(discord, bridged, side):
+    owner, talk = bridged.owner, bridged.talk
+    private = {"permission_overwrites": [{"id": discord.id, "type": 0, "allow": "0", "deny": str(1 << 10)}]}
+
+    def error():
+        return owner.get(f"{bridged.place}/bridge")["channels"][0]["error"]
+
+    discord.add_message(talk, bridged.ada, "open")
+    until(lambda: bridged.here() == ["open"])
+    if side == "here":
+        owner.patch(f"/channels/{talk}", private)
+        owner.send(talk, "secret")
+    else:
+        # Without its event, which may be late.
+        discord.channels[talk].update(private)
+        discord.add_message(talk, bridged.ada, "secret")
+    assert f"more private {side}" in until(error)
+    assert (bridged.there() if side == "here" else bridged.here()) == ["open"]
+    owner.patch(f"/channels/{talk}", private)
+    discord.channels[talk].update(private)
+    discord.dispatch("CHANNEL_UPDATE", discord.channels[talk])
+    until(lambda: bridged.here() == bridged.there() == ["open", "secret"] and not error())
+
+
+@pytest.mark.standalone
 def test_the_bot_gives_a_one_time_link(target, discord, bridged):
     late = discord.add_member("late", [discord.bot_role], "Latecomer")
     key = discord.use_command(late)

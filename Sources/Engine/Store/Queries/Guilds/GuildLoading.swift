@@ -34,6 +34,21 @@ public struct GuildLoading: Sendable {
         return (try GuildRow.read(row), try row.integer(.position(GuildRow.count)))
     }
 
+    /// The guild's roles and one channel's overwrites.
+    package func permissions(in channel: ChannelID, of id: GuildID) async throws(StoreError) -> ([Role], [Overwrite]) {
+        let answers = try await database.transaction([
+            Statement(Self.guildRoles, [.id(id)]), Statement(Self.channelOverwrites, [.id(id), .id(channel)]),
+        ])
+        return (try answers[0].map(RoleRow.read), try answers[1].map(OverwriteRow.read).map(\.overwrite))
+    }
+
+    private static let guildRoles = PreparedQuery(
+        "guildLoading.guildRoles", "SELECT \(RoleRow.columns) FROM roles r WHERE r.guild_id = $1", [.int8])
+
+    private static let channelOverwrites = PreparedQuery(
+        "guildLoading.channelOverwrites",
+        "SELECT \(OverwriteRow.columns) FROM overwrites o WHERE o.guild_id = $1 AND o.channel_id = $2", [.int8, .int8])
+
     private static let preview = PreparedQuery(
         "guildLoading.preview",
         """

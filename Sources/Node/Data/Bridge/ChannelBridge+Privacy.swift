@@ -1,0 +1,51 @@
+import FluxAPI
+import FluxCore
+import FluxStore
+
+/// Pauses a channel while it is more private on one side. The cursors stay, so it catches up once both sides agree.
+extension ChannelBridge {
+    /// What Discord has said of the channel's permissions. A missing part is asked for.
+    struct RemotePermissions {
+        var roles: [Role]?
+        var overwrites: [Overwrite]?
+        /// In case the gateway is silent.
+        let expiry = ContinuousClock.now + .seconds(60)
+    }
+
+    private struct Paused: Error, CustomStringConvertible {
+        let side: String
+
+        var description: String {
+            "Paused: this channel is more private \(side). Let the same roles view it on both sides."
+        }
+    }
+
+    /// Call it after reading a message, so that the permissions are no older than the text.
+    func requireSameViewers() async throws {
+        let there = try await remoteViewers()
+        let (roles, overwrites) = try await GuildLoading(database).permissions(in: state.id, of: bridge.guild)
+        let here = ChannelViewers(roles: roles, overwrites: overwrites, in: bridge.guild)
+        if there.isMorePrivate(than: here) { throw Paused(side: "on Discord than here") }
+        if here.isMorePrivate(than: there) { throw Paused(side: "here than on Discord") }
+    }
+
+    private func remoteViewers() async throws -> ChannelViewers {
+        if remote.expiry < .now { remote = RemotePermissions() }
+        if remote.roles == nil {
+            // A bot's own role has no members here.
+            let roles = try await client.get("/guilds/\(bridge.guild)").elements("roles")
+            remote.roles = roles.filter { $0["tags"]?["bot_id"]?.snowflakeValue == nil }.compactMap { json in
+                var reader = BodyReader(json)
+                return Role(imported: &reader, guildID: bridge.guild)
+            }
+        }
+        if remote.overwrites == nil {
+            let channel = try await client.get("/channels/\(state.id)")
+            remote.overwrites = channel.elements("permission_overwrites").compactMap { json in
+                var reader = BodyReader(json)
+                return Overwrite(imported: &reader)
+            }
+        }
+        return ChannelViewers(roles: remote.roles ?? [], overwrites: remote.overwrites ?? [], in: bridge.guild)
+    }
+}
