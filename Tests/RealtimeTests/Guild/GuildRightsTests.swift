@@ -154,7 +154,7 @@ import Testing
     /// The verification level keeps newcomers from writing: from 2 on new accounts, from 3 on new members.
     @Test func newcomersWriteWhenTheLevelLetsThem() throws {
         var world = GuildWorld()
-        func mayWrite(_ id: UserID = GuildWorld.plain) -> Bool { !world.state.isNewcomer(id, at: world.now) }
+        func mayWrite(_ id: UserID = GuildWorld.plain) -> Bool { world.state.silence(of: id, at: world.now) == nil }
         #expect(mayWrite())
         _ = try world.perform(.update, ["verification_level": 2])
         #expect(mayWrite())

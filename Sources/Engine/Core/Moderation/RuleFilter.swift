@@ -91,10 +91,11 @@ public struct RuleFilter: Sendable {
 }
 
 extension Message {
-    /// All that readers see of the message, a part on each line: content, embeds, components, poll, forwards and file names.
+    /// All that readers see of the message, a part on each line: content, embeds, components, poll, forwards, and the names of files and stickers.
     public var screenedText: String {
         var parts =
             [content] + attachments.flatMap { [$0.filename, $0.description ?? ""] + [$0.title].compactMap(\.self) }
+        parts += stickers.map(\.name)
         func gather(_ json: JSON) {
             for element in json.arrayValue ?? [] { gather(element) }
             for member in json.objectValue?.members ?? [] {

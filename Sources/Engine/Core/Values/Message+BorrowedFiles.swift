@@ -3,6 +3,12 @@ extension Message {
     /// Whether it shows any uploaded file, its own or a borrowed one.
     public var showsFiles: Bool { !attachments.isEmpty || permissionsToBorrow().contains(.attachFiles) }
 
+    /// Its own stickers, and those of a message that it forwards.
+    package var shownStickers: [Snowflake] {
+        let forwarded = (snapshots.arrayValue ?? []).flatMap { $0["message"]?.elements("sticker_items") ?? [] }
+        return stickers.map(\.id) + forwarded.compactMap { $0["id"]?.snowflakeValue }
+    }
+
     /// Whether an embed or a button links to an uploaded file. Such a link is stored without its scheme and host.
     public var linksToFiles: Bool {
         [embeds, components, snapshots].contains { !$0.uploads(under: Self.linkKeys).isEmpty }

@@ -102,7 +102,7 @@ extension ChannelActor {
         let permissions = try send.admitted.map { self.permissions(of: $0.sender, caller) } ?? permissions(of: caller)
         try requireMessages()
         guard permissions.contains(.sendMessages) else { throw APIError.missingPermissions }
-        if send.admitted == nil || isDirect { try conversation.checkMaySend(caller.userID) }
+        try checkAuthor(of: send)
         let draft = try MessageDraft(json: send.body, contentLimit: services.settings.rules().messageLength)
         let nonce = draft.nonceText.map { NonceTable.Key(authorID: caller.userID, nonce: $0) }
         if let nonce, send.enforcesNonce || draft.enforceNonce, writer.answerRepeat(of: nonce, at: now, send.answer) {
@@ -121,7 +121,7 @@ extension ChannelActor {
         guard var composed = try compose(draft, send, permissions, reference) else {
             return lookUp(for: counted, draft)
         }
-        let pause = caller.isBot || permissions.contains(.bypassSlowmode) ? 0 : slowmodeSeconds
+        let pause = slowmodeSeconds(for: composed.message, permissions)
         try slowmode.check(caller.userID, seconds: pause, at: services.clock.milliseconds)
         composed.message.id = try services.identifiers.next(above: state.lastMessageID)
         composed.message.poll = draft.poll?.json(sentAt: composed.message.createdAt)
@@ -260,8 +260,6 @@ extension ChannelActor {
         }
         throw .rateLimited(retryAfter: Double(decision.resetAfterMilliseconds) / 1000)
     }
-
-    var slowmodeSeconds: Int { conversation.channel(channelID)?.slowmodeSeconds ?? 0 }
 
     // MARK: References
 

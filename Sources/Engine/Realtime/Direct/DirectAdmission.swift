@@ -7,6 +7,8 @@ struct DirectAdmission {
     var isAdmitted: Bool
     /// Whether a guild's pause of direct messages had a part in it.
     var isDuringPause = false
+    /// Whether it holds for one request only. Nobody tells a bot's conversations that its owner was blocked or locked.
+    var isForOneUse = false
 }
 
 /// Cached answers on who may write in a DM (protocol 9.5). Until something changes, an answer holds.
@@ -14,7 +16,7 @@ struct DirectAdmissions {
     /// How long an answer holds during a pause. Nobody tells a conversation of its end, of a reply or of a lost friend.
     private static let pauseMilliseconds: UInt64 = 1_000
 
-    private var answers: [UserID: (admission: DirectAdmission, learnedAt: UInt64)] = [:]
+    private var answers: [UserID: (admission: DirectAdmission, learnedAt: UInt64, isUsed: Bool)] = [:]
     /// Counts the changes, so that an answer that was read before one is no answer.
     private(set) var changes: UInt64 = 0
     private var knownPauseChanges: UInt64 = 0
@@ -24,21 +26,20 @@ struct DirectAdmissions {
 
     /// - Parameter changes: what it was when the question was asked.
     mutating func learn(_ admission: DirectAdmission, of userID: UserID, asOf changes: UInt64, at now: UInt64) {
-        if changes == self.changes { answers[userID] = (admission, now) }
+        if changes == self.changes { answers[userID] = (admission, now, false) }
     }
 
-    /// Drops the outdated answers of a conversation between these people.
+    /// Drops the outdated answers of a conversation between these people. An answer that stays counts as used.
     mutating func expire(
         for userID: UserID, among people: [UserID], _ pauses: PauseChanges, at now: @autoclosure () -> UInt64
     ) {
         let count = pauses.count
         if count != knownPauseChanges, pauses.concern(people, after: knownPauseChanges) { forget() }
         knownPauseChanges = count
-        if let (admission, learnedAt) = answers[userID], admission.isDuringPause,
-            now() > learnedAt + Self.pauseMilliseconds
-        {
-            answers[userID] = nil
-        }
+        guard let (admission, learnedAt, isUsed) = answers[userID], admission.isDuringPause || admission.isForOneUse
+        else { return }
+        let isOver = now() > learnedAt + Self.pauseMilliseconds || admission.isForOneUse && isUsed
+        answers[userID] = isOver ? nil : (admission, learnedAt, true)
     }
 
     /// A person's settings, friends or guilds are other ones.
@@ -49,20 +50,43 @@ struct DirectAdmissions {
 }
 
 extension RealtimeServices {
+    /// The kind of a DM's author, and the account that is checked for it. Nil if nobody is responsible for it, which is refused.
+    func author(_ senderID: UserID, writingTo recipientID: UserID) async throws -> (kind: AuthorKind, id: UserID)? {
+        guard let sender = try await users.user(senderID) else { return nil }
+        guard sender.isBot else { return (.stranger, senderID) }
+        guard try await memberships.mutualGuilds(recipientID, senderID).isEmpty else { return (.bot, senderID) }
+        return try await BotOwners(database).activeOwner(of: senderID).map { (.outsideBot, $0) }
+    }
+
+    func hasBlock(between one: UserID, and other: UserID) async throws(StoreError) -> Bool {
+        for (own, peer) in [(one, other), (other, one)] {
+            if try await relationships.find(of: own, with: peer)?.kind == .blocked { return true }
+        }
+        return false
+    }
+
     /// Whether a person lets another one write to them, as it is stored now: friends always, others as far as a guild that both are
     /// in is open to it. A guild that has paused direct messages is closed, except for a conversation in which the person has written.
-    func admission(of senderID: UserID, writingTo recipientID: UserID, in channelID: ChannelID) async throws(StoreError)
+    func admission(of senderID: UserID, writingTo recipientID: UserID, in channelID: ChannelID) async throws
         -> DirectAdmission
     {
-        let pauses = DirectMessagePauses(database)
-        let settings = UserSettings(stored: try await userSettings.find(of: recipientID))
-        let paused = try await pauses.guildIDs(of: recipientID, pausedFor: senderID, at: .now())
-        func answer(_ isAdmitted: Bool) -> DirectAdmission {
-            DirectAdmission(isAdmitted: isAdmitted, isDuringPause: !paused.isEmpty)
+        guard let author = try await author(senderID, writingTo: recipientID) else {
+            return DirectAdmission(isAdmitted: false, isForOneUse: true)
         }
+        let (pauses, isForOwner) = (DirectMessagePauses(database), author.id != senderID)
+        let settings = UserSettings(stored: try await userSettings.find(of: recipientID))
+        let paused =
+            author.kind.isSubject(to: .directMessagePause)
+            ? try await pauses.guildIDs(of: recipientID, pausedFor: author.id, at: .now()) : []
+        func answer(_ isAdmitted: Bool) -> DirectAdmission {
+            DirectAdmission(isAdmitted: isAdmitted, isDuringPause: !paused.isEmpty, isForOneUse: isForOwner)
+        }
+        if author.id == recipientID { return answer(true) }
+        // The conversation itself knows of a block between its two recipients.
+        if isForOwner, try await hasBlock(between: recipientID, and: author.id) { return answer(false) }
         guard settings.restrictsDirectMessages || !paused.isEmpty else { return answer(true) }
-        if try await relationships.find(of: recipientID, with: senderID)?.kind == .friend { return answer(true) }
-        let mutual = try await memberships.mutualGuilds(recipientID, senderID).map(\.guildID)
+        if try await relationships.find(of: recipientID, with: author.id)?.kind == .friend { return answer(true) }
+        let mutual = try await memberships.mutualGuilds(recipientID, author.id).map(\.guildID)
         guard settings.admits(membersOf: mutual) else { return answer(false) }
         let open = mutual.filter { !paused.contains($0) }
         if !open.isEmpty, settings.admits(membersOf: open) { return answer(true) }

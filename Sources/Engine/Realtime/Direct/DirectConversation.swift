@@ -46,11 +46,7 @@ final class DirectConversation: Conversation {
     /// Reads anew whether the recipients let one another through.
     static func isBlocked(_ channel: Channel, _ services: RealtimeServices) async throws -> Bool {
         guard channel.kind == .directMessage, channel.recipients.count == 2 else { return false }
-        let (one, other) = (channel.recipients[0], channel.recipients[1])
-        for (own, peer) in [(one, other), (other, one)] {
-            if try await services.relationships.find(of: own, with: peer)?.kind == .blocked { return true }
-        }
-        return false
+        return try await services.hasBlock(between: channel.recipients[0], and: channel.recipients[1])
     }
 
     /// The other one of two people; nil in a group, and for who is not in the conversation.

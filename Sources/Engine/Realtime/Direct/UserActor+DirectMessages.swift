@@ -9,7 +9,6 @@ extension UserActor {
     func receive(_ event: DirectEvent) {
         // The event is late, or the user was added again. Then the stored log makes up for it.
         guard !leftGroups.contains(event.channelID) else { return compareSoon() }
-        if event.kind == .typingStart, state.isMessageRequest(event.channelID) { return }
         let isFollowed = loop.relays.hasSubscribers(publisher.key)
         perform(
             conversations.receive(

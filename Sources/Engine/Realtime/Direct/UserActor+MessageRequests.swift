@@ -8,7 +8,15 @@ extension UserActor {
     /// The id for the user's new DM with somebody. Their actor learns of it before the channel exists, so no message can come first.
     func proposeDirectMessage(to peer: User) async throws -> ChannelID {
         let proposed = try services.identifiers.next()
-        guard !user.isBot, !peer.isBot, !peer.isDeleted else { return proposed }
+        guard !peer.isBot, !peer.isDeleted else { return proposed }
+        guard let author = try await services.author(userID, writingTo: peer.id) else {
+            throw APIError.cannotMessageUser
+        }
+        guard author.kind.isSubject(to: .messageRequest), author.id != peer.id else { return proposed }
+        // The other one's actor knows only the bot, and not whose it is.
+        if author.id != userID, try await services.relationships.find(of: peer.id, with: author.id)?.kind == .friend {
+            return proposed
+        }
         let command = UserCommand(
             caller: Caller(userID: peer.id, isBot: false),
             operation: .expectDirectMessage(proposed: proposed, from: userID))

@@ -11,8 +11,8 @@ extension ChannelActor {
             switch operation {
             case .announce: try await announceHistory(upTo: id)
             case .forget: state.yieldHistory(upTo: id)
-            case .send: try await sendBridged(Message(stored: body, in: channelID, guildID: state.guildID))
-            case .edit: try await editBridged(id, to: Message(stored: body, in: channelID, guildID: state.guildID))
+            case .send: try await sendBridged(bridged(body))
+            case .edit: try await editBridged(id, to: bridged(body))
             }
         } catch is StoreError { throw APIError.notCommitted }
         return .nothing
@@ -64,10 +64,9 @@ extension ChannelActor {
         guard state.timeUntilRoomForNonce(at: services.clock.wallMilliseconds) == nil else {
             throw APIError.notCommitted
         }
-        guard isWelcome(source) else { return }
+        guard home?.blocks(source) == false else { return }
         var message = source
         (message.id, message.epoch) = (try services.identifiers.next(above: state.lastMessageID), state.epoch)
-        message.flags |= MessageLimits.bridgedFlag
         _ = try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<Message, any Error>) in
             do {
                 try show(
@@ -79,7 +78,7 @@ extension ChannelActor {
     }
 
     private func editBridged(_ id: MessageID, to source: Message) async throws {
-        guard isWelcome(source) else { return }
+        guard home?.blocks(source) == false else { return }
         _ = try await withMessage(id) { channel, entry, _ in
             try await channel.change(entry, by: nil) {
                 ($0.content, $0.embeds, $0.components) = (source.content, source.embeds, source.components)
@@ -88,9 +87,9 @@ extension ChannelActor {
         }
     }
 
-    /// This side's bans, time-outs and filters hold for the bridge too.
-    private func isWelcome(_ message: Message) -> Bool {
-        guard let home, home.state?.bans[message.authorID] == nil else { return false }
-        return home.state?.members[message.authorID]?.member.isTimedOut(at: .now()) != true && !home.blocks(message)
+    private func bridged(_ body: JSON) throws -> Message {
+        var message = try Message(stored: body, in: channelID, guildID: state.guildID)
+        message.flags |= MessageLimits.bridgedFlag
+        return message
     }
 }

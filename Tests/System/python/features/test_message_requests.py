@@ -29,6 +29,7 @@ def test_a_request_is_quiet_until_it_is_accepted(person):
     assert ready["private_channels"][0]["is_message_request"] and [one["mention_count"] for one in ready["read_state"]["entries"]] == [0]
 
     stranger.post(f"{path}/typing")
+    events.expect("TYPING_START", channel_id=channel)
     strangers.join(channel)
     stranger.post(f"{path}/call/ring", {})
     strangers.expect("CALL_UPDATE", ringing=[ada.id])
@@ -37,7 +38,7 @@ def test_a_request_is_quiet_until_it_is_accepted(person):
     last = stranger.send(channel, "Anybody?")["id"]
     for session in events, during:
         session.expect("MESSAGE_CREATE", id=last)
-        assert not {"TYPING_START", "CALL_CREATE", "CALL_UPDATE"} & {one["t"] for one in session.passed}
+        assert not {"CALL_CREATE", "CALL_UPDATE"} & {one["t"] for one in session.passed}
     assert stranger.get(f"{path}/receipts") == []
     stranger.put(f"{path}/recipients/@me")
     assert requests(ada) == [channel] and "is_message_request" not in str([seen, stranger.get(path), stranger.get("/users/@me/channels")])

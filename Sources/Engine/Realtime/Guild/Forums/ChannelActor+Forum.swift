@@ -24,13 +24,10 @@ extension ChannelActor {
         _ = try requireForum()
         guard permissions.contains(.sendMessages) else { throw APIError.missingPermissions }
         if let earlier { return try await storedReply(earlier, for: caller) }
-        if admitted == nil {
-            try conversation.checkMaySend(caller.userID)
-        } else {
-            try takeBudget(.messageCreate, of: caller.userID)
-        }
+        try checkAuthor(of: send)
+        if admitted != nil { try takeBudget(.messageCreate, of: caller.userID) }
         let composed = try await composeFirstMessage(send, in: command.body, permissions)
-        let pause = caller.isBot || permissions.contains(.bypassSlowmode) ? 0 : slowmodeSeconds
+        let pause = slowmodeSeconds(for: composed.message, permissions)
         try slowmode.check(caller.userID, seconds: pause, at: services.clock.milliseconds)
         guard let author = conversation.participant(caller.userID) ?? admitted.map({ ChatPerson(stranger: $0.author) })
         else { throw APIError.missingAccess }

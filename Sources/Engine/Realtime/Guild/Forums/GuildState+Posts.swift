@@ -17,14 +17,14 @@ struct NewPost: Sendable {
 extension GuildState {
     mutating func plan(_ new: NewPost, at now: Timestamp) throws(APIError) -> (post: Channel, changes: [GuildChange]) {
         guard !isDeleted, let parent = channels[new.forumID], let forum = parent.forum else { throw .unknownChannel }
-        let authorID = new.message.authorID
+        let (authorID, kind) = (new.message.authorID, authorKind(of: new.message))
         if let used = new.permissions {
             // It has waited for its turn (I7).
             guard try checkedPermissions(of: authorID, in: parent.id, at: now).isSuperset(of: used) else {
                 throw .missingPermissions
             }
-            if let refusal = silence(of: authorID, at: now) { throw refusal }
         }
+        if let refusal = silence(of: authorID, as: kind, at: now) { throw refusal }
         var post = Channel(
             id: new.message.id, kind: .publicThread, guildID: guild.id, parentID: parent.id,
             slowmodeSeconds: parent.threadDefaults.slowmodeSeconds, ownerID: authorID, lastMessageID: new.message.id,
@@ -37,7 +37,7 @@ extension GuildState {
         let tags = reader.snowflakes("applied_tags", count: 0...PostDetails.tagLimit).value ?? []
         try reader.finish()
         try Self.check(tags: tags, was: [], in: forum, isModerator: new.permissions?.contains(.manageThreads) == true)
-        try screen(title: post.name, by: authorID, in: parent.id, at: now)
+        try screen(title: post.name, by: authorID, as: kind, in: parent.id, at: now)
         details.post = PostDetails(tags: tags)
         if new.permissions != nil { details.members[authorID] = now }
         post.thread = details

@@ -31,8 +31,11 @@ extension GuildHome {
         if let refusal = verdict.refusal { throw refusal }
     }
 
-    /// Whether the message would be refused. No action follows, because its previews are not its author's words.
+    /// Whether the message or its author would be refused. No action follows: it is a preview, or was written elsewhere.
     func blocks(_ message: Message) -> Bool {
-        state?.screensMessages == true && state?.screen(message, isNew: false, at: .now()).refusal != nil
+        guard let kind = state?.authorKind(of: message),
+            state?.silence(of: message.authorID, as: kind, at: .now()) == nil
+        else { return true }
+        return state?.screensMessages == true && state?.screen(message, isNew: false, at: .now()).refusal != nil
     }
 }

@@ -1,36 +1,11 @@
 import FluxCore
 
-/// Checks what members write against the lockdown, the limits for new members and the rules.
+/// Checks what is written against the limits for new members and the rules.
 extension GuildState {
     /// The outcome of the rules for one text.
     struct Verdict {
         var hits: [(rule: ModerationRule, match: RuleFilter.Match)] = []
         var refusal: APIError?
-    }
-
-    /// The reason why a member may write nowhere in the guild now, if there is one.
-    mutating func silence(of userID: UserID, at now: Timestamp) -> APIError? {
-        if isReadOnly(userID, at: now) { return .missingPermissions }
-        if isNewcomer(userID, at: now) { return .verificationTooHigh }
-        guard let from = safety.lockdownFrom, let joinedAt = arrival(ofUntrusted: userID), joinedAt >= from else {
-            return nil
-        }
-        return .lockedDown
-    }
-
-    /// Nil for bots, moderators and those who bypass verification. A role alone earns no trust: welcome bots give one to everybody.
-    private mutating func arrival(ofUntrusted userID: UserID) -> Timestamp? {
-        guard let member = members[userID]?.member, !botIDs.contains(userID),
-            member.flags & Member.bypassesVerification == 0,
-            permissions(of: userID).isDisjoint(with: .moderating)
-        else { return nil }
-        return member.joinedAt
-    }
-
-    /// Whether the limits for new members apply.
-    mutating func isLimited(_ userID: UserID, at now: Timestamp) -> Bool {
-        guard safety.newMinutes > 0, let joinedAt = arrival(ofUntrusted: userID) else { return false }
-        return joinedAt.adding(seconds: Int64(safety.newMinutes) * 60) > now
     }
 
     /// Whether any message needs a look.
@@ -47,18 +22,21 @@ extension GuildState {
     }
 
     mutating func screen(_ message: Message, isNew: Bool, at now: Timestamp) -> Verdict {
-        let (userID, text) = (message.authorID, message.screenedText)
+        // The guild has chosen its own stickers. Any other is a picture and a name of the author's choice.
+        var message = message
+        message.stickers.removeAll { stickers[$0.id] != nil }
+        let (userID, kind, text) = (message.authorID, authorKind(of: message), message.screenedText)
         let mentions = message.mentions.count + message.mentionRoles.count
-        var verdict = verdict(
-            on: text, mentions: mentions, by: userID, in: message.channelID, isCopy: message.isCrosspostCopy
-        ) { state in
+        var verdict = verdict(on: text, mentions: mentions, by: userID, as: kind, in: message.channelID) { state in
             isNew && state.recentMessages.isRepeat(message, at: now)
                 || state.advertisesToEveryone(message, at: now)
         }
-        guard verdict.refusal == nil, isLimited(userID, at: now) else { return verdict }
+        guard verdict.refusal == nil, isLimited(userID, as: kind, at: now) else { return verdict }
         if !safety.allowsLinks, Self.mayHaveLink(text) || message.linksToFiles {
             verdict.refusal = .blocked("New members cannot post links yet.")
-        } else if !safety.allowsFiles, message.showsFiles {
+        } else if !safety.allowsFiles,
+            message.showsFiles || message.shownStickers.contains(where: { stickers[$0] == nil })
+        {
             verdict.refusal = .blocked("New members cannot post files yet.")
         } else if mentions > safety.mentionLimit || message.mentionEveryone {
             verdict.refusal = .blocked("New members can mention at most \(safety.mentionLimit) people in a message.")
@@ -70,10 +48,12 @@ extension GuildState {
     }
 
     /// Refuses the name of a thread that would be blocked as a message.
-    mutating func screen(title: String, by userID: UserID, in channelID: ChannelID, at now: Timestamp) throws(APIError)
-    {
-        guard verdict(on: title, mentions: 0, by: userID, in: channelID).refusal == nil,
-            safety.allowsLinks || !isLimited(userID, at: now) || !Self.mayHaveLink(title)
+    mutating func screen(
+        title: String, by userID: UserID, as kind: AuthorKind? = nil, in channelID: ChannelID, at now: Timestamp
+    ) throws(APIError) {
+        let kind = kind ?? authorKind(of: userID)
+        guard verdict(on: title, mentions: 0, by: userID, as: kind, in: channelID).refusal == nil,
+            safety.allowsLinks || !isLimited(userID, as: kind, at: now) || !Self.mayHaveLink(title)
         else { throw .titleBlocked }
     }
 
@@ -90,17 +70,15 @@ extension GuildState {
         return FoldedText(text, steps: &steps).map { $0.link(outside: []) != nil } ?? true
     }
 
-    /// - Parameters:
-    ///   - isCopy: of another guild's announcement. It is checked like a member without roles, though other webhooks are exempt.
-    ///   - isSpam: the signs of spam that the text alone does not show.
+    /// An author who is no member is checked like a member without roles.
+    /// - Parameter isSpam: the signs of spam that the text alone does not show.
     private mutating func verdict(
-        on text: String, mentions: Int, by userID: UserID, in channelID: ChannelID, isCopy: Bool = false,
+        on text: String, mentions: Int, by userID: UserID, as kind: AuthorKind, in channelID: ChannelID,
         isSpam: (inout GuildState) -> Bool = { _ in false }
     ) -> Verdict {
         var verdict = Verdict()
-        guard let held = isCopy ? [] : members[userID]?.member.roles, !botIDs.contains(userID),
-            !permissions(of: userID).contains(.manageGuild)
-        else { return verdict }
+        guard kind.isSubject(to: .autoMod), !permissions(of: userID).contains(.manageGuild) else { return verdict }
+        let held = members[userID]?.member.roles ?? []
         let parentID = channel(channelID)?.parentID
         let places = [channelID, parentID, parentID.flatMap { channels[$0]?.parentID }]
         var steps = RuleFilter.stepLimit

@@ -12,10 +12,8 @@ extension ChannelActor {
         let author = send.caller.userID
         do throws(APIError) {
             try home.state?.checkLock(of: channelID, for: author)
-            if send.admitted == nil {
-                try require(.sendMessages, of: send.caller)
-                try home.checkMaySend(author)
-            }
+            if send.admitted == nil { try require(.sendMessages, of: send.caller) }
+            try checkAuthor(of: send)
         } catch {
             // The usual path refuses it, or finds that it is a repeat.
             return false

@@ -101,7 +101,7 @@ extension GuildState {
             used: threads.all.count - threads.posts.count, own: threads.started[userID]?.count ?? 0,
             isModerator: held.contains(.manageThreads))
         try requireRoomForActiveThread(of: userID, under: parentID)
-        if !request.command.caller.isBot, !held.contains(.bypassSlowmode) {
+        if authorKind(of: userID).isSubject(to: .slowmode), !held.contains(.bypassSlowmode) {
             try checkSlowmode(of: parent, for: userID, at: now)
         }
 

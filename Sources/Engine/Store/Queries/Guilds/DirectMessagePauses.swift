@@ -9,8 +9,8 @@ public struct DirectMessagePauses: Sendable {
 
     public init(_ database: Database) { self.database = database }
 
-    /// The recipient's guilds whose pause applies to this sender, or whose rules the sender has yet to accept. Neither applies to a bot,
-    /// or where one of the two moderates the guild.
+    /// The recipient's guilds whose pause applies to this sender, or whose rules the sender has yet to accept. Neither protects a bot,
+    /// or applies where one of the two moderates the guild.
     public func guildIDs(of recipientID: UserID, pausedFor senderID: UserID, at now: Timestamp) async throws(StoreError)
         -> Set<GuildID>
     {
@@ -33,7 +33,7 @@ public struct DirectMessagePauses: Sendable {
                     SELECT owner_id FROM guilds WHERE id = m.guild_id AND deleted_at IS NULL AND (dms_disabled_until > $3
                         OR (SELECT pending FROM members WHERE guild_id = m.guild_id AND user_id = $2)) OFFSET 0) g
                 WHERE m.user_id = $1 AND g.owner_id NOT IN ($1, $2)
-                    AND NOT EXISTS (SELECT FROM users WHERE id IN ($1, $2) AND is_bot)
+                    AND NOT EXISTS (SELECT FROM users WHERE id = $1 AND is_bot)
                     AND NOT EXISTS (
                         SELECT FROM members o JOIN roles r ON r.guild_id = o.guild_id AND r.id = ANY (o.roles || o.guild_id)
                         WHERE o.guild_id = m.guild_id AND o.user_id IN ($1, $2) AND r.permissions & $4 <> 0))
