@@ -1,11 +1,18 @@
 """Running a community: private categories, unsaved changes, roles and raids."""
 
+import json
+import os
 import re
+from contextlib import closing
+from http.client import HTTPConnection
+from pathlib import Path
 
 import pytest
 from playwright.sync_api import expect
 from support.people import Person
-from test_rooms import make_guild
+from support.pictures import png
+from support.talk import ask
+from test_rooms import go, join, make_guild
 
 VIEW, SEND = str(1 << 10), str(1 << 11)
 PHONE = {"viewport": {"width": 390, "height": 800}, "has_touch": True, "is_mobile": True}
@@ -20,6 +27,16 @@ def owner(server, people, **screen) -> tuple[Person, str, str]:
 
 def press(place, name: str) -> None:
     place.get_by_role("button", name=name, exact=True).click()
+
+
+def look(person: Person, screen: str) -> None:
+    page = person.page
+    person.check_access(screen)
+    assert page.evaluate("document.documentElement.scrollWidth") <= page.viewport_size["width"]
+    for scheme in ("dark", "light") if os.environ.get("FLUX_TEST_PICTURES") else ():
+        page.emulate_media(color_scheme=scheme)
+        expect(page.locator("html")).to_have_attribute("data-theme", scheme)
+        person.picture(f"{screen}-{page.viewport_size['width']}-{scheme}")
 
 
 def overwrites(person: Person, channel: str) -> dict[str, tuple[str, str]]:
@@ -52,6 +69,7 @@ def test_channels_are_synced_with_a_private_category(server, people):
     press(page, "Keep current permissions")
     expect(page.get_by_text("Not synced")).to_be_visible()
     press(page, "Sync now")
+    look(ada, "channel")
     # An override grants nothing by itself.
     page.get_by_label("Add an override").click()
     press(page, "Muted")
@@ -67,6 +85,7 @@ def test_every_way_of_leaving_unsaved_changes_asks(server, people, screen):
     page.get_by_role("link", name="general").click()
     private = page.get_by_role("switch", name="Private channel")
     private.check()
+    look(ada, "private-channel")
     question = page.get_by_role("dialog", name="Discard unsaved changes?")
     for leave in (lambda: page.keyboard.press("Escape"), page.get_by_role("link", name="All channels").click, page.go_back):
         leave()
@@ -77,3 +96,107 @@ def test_every_way_of_leaving_unsaved_changes_asks(server, people, screen):
     press(question, "Discard")
     page.get_by_role("link", name="general").click()
     expect(private).not_to_be_checked()
+
+
+@on_both_screens
+def test_a_raid_is_over_in_ten_clicks(server, people, screen):
+    # More than one request can ban.
+    count = 205
+    ada, guild, channel = owner(server, people, **screen)
+    code = ada.call("POST", f"/channels/{channel}/invites", {})["code"]
+    tokens = [json.loads(one)["access_token"] for one in Path(server.provision(count, 1, 1)).read_text().splitlines()]
+    with closing(HTTPConnection("127.0.0.1", server.nodes[0].client)) as line:
+        for token in tokens:
+            ask(line, token, f"/invites/{code}", {})
+            ask(line, token, f"/channels/{channel}/messages", {"content": "free coins"})
+    page = ada.go(f"/channels/{guild}")
+
+    press(page, "Community menu")
+    page.get_by_role("menuitem", name="Security actions").click()
+    page.get_by_role("switch", name="Lockdown").check()
+    press(page, "Save")
+    page.get_by_role("link", name="general").click()
+    expect(page.get_by_text("Lockdown is on").last).to_be_visible()
+    look(ada, "lockdown")
+    page.get_by_role("link", name="Review recent joins").click()
+    expect(page.get_by_text(f"{count + 1} members")).to_be_visible()
+    page.get_by_label("Select all").check()
+    look(ada, "members")
+    press(page, f"Ban {count} members")
+    page.get_by_label("Reason").fill("Raid")
+    look(ada, "bulk-ban")
+    press(page, "Ban")
+
+    expect(page.get_by_text("1 member", exact=True)).to_be_visible()
+    ada.until(lambda: ada.stored(channel), [])
+    bans = ada.call("GET", f"/guilds/{guild}/bans?limit=1000")
+    assert [ban["reason"] for ban in bans] == ["Raid"] * count
+    go(page, f"/channels/{guild}/settings/bans")
+    page.get_by_label("Search bans").fill(bans[-1]["user"]["username"])
+    expect(page.get_by_role("button", name="Unban")).to_have_count(1)
+    look(ada, "bans")
+
+
+@on_both_screens
+def test_a_role_is_found_changed_and_given_and_the_log_says_so(server, people, screen):
+    ada, guild, channel = owner(server, people, **screen)
+    lin = people("lin", server.nodes[-1])
+    lin.make_account()
+    join(lin, ada, channel)
+    role = ada.call("POST", f"/guilds/{guild}/roles", {"name": "Guides", "color": 0x1B8A4B})["id"]
+    page = ada.go(f"/channels/{guild}/settings")
+    expect(page.get_by_role("navigation").get_by_role("heading")).to_have_count(6)
+    look(ada, "settings")
+    page.get_by_label("Search settings").fill("attach")
+    page.get_by_role("navigation").get_by_role("link").click()
+    page.get_by_role("link", name="Guides").click()
+    look(ada, "role-display")
+    page.get_by_role("tab", name="Permissions").click()
+    page.get_by_label("Search permissions").fill("attach files")
+    page.get_by_role("switch", name="Attach files").uncheck()
+    look(ada, "role-permissions")
+    with page.expect_response(f"**/roles/{role}"):
+        press(page, "Save")
+    expect(page.get_by_role("switch", name="Attach files")).to_be_focused()
+    page.get_by_role("tab", name="Members").click()
+    page.get_by_label("Add members").click()
+    press(page, lin.name)
+    ada.until(lambda: lin.call("GET", f"/guilds/{guild}/members/@me")["roles"], [role])
+    look(ada, "role-members")
+
+    go(page, f"/channels/{guild}/settings/audit")
+    expect(page.get_by_role("listitem").filter(has_text="updated the role Guides").locator("dl")).to_have_text("RemovedAttach files")
+    look(ada, "audit")
+    page.get_by_label("Filter by user").click()
+    press(page, lin.name)
+    expect(page.get_by_text("No entries found")).to_be_visible()
+
+
+def test_emoji_invites_and_a_reported_member(server, people):
+    ada, guild, channel = owner(server, people)
+    page = ada.go(f"/channels/{guild}/settings/emoji")
+    files = {"Wide hut.png": png(256, 64), "notes.png": b"no picture", "wide-hut.png": png(8, 8)}
+    page.locator("[type=file]").set_input_files([{"name": name, "mimeType": "image/png", "buffer": data} for name, data in files.items()])
+    expect(page.get_by_role("alert")).to_contain_text("notes.png")
+    ada.until(lambda: [one["name"] for one in ada.call("GET", f"/guilds/{guild}/emojis")], ["wide_hut", "wide_hut_2"])
+
+    page.get_by_role("link", name="Invites").click()
+    expect(page.get_by_text("No invites yet")).to_be_visible()
+    lin = people("lin", server.nodes[-1])
+    lin.make_account()
+    join(lin, ada, channel)
+    expect(page.get_by_role("button", name="Revoke")).to_be_visible()
+
+    message = lin.call("POST", f"/channels/{channel}/messages", {"content": "free coins"})["id"]
+    ada.call("POST", f"/channels/{channel}/messages/{message}/reports", {"category": "spam"})
+    page.get_by_role("link", name="Reports").click()
+    press(page, "Timeout")
+    press(page.get_by_role("dialog"), "Timeout")
+    expect(page.get_by_role("dialog")).to_be_hidden()
+    look(ada, "report")
+    # Leaving is no way around a ban.
+    lin.call("DELETE", f"/users/@me/guilds/{guild}")
+    expect(page.get_by_role("button", name="Remove timeout")).to_be_hidden()
+    press(page, "Ban")
+    press(page.get_by_role("dialog"), "Ban")
+    ada.until(lambda: len(ada.call("GET", f"/guilds/{guild}/bans")), 1)

@@ -95,17 +95,14 @@ def test_settings_of_a_community_and_an_account(two):
     with page.expect_file_chooser() as chooser:
         keys.press(page.get_by_role("button", name="Upload emoji"))
     chooser.value.set_files({"name": "sun.png", "mimeType": "image/png", "buffer": png(64, 64)})
-    keys.press(page.locator("dialog .button.main"))
     expect(page.locator("img[src*='/emojis/']")).to_be_visible()
     press(page, "AutoMod", "Block words and links")
     write(page, "Words", "spam")
     write(page, "Name", "Manners\n")
     expect(page.get_by_role("button", name="Edit Manners")).to_be_visible()
-    press(page, "Raid protection")
-    with page.expect_response(lambda answer: answer.request.method != "GET"):
-        press(page, "Lockdown")
+    press(page, "Raid protection", "Security actions", "Lockdown", "Save")
+    expect(page.get_by_role("dialog")).to_be_hidden()
     press(page, "Audit log")
-    keys.press(page.locator("summary").first)
     shows(page, "Lockdown for members since")
 
     page.keyboard.press("Control+,")

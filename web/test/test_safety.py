@@ -27,6 +27,13 @@ def club(server, people) -> tuple[Person, Person, str, str]:
     return ada, lin, guild, channel
 
 
+def set_lockdown(page, is_on: bool) -> None:
+    page.get_by_role("button", name="Security actions").click()
+    page.get_by_role("switch", name="Lockdown").set_checked(is_on)
+    page.get_by_role("button", name="Save").click()
+    expect(page.get_by_text("Lockdown is on")).to_have_count(int(is_on))
+
+
 def test_a_name_and_a_picture_for_one_community(server, people):
     ada, lin, guild, channel = club(server, people)
     ada.go(f"/channels/{guild}/{channel}")
@@ -69,21 +76,18 @@ def test_a_moderator_filters_locks_down_and_reads_the_log(server, people):
     page.get_by_label("A member is new for").select_option(label="1 hour")
     page.get_by_role("button", name="Save").click()
     expect(page.get_by_role("button", name="Save")).to_be_hidden()
-    switch = page.get_by_role("switch", name="Lockdown")
-    switch.click()
-    expect(switch).to_be_checked()
+    set_lockdown(page, True)
     look(ada, "safety")
     say(lin, "Let me in", Mouse())
     expect(shown(lin, "during the lockdown")).to_be_visible()
-    switch.click()
-    expect(switch).not_to_be_checked()
+    set_lockdown(page, False)
     say(lin, "http://example.org", Mouse())
     expect(shown(lin, "cannot post links yet")).to_be_visible()
     look(lin, "refused")
 
     page.get_by_role("link", name="Audit log").click()
     expect(page.get_by_text("was blocked by AutoMod: Manners")).to_be_visible()
-    page.locator("summary").first.click()
+    expect(page.get_by_text(f"{ada.name} ended the lockdown")).to_be_visible()
     expect(page.get_by_text("Lockdown for members since").first).to_be_visible()
     look(ada, "audit")
     page.get_by_label("Action", exact=True).select_option(label="created an AutoMod rule")

@@ -1,11 +1,9 @@
-import type { Id } from "../core/model/types";
 import type { Route } from "../core/routes";
 import { Authorize } from "../features/bots/authorize";
 import { AuthorizedApps } from "../features/bots/authorized-apps";
 import { Bots } from "../features/bots/bots";
 import { GuildSettings } from "../features/guild-settings/guild-settings";
 import { ShortcutList } from "../features/jump/shortcut-list";
-import { ModerationMenu } from "../features/members/moderation";
 import { Settings } from "../features/settings/settings";
 
 interface SettingsScreenProps {
@@ -29,8 +27,7 @@ export function SettingsScreen({ route, home }: SettingsScreenProps) {
       );
     case "guild-settings": {
       const { guild, page, item } = route;
-      const tools = (user: Id) => <ModerationMenu guild={guild} user={user} />;
-      return <GuildSettings guild={guild} page={page} item={item} home={home} tools={tools} />;
+      return <GuildSettings guild={guild} page={page} item={item} home={home} />;
     }
     case "authorize":
       return (

@@ -1,11 +1,13 @@
-import { type ReactNode, useEffect, useRef } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
 import { uiStrings } from "strings/ui";
+import { matcher } from "../core/i18n/fold";
 import { Boundary } from "./boundary";
 import { IconButton } from "./button";
 import { Icon, type IconName } from "./icon";
 import { Link } from "./link";
 import { useMediaQuery, wideScreen } from "./media";
 import { navigate } from "./router";
+import { SearchField } from "./search-field";
 import { useStrings } from "./strings";
 import { useTitle } from "./title";
 import { tooltip } from "./tooltip";
@@ -15,6 +17,8 @@ export interface PageDefinition {
   readonly label: string;
   /** The title above the page, where it is not the label. */
   readonly heading?: string | undefined;
+  /** The names of its settings, by which the search finds it too. */
+  readonly keywords?: readonly string[];
   readonly icon: IconName;
   readonly view: () => ReactNode;
 }
@@ -24,6 +28,8 @@ interface SettingsLayoutProps {
   title: string;
   /** A picture before it. */
   head?: ReactNode;
+  /** The texts of a search above the list. */
+  search?: { label: string; none: string };
   groups: readonly { title?: string; pages: readonly PageDefinition[] }[];
   /** The page that the address names; on a phone none of them is the list alone. */
   open: string | undefined;
@@ -35,13 +41,20 @@ interface SettingsLayoutProps {
 }
 
 /** A list of pages beside the open one. A phone shows one or the other. */
-export function SettingsLayout({ title, head, groups, open, pathOf, home, footer }: SettingsLayoutProps) {
+export function SettingsLayout({ title, head, search, groups, open, pathOf, home, footer }: SettingsLayoutProps) {
   const t = useStrings(uiStrings);
   const all = groups.flatMap(({ pages }) => pages);
   const page = all.find(({ id }) => id === open) ?? all[0];
   /** On a phone the list is a page of its own. */
   const isList = !useMediaQuery(wideScreen) && !open;
   const List = isList ? "main" : "section";
+  const [query, setQuery] = useState("");
+  const matches = matcher(query);
+  const keywordOf = ({ label, keywords }: PageDefinition) =>
+    matches(label) ? undefined : keywords?.find((word) => matches(label, word));
+  const found = groups
+    .map(({ title, pages }) => ({ title, pages: pages.filter((one) => matches(title, one.label) || keywordOf(one)) }))
+    .filter(({ pages }) => pages.length > 0);
   const main = useRef<HTMLElement>(null);
   useTitle(page ? `${page.heading ?? page.label}, ${title}` : title);
 
@@ -72,8 +85,14 @@ export function SettingsLayout({ title, head, groups, open, pathOf, home, footer
           {head}
           {isList ? <h1>{title}</h1> : <b>{title}</b>}
         </div>
+        {search && (
+          <div className="pages-search">
+            <SearchField label={search.label} value={query} onChange={setQuery} />
+            {found.length === 0 && <p>{search.none}</p>}
+          </div>
+        )}
         <nav aria-label={title}>
-          {groups.map((group) => (
+          {found.map((group) => (
             <div key={group.title ?? ""}>
               {group.title && <h2>{group.title}</h2>}
               <ul>
@@ -85,7 +104,10 @@ export function SettingsLayout({ title, head, groups, open, pathOf, home, footer
                       aria-current={one === page && open ? "page" : undefined}
                     >
                       <Icon name={one.icon} />
-                      <span className="name">{one.label}</span>
+                      <span className="name">
+                        {one.label}
+                        {keywordOf(one) && <small>{keywordOf(one)}</small>}
+                      </span>
                     </Link>
                   </li>
                 ))}

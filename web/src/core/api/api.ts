@@ -37,7 +37,7 @@ export interface Api {
     query?: Record<string, string | number | boolean | undefined>,
     signal?: AbortSignal,
   ): Promise<T>;
-  post<T>(path: string, body?: unknown): Promise<T>;
+  post<T>(path: string, body?: unknown, reason?: string): Promise<T>;
   /** `reason` goes into a guild's audit log. */
   put<T>(path: string, body?: unknown, reason?: string): Promise<T>;
   patch<T>(path: string, body?: unknown, reason?: string): Promise<T>;

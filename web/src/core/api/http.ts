@@ -37,8 +37,8 @@ export class HttpApi implements Api {
     return fetchJson<T>(this.#fetch, path + queryString(query), { ...(signal && { signal }) });
   }
 
-  post<T>(path: string, body?: unknown): Promise<T> {
-    return this.#request(path, { method: "POST", ...jsonRequest(body) });
+  post<T>(path: string, body?: unknown, reason?: string): Promise<T> {
+    return this.#request(path, { method: "POST", ...jsonRequest(body, reason) });
   }
 
   put<T>(path: string, body?: unknown, reason?: string): Promise<T> {

@@ -187,6 +187,8 @@ export interface Guild {
   owner_id: Id;
   system_channel_id: Id | null;
   system_channel_flags?: number;
+  verification_level?: number;
+  preferred_locale?: string;
   features: string[];
   emojis: GuildEmoji[];
   retention?: Retention | undefined;

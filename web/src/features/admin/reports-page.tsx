@@ -9,6 +9,7 @@ import { Link } from "../../ui/link";
 import { useStrings } from "../../ui/strings";
 import { Tabs } from "../../ui/tabs";
 import { useValue } from "../../ui/value";
+import { SanctionButtons } from "../members/moderation";
 import { Facts, formatTimestamp, Paged, Prompt } from "./parts";
 import type { Category } from "./report-dialog";
 import { queuePath } from "./report-queues";
@@ -136,6 +137,7 @@ function Decisions({ report, guild }: EntryProps) {
           <p>{t.deleteMessageHint}</p>
         </ConfirmButton>
       )}
+      {guild && <SanctionButtons guild={guild} user={report.user_id} name={report.username} />}
       <Prompt
         label={t.resolve}
         field={t.note}

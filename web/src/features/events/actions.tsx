@@ -1,6 +1,7 @@
 import { eventStrings } from "strings/event";
 import { emit } from "../../core/event-bus";
 import { getStrings } from "../../core/i18n/strings";
+import { formatFullDate } from "../../core/i18n/times";
 import { channelPath, eventPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { copyToClipboard } from "../../ui/copy";
@@ -39,9 +40,9 @@ export function join(event: GuildEvent): void {
   emit("CHANNEL_PRESSED", channel);
 }
 
-function confirm(title: string, text: string, onConfirm: () => Promise<boolean>): void {
+export function confirm(title: string, text: string, onConfirm: () => Promise<unknown>, danger = true): void {
   openDialog((close) => (
-    <ConfirmDialog title={title} confirmLabel={title} danger onConfirm={onConfirm} onClose={close}>
+    <ConfirmDialog title={title} confirmLabel={title} danger={danger} onConfirm={onConfirm} onClose={close}>
       <p dir="auto">{text}</p>
     </ConfirmDialog>
   ));
@@ -77,7 +78,12 @@ export function menuOf(event: GuildEvent): MenuItems {
       icon: "clock",
       run: () => openDialog((close) => <OccurrenceForm event={event} onClose={close} />),
     },
-    repeats && { label: t.skip, icon: "close", run: () => change(event, skip) },
+    repeats && {
+      label: t.skip,
+      icon: "close",
+      run: () =>
+        confirm(t.skip, t.skipText(formatFullDate(Date.parse(event.scheduled_start_time))), () => change(event, skip)),
+    },
     "separator",
     isAhead && {
       label: t.cancel,

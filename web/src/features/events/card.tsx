@@ -10,9 +10,9 @@ import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { Markdown } from "../markdown/markdown";
 import type { Slots } from "../slots/slots";
-import { change, join, mayChange, menuOf, setStatus } from "./actions";
+import { change, confirm, join, mayChange, menuOf, setStatus } from "./actions";
 import { coverUrl, type EventIds, type GuildEvent, icons, Kind, Status, useEvent } from "./event";
-import { repeatOf } from "./form-values";
+import { describeRule } from "./form-values";
 import { linkedEvents } from "./links";
 import { openEvent } from "./open";
 
@@ -35,7 +35,14 @@ export function EventBody({ event, children }: { event: GuildEvent; children?: R
   const isActive = event.status === Status.active;
   const isInterested = Boolean(event.user_rsvp);
   const toggle = (path: string) => client.api[isInterested ? "delete" : "put"](`${path}/users/@me`);
-  const start = async () => (await setStatus(event, Status.active)) && join(event);
+  const start = () =>
+    confirm(
+      t.start,
+      t.startText(formatFullDate(Date.parse(event.scheduled_start_time))),
+      async () => (await setStatus(event, Status.active)) && join(event),
+      false,
+    );
+  const end = () => confirm(t.end, t.endText, () => setStatus(event, Status.completed));
   return (
     <>
       {event.image && <img className="event-cover" src={coverUrl(event)} alt="" />}
@@ -46,7 +53,7 @@ export function EventBody({ event, children }: { event: GuildEvent; children?: R
             <b className={isActive ? "event-live" : undefined}>{`${t.status[event.status]} · `}</b>
           )}
           <time dateTime={event.scheduled_start_time}>{timesOf(event)}</time>
-          {event.recurrence_rule && ` · ${t.repeats[repeatOf(event.recurrence_rule)]}`}
+          {event.recurrence_rule && ` · ${describeRule(event.recurrence_rule)}`}
         </span>
       </div>
       {children}
@@ -67,7 +74,7 @@ export function EventBody({ event, children }: { event: GuildEvent; children?: R
           </Button>
         )}
         {may && (
-          <Button kind="plain" onClick={isActive ? () => setStatus(event, Status.completed) : start}>
+          <Button kind="plain" onClick={isActive ? end : start}>
             {isActive ? t.end : t.start}
           </Button>
         )}

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { toField } from "../../ui/due-time";
-import { fromField, repeatOf, repeats, ruleOf } from "./form-values";
+import { describeRule, fromField, repeatOf, repeats, ruleOf } from "./form-values";
 
 test("each choice is found again in its rule", () => {
   for (const repeat of repeats) assert.equal(repeatOf(ruleOf(repeat, new Date(2027, 2, 14), "UTC")), repeat);
@@ -18,4 +18,10 @@ test("a monthly rule names the weekday and its number in the month", () => {
 test("a field's value survives the way to the server and back", () => {
   assert.equal(toField(Date.parse(fromField("2027-07-01T19:30") ?? "")), "2027-07-01T19:30");
   assert.equal(fromField(""), null);
+});
+
+test("a monthly rule says when it skips months", () => {
+  const on = (day: number) => describeRule(ruleOf("monthly", new Date(2027, 2, day), "UTC"));
+  assert.equal(on(14), "Every month on the second Sunday");
+  assert.equal(on(29), "Only in months with a fifth Monday");
 });

@@ -1,3 +1,6 @@
+import { eventStrings } from "strings/event";
+import { getStrings, language } from "../../core/i18n/strings";
+
 /** Discord's recurrence rule, as far as the client reads it. Weekday 0 is Monday. */
 export interface Rule {
   frequency: number;
@@ -43,6 +46,18 @@ export function repeatOf(rule: Rule | null): Repeat {
   if (rule.by_n_weekday?.length === 1) return "monthly";
   const dates = (rule.by_month?.length ?? 1) * (rule.by_month_day?.length ?? 1);
   return rule.frequency === 0 && dates === 1 ? "yearly" : "custom";
+}
+
+/** Says how a rule repeats. A monthly one names its day, because most months have no fifth. */
+export function describeRule(rule: Rule | null): string {
+  const t = getStrings(eventStrings);
+  const repeat = repeatOf(rule);
+  const [nth] = rule?.by_n_weekday ?? [];
+  const ordinal = nth && t.ordinals[nth.n];
+  if (repeat !== "monthly" || !ordinal) return t.repeats[repeat];
+  // 2024 began on a Monday.
+  const weekday = new Date(2024, 0, 1 + nth.day).toLocaleDateString(language.get(), { weekday: "long" });
+  return (nth.n === 5 ? t.someMonths : t.everyMonth)({ ordinal, weekday });
 }
 
 /** Null for a `datetime-local` field that is empty or incomplete. */

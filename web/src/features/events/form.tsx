@@ -15,7 +15,7 @@ import { useStrings } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { apiPath, channelsFor, coverUrl, type GuildEvent, Kind, kindsFor, refresh, Status } from "./event";
-import { fromField, type Repeat, repeatOf, repeats, ruleOf } from "./form-values";
+import { describeRule, fromField, type Repeat, repeatOf, repeats, ruleOf } from "./form-values";
 
 const hourMs = 3_600_000;
 const zone = () => new Intl.DateTimeFormat().resolvedOptions().timeZone;
@@ -198,7 +198,10 @@ export function EventForm({ guild, event, onClose }: { guild: Id; event: GuildEv
         value={repeat}
         disabled={Boolean(locked)}
         onChange={setRepeat}
-        options={choices.map((value) => ({ value, label: t.repeats[value] }))}
+        options={choices.map((value) => ({
+          value,
+          label: value === "monthly" ? describeRule(ruleOf(value, new Date(times.start), zone())) : t.repeats[value],
+        }))}
       />
       <TextField label={t.description} value={description} onChange={setDescription} maxLength={1000} dir="auto" />
       <PictureField label={t.cover} width={800} height={320} hasPicture={Boolean(cover)} onChange={setImage}>

@@ -6,10 +6,10 @@ import { client } from "../../core/start";
 import { IconButton } from "../../ui/button";
 import { ConfirmDialog } from "../../ui/dialog";
 import { openDialog } from "../../ui/dialog-host";
-import { PictureField } from "../../ui/picture-field";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { useEditable } from "../emoji/editable";
+import { EmojiUpload } from "./emoji-upload";
 import { RoleSwitches } from "./role-switches";
 import { useRoles } from "./roles-page";
 
@@ -21,12 +21,6 @@ export function EmojiPage({ guild }: { guild: Guild }) {
   const event = (emojis: readonly GuildEmoji[]) => ["GUILD_EMOJIS_UPDATE", { guild_id: guild.id, emojis }] as const;
   const change = (next: GuildEmoji[], ask: () => Promise<unknown>) => optimistic([event(next)], [event(now())], ask);
   const now = () => client.store.guilds.peek(guild.id)?.emojis ?? [];
-  const add = (image: string | null) =>
-    image &&
-    tryOrToast(t.notAdded, async () => {
-      const emoji = await client.api.post<GuildEmoji>(path, { name: freeName(now()), image });
-      client.applyOptimistic(...event([...now().filter(({ id }) => id !== emoji.id), emoji]));
-    });
   const remove = (emoji: GuildEmoji) =>
     tryOrToast(t.notDeleted, () =>
       change(
@@ -34,6 +28,18 @@ export function EmojiPage({ guild }: { guild: Guild }) {
         () => client.api.delete(`${path}/${emoji.id}`),
       ),
     );
+  const askToRemove = (emoji: GuildEmoji) =>
+    openDialog((close) => (
+      <ConfirmDialog
+        title={t.deleteTitle(`:${emoji.name}:`)}
+        confirmLabel={t.deleteEmoji}
+        danger
+        onConfirm={() => remove(emoji)}
+        onClose={close}
+      >
+        <p>{t.deleteEmojiText}</p>
+      </ConfirmDialog>
+    ));
   const edit = (emoji: GuildEmoji, changes: { name: string } | { roles: Id[] }) =>
     tryOrToast(t.notKept, () =>
       change(
@@ -44,16 +50,7 @@ export function EmojiPage({ guild }: { guild: Guild }) {
   return (
     <div className="sheet">
       <p>{t.emojiText}</p>
-      <PictureField
-        label={t.addEmoji}
-        hint={t.emojiNameHint}
-        width={128}
-        height={128}
-        hasPicture={false}
-        onChange={add}
-      >
-        {null}
-      </PictureField>
+      <EmojiUpload guild={guild.id} />
       {editable.length === 0 && <p>{t.noEmoji}</p>}
       <ul className="own-emoji">
         {editable.map((emoji) => (
@@ -74,7 +71,7 @@ export function EmojiPage({ guild }: { guild: Guild }) {
                 ))
               }
             />
-            <IconButton icon="delete" label={t.removeEmoji(emoji.name)} onClick={() => remove(emoji)} />
+            <IconButton icon="delete" label={t.removeEmoji(emoji.name)} onClick={() => askToRemove(emoji)} />
           </li>
         ))}
       </ul>
@@ -115,14 +112,10 @@ function NameField({ emoji, onRename }: { emoji: GuildEmoji; onRename(name: stri
       value={name}
       onChange={(event) => setName(event.target.value.replace(/\W/g, "").slice(0, 32))}
       onBlur={keep}
-      onKeyDown={(event) => event.key === "Enter" && event.currentTarget.blur()}
+      title={t.emojiNameHint}
+      // Escape closes the settings, which would lose the name.
+      onKeyDown={({ key }) => (key === "Enter" || key === "Escape") && keep()}
       spellCheck={false}
     />
   );
-}
-
-/** A name that no other emoji has, until the person gives it a better one. */
-function freeName(emoji: readonly GuildEmoji[]): string {
-  const taken = new Set(emoji.map(({ name }) => name));
-  for (let number = emoji.length + 1; ; number += 1) if (!taken.has(`emoji_${number}`)) return `emoji_${number}`;
 }

@@ -1,9 +1,11 @@
 import { guildSettingsStrings } from "strings/guildSettings";
 import { errorMessage } from "../../core/i18n/error-messages";
 import type { Id, User } from "../../core/model/types";
+import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Avatar } from "../../ui/avatar";
 import { ConfirmButton } from "../../ui/confirm-button";
+import { Link } from "../../ui/link";
 import { useQuery } from "../../ui/query";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
@@ -26,6 +28,12 @@ export function IntegrationsPage({ guild }: { guild: Id }) {
     });
   return (
     <div className="sheet">
+      <p>{t.integrationsText}</p>
+      <div className="start-line">
+        <Link className="button plain" to={routePath({ at: "settings", page: "bots" })}>
+          {t.addBot}
+        </Link>
+      </div>
       {error && !data && <p role="alert">{errorMessage(error)}</p>}
       {data?.length === 0 && <p>{t.noIntegrations}</p>}
       {data && data.length > 0 && (

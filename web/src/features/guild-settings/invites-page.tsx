@@ -15,7 +15,6 @@ import { tryOrToast } from "../../ui/toast";
 export function InvitesPage({ guild }: { guild: Guild }) {
   const t = useStrings(guildSettingsStrings);
   const key = `guild-invites/${guild.id}`;
-  // A link that was just made in the dialog shows when the page is looked at again.
   const { data, error } = useQuery(
     key,
     (signal) => client.api.get<Invite[]>(`/guilds/${guild.id}/invites`, {}, signal),

@@ -1,65 +1,70 @@
-import { type ReactNode, useEffect, useState } from "react";
+import { useDeferredValue, useRef, useState } from "react";
 import { guildSettingsStrings } from "strings/guildSettings";
 import { pruneStrings } from "strings/prune";
 import { serverNow } from "../../core/clock";
-import { formatLongDate } from "../../core/i18n/times";
-import { isTimedOut, Permission } from "../../core/model/permissions";
+import { formatDuration } from "../../core/i18n/times";
+import { Permission } from "../../core/model/permissions";
+import { rankOf } from "../../core/model/rank";
 import type { Guild, Id, Member } from "../../core/model/types";
-import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { openDialog } from "../../ui/dialog-host";
 import { Select } from "../../ui/field";
-import { Link } from "../../ui/link";
-import { SizedList } from "../../ui/sized-list";
+import { SearchField } from "../../ui/search-field";
 import { useStrings } from "../../ui/strings";
-import { roleColorProps } from "../../ui/tint";
 import { useValue } from "../../ui/value";
-import { MemberAvatar } from "../avatars/member-avatar";
+import { ModerationMenu } from "../members/moderation";
+import { BulkBan } from "./bulk-ban";
+import { findMembers, type MemberCriteria, memberSorts } from "./member-filter";
+import { MemberList } from "./member-list";
 import { PruneDialog } from "./prune-dialog";
-import { useRoles } from "./roles-page";
-
-interface MembersPageProps {
-  guild: Guild;
-  /** Renders the actions available for a member. */
-  tools(user: Id): ReactNode;
-}
+import { useRank, useRoles } from "./roles-page";
 
 const toPrune = Permission.manageGuild | Permission.kickMembers;
+const ages = [600, 3600, 21_600, 86_400, 604_800, 2_592_000];
 
-/** All members, to be searched by name and role. */
-export function MembersPage({ guild, tools }: MembersPageProps) {
+/** An age in seconds, and the time that it meant when it was chosen, so that nobody drops out of a selection as time passes. */
+const ageLimit = (seconds: number) => ({ seconds, after: seconds && serverNow() - seconds * 1000 });
+
+/** All members, to be sorted, filtered, selected and banned. `isRecent` begins with those of the last hour. */
+export function MembersPage({ guild, isRecent }: { guild: Guild; isRecent: boolean }) {
   const t = useStrings(guildSettingsStrings);
-  const [query, setQuery] = useState("");
-  const [role, setRole] = useState<Id>("");
-  const roles = useRoles(guild.id);
   const prune = useStrings(pruneStrings);
-  const mayPrune = useValue(() => (client.store.permissions({ guild: guild.id }) & toPrune) === toPrune, [guild.id]);
-  const isLarge = Boolean(guild.large);
-  useEffect(() => {
-    if (!isLarge) return;
-    // Who is not here yet comes by name; without one, all do.
-    const timer = setTimeout(() => client.loadMembers(guild.id, query ? { query } : "all").catch(() => {}), 300);
-    return () => clearTimeout(timer);
-  }, [guild.id, isLarge, query]);
-  const members = useValue(() => {
-    const wanted = query.trim().toLowerCase();
-    const nameOf = (member: Member) => member.nick || member.user.global_name || member.user.username;
-    return [...client.store.members(guild.id).values()]
-      .filter((member) => !role || member.roles.includes(role))
-      .filter((member) => `${nameOf(member)} ${member.user.username}`.toLowerCase().includes(wanted))
-      .sort((a, b) => (nameOf(a).toLowerCase() < nameOf(b).toLowerCase() ? -1 : 1));
-  }, [guild.id, query, role]);
+  const roles = useRoles(guild.id);
+  const held = useValue(() => client.store.permissions({ guild: guild.id }), [guild.id]);
+  const [typed, setTyped] = useState("");
+  const query = useDeferredValue(typed);
+  const [role, setRole] = useState<Id>("");
+  const [sort, setSort] = useState<MemberCriteria["sort"]>("newest");
+  const [joined, setJoined] = useState(ageLimit(isRecent ? 3600 : 0));
+  const [created, setCreated] = useState(ageLimit(0));
+  const members = useValue(
+    () =>
+      findMembers(client.store.members(guild.id).values(), {
+        query,
+        role,
+        sort,
+        joinedAfter: joined.after,
+        createdAfter: created.after,
+      }),
+    [guild.id, query, role, sort, joined, created],
+  );
+  const selection = useSelection(guild, members);
+  const mayBan = Boolean(held & Permission.banMembers);
+  const ageOptions = [
+    { value: "0", label: t.anyTime },
+    ...ages.map((age) => ({ value: String(age), label: formatDuration(age) })),
+  ];
+  const ban = () => openDialog((close) => <BulkBan guild={guild.id} members={selection.members} onClose={close} />);
   return (
     <div className="sheet all-members">
-      <div className="member-search">
-        <input
-          type="search"
-          className="search"
-          aria-label={t.find}
-          placeholder={t.find}
-          value={query}
-          onChange={(event) => setQuery(event.target.value)}
+      <SearchField label={t.find} value={typed} onChange={setTyped} />
+      <div className="list-filters">
+        <Select<MemberCriteria["sort"]>
+          label={t.sort}
+          value={sort}
+          onChange={setSort}
+          options={memberSorts.map((value) => ({ value, label: t.sorts[value] }))}
         />
         <Select
           label={t.withRole}
@@ -67,61 +72,97 @@ export function MembersPage({ guild, tools }: MembersPageProps) {
           onChange={setRole}
           options={[{ value: "", label: t.allMembers }, ...roles.map(({ id, name }) => ({ value: id, label: name }))]}
         />
+        <Select
+          label={t.joinedWithin}
+          value={String(joined.seconds)}
+          onChange={(age) => setJoined(ageLimit(Number(age)))}
+          options={ageOptions}
+        />
+        <Select
+          label={t.createdWithin}
+          value={String(created.seconds)}
+          onChange={(age) => setCreated(ageLimit(Number(age)))}
+          options={ageOptions}
+        />
       </div>
-      {mayPrune && (
-        <div className="start-line">
-          <Button
-            kind="plain"
-            icon="leave"
-            onClick={() => openDialog((close) => <PruneDialog guild={guild} onClose={close} />)}
-          >
-            {prune.title}
+      <div className="member-bar">
+        {mayBan && <Checkbox label={t.selectAll} checked={selection.isAll} onToggle={selection.toggleAll} />}
+        <output>{t.rolePeople(members.length)}</output>
+        {selection.members.length > 0 ? (
+          <Button kind="hard" onClick={ban}>
+            {t.banCount(selection.members.length)}
           </Button>
-        </div>
-      )}
-      {members.length === 0 && <p>{t.noMember}</p>}
-      <SizedList
-        label={t.members}
-        rows={members}
-        keyOf={keyOf}
-        heightOf={heightOf}
-        render={(member) => <Row guild={guild.id} member={member} tools={tools(member.user.id)} />}
+        ) : (
+          (held & toPrune) === toPrune && (
+            <Button
+              kind="plain"
+              icon="leave"
+              onClick={() => openDialog((close) => <PruneDialog guild={guild} onClose={close} />)}
+            >
+              {prune.title}
+            </Button>
+          )
+        )}
+      </div>
+      <MemberList
+        guild={guild.id}
+        members={members}
+        before={(member) =>
+          mayBan && (
+            <Checkbox
+              label={t.select(member.user.username)}
+              checked={selection.has(member)}
+              disabled={!selection.allows(member)}
+              onToggle={(isRange) => selection.toggle(member, isRange)}
+            />
+          )
+        }
+        after={({ user }) => <ModerationMenu guild={guild.id} user={user.id} />}
       />
     </div>
   );
 }
 
-const keyOf = (member: Member) => member.user.id;
-const heightOf = () => 56;
+/** A selection among the listed members below the person's rank. Whoever a filter hides does not count. */
+function useSelection(guild: Guild, listed: readonly Member[]) {
+  const rank = useRank(guild);
+  const [ids, setIds] = useState<ReadonlySet<Id>>(new Set());
+  const anchor = useRef<Id>("");
+  const roles = client.store.roles(guild.id);
+  const allows = (member: Member) => rankOf(member, guild, (id) => roles.get(id)) < rank;
+  const allowed = useValue(() => listed.filter(allows), [listed, guild, rank]);
+  const has = ({ user }: Member) => ids.has(user.id);
+  const members = allowed.filter(has);
+  const isAll = members.length > 0 && members.length === allowed.length;
+  const toggle = (member: Member, isRange: boolean) => {
+    const to = allowed.indexOf(member);
+    const from = isRange ? allowed.findIndex(({ user }) => user.id === anchor.current) : -1;
+    const range = from < 0 ? [member] : allowed.slice(Math.min(from, to), Math.max(from, to) + 1);
+    const next = new Set(ids);
+    for (const { user } of range) next[has(member) ? "delete" : "add"](user.id);
+    anchor.current = member.user.id;
+    setIds(next);
+  };
+  const toggleAll = () => setIds(new Set(isAll ? [] : allowed.map(({ user }) => user.id)));
+  return { members, isAll, has, allows, toggle, toggleAll };
+}
 
-function Row({ guild, member, tools }: { guild: Id; member: Member; tools: ReactNode }) {
-  const t = useStrings(guildSettingsStrings);
-  const { user } = member;
-  const name = useValue(() => client.store.nameOf(user.id, guild), [user.id, guild]);
-  const color = useValue(() => client.store.colorOf(user.id, guild), [user.id, guild]);
-  const roles = useValue(
-    () => member.roles.flatMap((id) => client.store.roles(guild).get(id)?.name ?? []).join(", "),
-    [member, guild],
-  );
-  const notes = [
-    `@${user.username}`,
-    isTimedOut(member, serverNow()) && t.timedOut,
-    member.pending && t.pending,
-    roles,
-    t.joined(formatLongDate(Date.parse(member.joined_at))),
-  ];
+interface CheckboxProps {
+  label: string;
+  checked: boolean;
+  disabled?: boolean;
+  onToggle(withShift: boolean): void;
+}
+
+function Checkbox({ label, onToggle, ...input }: CheckboxProps) {
   return (
-    <div className="member-row">
-      <Link className="person" to={routePath({ at: "person", user: user.id })}>
-        <MemberAvatar user={user} guild={guild} />
-        <span>
-          <b dir="auto">
-            <span {...roleColorProps(color)}>{name}</span>
-          </b>
-          <small>{notes.filter(Boolean).join(" · ")}</small>
-        </span>
-      </Link>
-      {tools}
-    </div>
+    <label className="member-check" title={label}>
+      <input
+        {...input}
+        type="checkbox"
+        aria-label={label}
+        onChange={({ nativeEvent }) => onToggle(nativeEvent instanceof MouseEvent && nativeEvent.shiftKey)}
+      />
+    </label>
   );
 }

@@ -1,22 +1,20 @@
 import { securityActionsStrings } from "strings/securityActions";
+import { subscribe } from "../../core/event-bus";
 import { getStrings } from "../../core/i18n/strings";
-import { Permission } from "../../core/model/permissions";
 import { client } from "../../core/start";
-import { Boundary, lazy } from "../../ui/boundary";
-import { openDialog } from "../../ui/dialog-host";
-import { contribute } from "../slots/slots";
+import { contribute, mount } from "../slots/slots";
+import { LockdownBanner } from "./safety/banner";
+import { mayLockDown, openSecurityActions } from "./safety/lockdown";
 
-const SecurityActions = lazy(async () => (await import("./safety/security-actions")).SecurityActions);
+mount("strip", LockdownBanner);
 
 contribute("guild-menu", ({ guild }) => [
-  Boolean(client.store.permissions({ guild }) & Permission.manageGuild) && {
+  mayLockDown(guild) && {
     label: getStrings(securityActionsStrings).title,
     icon: "lock",
-    run: () =>
-      openDialog((close) => (
-        <Boundary>
-          <SecurityActions guild={guild} onClose={close} />
-        </Boundary>
-      )),
+    run: () => openSecurityActions(guild),
   },
 ]);
+
+const refreshInvites = () => client.queries.invalidate("guild-invites/");
+subscribe({ INVITE_CREATE: refreshInvites, INVITE_DELETE: refreshInvites });

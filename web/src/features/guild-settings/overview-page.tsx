@@ -1,5 +1,8 @@
 import { useState } from "react";
 import { guildSettingsStrings } from "strings/guildSettings";
+import { matchLanguage } from "../../core/i18n/catalogue";
+import { languageName } from "../../core/i18n/language-name";
+import { type Language, languages } from "../../core/i18n/strings";
 import { ChannelType, type Guild } from "../../core/model/types";
 import { client } from "../../core/start";
 import { GuildIcon } from "../../ui/avatar";
@@ -9,6 +12,12 @@ import { PictureField } from "../../ui/picture-field";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { saveGuild } from "./saving";
+
+/** Discord's locales, which bots expect, where they differ from the client's languages. */
+const locales: Partial<Record<Language, string>> = { en: "en-US", es: "es-ES" };
+
+/** The server enforces level 1 like 0, and 4 like 3. */
+const enforcedLevels = ["0", "0", "2", "3", "3"];
 
 /** The community's name, pictures and greeting. */
 export function OverviewPage({ guild }: { guild: Guild }) {
@@ -24,6 +33,8 @@ export function OverviewPage({ guild }: { guild: Guild }) {
     icon: guild.icon,
     banner: guild.banner,
     system_channel_id: guild.system_channel_id ?? "",
+    preferred_locale: guild.preferred_locale ?? "en-US",
+    verification_level: guild.verification_level ?? 0,
     announcesJoins: guild.features.includes("JOIN_NOTIFICATIONS_ENABLED"),
   });
   const { value } = edit;
@@ -112,6 +123,20 @@ export function OverviewPage({ guild }: { guild: Guild }) {
           onChange={(announcesJoins) => edit.change({ announcesJoins })}
         />
       </div>
+      <Select<Language>
+        label={t.language}
+        hint={t.languageHint}
+        value={matchLanguage([value.preferred_locale], languages) ?? "en"}
+        onChange={(one) => edit.change({ preferred_locale: locales[one] ?? one })}
+        options={languages.map((one) => ({ value: one, label: languageName(one) }))}
+      />
+      <Select
+        label={t.verification}
+        hint={t.verificationHint}
+        value={enforcedLevels[value.verification_level] ?? "0"}
+        onChange={(level) => edit.change({ verification_level: Number(level) })}
+        options={Object.entries(t.levels).map(([level, label]) => ({ value: level, label }))}
+      />
       <UnsavedBar edit={edit} onSave={submit} />
     </div>
   );

@@ -1,7 +1,5 @@
 import { guildSettingsStrings } from "strings/guildSettings";
-import { permissionStrings } from "strings/permission";
 import { deleteRole } from "../../core/deletions";
-import { dangerousPermissions, permissionGroups } from "../../core/model/permission-groups";
 import { Permission } from "../../core/model/permissions";
 import type { Guild, Role } from "../../core/model/types";
 import { routePath } from "../../core/routes";
@@ -10,19 +8,30 @@ import { ColorField } from "../../ui/color-field";
 import { ConfirmButton } from "../../ui/confirm-button";
 import { Field, Switch } from "../../ui/field";
 import { UnsavedBar, useFormEdits } from "../../ui/form-edits";
-import { Link } from "../../ui/link";
 import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
+import { Tabs } from "../../ui/tabs";
 import { tryOrToast } from "../../ui/toast";
 import { discardChanges } from "../../ui/unsaved-changes";
 import { useValue } from "../../ui/value";
+import { RoleMembers } from "./role-members";
+import { RolePermissions } from "./role-permissions";
 import { useRank } from "./roles-page";
 import { save } from "./saving";
 
-/** A role's name, colour and permissions. */
-export function RoleForm({ guild, role }: { guild: Guild; role: Role }) {
+const tabs = ["display", "permissions", "members"] as const;
+export type RoleTab = (typeof tabs)[number];
+
+interface RoleFormProps {
+  guild: Guild;
+  role: Role;
+  tab: RoleTab;
+  onTab(tab: RoleTab): void;
+}
+
+/** A role's look, permissions and members. `@everyone` has only permissions. */
+export function RoleForm({ guild, role, tab: chosen, onTab }: RoleFormProps) {
   const t = useStrings(guildSettingsStrings);
-  const said = useStrings(permissionStrings);
   const rank = useRank(guild);
   const mine = useValue(() => client.store.permissions({ guild: guild.id }), [guild.id]);
   const { name, color, hoist, mentionable, permissions } = role;
@@ -30,6 +39,7 @@ export function RoleForm({ guild, role }: { guild: Guild; role: Role }) {
   const { value } = edit;
   const bits = BigInt(value.permissions);
   const isEveryone = role.id === guild.id;
+  const tab = isEveryone ? "permissions" : chosen;
   const list = routePath({ at: "guild-settings", guild: guild.id, page: "roles" });
   const isLocked = !(mine & Permission.manageRoles) || (!isEveryone && role.position >= rank);
 
@@ -47,93 +57,78 @@ export function RoleForm({ guild, role }: { guild: Guild; role: Role }) {
   };
   return (
     <div className="sheet">
-      <p>
-        <Link to={list}>{t.allRoles}</Link>
-      </p>
-      <h2 dir="auto">{isEveryone ? t.everyone : role.name}</h2>
       {isLocked && <p>{t.above}</p>}
       {role.managed && <p>{t.botRole}</p>}
-      {!isEveryone && (
-        <>
-          <div className="short">
-            <Field
-              label={t.name}
-              value={value.name}
-              disabled={isLocked}
-              onChange={(name) => edit.change({ name })}
-              maxLength={100}
-              autoComplete="off"
-              dir="auto"
-            />
-          </div>
-          <ColorField
-            label={t.color}
-            value={value.color}
-            disabled={isLocked}
-            onChange={(color) => edit.change({ color })}
-          />
-          <div className="options">
-            <Switch
-              label={t.hoist}
-              hint={t.hoistHint}
-              checked={value.hoist}
-              disabled={isLocked}
-              onChange={(hoist) => edit.change({ hoist })}
-            />
-            <Switch
-              label={t.mentionable}
-              hint={t.mentionableHint}
-              checked={value.mentionable}
-              disabled={isLocked}
-              onChange={(mentionable) => edit.change({ mentionable })}
-            />
-          </div>
-        </>
-      )}
-      {permissionGroups.map(({ id, names }) => (
-        <section key={id}>
-          <h2>{said.groups[id]}</h2>
-          <div className="options">
-            {names.map((one) => {
-              const { name: label, hint: meaning } = said.names[one];
-              const isOn = Boolean(bits & Permission[one]);
-              const granting = Permission[one] | (one === "createEmoji" ? Permission.manageEmoji : 0n);
-              const isLacking = !(mine & granting) && !isOn;
-              return (
-                <Switch
-                  key={one}
-                  label={label}
-                  hint={
-                    <>
-                      {meaning}
-                      {dangerousPermissions.has(one) && (
-                        <span className="danger"> {one === "administrator" ? said.dangerAll : said.danger}</span>
-                      )}
-                      {isLacking && !isLocked && ` ${t.lacking}`}
-                    </>
-                  }
-                  checked={isOn}
-                  disabled={isLocked || isLacking}
-                  onChange={() => edit.change({ permissions: String(bits ^ Permission[one]) })}
+      <Tabs<RoleTab>
+        label={role.name}
+        value={tab}
+        onChange={onTab}
+        tabs={(isEveryone ? [tab] : tabs).map((value) => ({ value, label: t[value] }))}
+      >
+        <div className="sheet">
+          {tab === "display" && (
+            <>
+              <div className="short">
+                <Field
+                  label={t.name}
+                  value={value.name}
+                  disabled={isLocked}
+                  onChange={(name) => edit.change({ name })}
+                  maxLength={100}
+                  autoComplete="off"
+                  dir="auto"
                 />
-              );
-            })}
-          </div>
-        </section>
-      ))}
-      {!isEveryone && !isLocked && !role.managed && (
-        <div className="start-line">
-          <ConfirmButton
-            icon="delete"
-            label={t.deleteRole}
-            title={t.deleteRoleTitle(role.name)}
-            danger
-            onConfirm={remove}
-          >
-            <p>{t.deleteRoleText}</p>
-          </ConfirmButton>
+              </div>
+              <ColorField
+                label={t.color}
+                value={value.color}
+                disabled={isLocked}
+                onChange={(color) => edit.change({ color })}
+              />
+              <div className="options">
+                <Switch
+                  label={t.hoist}
+                  hint={t.hoistHint}
+                  checked={value.hoist}
+                  disabled={isLocked}
+                  onChange={(hoist) => edit.change({ hoist })}
+                />
+                <Switch
+                  label={t.mentionable}
+                  hint={t.mentionableHint}
+                  checked={value.mentionable}
+                  disabled={isLocked}
+                  onChange={(mentionable) => edit.change({ mentionable })}
+                />
+              </div>
+            </>
+          )}
+          {tab === "permissions" && (
+            <RolePermissions
+              bits={bits}
+              held={mine}
+              isLocked={isLocked}
+              onChange={(next) => edit.change({ permissions: String(next) })}
+            />
+          )}
+          {tab === "members" && (
+            <RoleMembers guild={guild.id} role={role.id} isLocked={isLocked || Boolean(role.managed)} />
+          )}
+          {tab === "display" && !isLocked && !role.managed && (
+            <div className="start-line">
+              <ConfirmButton
+                icon="delete"
+                label={t.deleteRole}
+                title={t.deleteRoleTitle(role.name)}
+                danger
+                onConfirm={remove}
+              >
+                <p>{t.deleteRoleText}</p>
+              </ConfirmButton>
+            </div>
+          )}
         </div>
-      )}
+      </Tabs>
       <UnsavedBar edit={edit} onSave={submit} />
     </div>
   );

@@ -1,5 +1,7 @@
+import { useEffect, useRef, useState } from "react";
 import { guildSettingsStrings } from "strings/guildSettings";
 import { optimistic } from "../../core/actions";
+import { matcher } from "../../core/i18n/fold";
 import { getStrings } from "../../core/i18n/strings";
 import { Permission } from "../../core/model/permissions";
 import { rankOf } from "../../core/model/rank";
@@ -12,12 +14,13 @@ import { Link } from "../../ui/link";
 import { MenuButton } from "../../ui/menu";
 import { useQuery } from "../../ui/query";
 import { navigate } from "../../ui/router";
+import { SearchField } from "../../ui/search-field";
 import { type DropPosition, reorder, useSortable } from "../../ui/sortable";
 import { useStrings } from "../../ui/strings";
-import { roleColorProps } from "../../ui/tint";
+import { hexColor, roleColorProps } from "../../ui/tint";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { RoleForm } from "./role-form";
+import { RoleForm, type RoleTab } from "./role-form";
 
 /** The place of the person's own highest role: what stands below it they may change. */
 export function useRank(guild: Guild): number {
@@ -39,7 +42,43 @@ export function useRoles(guild: Id): readonly Role[] {
 
 export function RolesPage({ guild, item }: { guild: Guild; item: Id | undefined }) {
   const role = useValue(() => client.store.roles(guild.id).get(item ?? ""), [guild.id, item]);
-  return role ? <RoleForm key={role.id} guild={guild} role={role} /> : <RoleList guild={guild} />;
+  return role ? <RoleEditor guild={guild} role={role} /> : <RoleList guild={guild} />;
+}
+
+/** A role beside the list of all. The tab stays while one goes from role to role. */
+function RoleEditor({ guild, role }: { guild: Guild; role: Role }) {
+  const t = useStrings(guildSettingsStrings);
+  const [tab, setTab] = useState<RoleTab>("display");
+  const roles = [...useRoles(guild.id), { id: guild.id, name: t.everyone, color: 0 }];
+  const page = { at: "guild-settings", guild: guild.id, page: "roles" } as const;
+  const list = useRef<HTMLUListElement>(null);
+  useEffect(() => {
+    list.current?.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" });
+  }, []);
+  return (
+    <div className="role-editor">
+      <nav aria-label={t.roles}>
+        <Link to={routePath(page)}>{t.allRoles}</Link>
+        <ul ref={list}>
+          {roles.map(({ id, name, color }) => (
+            <li key={id}>
+              <Link
+                className="channel"
+                to={routePath({ ...page, item: id })}
+                aria-current={id === role.id ? "page" : undefined}
+              >
+                <i style={color ? { background: hexColor(color) } : undefined} />
+                <span className="name" dir="auto">
+                  {name}
+                </span>
+              </Link>
+            </li>
+          ))}
+        </ul>
+      </nav>
+      <RoleForm key={role.id} guild={guild} role={role} tab={tab} onTab={setTab} />
+    </div>
+  );
 }
 
 function RoleList({ guild }: { guild: Guild }) {
@@ -47,6 +86,8 @@ function RoleList({ guild }: { guild: Guild }) {
   const roles = useRoles(guild.id);
   const rank = useRank(guild);
   const mine = useValue(() => client.store.permissions({ guild: guild.id }), [guild.id]);
+  const [query, setQuery] = useState("");
+  const matches = matcher(query);
   const counts = useCounts(guild);
   const place = (id: Id) => routePath({ at: "guild-settings", guild: guild.id, page: "roles", item: id });
   const isBelow = (id: Id) => (roles.find((role) => role.id === id)?.position ?? Number.POSITIVE_INFINITY) < rank;
@@ -79,30 +120,33 @@ function RoleList({ guild }: { guild: Guild }) {
           </Button>
         )}
       </div>
+      <SearchField label={t.findRole} value={query} onChange={setQuery} />
       <ul className="options role-list">
-        {roles.map((role) => (
-          <li key={role.id} {...(isBelow(role.id) ? item(role.id) : {})}>
-            <Link className="option" to={place(role.id)} draggable={false}>
-              <Icon name={isBelow(role.id) ? "shield" : "lock"} />
-              <span>
-                <b dir="auto">
-                  <span {...roleColorProps(role.color)}>{role.name}</span>
-                </b>
-                {counts && <small>{t.rolePeople(counts[role.id] ?? 0)}</small>}
-              </span>
-              <Icon name="forward" />
-            </Link>
-            {isBelow(role.id) && (
-              <MenuButton
-                label={t.menuOf(role.name)}
-                items={() => [
-                  { label: t.higher, icon: "up", shortcut: "Alt+↑", run: () => step(role.id, -1) },
-                  { label: t.lower, icon: "down", shortcut: "Alt+↓", run: () => step(role.id, 1) },
-                ]}
-              />
-            )}
-          </li>
-        ))}
+        {roles
+          .filter(({ name }) => matches(name))
+          .map((role) => (
+            <li key={role.id} {...(isBelow(role.id) ? item(role.id) : {})}>
+              <Link className="option" to={place(role.id)} draggable={false}>
+                <Icon name={isBelow(role.id) ? "shield" : "lock"} />
+                <span>
+                  <b dir="auto">
+                    <span {...roleColorProps(role.color)}>{role.name}</span>
+                  </b>
+                  {counts && <small>{t.rolePeople(counts[role.id] ?? 0)}</small>}
+                </span>
+                <Icon name="forward" />
+              </Link>
+              {isBelow(role.id) && (
+                <MenuButton
+                  label={t.menuOf(role.name)}
+                  items={() => [
+                    { label: t.higher, icon: "up", shortcut: "Alt+↑", run: () => step(role.id, -1) },
+                    { label: t.lower, icon: "down", shortcut: "Alt+↓", run: () => step(role.id, 1) },
+                  ]}
+                />
+              )}
+            </li>
+          ))}
         <li>
           <Link className="option" to={place(guild.id)}>
             <Icon name="members" />

@@ -44,6 +44,8 @@ export function InviteLink({ guild, channel, validity = defaultValidity, onCreat
     const ask = async () => {
       try {
         const invite = await client.api.post<Invite>(`/channels/${place}/invites`, { max_age, max_uses });
+        // Only those who manage the channel get an event.
+        client.queries.invalidate(`guild-invites/${guild}`);
         if (!isCurrent) return;
         const address = location.origin + routePath({ at: "invite", code: invite.code });
         setLink(address);

@@ -1,9 +1,11 @@
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import { toolStrings } from "strings/tool";
 import { uiStrings } from "strings/ui";
 import { serverNow } from "../../core/clock";
+import { matcher } from "../../core/i18n/fold";
+import { getStrings } from "../../core/i18n/strings";
 import { formatDuration } from "../../core/i18n/times";
-import { isTimedOut } from "../../core/model/permissions";
+import { isTimedOut, Permission } from "../../core/model/permissions";
 import { rankOf } from "../../core/model/rank";
 import type { Id, Member } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -12,8 +14,9 @@ import { Dialog } from "../../ui/dialog";
 import { openDialog } from "../../ui/dialog-host";
 import { Field, Select, Switch } from "../../ui/field";
 import { MenuButton, type MenuItems } from "../../ui/menu";
+import { SearchField } from "../../ui/search-field";
 import { useStrings } from "../../ui/strings";
-import { tryOrToast } from "../../ui/toast";
+import { toast, tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { allowedActions, changeMember, changeRole } from "./actions";
 
@@ -52,7 +55,7 @@ export function useMemberItems(guild: Id, user: Id): MenuItems {
     can.includes("roles") && {
       label: t.roles,
       icon: "shield",
-      run: () => openDialog((close) => <Roles {...props} onClose={close} />),
+      run: () => openRoles(guild, user),
     },
     "separator",
     can.includes("timeOut") &&
@@ -60,8 +63,7 @@ export function useMemberItems(guild: Id, user: Id): MenuItems {
         ? {
             label: t.endTimeOut,
             icon: "clock",
-            run: () =>
-              tryOrToast(t.notTimedOut, () => changeMember(guild, member, { communication_disabled_until: null })),
+            run: () => endTimeOut(guild, member),
           }
         : {
             label: t.timeOut,
@@ -76,6 +78,54 @@ export function useMemberItems(guild: Id, user: Id): MenuItems {
     },
     ban,
   ];
+}
+
+/** Timeout and Ban as buttons, beside a report or an alert. Somebody who has left can still be banned. */
+export function SanctionButtons({ guild, user, name }: { guild: Id; user: Id; name: string }) {
+  const t = useStrings(toolStrings);
+  useEffect(() => client.needMembers(guild, [user]), [guild, user]);
+  const member = useValue(() => client.store.members(guild).get(user), [guild, user]);
+  const [mayTimeOut, mayBan] = useValue(() => {
+    const { timeOut, ban } = allowedActions(guild, user);
+    return [timeOut, member ? ban : Boolean(client.store.permissions({ guild }) & Permission.banMembers)];
+  }, [guild, user, member]);
+  const isMuted = member && isTimedOut(member, serverNow());
+  return (
+    <>
+      {member && mayTimeOut && (
+        <Button
+          kind="plain"
+          onClick={() =>
+            isMuted
+              ? endTimeOut(guild, member)
+              : openDialog((close) => <TimeOut guild={guild} member={member} name={name} onClose={close} />)
+          }
+        >
+          {isMuted ? t.endTimeOut : t.timeOut}
+        </Button>
+      )}
+      {mayBan && (
+        <Button
+          kind="plain"
+          onClick={() => openDialog((close) => <Ban guild={guild} user={user} name={name} onClose={close} />)}
+        >
+          {t.ban}
+        </Button>
+      )}
+    </>
+  );
+}
+
+function endTimeOut(guild: Id, member: Member): Promise<boolean> {
+  return tryOrToast(getStrings(toolStrings).notTimedOut, () =>
+    changeMember(guild, member, { communication_disabled_until: null }),
+  );
+}
+
+export function openRoles(guild: Id, user: Id): void {
+  const member = client.store.members(guild).peek(user);
+  const name = client.store.nameOf(user, guild);
+  if (member) openDialog((close) => <Roles guild={guild} member={member} name={name} onClose={close} />);
 }
 
 interface ActionProps {
@@ -125,18 +175,23 @@ function Roles({ guild, member: first, name, onClose }: ActionProps) {
       .filter((role) => role.id !== guild && !role.managed && role.position < rank)
       .sort((a, b) => b.position - a.position);
   }, [guild]);
+  const [query, setQuery] = useState("");
+  const matches = matcher(query);
   const give = (role: Id, has: boolean) => tryOrToast(t.notGiven, () => changeRole(guild, member, role, has));
   return (
     <Dialog title={`${t.roles}: ${name}`} onClose={onClose}>
+      {roles.length > 8 && <SearchField label={t.findRole} value={query} onChange={setQuery} />}
       <div className="options">
-        {roles.map((role) => (
-          <Switch
-            key={role.id}
-            label={role.name}
-            checked={member.roles.includes(role.id)}
-            onChange={(has) => give(role.id, has)}
-          />
-        ))}
+        {roles
+          .filter((role) => matches(role.name))
+          .map((role) => (
+            <Switch
+              key={role.id}
+              label={role.name}
+              checked={member.roles.includes(role.id)}
+              onChange={(has) => give(role.id, has)}
+            />
+          ))}
       </div>
     </Dialog>
   );
@@ -154,7 +209,7 @@ interface SanctionProps {
 }
 
 /** Confirms a timeout, kick or ban, and asks for the reason that the audit log keeps. */
-function Sanction({ title, text, action, onConfirm, onClose, children }: SanctionProps) {
+export function Sanction({ title, text, action, onConfirm, onClose, children }: SanctionProps) {
   const t = useStrings(toolStrings);
   const { cancel } = useStrings(uiStrings);
   const [reason, setReason] = useState("");
@@ -227,6 +282,7 @@ function Ban({ guild, user, name, onClose }: Omit<ActionProps, "member"> & { use
     tryOrToast(t.notBanned, async () => {
       await client.api.put(`/guilds/${guild}/bans/${user}`, { delete_message_seconds: Number(seconds) }, reason);
       client.queries.invalidate(`bans/${guild}`);
+      toast(t.banned(name));
     });
   return (
     <Sanction title={t.banTitle(name)} text={t.banText} action={t.ban} onConfirm={ban} onClose={onClose}>

@@ -1,10 +1,13 @@
 import type { CSSProperties } from "react";
 import { profileStrings } from "strings/profile";
+import { toolStrings } from "strings/tool";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { useStrings } from "../../ui/strings";
 import { hexColor } from "../../ui/tint";
 import { useValue } from "../../ui/value";
+import { allowedActions } from "../members/actions";
+import { openRoles } from "../members/moderation";
 
 /** The roles that somebody has in a community, the highest first. */
 export function MemberRoles({ user, guild }: { user: Id; guild: Id }) {
@@ -14,7 +17,12 @@ export function MemberRoles({ user, guild }: { user: Id; guild: Id }) {
     const own = client.store.members(guild).get(user)?.roles ?? [];
     return own.flatMap((id) => table.get(id) ?? []).sort((a, b) => b.position - a.position);
   }, [user, guild]);
-  if (roles.length === 0) return null;
+  const { addRole } = useStrings(toolStrings);
+  const mayAdd = useValue(
+    () => allowedActions(guild, user).roles && [...client.store.roles(guild).values()].length > 1,
+    [guild, user],
+  );
+  if (roles.length === 0 && !mayAdd) return null;
   return (
     <ul className="roles" aria-label={t.roles}>
       {roles.map((role) => (
@@ -22,6 +30,13 @@ export function MemberRoles({ user, guild }: { user: Id; guild: Id }) {
           {role.name}
         </li>
       ))}
+      {mayAdd && (
+        <li className="roles-add">
+          <button type="button" onClick={() => openRoles(guild, user)}>
+            {addRole}
+          </button>
+        </li>
+      )}
     </ul>
   );
 }

@@ -1,6 +1,7 @@
 import { settingsStrings } from "strings/settings";
 import { textSizeStrings } from "strings/textSize";
 import { saveGuildSettings, saveSettings } from "../../core/actions";
+import { languageName } from "../../core/i18n/language-name";
 import { type Language, languages } from "../../core/i18n/strings";
 import type { Guild, Settings } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -190,12 +191,6 @@ export function PrivacyPage() {
 /** A language leaves this list when a person who speaks it has reviewed its catalogue. */
 const machineTranslated: readonly Language[] = ["de", "es", "fr", "ja", "pt-BR"];
 
-/** A language's name in that language. */
-function nameOf(language: Language): string {
-  const name = new Intl.DisplayNames(language, { type: "language" }).of(language) ?? language;
-  return name.charAt(0).toLocaleUpperCase(language) + name.slice(1);
-}
-
 export function LanguagePage() {
   const t = useStrings(settingsStrings);
   const [settings, save] = useSettings();
@@ -212,7 +207,7 @@ export function LanguagePage() {
             { value: "", label: t.asBrowser },
             ...languages.map((value) => ({
               value,
-              label: machineTranslated.includes(value) ? t.machineTranslated(nameOf(value)) : nameOf(value),
+              label: machineTranslated.includes(value) ? t.machineTranslated(languageName(value)) : languageName(value),
             })),
           ]}
         />

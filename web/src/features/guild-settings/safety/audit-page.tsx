@@ -1,14 +1,11 @@
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { actionStrings } from "strings/action";
-import { fieldStrings } from "strings/field";
-import { permissionStrings } from "strings/permission";
+import { auditStrings } from "strings/audit";
 import { safetyStrings } from "strings/safety";
 import { errorMessage } from "../../../core/i18n/error-messages";
-import { describeRetention } from "../../../core/i18n/retention";
 import { formatDateTime } from "../../../core/i18n/times";
 import { timeOf } from "../../../core/model/ids";
-import { Permission } from "../../../core/model/permissions";
-import type { Id, Retention, User } from "../../../core/model/types";
+import type { Id, User } from "../../../core/model/types";
 import { client } from "../../../core/start";
 import { Avatar } from "../../../ui/avatar";
 import { Button } from "../../../ui/button";
@@ -16,16 +13,9 @@ import { Select } from "../../../ui/field";
 import { Icon } from "../../../ui/icon";
 import { useQuery } from "../../../ui/query";
 import { useStrings } from "../../../ui/strings";
-
-interface Entry {
-  id: Id;
-  action_type: number;
-  user_id: Id | null;
-  target_id: Id | null;
-  reason?: string;
-  options?: Record<string, string>;
-  changes?: { key: string; old_value?: unknown; new_value?: unknown }[];
-}
+import { useValue } from "../../../ui/value";
+import { SubjectPicker } from "../subject-picker";
+import { type AuditEntry, detailsOf, sentenceOf } from "./audit-text";
 
 const limit = 50;
 
@@ -34,30 +24,51 @@ export function AuditPage({ guild }: { guild: Id }) {
   const t = useStrings(safetyStrings);
   const actions = useStrings(actionStrings);
   const [action, setAction] = useState("");
+  const words = useStrings(auditStrings);
+  const [user, setUser] = useState<Id>();
   return (
     <div className="sheet">
-      <Select
-        label={t.action}
-        hint={t.logText}
-        value={action}
-        onChange={setAction}
-        options={[{ value: "", label: t.all }, ...Object.entries(actions).map(([value, label]) => ({ value, label }))]}
-      />
-      <Entries key={action} guild={guild} action={action} />
+      <div className="list-filters audit-filters">
+        <Select
+          label={t.action}
+          hint={t.logText}
+          value={action}
+          onChange={setAction}
+          options={[
+            { value: "", label: t.all },
+            ...Object.entries(actions).map(([value, label]) => ({ value, label })),
+          ]}
+        />
+        <SubjectPicker
+          key={user}
+          guild={guild}
+          label={words.byUser}
+          isOffered={({ type }) => type === 1}
+          onPick={({ id }) => setUser(id)}
+        />
+      </div>
+      {user && (
+        <div className="start-line">
+          <Button kind="plain" icon="close" autoFocus onClick={() => setUser(undefined)}>
+            {words.only(client.store.nameOf(user, guild))}
+          </Button>
+        </div>
+      )}
+      <Entries key={`${action} ${user}`} guild={guild} action={action} user={user} />
     </div>
   );
 }
 
 /** One page of entries, and the older ones on demand. */
-function Entries({ guild, action, before }: { guild: Id; action: string; before?: Id }) {
+function Entries({ guild, action, user, before }: { guild: Id; user: Id | undefined; action: string; before?: Id }) {
   const t = useStrings(safetyStrings);
   const [showsOlder, setShowsOlder] = useState(false);
   const { data, error } = useQuery(
-    `audit/${guild}/${action}/${before}`,
+    `audit/${guild}/${action}/${user}/${before}`,
     (signal) =>
-      client.api.get<{ audit_log_entries: Entry[]; users: User[] }>(
+      client.api.get<{ audit_log_entries: AuditEntry[]; users: User[] }>(
         `/guilds/${guild}/audit-logs`,
-        { limit, before, action_type: action },
+        { limit, before, action_type: action, user_id: user },
         signal,
       ),
     0,
@@ -72,7 +83,7 @@ function Entries({ guild, action, before }: { guild: Id; action: string; before?
           <Row key={entry.id} guild={guild} entry={entry} users={data.users} />
         ))}
       </ul>
-      {last && showsOlder && <Entries guild={guild} action={action} before={last.id} />}
+      {last && showsOlder && <Entries guild={guild} action={action} user={user} before={last.id} />}
       {last && !showsOlder && (
         <div className="start-line">
           <Button kind="plain" onClick={() => setShowsOlder(true)}>
@@ -84,54 +95,26 @@ function Entries({ guild, action, before }: { guild: Id; action: string; before?
   );
 }
 
-function Row({ guild, entry, users }: { guild: Id; entry: Entry; users: User[] }) {
+function Row({ guild, entry, users }: { guild: Id; entry: AuditEntry; users: User[] }) {
   const t = useStrings(safetyStrings);
-  const actions: Record<number, string> = useStrings(actionStrings);
-  const fields: Record<string, string> = useStrings(fieldStrings);
-  const { names } = useStrings(permissionStrings);
   const actor = users.find(({ id }) => id === entry.user_id);
   // Usernames, because anybody can take another's display name.
   const nameOf = (id: Id) =>
     users.find((user) => user.id === id)?.username ??
+    client.store.users.get(id)?.username ??
     client.store.channels.get(id)?.name ??
     client.store.roles(guild).get(id)?.name;
-  const say = (key: string, value: unknown): string => {
-    if (value === undefined) return t.none;
-    if (key === "retention") return describeRetention(value as Retention);
-    if (typeof value === "boolean") return value ? t.on : t.off;
-    if (Array.isArray(value))
-      return (
-        value
-          .map((one) => say(key, one?.name ?? one?.title ?? one?.values ?? one?.label ?? one?.description ?? one))
-          .join(", ") || t.none
-      );
-    if (typeof value !== "string") return JSON.stringify(value);
-    if (/_(until|from|time)$/.test(key)) return formatDateTime(Date.parse(value));
-    if (!["permissions", "allow", "deny"].includes(key)) return nameOf(value) ?? value;
-    const held = Object.entries(names).filter(([name]) => BigInt(value) & Permission[name as keyof typeof names]);
-    return held.map(([, { name }]) => name).join(", ") || t.none;
-  };
-  const { changes = [], options = {} } = entry;
-  const named = changes.find(({ key }) => key === "name" || key === "code" || key === "title");
-  const target =
-    options.auto_moderation_rule_name ??
-    named?.new_value ??
-    named?.old_value ??
-    (entry.action_type !== 1 && nameOf(entry.target_id ?? ""));
-  const facts = [
-    ...["channel_id", "role_name", "count", "members_removed", "delete_member_days"]
-      .filter((key) => key in options)
-      .map((key) => [key, say(key, options[key])] as const),
-    ...changes.map(
-      ({ key, old_value: old, new_value: value }) =>
-        [key, (old === undefined ? "" : `${say(key, old)} → `) + say(key, value)] as const,
-    ),
-  ];
+  useEffect(() => {
+    // The response lacks the member whom an override is for.
+    if (entry.options?.type === "1" && entry.options.id) client.needMembers(guild, [entry.options.id]);
+  }, [guild, entry]);
+  const sentence = useValue(() => sentenceOf(entry, nameOf), [entry, users]);
+  const facts = useValue(() => detailsOf(entry, nameOf), [entry, users]);
   const head = (
     <>
       {actor && <Avatar user={actor} />}
       <span dir="auto">
-        <b>{`${actor?.username ?? t.somebody} ${actions[entry.action_type] ?? entry.action_type}${target ? `: ${target}` : ""}`}</b>
+        <b>{sentence}</b>
         <small>
           {formatDateTime(timeOf(entry.id))}
           {entry.reason && ` · ${t.reason}: ${entry.reason}`}
@@ -142,7 +125,7 @@ function Row({ guild, entry, users }: { guild: Id; entry: Entry; users: User[] }
   if (facts.length === 0) return <li className="option">{head}</li>;
   return (
     <li>
-      <details>
+      <details open={facts.length <= 2}>
         <summary className="option">
           {head}
           <Icon name="down" />
@@ -150,7 +133,7 @@ function Row({ guild, entry, users }: { guild: Id; entry: Entry; users: User[] }
         <dl>
           {facts.map(([key, text]) => (
             <div key={key}>
-              <dt>{fields[key] ?? key.replaceAll("_", " ")}</dt>
+              <dt>{key}</dt>
               <dd dir="auto">{text}</dd>
             </div>
           ))}

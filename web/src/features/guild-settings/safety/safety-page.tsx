@@ -2,60 +2,45 @@ import { fieldStrings } from "strings/field";
 import { safetyStrings } from "strings/safety";
 import { securityActionsStrings } from "strings/securityActions";
 import { errorMessage } from "../../../core/i18n/error-messages";
-import { formatDateTime } from "../../../core/i18n/times";
 import type { Id } from "../../../core/model/types";
+import { routePath } from "../../../core/routes";
 import { client } from "../../../core/start";
 import { Button } from "../../../ui/button";
-import { openDialog } from "../../../ui/dialog-host";
 import { Field, Switch } from "../../../ui/field";
 import { UnsavedBar, useFormEdits } from "../../../ui/form-edits";
-import { useQuery } from "../../../ui/query";
+import { Link } from "../../../ui/link";
 import { useStrings } from "../../../ui/strings";
 import { tryOrToast } from "../../../ui/toast";
 import { DurationSelect } from "./duration-select";
-import { SecurityActions } from "./security-actions";
+import { openSecurityActions, type Safety, safetyPath, useRestrictions, useSafety } from "./lockdown";
 
-interface Safety {
-  new_member_minutes: number;
-  new_member_links: boolean;
-  new_member_files: boolean;
-  new_member_mentions: number;
-  new_member_pause: number;
-  lockdown_from: string | null;
-}
-
-/** The switch against a raid and, for those who manage the community, the limits for new members. */
+/** The state of the lockdown and, for those who manage the community, the limits for new members. */
 export function SafetyPage({ guild, manages }: { guild: Id; manages: boolean }) {
   const t = useStrings(safetyStrings);
   const actions = useStrings(securityActionsStrings);
-  const [path, lockdown] = [`/guilds/${guild}/safety`, `/guilds/${guild}/lockdown`];
-  const { data, error } = useQuery(path, (signal) => client.api.get<Safety>(path, {}, signal), 0);
+  const path = safetyPath(guild);
+  const { data, error } = useSafety(guild);
+  const restrictions = useRestrictions(guild);
   const change = (request: () => Promise<unknown>) =>
     tryOrToast(t.notSaved, async () => client.queries.set(path, await request()));
   return (
     <div className="sheet">
       {error && !data && <p role="alert">{`${t.loadFailed}: ${errorMessage(error)}`}</p>}
-      {data && (
-        <div className="options">
-          <Switch
-            label={t.lockdown}
-            hint={data.lockdown_from ? t.lockedFrom(formatDateTime(Date.parse(data.lockdown_from))) : t.lockdownHint}
-            checked={Boolean(data.lockdown_from)}
-            onChange={(isOn) => change(() => (isOn ? client.api.put(lockdown, {}) : client.api.delete(lockdown)))}
-          />
-        </div>
-      )}
-      {manages && (
+      <section>
+        <p>{actions.text}</p>
+        {restrictions.length > 0 && <b>{restrictions.join(" ")}</b>}
         <div className="start-line">
-          <Button
-            kind="plain"
-            icon="lock"
-            onClick={() => openDialog((close) => <SecurityActions guild={guild} onClose={close} />)}
-          >
+          <Button icon="lock" onClick={() => openSecurityActions(guild)}>
             {actions.title}
           </Button>
+          <Link
+            className="button plain"
+            to={routePath({ at: "guild-settings", guild, page: "members", item: "recent" })}
+          >
+            {actions.review}
+          </Link>
         </div>
-      )}
+      </section>
       {data && manages && (
         <Limits name={path} saved={data} onSave={(changes) => change(() => client.api.patch(path, changes))} />
       )}

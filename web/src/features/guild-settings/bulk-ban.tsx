@@ -1,0 +1,91 @@
+import { useEffect, useState } from "react";
+import { guildSettingsStrings } from "strings/guildSettings";
+import { toolStrings } from "strings/tool";
+import { ApiError } from "../../core/api/api";
+import { retryRateLimited } from "../../core/api/rate-limit";
+import { errorMessage } from "../../core/i18n/error-messages";
+import { Permission } from "../../core/model/permissions";
+import type { Id, Member } from "../../core/model/types";
+import { client } from "../../core/start";
+import { ErrorText } from "../../ui/attempt";
+import { Select } from "../../ui/field";
+import { useStrings } from "../../ui/strings";
+import { toast } from "../../ui/toast";
+import { Sanction } from "../members/moderation";
+
+const batchSize = 200;
+const allFailed = 500_000;
+const maxNamed = 5;
+
+/** Bans up to `batchSize` people, and returns those whom the server refused. */
+async function banBatch(guild: Id, user_ids: Id[], body: object, reason: string): Promise<Id[]> {
+  try {
+    const path = `/guilds/${guild}/bulk-ban`;
+    return (await client.api.post<{ failed_users: Id[] }>(path, { ...body, user_ids }, reason)).failed_users;
+  } catch (error) {
+    if (error instanceof ApiError && error.code === allFailed) return user_ids;
+    throw error;
+  }
+}
+
+/** For moderators without Manage community, which the bulk route needs. */
+async function banOne(guild: Id, users: Id[], body: object, reason: string): Promise<Id[]> {
+  try {
+    await client.api.put(`/guilds/${guild}/bans/${users[0]}`, body, reason);
+    return [];
+  } catch (error) {
+    if (error instanceof ApiError && [403, 404].includes(error.status)) return users;
+    throw error;
+  }
+}
+
+/** Bans many members. After a failure it lists those who are left, and can go on with them. Closing it stops it. */
+export function BulkBan({ guild, members, onClose }: { guild: Id; members: readonly Member[]; onClose(): void }) {
+  const t = useStrings(guildSettingsStrings);
+  const tools = useStrings(toolStrings);
+  const [seconds, setSeconds] = useState("86400");
+  const [left, setLeft] = useState(members);
+  const [error, setError] = useState<string>();
+  const [stop] = useState(() => new AbortController());
+  useEffect(() => () => stop.abort(), [stop]);
+
+  const ban = async (reason: string) => {
+    const mayBatch = client.store.permissions({ guild }) & Permission.manageGuild;
+    const [send, size] = mayBatch ? [banBatch, batchSize] : [banOne, 1];
+    const body = { delete_message_seconds: Number(seconds) };
+    const refused: Member[] = [];
+    setError(undefined);
+    try {
+      for (let start = 0; start < left.length; start += size) {
+        const batch = left.slice(start, start + size);
+        const ids = batch.map(({ user }) => user.id);
+        const failed = await retryRateLimited(() => send(guild, ids, body, reason), stop.signal);
+        refused.push(...batch.filter(({ user }) => failed.includes(user.id)));
+        setLeft([...refused, ...left.slice(start + size)]);
+      }
+    } catch (problem) {
+      setError(`${t.notAllBanned}: ${errorMessage(problem)}`);
+      return false;
+    } finally {
+      client.queries.invalidate(`bans/${guild}`);
+    }
+    if (refused.length > 0) setError(t.banRefused);
+    else toast(t.banned(members.length));
+    return refused.length === 0;
+  };
+  const names = left.slice(0, maxNamed).map(({ user }) => user.username);
+  const withRoles = left.filter(({ roles }) => roles.length > 0).length;
+  return (
+    <Sanction title={t.banCount(left.length)} text={tools.banText} action={tools.ban} onConfirm={ban} onClose={onClose}>
+      <p className="dialog-quote">{names.join(", ") + (left.length > maxNamed ? ", …" : "")}</p>
+      {withRoles > 0 && <b>{t.withRoles(withRoles)}</b>}
+      <ErrorText text={error} />
+      <Select
+        label={tools.clean}
+        value={seconds}
+        onChange={setSeconds}
+        options={Object.entries(tools.cleaning).map(([value, label]) => ({ value, label }))}
+      />
+    </Sanction>
+  );
+}
