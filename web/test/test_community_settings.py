@@ -100,8 +100,8 @@ def test_every_way_of_leaving_unsaved_changes_asks(server, people, screen):
 
 @on_both_screens
 def test_a_raid_is_over_in_ten_clicks(server, people, screen):
-    # More than one request can ban.
-    count = 205
+    # More than one request can ban, and enough to make the guild a large one.
+    count = 260
     ada, guild, channel = owner(server, people, **screen)
     code = ada.call("POST", f"/channels/{channel}/invites", {})["code"]
     tokens = [json.loads(one)["access_token"] for one in Path(server.provision(count, 1, 1)).read_text().splitlines()]
@@ -150,6 +150,9 @@ def test_a_role_is_found_changed_and_given_and_the_log_says_so(server, people, s
     page.get_by_label("Search settings").fill("attach")
     page.get_by_role("navigation").get_by_role("link").click()
     page.get_by_role("link", name="Guides").click()
+    page.locator("[type=file]").set_input_files({"name": "star.png", "mimeType": "image/png", "buffer": png(64, 64)})
+    page.locator("dialog .button.main").click()
+    expect(page.get_by_text("1 unsaved change")).to_be_visible()
     look(ada, "role-display")
     page.get_by_role("tab", name="Permissions").click()
     page.get_by_label("Search permissions").fill("attach files")
@@ -165,7 +168,7 @@ def test_a_role_is_found_changed_and_given_and_the_log_says_so(server, people, s
     look(ada, "role-members")
 
     go(page, f"/channels/{guild}/settings/audit")
-    expect(page.get_by_role("listitem").filter(has_text="updated the role Guides").locator("dl")).to_have_text("RemovedAttach files")
+    expect(page.get_by_role("listitem").filter(has_text="updated the role Guides").locator("dl")).to_have_text("RemovedAttach filesIconchanged")
     look(ada, "audit")
     page.get_by_label("Filter by user").click()
     press(page, lin.name)

@@ -1,6 +1,8 @@
 import type { ReactNode } from "react";
 import { eventStrings } from "strings/event";
 import { ApiError } from "../../core/api/api";
+import { serverNow } from "../../core/clock";
+import { language } from "../../core/i18n/strings";
 import { daysBetween, formatFullDate, formatTime } from "../../core/i18n/times";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
@@ -19,12 +21,19 @@ import { openEvent } from "./open";
 /** Whether the event was deleted, or the person may not see it. The query then still holds its last answer. */
 export const isGone = (error: unknown) => error instanceof ApiError && [403, 404].includes(error.status);
 
+/** As in "Wed, Dec 30, 6:00 PM", with the year if it is another. */
+function briefDate(time: number): string {
+  const date = new Date(time);
+  const year = date.getFullYear() === new Date(serverNow()).getFullYear() ? undefined : "numeric";
+  return `${date.toLocaleDateString(language.get(), { weekday: "short", day: "numeric", month: "short", year })}, ${formatTime(time)}`;
+}
+
 /** In the reader's time zone. */
 function timesOf({ scheduled_start_time, scheduled_end_time }: GuildEvent): string {
   const start = Date.parse(scheduled_start_time);
-  if (!scheduled_end_time) return formatFullDate(start);
+  if (!scheduled_end_time) return briefDate(start);
   const end = Date.parse(scheduled_end_time);
-  return `${formatFullDate(start)} – ${daysBetween(start, end) === 0 ? formatTime(end) : formatFullDate(end)}`;
+  return `${briefDate(start)} – ${daysBetween(start, end) === 0 ? formatTime(end) : briefDate(end)}`;
 }
 
 /** When and where it is, and what one can do. The children stand in between. */

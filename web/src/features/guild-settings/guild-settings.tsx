@@ -21,10 +21,10 @@ interface GuildSettingsProps {
 /** The groups and the order of their pages, those of other features included. A page that is not listed ends the first group. */
 const order = {
   community: ["overview", "channels", "retention", "template", "import", "end"],
-  expressions: ["emoji", "stickers", "soundboard"],
   people: ["members", "roles"],
-  joining: ["invites", "access", "applications", "onboarding", "welcome"],
   moderation: ["safety", "reports", "filters", "bans", "audit"],
+  joining: ["invites", "access", "applications", "onboarding", "welcome"],
+  expressions: ["emoji", "stickers", "soundboard"],
   apps: ["integrations", "webhooks", "commands"],
 };
 const listed = Object.values(order).flat();

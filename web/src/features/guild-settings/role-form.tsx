@@ -8,6 +8,7 @@ import { ColorField } from "../../ui/color-field";
 import { ConfirmButton } from "../../ui/confirm-button";
 import { Field, Switch } from "../../ui/field";
 import { UnsavedBar, useFormEdits } from "../../ui/form-edits";
+import { PictureField } from "../../ui/picture-field";
 import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 import { Tabs } from "../../ui/tabs";
@@ -34,8 +35,8 @@ export function RoleForm({ guild, role, tab: chosen, onTab }: RoleFormProps) {
   const t = useStrings(guildSettingsStrings);
   const rank = useRank(guild);
   const mine = useValue(() => client.store.permissions({ guild: guild.id }), [guild.id]);
-  const { name, color, hoist, mentionable, permissions } = role;
-  const edit = useFormEdits(`role ${role.id}`, { name, color, hoist, mentionable, permissions });
+  const { name, color, hoist, mentionable, permissions, icon = null } = role;
+  const edit = useFormEdits(`role ${role.id}`, { name, color, hoist, mentionable, permissions, icon });
   const { value } = edit;
   const bits = BigInt(value.permissions);
   const isEveryone = role.id === guild.id;
@@ -85,6 +86,28 @@ export function RoleForm({ guild, role, tab: chosen, onTab }: RoleFormProps) {
                 disabled={isLocked}
                 onChange={(color) => edit.change({ color })}
               />
+              {!isLocked && (
+                <PictureField
+                  label={t.icon}
+                  width={64}
+                  height={64}
+                  hasPicture={Boolean(value.icon)}
+                  onChange={(icon) => edit.change({ icon })}
+                >
+                  {value.icon && (
+                    <img
+                      src={
+                        value.icon.startsWith("data:")
+                          ? value.icon
+                          : `/role-icons/${role.id}/${value.icon}.webp?size=64`
+                      }
+                      width={32}
+                      height={32}
+                      alt=""
+                    />
+                  )}
+                </PictureField>
+              )}
               <div className="options">
                 <Switch
                   label={t.hoist}

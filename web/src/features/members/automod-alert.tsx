@@ -1,29 +1,22 @@
 import { autoModAlertStrings } from "strings/autoModAlert";
 import { noticeStrings } from "strings/notice";
-import { toolStrings } from "strings/tool";
 import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
-import { Button } from "../../ui/button";
 import { Link } from "../../ui/link";
-import { compactItems } from "../../ui/menu";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { Markdown } from "../markdown/markdown";
 import type { Slots } from "../slots/slots";
-import { useMemberItems } from "./moderation";
+import { SanctionButtons } from "./moderation";
 
 /** What AutoMod has caught, with the moderator's actions. The alert's author is the member who wrote it. */
 export function AutoModAlert({ message, guild = "" }: Slots["message"]) {
   const t = useStrings(autoModAlertStrings);
-  const { timeOut, endTimeOut, ban } = useStrings(toolStrings);
   const { ageRestricted } = useStrings(noticeStrings);
   const { description = "", fields = [] } = message.embeds[0] ?? {};
   const facts = Object.fromEntries(fields.map(({ name, value }) => [name, value]));
   const { channel_id: channel, flagged_message_id: flagged } = facts;
   const isGated = useValue(() => channel && client.store.mayBeAgeGated(channel, guild), [channel, guild]);
-  const actions = compactItems(useMemberItems(guild, message.author.id)).flatMap((item) =>
-    item !== "separator" && [timeOut, endTimeOut, ban].includes(item.label) ? item : [],
-  );
   const details = {
     [t.rule]: facts.rule_name,
     [t.channel]: channel && <Markdown text={`<#${channel}>`} guild={guild} />,
@@ -44,11 +37,7 @@ export function AutoModAlert({ message, guild = "" }: Slots["message"]) {
         )}
       </dl>
       <div className="automod-actions">
-        {actions.map(({ label, run }) => (
-          <Button key={label} kind="plain" onClick={run}>
-            {label}
-          </Button>
-        ))}
+        <SanctionButtons guild={guild} user={message.author.id} name={message.author.username} />
         {channel && flagged && (
           <Link className="button quiet" to={channelPath({ id: channel, guild_id: guild }, flagged)}>
             {t.jump}
