@@ -41,6 +41,7 @@ public final class Realtime: SessionService, Sendable {
 
     /// The DMs and mentions that this node has committed.
     public var pushQueue: PushQueue { services.pushQueue }
+    public var lanes: LanePool { services.lanes }
     /// The messages whose links wait for previews; nil where those are off.
     public var previewQueue: PreviewQueue? { services.settings.previews }
 

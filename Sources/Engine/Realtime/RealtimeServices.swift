@@ -36,6 +36,7 @@ public final class RealtimeServices: Sendable {
     /// Batches the lookups that each session makes once or twice. Thousands of sessions that return at once cost only a few batches.
     let userLoading: BatchLoader<UserID, LoadedUser>
     let readyParts: BatchLoader<UserID, ReadyParts>
+    let readStateLists: BatchLoader<UserID, [StoredReadState]>
     /// Mentions of people in channels that they have never opened.
     let unopenedMentions: BatchLoader<UnopenedChannels, [ChannelID: Int]>
     /// People's conversations, open and closed.
@@ -100,6 +101,7 @@ public final class RealtimeServices: Sendable {
             try await loading.readyParts(ids, outboxKind: kind)
         }
         let readStates = readStates
+        readStateLists = BatchLoader(gathers: true) { ids throws(StoreError) in try await readStates.list(of: ids) }
         unopenedMentions = BatchLoader(gathers: true) { questions throws(StoreError) in
             let counts = try await readStates.unopened(questions)
             return Dictionary(uniqueKeysWithValues: questions.map { ($0, counts[$0.userID] ?? [:]) })

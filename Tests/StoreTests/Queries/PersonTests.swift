@@ -259,17 +259,17 @@ struct PersonTests {
                 #expect(try await loaded.settings == Settings(database).find(of: id))
                 #expect(try await loaded.entries[.guildSettings] ?? [:] == database.entries(.guildSettings, of: id))
                 #expect(try await loaded.directMessages == DirectMessages(database).list(of: id, closed: true))
-                #expect(try await loaded.readStates == ReadStates(database).list(of: id))
+                #expect(loaded.readStates.isEmpty, "nothing was read, and a load counts nothing")
                 #expect(try await loaded.guildIDs == Memberships(database).guildIDs(of: id))
                 #expect(try await loaded.outbox == Outbox(database).pending(for: id, kind: 3))
                 #expect(parts[id]?.outbox == loaded.outbox)
                 #expect(parts[id]?.directMessages == loaded.directMessages.filter(\.isOpen))
-                #expect(parts[id]?.readStates == loaded.readStates)
+                #expect(try await parts[id]?.readStates == ReadStates(database).list(of: id))
             }
             // The last one has nothing, and the others have something of everything.
             let (first, last) = (try #require(together[ids[0]]), try #require(together[ids[4]]))
             #expect(first.relationships.count == 2 && first.directMessages.count == 2 && first.outbox.count == 1)
-            #expect(first.guildIDs == [guildID] && first.readStates.count == 1 && first.settings == [0])
+            #expect(first.guildIDs == [guildID] && parts[ids[0]]?.readStates.count == 1 && first.settings == [0])
             #expect(last.relationships.isEmpty && last.directMessages.isEmpty && last.settings == nil)
         }
     }

@@ -1,7 +1,7 @@
 /// Compares one channel's unread marks and mention counts with its stored history (protocol 9.2). It counts by itself, so it
 /// shares no mistake with the server's queries. A value without I/O.
 struct BadgeAudit: Sendable {
-    /// In a channel that was never opened the server counts among so many mentions, of whomever; elsewhere up to `countLimit`.
+    /// In a channel that was never opened an older server counts among so many mentions, of whomever; otherwise up to `countLimit`.
     private static let unopenedLimit = 250
     private static let countLimit = 1_000
 

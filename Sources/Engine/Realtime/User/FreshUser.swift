@@ -1,6 +1,6 @@
 import FluxStore
 
-/// Data read together with an account for the session that woke its actor. A returning user's session then costs one query instead of four.
+/// Data read together with an account for the session that woke its actor. It lacks the read states, which only sessions need.
 struct FreshUser {
     /// How long it serves, milliseconds: it is for the call that is about to come.
     static let lifetime: UInt64 = 1_000
@@ -11,8 +11,7 @@ struct FreshUser {
     /// - Parameter now: milliseconds of a clock that does not go back.
     init(_ loaded: LoadedUser, at now: UInt64) {
         parts = ReadyParts(
-            directMessages: loaded.directMessages.filter(\.isOpen), readStates: loaded.readStates,
-            outbox: loaded.outbox)
+            directMessages: loaded.directMessages.filter(\.isOpen), outbox: loaded.outbox)
         readAt = now
     }
 

@@ -8,9 +8,12 @@ extension UserActor {
     /// Returns the parts of READY that Postgres knows better than the actor. They were read with the account, or are read now in a batch
     /// with those of other opening sessions. A bot needs little, and nothing when Postgres is away.
     func readyParts(isBot: Bool) async throws(APIError) -> ReadyParts {
-        if let fresh = takeFreshParts() { return fresh }
-        await settleOpenings()
         do throws(StoreError) {
+            if var fresh = takeFreshParts() {
+                if !isBot { fresh.readStates = try await services.readStateLists.value(of: userID) ?? [] }
+                return fresh
+            }
+            await settleOpenings()
             return try await services.readyParts.value(of: userID) ?? ReadyParts()
         } catch {
             guard isBot else { throw .notCommitted }
@@ -91,7 +94,7 @@ extension UserState {
     func writeReadStates(
         _ stored: [StoredReadState], at now: Timestamp, to writer: inout JSONWriter, guild: (ChannelID) -> GuildID?
     ) -> [ReadStateSpan] {
-        var unwritten = readMarks
+        var unwritten = readMarks.filter { changedMarks.contains($0.key) }
         var spans: [ReadStateSpan] = []
         func write(_ state: ReadState, _ guildID: GuildID?, _ entry: StoredReadState? = nil) {
             let start = writer.bytes.count + (spans.isEmpty ? 0 : 1)

@@ -102,9 +102,11 @@ extension UserState {
         let isForward = messageID > former?.lastMessageID ?? Snowflake(0)
         let clears = messageID == former?.lastMessageID && (former?.markedCount ?? 0) > 0
         guard isManual || isForward || clears else { return nil }
+        // At the limit, a stored mark may not have been loaded. The message's time in milliseconds is above its version.
+        let unknownVersion = readMarks.count < ReadStates.pageLimit ? 0 : messageID.timestamp.milliseconds
         return ReadMark(
             channelID: channelID, lastMessageID: messageID, markedCount: markedCount,
-            version: (former?.version ?? 0) + 1, isSilent: isSilent, isManual: isManual)
+            version: (former?.version ?? unknownVersion) + 1, isSilent: isSilent, isManual: isManual)
     }
 
     /// Returns the receipt for the DM's other recipients, if any of them may see it.

@@ -108,12 +108,23 @@ extension BatchPlan {
             func add(_ statement: @autoclosure () -> Statement, unless isEmpty: Bool, _ mutations: [Int]) {
                 if !isEmpty { steps.append(Step(statement: statement(), mutations: mutations)) }
             }
+            // A statement that spans many partitions would be planned as a scan of them all.
+            func add<Item>(
+                _ statement: ([Item]) -> Statement, _ items: [Item], by id: (Item) -> MessageID, _ mutations: [Int]
+            ) {
+                guard !items.isEmpty else { return }
+                for (_, group) in Dictionary(grouping: items, by: { MessageSpans.period(of: id($0)) }).sorted(by: {
+                    $0.key < $1.key
+                }) {
+                    steps.append(Step(statement: statement(group), mutations: mutations))
+                }
+            }
             add(LaneStatements.insertMessages(created), unless: created.isEmpty, creating)
-            add(LaneStatements.updateMessages(updated), unless: updated.isEmpty, updating)
-            add(LaneStatements.deleteMessages(deleted), unless: deleted.isEmpty, deleting)
-            let (clears, removals, additions) = (reactions.clears, reactions.removals, reactions.additions)
-            add(LaneStatements.clearReactions(clears), unless: clears.isEmpty, reacting)
-            add(LaneStatements.removeReactions(removals), unless: removals.isEmpty, reacting)
+            add(LaneStatements.updateMessages, updated, by: \.message.id, updating)
+            add(LaneStatements.deleteMessages, deleted, by: \.messageID, deleting)
+            add(LaneStatements.clearReactions, reactions.clears, by: \.messageID, reacting)
+            add(LaneStatements.removeReactions, reactions.removals, by: \.messageID, reacting)
+            let additions = reactions.additions
             add(LaneStatements.addReactions(additions), unless: additions.isEmpty, reacting)
             add(LaneStatements.appendLog(log), unless: log.isEmpty, logging)
             return steps + control

@@ -61,6 +61,9 @@ public final class LanePool: Sendable {
         }
     }
 
+    /// The channels whose logs have grown since the last call. A commit whose answer was lost is missing.
+    public func takeChangedChannels() -> Set<ChannelID> { Set(writers.flatMap { $0.takeChangedChannels() }) }
+
     /// Mutations that have had no outcome yet, in all lanes.
     public var rowCount: Int { writers.reduce(0) { $0 + $1.load.rows } }
 

@@ -15,6 +15,10 @@ final class LaneWriter: Sendable {
     private let drainTime: Duration
     private let closing = Locked<(since: Duration, isLogged: Bool)?>(nil)
     private let lastFullDisk = Locked<Duration?>(nil)
+    private let changedChannels = Locked<Set<ChannelID>>([])
+
+    /// Beyond this many, changed channels are left to the search index's check of all channels.
+    private static let changedChannelLimit = 100_000
 
     /// A commit that has had no answer for this long is given up, and its fate read over a new connection. Longer than
     /// any stall that is worth waiting for; a dead network is noticed long before (`unacknowledgedTimeout`).
@@ -78,6 +82,13 @@ final class LaneWriter: Sendable {
 
     /// Whether the server has lacked room in the last 30 s. Small writes may succeed in between.
     var isDiskFull: Bool { lastFullDisk.withLock { $0 }.map { now - $0 < .seconds(30) } ?? false }
+
+    func takeChangedChannels() -> Set<ChannelID> {
+        changedChannels.withLock { channels in
+            defer { channels = [] }
+            return channels
+        }
+    }
 
     // MARK: The thread
 
@@ -203,12 +214,21 @@ final class LaneWriter: Sendable {
             let result = try live.run(pipeline, until: begun + LaneWriter.timeout, cancelling: false)
             guard let failure = result.failure else {
                 metrics.recordCommit(rows: batch.count, took: .now - begun)
-                return step { lane, _ in lane.committed() }
+                step { lane, _ in lane.committed() }
+                return noteChannels(of: batch)
             }
             try live.rollBack(until: begun + LaneWriter.timeout)
             report(failure, of: plan)
         } catch {
             fail(error, &connection)
+        }
+    }
+
+    private func noteChannels(of batch: LaneBatch) {
+        changedChannels.withLock { channels in
+            for entry in batch.entries where channels.count < Self.changedChannelLimit {
+                if let (channel, _, _) = entry.mutation.change.number { channels.insert(channel) }
+            }
         }
     }
 

@@ -18,10 +18,15 @@ struct SearchWalk {
         reached = Dictionary(channels.map { ($0, start) }) { first, _ in first }
     }
 
-    /// The channels that may still hold a hit of the page.
-    var open: [ChannelID: Int64] {
-        hits.count < needed ? reached : reached.filter { $0.value < hits[needed - 1].position }
+    mutating func add(_ channels: [ChannelID], from start: Int64) {
+        for channel in channels { reached[channel] = start }
     }
+
+    /// The position beyond which no hit is needed; nil while there are too few.
+    var pageEnd: Int64? { hits.count < needed ? nil : hits[needed - 1].position }
+
+    /// The channels that may still hold a hit of the page.
+    var open: [ChannelID: Int64] { pageEnd.map { end in reached.filter { $0.value < end } } ?? reached }
 
     var hasReadAll: Bool { reached.isEmpty }
 
@@ -45,33 +50,45 @@ struct SearchWalk {
 
 extension MessageSearch {
     /// Finds a page of common words without counting all their hits. Nil where the index is the better way.
-    func walk(_ query: SearchQuery, _ match: Match, in channels: [ChannelID]) async throws(StoreError) -> Hits? {
-        guard query.order != .relevance, query.isPinned == nil, channels.count <= SearchWalk.channelLimit else {
+    func walk(_ query: SearchQuery, _ match: Match, in scope: ReadableChannels) async throws(StoreError) -> Hits? {
+        guard query.order != .relevance, query.isPinned == nil, scope.ids.count <= SearchWalk.channelLimit else {
             return nil
         }
         let isAscending = query.order == .oldest
         func position(_ id: MessageID) -> Int64 { Int64(clamping: id.rawValue) * (isAscending ? 1 : -1) }
         let (start, end) = isAscending ? (query.after, query.before) : (query.before, query.after)
         // One more hit shows that there is a next page.
-        var walk = SearchWalk(channels, from: position(start), needed: query.offset + query.limit + 1)
-        while case let open = walk.open, !open.isEmpty {
-            guard let depth = walk.nextDepth() else { return nil }
-            let statement = Statement(
-                isAscending ? Self.forward : Self.backward,
-                [
+        var walk = SearchWalk(scope.ids, from: position(start), needed: query.offset + query.limit + 1)
+        func read(_ walk: inout SearchWalk) async throws(StoreError) -> Bool {
+            while case let open = walk.open, !open.isEmpty {
+                guard let depth = walk.nextDepth() else { return false }
+                let parameters: [SQLValue] = [
                     .ids(Array(open.keys)), .intArray(open.values.map(abs)), .id(end), .int(depth),
                     .text(match.terms), .ids(match.titled.map(\.messageID)),
-                ])
-            var readings: [(channel: ChannelID, hits: [Int64], last: Int64?)] = []
-            for row in try await database.transaction([Statement(Self.settings), statement])[1] {
-                readings.append((try row.id(0), try row.ids(1).map(position), try row.optionalID(2).map(position)))
+                ]
+                var readings: [(channel: ChannelID, hits: [Int64], last: Int64?)] = []
+                for row in try await run(isAscending ? Self.forward : Self.backward, parameters) {
+                    readings.append((try row.id(0), try row.ids(1).map(position), try row.optionalID(2).map(position)))
+                }
+                walk.take(readings)
             }
-            walk.take(readings)
+            return true
+        }
+        guard try await read(&walk) else { return nil }
+        if !scope.parents.isEmpty {
+            // Of the other threads, only those that were active in the time of this page can change it.
+            let last = walk.pageEnd.map { MessageID($0.magnitude) } ?? end
+            let threads = try await threads(
+                of: scope, from: min(start, last), to: max(start, last), limit: SearchWalk.channelLimit)
+            walk.add(threads, from: position(start))
+            guard threads.count < SearchWalk.channelLimit, try await read(&walk) else { return nil }
         }
         let page = walk.hits.dropFirst(query.offset).prefix(query.limit).map {
             Mentions.Place(channelID: $0.channel, messageID: MessageID($0.position.magnitude))
         }
-        return Hits(total: walk.hits.count, isCounted: walk.hasReadAll, page: page)
+        return Hits(
+            total: walk.hits.count, isCounted: walk.hasReadAll && (scope.parents.isEmpty || walk.pageEnd == nil),
+            page: page)
     }
 
     private static let forward = reading("search.forward", beyond: ">", order: "ASC", last: "max")

@@ -32,7 +32,7 @@ public struct SearchIndex: Sendable {
     /// The cursors of those channels that have changes to index. Those that only have outdated entries come last.
     public func behind(among channels: [ChannelID]) async throws(StoreError) -> [Cursor] {
         var cursors: [Cursor] = []
-        for row in try await database.run(Statement(Queries.behind, [.ids(channels)])) {
+        for row in try await database.lookUp(Statement(Queries.behind, [.ids(channels)])) {
             var cursor = Cursor(
                 channel: try row.id(0), isBuilt: try row.bool(1), guild: try row.optionalID(2),
                 message: MessageID(try row.integer(3, as: UInt64.self)), logSeq: try row.int(4),
@@ -53,11 +53,24 @@ public struct SearchIndex: Sendable {
         return cursors
     }
 
-    /// Indexes a few pieces, so that a search finds what was written just before. Returns the cursors that are still behind.
-    package func catchUp(_ channels: [ChannelID]) async throws(StoreError) -> [Cursor] {
-        var waiting = try await behind(among: channels)
+    /// How complete the index is for a search.
+    package enum Coverage: Sendable {
+        case complete
+        /// Some changes or threads may be missing.
+        case behind
+        /// A channel's history is being indexed for the first time.
+        case building
+    }
+
+    /// Indexes a few pieces, so that a search finds what was written just before. Threads that are not named change only by the queue.
+    package func catchUp(_ scope: ReadableChannels) async throws(StoreError) -> Coverage {
+        let queued =
+            scope.parents.isEmpty
+            ? [] : try await MessageSearch(database).run(Queries.queued, scope.parameters).first?.ids(0) ?? []
+        var waiting = try await behind(among: scope.ids + queued)
         for _ in 0..<3 { waiting = try await step(waiting) }
-        return waiting
+        guard waiting.allSatisfy(\.isBuilt) else { return .building }
+        return waiting.isEmpty && queued.count < Self.pageSize ? .complete : .behind
     }
 
     /// Indexes one bounded piece and returns the cursors that are still behind.
@@ -67,7 +80,7 @@ public struct SearchIndex: Sendable {
         let channels = taken.map(\.channel)
         var piece = SearchStep(taken, share: Self.stepRows / taken.count)
         // The log is read before the messages. A change in between is then applied twice, but never missed.
-        let answers = try await database.transaction([
+        let answers = try await database.lookUp([
             Statement(Queries.log, [.ids(channels), .intArray(taken.map(\.logSeq)), .int(piece.share)]),
             Statement(Queries.new, [.ids(channels), .ids(taken.map(\.message)), .int(piece.share)]),
             Statement(Queries.outdated, [.ids(channels), .ids(taken.map(\.outdated)), .int(piece.share)]),
@@ -78,7 +91,7 @@ public struct SearchIndex: Sendable {
         try piece.apply(outdated: answers[2])
         try piece.apply(stale: answers[3])
         if !changed.isEmpty {
-            let rows = try await database.run(
+            let rows = try await database.lookUp(
                 Statement(Queries.changed, [.ids(changed.map(\.channel)), .ids(changed.map(\.message))]))
             try piece.apply(changed: rows)
         }
@@ -87,7 +100,7 @@ public struct SearchIndex: Sendable {
                 .ids(origins.map(\.key.channel)), .ids(origins.map(\.key.message)), .ids(origins.map(\.value.author)),
                 .ids(origins.map { $0.value.target ?? MessageID(0) }),
             ]
-            try piece.apply(origins: await database.run(Statement(Queries.origins, columns)))
+            try piece.apply(origins: await database.lookUp(Statement(Queries.origins, columns)))
         }
         let moved = piece.movedCursors
         let stems = try await SearchStems(of: piece.stemmed, in: database)
@@ -121,6 +134,13 @@ public struct SearchIndex: Sendable {
     }
 
     private enum Queries {
+        static let queued = PreparedQuery(
+            "search.queuedThreads",
+            """
+            SELECT ARRAY(SELECT channel_id FROM search_queue q
+                WHERE parent_id = ANY ($2) AND \(ReadableChannels.has("q.channel_id")) LIMIT \(pageSize))
+            """, ReadableChannels.types)
+
         // A channel without a cursor starts at the head of its log: its messages are read as they stand.
         static let behind = PreparedQuery(
             "search.behind",
@@ -164,7 +184,7 @@ public struct SearchIndex: Sendable {
             "search.new",
             """
             SELECT \(MessageColumns.columns) FROM unnest($1, $2) AS c (id, last) CROSS JOIN LATERAL (
-                SELECT * FROM messages WHERE channel_id = c.id AND id > c.last ORDER BY id LIMIT $3) m
+                SELECT * FROM messages WHERE channel_id = c.id AND id > c.last AND \(MessageSpans.bound(in: "c.id")) ORDER BY id LIMIT $3) m
             ORDER BY m.channel_id, m.id
             """, [.int8Array, .int8Array, .int4])
 
@@ -173,7 +193,8 @@ public struct SearchIndex: Sendable {
             "search.outdated",
             """
             SELECT \(MessageColumns.columns) FROM unnest($1, $2) AS c (id, last) CROSS JOIN LATERAL (
-                SELECT * FROM messages WHERE channel_id = c.id AND id <= c.last AND c.last > 0 ORDER BY id DESC LIMIT $3) m
+                SELECT * FROM messages WHERE channel_id = c.id AND id <= c.last AND c.last > 0 AND \(MessageSpans.bound(in: "c.id"))
+                ORDER BY id DESC LIMIT $3) m
             ORDER BY m.channel_id, m.id DESC
             """, [.int8Array, .int8Array, .int4])
 

@@ -28,7 +28,7 @@ public struct SearchQuery: Sendable {
     public init() {}
 
     /// The whole `tsquery`, given those of the content; nil where the primary key answers the search.
-    func terms(with words: [String], in channels: [ChannelID], of guild: GuildID?) -> String? {
+    func terms(with words: [String], in scope: ReadableChannels, of guild: GuildID?) -> String? {
         func either(_ tag: SearchTerms.Tag, _ ids: [Snowflake]) -> String? {
             ids.isEmpty ? nil : "(" + ids.map { tag($0) }.joined(separator: "|") + ")"
         }
@@ -36,8 +36,9 @@ public struct SearchQuery: Sendable {
         wanted += filters.filter { !$0.isEmpty }.map { "(" + $0.map(\.term).joined(separator: "|") + ")" }
         wanted += excluded.map { "!" + $0.term }
         let place =
-            channels.count <= Self.channelTagLimit
-            ? either(.channel, channels) : guild.map { SearchTerms.Tag.guild($0) }
-        return wanted.isEmpty ? nil : (wanted + [place].compactMap(\.self)).joined(separator: "&")
+            scope.parents.isEmpty && scope.ids.count <= Self.channelTagLimit
+            ? either(.channel, scope.ids) : guild.map { SearchTerms.Tag.guild($0) }
+        return wanted.isEmpty && scope.parents.isEmpty
+            ? nil : (wanted + [place].compactMap(\.self)).joined(separator: "&")
     }
 }

@@ -54,7 +54,7 @@ extension NodeEdge {
             RetentionFeature(services: services, database: database),
             NewMemberFeature(services: services, database: database),
             ReportFeature(services: services, database: database),
-            SearchFeature(services: services, database: store.search, node: node),
+            SearchFeature(services: services, database: store.search, node: node, lanes: engine.realtime.lanes),
             ImportFeature(imports: imports, mover: mover, store: store, realtime: engine.realtime),
             TemplateFeature(imports: imports),
             WebhookFeature(services: services, database: database, outgoing: outgoing, publicOrigin: origin),

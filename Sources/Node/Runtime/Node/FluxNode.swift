@@ -191,6 +191,7 @@ public final class FluxNode: Sendable {
         let transport = engine.transport
         await jobs.start(network.jobs { transport.accept(only: $0) })
         await jobs.start(Housekeeping(store.database, logger: logger).jobs + [store.settings.job, FreedMemory.job])
+        await jobs.start(BackfillJobs(database: store.database, logger: logger).jobs)
         let outcome = await attempt {
             do throws(StoreError) {
                 try await engine.cluster.start(

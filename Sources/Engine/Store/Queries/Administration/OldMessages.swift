@@ -5,7 +5,7 @@ public struct OldMessages: Sendable {
     /// Counting stops here, so that it answers within seconds.
     public static let countLimit = 1_000_000
 
-    /// A message in the order of a walk: by channel, then by id.
+    /// A message in the order of a walk: by channel, then by id. One author's messages come by id first.
     public typealias Place = (channel: ChannelID, message: MessageID)
 
     public let before: MessageID
@@ -22,7 +22,8 @@ public struct OldMessages: Sendable {
 
     /// The number of messages, and of those in DMs among them.
     public func count() async throws(StoreError) -> (all: Int, direct: Int) {
-        let row = try await database.run(Statement(Queries.count, parameters)).first
+        let row = try await database.run(Statement(author == nil ? Queries.count : Queries.countOfAuthor, parameters))
+            .first
         return (try row?.integer(0) ?? 0, try row?.integer(1) ?? 0)
     }
 
@@ -30,7 +31,9 @@ public struct OldMessages: Sendable {
     public func page(after place: Place?, limit: Int) async throws(StoreError) -> [Place] {
         let start = place ?? (ChannelID(0), MessageID(0))
         let rows = try await database.run(
-            Statement(Queries.page, parameters + [.id(start.channel), .id(start.message), .int(limit)]))
+            Statement(
+                author == nil ? Queries.page : Queries.pageOfAuthor,
+                parameters + [.id(start.channel), .id(start.message), .int(limit)]))
         return try rows.map { row throws(StoreError) in (try row.id(0), try row.id(1)) }
     }
 
@@ -44,9 +47,26 @@ public struct OldMessages: Sendable {
             """
         private static let messages = """
             SELECT id FROM messages WHERE channel_id = c.id AND id < $1 AND deleted_at IS NULL
-                AND ($4 IS NULL OR author_id = $4 AND kind <> \(MessageKind.autoModerationAction.rawValue))
-                AND ($5 OR pinned_at IS NULL)
+                AND ($5 OR pinned_at IS NULL) AND \(MessageSpans.bound(in: "c.id"))
             """
+        private static let authored = """
+            SELECT channel_id, id FROM messages WHERE author_id = $4 AND id < $1 AND deleted_at IS NULL
+                AND kind <> \(MessageKind.autoModerationAction.rawValue) AND ($5 OR pinned_at IS NULL)
+            """
+        private static let itsChannel = "LATERAL (\(channels) AND c.id = m.channel_id OFFSET 0) c"
+
+        static let countOfAuthor = PreparedQuery(
+            "oldMessages.countOfAuthor",
+            """
+            SELECT count(*), count(*) FILTER (WHERE guild_id IS NULL)
+            FROM (SELECT c.guild_id FROM (\(authored)) m, \(itsChannel) LIMIT \(countLimit)) found
+            """, types)
+        static let pageOfAuthor = PreparedQuery(
+            "oldMessages.pageOfAuthor",
+            """
+            SELECT c.id, m.id FROM (\(authored) AND id >= $7 AND (id > $7 OR channel_id > $6)) m, \(itsChannel)
+            ORDER BY m.id, m.channel_id LIMIT $8
+            """, types + [.int8, .int8, .int4])
         static let count = PreparedQuery(
             "oldMessages.count",
             """

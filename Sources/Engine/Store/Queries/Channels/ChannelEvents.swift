@@ -26,10 +26,10 @@ public struct ChannelEvents: Sendable {
         bytes: Int = .max
     ) async throws(StoreError) -> ChannelEventPage {
         let limit = max(1, min(limit, Self.pageLimit))
-        let rows = try await database.run(
-            Statement(
-                Queries.after,
-                [.id(channelID), .int(max(0, seq)), .int(epoch), .int(limit), .int(Self.rollbackLimit), .int(bytes)]))
+        let cursor: [SQLValue] = [.id(channelID), .int(max(0, seq)), .int(epoch)]
+        let start = try await database.lookUp(Statement(Queries.start, cursor)).first?.int(0) ?? 0
+        let rows = try await database.lookUp(
+            Statement(Queries.after, cursor + [.int(limit), .int(Self.rollbackLimit), .int(bytes), .int(start)]))
         // The query is a left join to its one row of facts, so there is always a first row.
         guard let facts = rows.first else { throw .corrupt("no facts about channel \(channelID)") }
         let standing = try facts.int(0)
@@ -69,6 +69,18 @@ public struct ChannelEvents: Sendable {
         private static let fits = MessageColumns.fits(
             "octet_length(coalesce(entry.payload, m.extras))", within: "$6", order: "entry.seq")
 
+        // A recent message that the client has. Ids grow with seq (I2), so `after` needs no partition before it.
+        static let start = PreparedQuery(
+            "channelEvents.start",
+            """
+            SELECT id FROM (
+                SELECT id, seq, epoch FROM messages WHERE channel_id = $1 AND \(MessageSpans.bound(in: "$1"))
+                ORDER BY id DESC LIMIT \(pageLimit)) m
+            WHERE seq <= $2 AND epoch <= coalesce($3, epoch) LIMIT 1
+            """, [.int8, .int8, .int8])
+
+        private static let ofChannel = "channel_id = $1 AND id >= $7 AND \(MessageSpans.bound(in: "$1"))"
+
         // `standing` is the number up to which the client's copy stands: what it asked for where it named no epoch.
         // Each search runs down an index and stops at the first hit, which is the first row but after a rollback.
         static let after = PreparedQuery(
@@ -79,7 +91,7 @@ public struct ChannelEvents: Sendable {
                 FROM channel_floors WHERE channel_id = $1
             ), standing AS MATERIALIZED (
                 SELECT CASE WHEN $3::bigint IS NULL THEN $2 ELSE greatest(
-                    (SELECT seq FROM (SELECT seq, epoch FROM messages WHERE channel_id = $1 AND seq <= $2
+                    (SELECT seq FROM (SELECT seq, epoch FROM messages WHERE \(ofChannel) AND seq <= $2
                         ORDER BY seq DESC LIMIT $5) m WHERE epoch <= $3 ORDER BY seq DESC LIMIT 1),
                     (SELECT seq FROM (SELECT seq, epoch, kind FROM channel_log WHERE channel_id = $1 AND seq <= $2
                         ORDER BY seq DESC LIMIT $5) l WHERE epoch <= $3 AND kind <> \(LoggedEntry.voidKind)
@@ -87,7 +99,7 @@ public struct ChannelEvents: Sendable {
                     (SELECT least(seq, $2) FROM floor WHERE epoch <= $3),
                     0) END AS seq
             ), newest AS MATERIALIZED (
-                SELECT id, seq, epoch FROM messages WHERE channel_id = $1 ORDER BY id DESC LIMIT 1
+                SELECT id, seq, epoch FROM messages WHERE \(ofChannel) ORDER BY id DESC LIMIT 1
             ), logged AS MATERIALIZED (
                 SELECT seq, epoch FROM channel_log WHERE channel_id = $1 ORDER BY seq DESC LIMIT 1
             )
@@ -98,14 +110,16 @@ public struct ChannelEvents: Sendable {
             FROM standing CROSS JOIN floor LEFT JOIN newest ON true LEFT JOIN logged ON true
             LEFT JOIN LATERAL (
                 (SELECT seq, epoch, NULL::smallint AS kind, id AS message_id, NULL::bytea AS payload FROM messages
-                WHERE channel_id = $1 AND seq > standing.seq ORDER BY seq LIMIT $4)
+                WHERE \(ofChannel) AND seq > standing.seq ORDER BY seq LIMIT $4)
                 UNION ALL
                 (SELECT seq, epoch, kind, message_id, payload FROM channel_log
                 WHERE channel_id = $1 AND seq > standing.seq ORDER BY seq LIMIT $4)
                 ORDER BY seq LIMIT $4
             ) entry ON true
-            LEFT JOIN messages m ON entry.kind IS NULL AND m.channel_id = $1 AND m.id = entry.message_id
+            LEFT JOIN LATERAL (
+                SELECT * FROM messages WHERE entry.kind IS NULL AND channel_id = $1 AND id = entry.message_id AND id >= $7
+                LIMIT 1) m ON true
             ORDER BY entry.seq
-            """, [.int8, .int8, .int8, .int4, .int4, .int8], repeatable: true)
+            """, [.int8, .int8, .int8, .int4, .int4, .int8, .int8], repeatable: true)
     }
 }

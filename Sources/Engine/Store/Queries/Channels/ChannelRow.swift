@@ -13,8 +13,9 @@ enum ChannelRow {
     /// The joins that the columns need besides `channels c`: the newest message, whose id and seq are the greatest (I2), the newest entry
     /// of the log, and the floor that the purge left. One probe of an index each.
     static let heads = """
-        LEFT JOIN LATERAL (SELECT id, seq, epoch FROM messages WHERE channel_id = c.id ORDER BY id DESC LIMIT 1) newest
-            ON true
+        LEFT JOIN LATERAL (
+            SELECT id, seq, epoch FROM messages WHERE channel_id = c.id AND \(MessageSpans.bound(in: "c.id"))
+            ORDER BY id DESC LIMIT 1) newest ON true
         LEFT JOIN LATERAL (SELECT seq, epoch FROM channel_log WHERE channel_id = c.id ORDER BY seq DESC LIMIT 1) logged
             ON true
         LEFT JOIN channel_floors f ON f.channel_id = c.id

@@ -76,7 +76,7 @@ public struct Channels: Sendable {
 
     /// A channel with its head, without overwrites.
     public func find(_ id: ChannelID) async throws(StoreError) -> Channel? {
-        guard let row = try await database.run(Statement(Queries.find, [.id(id)])).first else { return nil }
+        guard let row = try await database.lookUp(Statement(Queries.find, [.id(id)])).first else { return nil }
         return try ChannelRow.read(row)
     }
 
@@ -84,7 +84,7 @@ public struct Channels: Sendable {
     /// most `batchLimit` ids count.
     public func batch(_ ids: [ChannelID]) async throws(StoreError) -> [ChannelID: Channel] {
         var channels: [ChannelID: Channel] = [:]
-        for row in try await database.run(Statement(Queries.batch, [.ids(ids.prefix(Self.batchLimit))])) {
+        for row in try await database.lookUp(Statement(Queries.batch, [.ids(ids.prefix(Self.batchLimit))])) {
             let channel = try ChannelRow.read(row)
             channels[channel.id] = channel
         }
@@ -96,7 +96,7 @@ public struct Channels: Sendable {
     ///
     /// - Parameter noncesSince: `Snowflake.lowest` of ten minutes ago.
     public func activation(of id: ChannelID, noncesSince: MessageID) async throws(StoreError) -> ChannelActivation? {
-        let answers = try await database.transaction([
+        let answers = try await database.lookUp([
             Statement(Queries.find, [.id(id)]),
             Statement(Queries.tail, [.id(id), .int(Self.tailLimit)]),
             nonces(of: id, from: noncesSince),
@@ -182,8 +182,10 @@ public struct Channels: Sendable {
 
         static let tail = PreparedQuery(
             "channels.tail",
-            "SELECT \(MessageColumns.columns) FROM messages m WHERE m.channel_id = $1 ORDER BY m.id DESC LIMIT $2",
-            [.int8, .int4])
+            """
+            SELECT \(MessageColumns.columns) FROM messages m WHERE m.channel_id = $1 AND \(MessageSpans.bound(in: "$1"))
+            ORDER BY m.id DESC LIMIT $2
+            """, [.int8, .int4])
 
         static let newestMessages = PreparedQuery(
             "channels.newestMessages",

@@ -42,7 +42,8 @@ public struct DirectMessagePauses: Sendable {
         static let hasWritten = PreparedQuery(
             "directMessagePauses.hasWritten",
             """
-            SELECT 1 FROM (SELECT author_id FROM messages WHERE channel_id = $1 ORDER BY id DESC LIMIT \(lookBack)) newest
+            SELECT 1 FROM (SELECT author_id FROM messages WHERE channel_id = $1 AND \(MessageSpans.bound(in: "$1"))
+                ORDER BY id DESC LIMIT \(lookBack)) newest
             WHERE author_id = $2 LIMIT 1
             """, [.int8, .int8])
     }

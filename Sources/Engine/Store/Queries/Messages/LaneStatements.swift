@@ -40,7 +40,7 @@ public enum LaneStatements {
                 .ids(messages.map(\.channelID)), .ids(messages.map(\.id)),
                 .intArray(messages.map { Int64($0.flags) }), .textArray(messages.map(\.content)),
                 .bytesArray(messages.map(MessageExtras.encodeChanged)), .timestampArray(messages.map(\.editedAt)),
-            ])
+            ] + MessageSpans.range(of: messages.map(\.id)))
     }
 
     /// Messages become tombstones: they keep id, seq, epoch, author and nonce, and lose what they said.
@@ -49,19 +49,20 @@ public enum LaneStatements {
             deleteMessagesQuery,
             [
                 .ids(deletions.map(\.channelID)), .ids(deletions.map(\.messageID)), .intArray(deletions.map(\.seq)),
-            ])
+            ] + MessageSpans.range(of: deletions.map(\.messageID)))
     }
 
     /// All reactions of messages go, or those of one emoji.
     public static func clearReactions(_ clears: [ReactionFold.Clear]) -> Statement {
         Statement(
             clearReactionsQuery,
-            [.ids(clears.map(\.channelID)), .ids(clears.map(\.messageID)), .textArray(clears.map(\.emoji))])
+            [.ids(clears.map(\.channelID)), .ids(clears.map(\.messageID)), .textArray(clears.map(\.emoji))]
+                + MessageSpans.range(of: clears.map(\.messageID)))
     }
 
     /// Reactions that were taken back.
     public static func removeReactions(_ keys: [ReactionFold.Key]) -> Statement {
-        Statement(removeReactionsQuery, reactionParameters(keys))
+        Statement(removeReactionsQuery, reactionParameters(keys) + MessageSpans.range(of: keys.map(\.messageID)))
     }
 
     /// Reactions that were given. One that stands was taken back and given again within the batch: it moves to the end.
@@ -113,8 +114,8 @@ public enum LaneStatements {
         """
         UPDATE messages m SET flags = new.flags, content = new.content, extras = new.extras, edited_at = new.edited_at
         FROM unnest($1, $2, $3, $4, $5, $6) AS new (channel_id, id, flags, content, extras, edited_at)
-        WHERE m.channel_id = new.channel_id AND m.id = new.id AND m.deleted_seq IS NULL
-        """, [.int8Array, .int8Array, .int4Array, .textArray, .byteaArray, .timestamptzArray])
+        WHERE m.channel_id = new.channel_id AND m.id = new.id AND m.deleted_seq IS NULL AND m.id BETWEEN $7 AND $8
+        """, [.int8Array, .int8Array, .int4Array, .textArray, .byteaArray, .timestamptzArray, .int8, .int8])
 
     static let deleteMessagesQuery = PreparedQuery(
         "lane.deleteMessages",
@@ -122,24 +123,24 @@ public enum LaneStatements {
         UPDATE messages m SET deleted_seq = gone.seq, deleted_at = now(), content = '', mention_everyone = false,
             mentions = NULL, mention_roles = NULL, extras = NULL, pinned_at = NULL
         FROM unnest($1, $2, $3) AS gone (channel_id, id, seq)
-        WHERE m.channel_id = gone.channel_id AND m.id = gone.id AND m.deleted_seq IS NULL
-        """, [.int8Array, .int8Array, .int8Array])
+        WHERE m.channel_id = gone.channel_id AND m.id = gone.id AND m.deleted_seq IS NULL AND m.id BETWEEN $4 AND $5
+        """, [.int8Array, .int8Array, .int8Array, .int8, .int8])
 
     static let clearReactionsQuery = PreparedQuery(
         "lane.clearReactions",
         """
         DELETE FROM reactions r USING unnest($1, $2, $3) AS gone (channel_id, message_id, emoji)
         WHERE r.channel_id = gone.channel_id AND r.message_id = gone.message_id
-            AND (gone.emoji IS NULL OR r.emoji = gone.emoji)
-        """, [.int8Array, .int8Array, .textArray])
+            AND (gone.emoji IS NULL OR r.emoji = gone.emoji) AND r.message_id BETWEEN $4 AND $5
+        """, [.int8Array, .int8Array, .textArray, .int8, .int8])
 
     static let removeReactionsQuery = PreparedQuery(
         "lane.removeReactions",
         """
         DELETE FROM reactions r USING unnest($1, $2, $3, $4) AS gone (channel_id, message_id, user_id, emoji)
         WHERE r.channel_id = gone.channel_id AND r.message_id = gone.message_id AND r.emoji = gone.emoji
-            AND r.user_id = gone.user_id
-        """, [.int8Array, .int8Array, .int8Array, .textArray])
+            AND r.user_id = gone.user_id AND r.message_id BETWEEN $5 AND $6
+        """, [.int8Array, .int8Array, .int8Array, .textArray, .int8, .int8])
 
     static let addReactionsQuery = PreparedQuery(
         "lane.addReactions",

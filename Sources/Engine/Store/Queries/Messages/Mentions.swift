@@ -4,8 +4,6 @@ import FluxCore
 public struct Mentions: Sendable {
     /// How far back is looked: 30 days, in seconds.
     public static let seconds: Int64 = 30 * 86_400
-    /// How many messages that mention anybody are looked at in each channel.
-    static let scanLimit = 1_000
 
     /// Where a message stands.
     public struct Place: Sendable, Equatable {
@@ -16,6 +14,10 @@ public struct Mentions: Sendable {
             self.channelID = channelID
             self.messageID = messageID
         }
+
+        static func read(_ row: Row) throws(StoreError) -> Place {
+            Place(channelID: try row.id(0), messageID: try row.id(1))
+        }
     }
 
     /// The mentions that are asked for. Those by name always count.
@@ -25,6 +27,9 @@ public struct Mentions: Sendable {
         public var guildID: GuildID?
         public var includesEveryone = true
         public var includesRoles = true
+        /// In these guilds only the mentions in `readable` count.
+        public var checkedGuilds: Set<GuildID> = []
+        public var readable = ReadableChannels()
 
         public init() {}
     }
@@ -33,52 +38,50 @@ public struct Mentions: Sendable {
 
     public init(_ database: Database) { self.database = database }
 
-    /// The newest messages that mention a person, except those that they dismissed or whose author they block. Whether they may see
-    /// them is not asked here.
+    /// The newest messages that mention a person, except those that they dismissed or whose author they block.
     public func list(
         of userID: UserID, _ filter: Filter, limit: Int, at now: Timestamp
     ) async throws(StoreError) -> [Place] {
         let oldest = Snowflake.lowest(atMilliseconds: now.adding(seconds: -Self.seconds).milliseconds)
         let end: SQLValue = filter.before.map { .id($0) } ?? .int(.max)
-        let statement = Statement(
-            Queries.list,
-            [
-                .id(userID), .id(filter.guildID), .id(oldest), end, .int(limit), .int(Self.scanLimit),
-                .bool(filter.includesEveryone), .bool(filter.includesRoles),
-            ])
-        var places: [Place] = []
-        for row in try await database.run(statement) {
-            places.append(Place(channelID: try row.id(0), messageID: try row.id(1)))
-        }
-        return places
+        var readable = filter.readable
+        readable.reader = userID
+        let conditions: [SQLValue] = [
+            .id(filter.guildID), .id(oldest), end, .int(limit), .bool(filter.includesEveryone),
+            .bool(filter.includesRoles),
+            .ids(Array(filter.checkedGuilds)),
+        ]
+        return try await database.lookUp(Statement(Queries.list, readable.parameters + conditions)).map(Place.read)
     }
 
     enum Queries {
-        // The first condition on mentions is the index's own, word for word; the index holds only such messages.
+        private static let isListed = """
+            m.message_id < $7 AND m.author_id <> $4 AND \(ReadStates.Queries.isWelcome("m", "$4"))
+                AND m.message_id NOT IN (SELECT message_id FROM dismissed_mentions WHERE user_id = $4)
+                AND c.deleted_at IS NULL AND (c.guild_id <> ALL ($11) OR \(ReadableChannels.has("c.id")))
+            """
+
+        // The newest of each target are merged. The second half reads the channels that the index's backfill has not passed.
         static let list = PreparedQuery(
             "mentions.list",
             """
-            SELECT found.channel_id, found.id
-            FROM members member CROSS JOIN LATERAL (
-                WITH loaded AS (
-                    SELECT id, kind FROM channels WHERE guild_id = member.guild_id AND NOT is_unloaded AND deleted_at IS NULL)
-                SELECT id FROM loaded UNION SELECT p.id FROM loaded f CROSS JOIN LATERAL (
-                    SELECT id FROM posts WHERE forum_id = f.id AND last_message_id >= $3 OFFSET 0) p
-                WHERE f.kind IN (15, 16)) c
+            WITH own AS (
+                SELECT guild_id, ARRAY[user_id] || CASE WHEN $9 THEN ARRAY[guild_id, 0] END || CASE WHEN $10 THEN roles END AS targets
+                FROM members WHERE user_id = $4 AND ($5 IS NULL OR guild_id = $5)
+                    AND (SELECT deleted_at FROM guilds WHERE id = guild_id) IS NULL)
+            SELECT found.* FROM (SELECT target, array_agg(guild_id) AS guilds FROM own, unnest(targets) AS target GROUP BY target) t
             CROSS JOIN LATERAL (
-                SELECT recent.channel_id, recent.id FROM (
-                    SELECT * FROM messages m
-                    WHERE m.channel_id = c.id AND m.id >= $3 AND m.id < $4
-                        AND (m.mention_everyone OR m.mentions IS NOT NULL OR m.mention_roles IS NOT NULL)
-                    ORDER BY m.id DESC LIMIT $6) recent
-                WHERE recent.author_id <> member.user_id AND recent.deleted_seq IS NULL
-                    AND ($7 AND recent.mention_everyone OR member.user_id = ANY (recent.mentions)
-                        OR $8 AND recent.mention_roles && member.roles)
-                    AND recent.id NOT IN (SELECT message_id FROM dismissed_mentions WHERE user_id = $1)
-                    AND \(ReadStates.Queries.isWelcome("recent", "member.user_id"))
-                ORDER BY recent.id DESC LIMIT $5) found
-            WHERE member.user_id = $1 AND ($2::bigint IS NULL OR member.guild_id = $2)
-            ORDER BY found.id DESC LIMIT $5
-            """, [.int8, .int8, .int8, .int8, .int4, .int4, .bool, .bool])
+                SELECT m.channel_id, m.message_id FROM mentions m
+                CROSS JOIN LATERAL (SELECT id, guild_id, deleted_at FROM channels WHERE id = m.channel_id OFFSET 0) c
+                WHERE m.target_id = t.target AND m.message_id > $6 AND c.guild_id = ANY (t.guilds) AND \(isListed)
+                ORDER BY m.message_id DESC LIMIT $8) found
+            UNION
+            SELECT c.id, m.message_id FROM own CROSS JOIN LATERAL (
+                SELECT id, guild_id, deleted_at FROM channels WHERE guild_id = own.guild_id AND id >= \(Backfill.mentions.position)
+                OFFSET 0) c
+            CROSS JOIN unindexed_mentions(c.id, own.targets, $6) m
+            WHERE \(Backfill.mentions.position) IS NOT NULL AND \(isListed)
+            ORDER BY 2 DESC LIMIT $8
+            """, ReadableChannels.types + [.int8, .int8, .int8, .int4, .bool, .bool, .int8Array], repeatable: true)
     }
 }

@@ -29,9 +29,10 @@ public struct MessageReactions: Sendable {
         of messageIDs: [MessageID], in channelID: ChannelID, viewer: UserID
     ) async throws(StoreError) -> [MessageID: [ReactionCount]] {
         guard !messageIDs.isEmpty else { return [:] }
-        let rows = try await database.run(
+        let asked = Set(messageIDs.prefix(Self.pageLimit))
+        let rows = try await database.lookUp(
             Statement(
-                Queries.counts, [.id(channelID), .ids(messageIDs.prefix(Self.pageLimit)), .id(viewer)]))
+                Queries.counts, [.id(channelID), .id(viewer), .ids(Array(asked))] + MessageSpans.range(of: asked)))
         return try counts(rows)
     }
 
@@ -39,7 +40,7 @@ public struct MessageReactions: Sendable {
     package func counts(ofPosts ids: [ChannelID], viewer: UserID) async throws(StoreError) -> [MessageID:
         [ReactionCount]]
     {
-        try counts(await database.run(Statement(Queries.countsOfPosts, [.ids(ids), .id(viewer)])))
+        try counts(await database.lookUp(Statement(Queries.countsOfPosts, [.ids(ids), .id(viewer)])))
     }
 
     private func counts(_ rows: Rows) throws(StoreError) -> [MessageID: [ReactionCount]] {
@@ -91,7 +92,7 @@ public struct MessageReactions: Sendable {
         -> Set<ReactionFold.Key>
     {
         guard !keys.isEmpty else { return [] }
-        let rows = try await database.run(
+        let rows = try await database.lookUp(
             Statement(
                 Queries.standing,
                 [
@@ -114,20 +115,30 @@ public struct MessageReactions: Sendable {
     }
 
     enum Queries {
+        /// The counts of the messages of a channel that meet both conditions. The viewer is $2.
+        private static func counts(in channel: String, where isAsked: String, within range: String) -> String {
+            """
+            SELECT message_id, emoji, emoji_animated, count, EXISTS (
+                SELECT FROM reactions WHERE channel_id = c.channel_id AND message_id = c.message_id AND emoji = c.emoji
+                    AND user_id = $2 AND \(range) OFFSET 0), seq
+            FROM reaction_counts c
+            WHERE channel_id = \(channel) AND \(isAsked) AND count > 0 AND \(Backfill.reactionCounts.hasPassed(channel))
+            UNION ALL
+            SELECT message_id, emoji, bool_or(emoji_animated), count(*), bool_or(user_id = $2), min(seq) FROM reactions
+            WHERE channel_id = \(channel) AND \(isAsked) AND \(range) AND \(channel) >= \(Backfill.reactionCounts.position)
+            GROUP BY message_id, emoji
+            """
+        }
+
         static let counts = PreparedQuery(
             "reactions.counts",
-            """
-            SELECT message_id, emoji, bool_or(emoji_animated), count(*), bool_or(user_id = $3) FROM reactions
-            WHERE channel_id = $1 AND message_id = ANY (\(PreparedQuery.unsized("$2")))
-            GROUP BY message_id, emoji ORDER BY message_id, min(seq) LIMIT 10000
-            """, [.int8, .int8Array, .int8])
+            counts(in: "$1", where: "message_id = ANY ($3)", within: "message_id BETWEEN $4 AND $5")
+                + " ORDER BY 1, 6 LIMIT 10000",
+            [.int8, .int8, .int8Array, .int8, .int8])
 
         static let countsOfPosts = PreparedQuery.forEach(
             "reactions.countsOfPosts", order: 6, [.int8],
-            """
-            SELECT message_id, emoji, bool_or(emoji_animated), count(*), bool_or(user_id = $2), min(seq) FROM reactions
-            WHERE channel_id = wanted.id AND message_id = wanted.id GROUP BY message_id, emoji
-            """)
+            counts(in: "wanted.id", where: "message_id = wanted.id", within: "true") + " OFFSET 0")
 
         static let users = PreparedQuery(
             "reactions.users",

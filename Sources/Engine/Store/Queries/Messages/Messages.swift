@@ -58,14 +58,14 @@ public struct Messages: Sendable {
         var ascending: Rows?
         var descending: Rows?
         switch page {
-        case .newest: descending = try await database.run(statement(Queries.before, .maximum, limit))
-        case .before(let id): descending = try await database.run(statement(Queries.before, id, limit))
+        case .newest: descending = try await database.lookUp(statement(Queries.before, .maximum, limit))
+        case .before(let id): descending = try await database.lookUp(statement(Queries.before, id, limit))
         case .after(let id):
             // The cursor may be 2^63 − 1, above which there is nothing.
             guard id < .maximum else { break }
-            ascending = try await database.run(statement(Queries.from, Snowflake(id.rawValue + 1), limit))
+            ascending = try await database.lookUp(statement(Queries.from, Snowflake(id.rawValue + 1), limit))
         case .around(let id):
-            let answers = try await database.transaction([
+            let answers = try await database.lookUp([
                 statement(Queries.from, id, limit - limit / 2), statement(Queries.before, id, limit / 2),
             ])
             (ascending, descending) = (answers[0], answers[1])
@@ -89,7 +89,9 @@ public struct Messages: Sendable {
     /// `size(of:)` of stored messages, without reading them.
     public func sizes(of ids: [MessageID], in channelID: ChannelID) async throws(StoreError) -> [MessageID: Int] {
         var sizes: [MessageID: Int] = [:]
-        for row in try await database.run(Statement(Queries.sizes, [.id(channelID), .ids(ids)])) {
+        for row in try await database.lookUp(
+            Statement(Queries.sizes, [.id(channelID), .ids(ids)] + MessageSpans.range(of: ids)))
+        {
             sizes[try row.id(0)] = try row.integer(1)
         }
         return sizes
@@ -106,7 +108,7 @@ public struct Messages: Sendable {
     public func stored(
         _ id: MessageID, in channelID: ChannelID, guildID: GuildID?
     ) async throws(StoreError) -> StoredMessage? {
-        let rows = try await database.run(Statement(Queries.stored, [.id(channelID), .id(id)]))
+        let rows = try await database.lookUp(Statement(Queries.stored, [.id(channelID), .id(id)]))
         return try MessageColumns.readAll(rows, guildID: guildID).first
     }
 
@@ -114,8 +116,8 @@ public struct Messages: Sendable {
     public func batch(
         _ ids: [MessageID], in channelID: ChannelID, guildID: GuildID?
     ) async throws(StoreError) -> [Message] {
-        let rows = try await database.run(
-            Statement(Queries.batch, [.id(channelID), .ids(ids.prefix(Self.pageLimit))]))
+        let rows = try await database.lookUp(
+            Statement(Queries.batch, [.id(channelID), .ids(ids.prefix(Self.pageLimit))] + MessageSpans.range(of: ids)))
         return try await standing(rows, guildID: guildID)
     }
 
@@ -125,8 +127,11 @@ public struct Messages: Sendable {
         of messages: [(channelID: ChannelID, messageID: MessageID)]
     ) async throws(StoreError) -> [MessageID: SequenceNumber] {
         let asked = messages.prefix(Self.pageLimit)
-        let rows = try await database.run(
-            Statement(Queries.sequences, [.ids(asked.map(\.channelID)), .ids(asked.map(\.messageID))]))
+        let rows = try await database.lookUp(
+            Statement(
+                Queries.sequences,
+                [.ids(asked.map(\.channelID)), .ids(asked.map(\.messageID))]
+                    + MessageSpans.range(of: asked.map(\.messageID))))
         var sequences: [MessageID: SequenceNumber] = [:]
         for row in rows { sequences[try row.id(0)] = try row.int(1) }
         return sequences
@@ -147,7 +152,7 @@ public struct Messages: Sendable {
                 name,
                 """
                 SELECT \(MessageColumns.columns(extras: "CASE WHEN \(fits) THEN m.extras END")), \(fits) FROM (
-                    SELECT * FROM messages WHERE channel_id = $1 AND \(condition) AND deleted_seq IS NULL
+                    SELECT * FROM messages WHERE channel_id = $1 AND \(condition) AND \(MessageSpans.bound(in: "$1")) AND deleted_seq IS NULL
                     ORDER BY \(order) LIMIT $3
                 ) m ORDER BY m.\(order)
                 """, [.int8, .int8, .int4, .int8])
@@ -156,16 +161,21 @@ public struct Messages: Sendable {
         static let sizes = PreparedQuery(
             "messages.sizes",
             """
-            SELECT id, octet_length(content) + coalesce(octet_length(extras), 0) FROM messages
-            WHERE channel_id = $1 AND id = ANY ($2)
-            """, [.int8, .int8Array])
+            SELECT id, octet_length(content) + coalesce(octet_length(extras), 0) FROM \(named)
+            """, [.int8, .int8Array, .int8, .int8])
+
+        /// The messages $2 of channel $1, each read from its own partition.
+        private static let named = """
+            (SELECT DISTINCT unnest($2) AS wanted) asked CROSS JOIN LATERAL (
+                SELECT * FROM messages WHERE channel_id = $1 AND id = asked.wanted AND id BETWEEN $3 AND $4 LIMIT 1) m
+            """
 
         static let sequences = PreparedQuery(
             "messages.sequences",
             """
-            SELECT m.id, m.seq FROM unnest($1, $2) AS asked (channel_id, id)
-            JOIN messages m ON m.channel_id = asked.channel_id AND m.id = asked.id
-            """, [.int8Array, .int8Array])
+            SELECT asked.id, m.seq FROM unnest($1, $2) AS asked (channel_id, id) CROSS JOIN LATERAL (
+                SELECT seq FROM messages WHERE channel_id = asked.channel_id AND id = asked.id AND id BETWEEN $3 AND $4 LIMIT 1) m
+            """, [.int8Array, .int8Array, .int8, .int8])
 
         static let stored = PreparedQuery(
             "messages.stored",
@@ -174,9 +184,7 @@ public struct Messages: Sendable {
 
         static let batch = PreparedQuery(
             "messages.batch",
-            """
-            SELECT \(MessageColumns.columns) FROM messages m
-            WHERE m.channel_id = $1 AND m.id = ANY ($2) AND m.deleted_seq IS NULL ORDER BY m.id DESC LIMIT 100
-            """, [.int8, .int8Array])
+            "SELECT \(MessageColumns.columns) FROM \(named) WHERE m.deleted_seq IS NULL ORDER BY m.id DESC",
+            [.int8, .int8Array, .int8, .int8])
     }
 }

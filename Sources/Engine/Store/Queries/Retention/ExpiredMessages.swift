@@ -50,17 +50,18 @@ package struct ExpiredMessages: Sendable {
         private static let channels = """
             SELECT c.id FROM channels c WHERE c.guild_id = $1 AND c.deleted_at IS NULL AND (c.kind NOT IN (10, 11, 12) OR c.id < $4)
                 AND CASE $2 WHEN 0 THEN \(policyChannel) NOT IN (SELECT channel_id FROM retentions WHERE guild_id = $1)
-                    ELSE \(policyChannel) = $2 END
+                    ELSE c.id = $2 AND c.kind NOT IN (10, 11, 12) OR c.parent_id = $2 AND c.kind IN (10, 11, 12) END
             """
         private static let isSpared = """
             ($5 AND (m.pinned_at IS NOT NULL OR m.id = c.id AND (SELECT is_pinned FROM posts WHERE id = c.id) IS TRUE))
             """
         private static let messages = """
             FROM messages m WHERE m.channel_id = c.id AND m.id < $3 AND m.deleted_at IS NULL AND NOT \(isSpared)
+                AND \(MessageSpans.bound("m.id", in: "c.id"))
             """
         private static let files = """
             FROM uploads u WHERE u.channel_id = c.id AND u.message_id < $4
-                AND NOT (SELECT \(isSpared) FROM messages m WHERE m.channel_id = c.id AND m.id = u.message_id)
+                AND NOT (SELECT \(isSpared) FROM messages m WHERE m.channel_id = c.id AND m.id = u.message_id AND m.id < $4)
             """
         private static let start = "CASE c.id WHEN $6 THEN $7 ELSE 0 END"
 
@@ -84,7 +85,8 @@ package struct ExpiredMessages: Sendable {
             """
             SELECT ARRAY(SELECT c.id FROM (\(channels) AND c.id < $3) c JOIN threads t ON t.id = c.id
                 WHERE t.archived AND NOT EXISTS (SELECT FROM imports WHERE guild_id = $1 AND is_adding)
-                    AND (SELECT true FROM messages WHERE channel_id = c.id AND (deleted_at IS NULL OR id >= $3) LIMIT 1) IS NULL
+                    AND (SELECT true FROM messages WHERE channel_id = c.id AND (deleted_at IS NULL OR id >= $3)
+                        AND \(MessageSpans.bound(in: "c.id")) LIMIT 1) IS NULL
                 ORDER BY t.changed_at LIMIT $6)
             """, types + [.int4])
     }

@@ -31,14 +31,13 @@ package struct MentionCount: Sendable, Equatable {
 extension ReadStates {
     /// Counts as `list` and `unopened` do, in the order of the questions. Nil if the channel is gone or the person is no member.
     package func count(_ questions: [MentionQuestion]) async throws(StoreError) -> [MentionCount?] {
-        let rows = try await database.run(
+        let rows = try await database.lookUp(
             Statement(
                 Queries.count,
                 [
                     .ids(questions.map(\.userID)), .ids(questions.map(\.channelID)),
                     .boolArray(questions.map { $0.readUpTo != nil }),
                     .ids(questions.map { $0.readUpTo ?? $0.joinedAt }),
-                    .int(Self.countLimit), .int(Self.unopenedLimit),
                 ]))
         var counts = [MentionCount?](repeating: nil, count: questions.count)
         for row in rows {
@@ -50,7 +49,7 @@ extension ReadStates {
 }
 
 extension ReadStates.Queries {
-    // OFFSET 0 keeps each lookup a probe of its index. LIMIT NULL is no limit.
+    // OFFSET 0 keeps each lookup a probe of its index.
     static let count = PreparedQuery(
         "readStates.count",
         """
@@ -58,23 +57,13 @@ extension ReadStates.Queries {
             newest.id, newest.seq, newest.epoch, logged.seq, logged.epoch, f.last_message_id, f.seq, f.epoch
         FROM unnest($1, $2, $3, $4) WITH ORDINALITY AS asked (user_id, channel_id, is_read, after_id, position)
         CROSS JOIN LATERAL (SELECT id, guild_id FROM channels WHERE id = asked.channel_id AND deleted_at IS NULL OFFSET 0) c
-        CROSS JOIN LATERAL (SELECT roles FROM members WHERE guild_id = c.guild_id AND user_id = asked.user_id OFFSET 0) member
+        CROSS JOIN LATERAL (SELECT * FROM members WHERE guild_id = c.guild_id AND user_id = asked.user_id OFFSET 0) member
         LEFT JOIN LATERAL (
             SELECT last_message_id FROM read_states
             WHERE user_id = asked.user_id AND channel_id = c.id AND NOT asked.is_read OFFSET 0) stored ON true
-        CROSS JOIN LATERAL (
-            SELECT count(*) FROM (
-                SELECT FROM (
-                    SELECT m.author_id, m.mention_everyone, m.mentions, m.mention_roles FROM messages m
-                    WHERE m.channel_id = c.id AND m.id > coalesce(stored.last_message_id, asked.after_id)
-                        AND (\(mentionsAnybody))
-                    ORDER BY m.id DESC
-                    LIMIT CASE WHEN NOT asked.is_read AND stored.last_message_id IS NULL THEN $6 END) recent
-                WHERE recent.author_id <> asked.user_id
-                    AND (recent.mention_everyone OR asked.user_id = ANY (recent.mentions)
-                        OR recent.mention_roles && member.roles)
-                    AND \(isWelcome("recent", "asked.user_id"))
-                LIMIT $5) mentioning) found
+        CROSS JOIN LATERAL
+            \(mentionCount(of: "asked.user_id", targets: targets, in: "c.id", after: "coalesce(stored.last_message_id, asked.after_id)"))
+            AS found (count)
         \(ChannelRow.heads)
-        """, [.int8Array, .int8Array, .boolArray, .int8Array, .int4, .int4])
+        """, [.int8Array, .int8Array, .boolArray, .int8Array])
 }

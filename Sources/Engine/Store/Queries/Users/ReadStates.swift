@@ -25,14 +25,14 @@ public struct StoredReadState: Sendable, Equatable {
     }
 }
 
-/// Reads of read states. Mentions are stored once, in the message, and counted here.
+/// Reads of read states. No count is stored: they are taken from the index of mentions.
 public struct ReadStates: Sendable {
-    /// The most read states that one call returns.
+    /// The most read states that one call returns. Those of the most recently active channels are kept.
     public static let pageLimit = 20_000
     /// Where counting stops in one channel; clients show less.
     public static let countLimit = 1_000
-    /// How many of the newest mentions, of whomever, are looked at in a channel that was never opened: it may go on so for years.
-    public static let unopenedLimit = 250
+    /// How long an archived thread's read state is still listed, so that its last replies show as unread.
+    static let archivedDays = 30
 
     let database: Database
 
@@ -43,7 +43,16 @@ public struct ReadStates: Sendable {
     /// In a guild a message counts that mentions the person, one of the person's roles there, or everyone; in a DM every
     /// one does; one's own never do, nor those of people whom one has blocked.
     public func list(of userID: UserID) async throws(StoreError) -> [StoredReadState] {
-        try Self.readAll(try await database.run(Self.statement(of: [userID])), of: userID)
+        try await list(of: [userID])[userID] ?? []
+    }
+
+    /// The same for many people. Those without any are missing.
+    public func list(of userIDs: [UserID]) async throws(StoreError) -> [UserID: [StoredReadState]] {
+        var lists: [UserID: [StoredReadState]] = [:]
+        for (id, rows) in try await database.lookUp(Self.statement(of: userIDs)).byWanted() {
+            lists[id] = try Self.readAll(rows, of: id)
+        }
+        return lists
     }
 
     /// How often people are mentioned in channels that they have never opened. Where nobody is, nothing is said.
@@ -52,40 +61,43 @@ public struct ReadStates: Sendable {
             question.channels.map { (userID: question.userID, channelID: $0.key, after: $0.value) }
         }
         guard !asked.isEmpty else { return [:] }
-        let rows = try await database.run(
+        let rows = try await database.lookUp(
             Statement(
-                Queries.unopened,
-                [
-                    .ids(asked.map(\.userID)), .ids(asked.map(\.channelID)), .ids(asked.map(\.after)),
-                    .int(Self.unopenedLimit),
-                ]))
+                Queries.unopened, [.ids(asked.map(\.userID)), .ids(asked.map(\.channelID)), .ids(asked.map(\.after))]))
         var counts: [UserID: [ChannelID: Int]] = [:]
         for row in rows { counts[try row.id(0), default: [:]][try row.id(1)] = try row.integer(2) }
         return counts
     }
 
     static func statement(of userIDs: [UserID]) -> Statement {
-        Statement(Queries.list, [.ids(userIDs), .int(countLimit), .int(pageLimit)])
+        Statement(Queries.list, [.ids(userIDs), .int(pageLimit)])
+    }
+
+    /// How far people have read, without counts, heads and guilds.
+    static func marks(of userIDs: [UserID]) -> Statement { Statement(Queries.marks, [.ids(userIDs), .int(pageLimit)]) }
+
+    static func readMark(_ row: Row, of userID: UserID) throws(StoreError) -> StoredReadState {
+        let last = try row.id(1)
+        return StoredReadState(
+            state: ReadState(
+                userID: userID, channelID: try row.id(0), lastMessageID: last, mentionCount: 0,
+                updatedAt: last.timestamp),
+            markedCount: try row.integer(2), version: try row.int(3))
     }
 
     static func readAll(_ rows: some Collection<Row>, of userID: UserID) throws(StoreError) -> [StoredReadState] {
-        var states: [StoredReadState] = []
-        states.reserveCapacity(rows.count)
-        for row in rows {
-            let lastMessageID = try row.id(1)
-            states.append(
-                StoredReadState(
-                    state: ReadState(
-                        userID: userID, channelID: try row.id(0), lastMessageID: lastMessageID,
-                        mentionCount: try row.integer(4), updatedAt: lastMessageID.timestamp),
-                    guildID: try row.optionalID(14), markedCount: try row.integer(2), version: try row.int(3),
-                    head: try LogHead.read(row, from: 5), lastPinAt: try row.optionalTimestamp(13)))
+        try rows.map { row throws(StoreError) in
+            var stored = try readMark(row, of: userID)
+            stored.state.mentionCount = try row.integer(4)
+            stored.head = try LogHead.read(row, from: 5)
+            stored.lastPinAt = try row.optionalTimestamp(13)
+            stored.guildID = try row.optionalID(14)
+            return stored
         }
-        return states
     }
 
     enum Queries {
-        /// The condition of the index on mentions, word for word: it holds only such messages.
+        /// The condition of the index `messages_mentioning`, word for word: it holds only such messages.
         static let mentionsAnybody = "m.mention_everyone OR m.mentions IS NOT NULL OR m.mention_roles IS NOT NULL"
 
         /// Whether the person has not blocked the author.
@@ -96,9 +108,42 @@ public struct ReadStates: Sendable {
             """
         }
 
+        /// The one definition of a badge in a guild: the messages after an id that name one of `targets`, up to `countLimit`.
+        static func mentionCount(of user: String, targets: String, in channel: String, after: String) -> String {
+            """
+            (SELECT least(count(DISTINCT message_id), \(countLimit)) FROM (
+                SELECT message_id FROM (
+                    SELECT message_id, author_id FROM unnest(\(targets)) AS target CROSS JOIN LATERAL (
+                        SELECT message_id, author_id FROM mentions
+                        WHERE target_id = target AND channel_id = \(channel) AND message_id > \(after) OFFSET 0) named
+                    WHERE \(Backfill.mentions.hasPassed(channel))
+                    UNION ALL
+                    SELECT * FROM unindexed_mentions(\(channel), \(targets), \(after)) WHERE \(channel) >= \(Backfill.mentions.position)
+                    OFFSET 0) m
+                WHERE m.author_id <> \(user) AND \(isWelcome("m", user))
+                LIMIT \(countLimit) * cardinality(\(targets))) mentioning)
+            """
+        }
+
+        /// The targets in `mentions` that stand for `members member`.
+        static let targets = "(member.roles || ARRAY[member.user_id, member.guild_id, 0])"
+
+        /// Those that were ever mentioned. Most roles never are, and each target costs a lookup in every channel.
+        private static let mentionedTargets = """
+            ARRAY(SELECT target FROM unnest(\(targets)) AS target
+                WHERE \(Backfill.mentions.position) IS NOT NULL OR (SELECT true FROM mentions WHERE target_id = target LIMIT 1))
+            """
+
+        static let marks = PreparedQuery.forEach(
+            "readStates.marks", order: 1, [.int4],
+            """
+            SELECT channel_id, last_message_id, mention_count, version FROM read_states WHERE user_id = wanted.id
+            ORDER BY last_message_id DESC LIMIT $2
+            """)
+
         // OFFSET 0 fixes the order of the join. Without statistics the planner would read every channel for each person.
         static let list = PreparedQuery.forEach(
-            "readStates.list", order: 1, [.int4, .int4],
+            "readStates.list", order: 1, [.int4],
             """
             WITH known AS (
                 SELECT channel_id, last_message_id, mention_count, version FROM read_states WHERE user_id = wanted.id
@@ -108,48 +153,42 @@ public struct ReadStates: Sendable {
                     AND NOT EXISTS (SELECT FROM read_states r WHERE r.user_id = wanted.id AND r.channel_id = d.channel_id)
             )
             SELECT k.channel_id, k.last_message_id, k.mention_count, k.version,
-                CASE WHEN c.guild_id IS NULL THEN (
+                CASE WHEN (newest.id > k.last_message_id) IS NOT TRUE THEN 0
+                WHEN c.guild_id IS NULL THEN (
                     SELECT count(*) FROM (
                         SELECT FROM messages m
-                        WHERE m.channel_id = k.channel_id AND m.id > k.last_message_id AND m.author_id <> wanted.id
-                            AND m.deleted_seq IS NULL AND \(isWelcome("m", "wanted.id"))
-                        LIMIT $2) direct)
-                ELSE (
-                    SELECT count(*) FROM (
-                        SELECT FROM messages m
-                        WHERE m.channel_id = k.channel_id AND m.id > k.last_message_id AND m.author_id <> wanted.id
-                            AND (\(mentionsAnybody))
-                            AND (m.mention_everyone OR wanted.id = ANY (m.mentions) OR m.mention_roles && member.roles)
-                            AND \(isWelcome("m", "wanted.id"))
-                        LIMIT $2) mentioning)
+                        WHERE m.channel_id = c.id AND m.id > k.last_message_id AND \(MessageSpans.bound("m.id", in: "c.id"))
+                            AND m.author_id <> wanted.id AND m.deleted_seq IS NULL AND \(isWelcome("m", "wanted.id"))
+                        LIMIT \(countLimit)) direct)
+                ELSE \(mentionCount(of: "wanted.id", targets: targets, in: "c.id", after: "k.last_message_id"))
                 END,
                 newest.id, newest.seq, newest.epoch, logged.seq, logged.epoch, f.last_message_id, f.seq, f.epoch,
                 c.last_pin_at, c.guild_id
-            FROM known k CROSS JOIN LATERAL (SELECT * FROM channels WHERE id = k.channel_id AND deleted_at IS NULL OFFSET 0) c
+            FROM known k CROSS JOIN LATERAL (
+                SELECT * FROM channels WHERE id = k.channel_id AND deleted_at IS NULL AND (kind NOT IN (10, 11, 12) OR (
+                    SELECT archived AND changed_at < now() - interval '\(archivedDays) days' FROM threads WHERE id = k.channel_id)
+                    IS NOT TRUE)
+                OFFSET 0) c
             \(ChannelRow.heads)
-            LEFT JOIN members member ON member.guild_id = c.guild_id AND member.user_id = wanted.id
+            LEFT JOIN LATERAL (SELECT * FROM members WHERE guild_id = c.guild_id AND user_id = wanted.id OFFSET 0) member ON true
             WHERE c.guild_id IS NULL OR member.user_id IS NOT NULL
-            ORDER BY k.channel_id LIMIT $3
+            ORDER BY greatest(newest.id, f.last_message_id, c.id) DESC LIMIT $2
             """)
 
         static let unopened = PreparedQuery(
             "readStates.unopened",
             """
-            SELECT asked.user_id, asked.channel_id, found.count
-            FROM unnest($1, $2, $3) AS asked (user_id, channel_id, after_id)
-            JOIN channels c ON c.id = asked.channel_id
-            JOIN members member ON member.guild_id = c.guild_id AND member.user_id = asked.user_id
+            SELECT asked.user_id, c.id, found.count FROM (
+                SELECT user_id, (SELECT guild_id FROM channels WHERE id = channel_id), after_id, array_agg(channel_id) AS channels
+                FROM unnest($1, $2, $3) AS given (user_id, channel_id, after_id) GROUP BY 1, 2, 3) asked
             CROSS JOIN LATERAL (
-                SELECT count(*) FROM (
-                    SELECT m.author_id, m.mention_everyone, m.mentions, m.mention_roles FROM messages m
-                    WHERE m.channel_id = asked.channel_id AND m.id > asked.after_id AND (\(mentionsAnybody))
-                    ORDER BY m.id DESC LIMIT $4) recent
-                WHERE recent.author_id <> asked.user_id
-                    AND (recent.mention_everyone OR asked.user_id = ANY (recent.mentions)
-                        OR recent.mention_roles && member.roles)
-                    AND \(isWelcome("recent", "asked.user_id"))) found
+                SELECT \(mentionedTargets) AS targets FROM members member
+                WHERE guild_id = asked.guild_id AND user_id = asked.user_id OFFSET 0) own
+            CROSS JOIN LATERAL unnest(CASE WHEN own.targets <> '{}' THEN asked.channels END) AS c (id)
+            CROSS JOIN LATERAL \(mentionCount(of: "asked.user_id", targets: "own.targets", in: "c.id", after: "asked.after_id"))
+                AS found (count)
             WHERE found.count > 0
-            """, [.int8Array, .int8Array, .int8Array, .int4])
+            """, [.int8Array, .int8Array, .int8Array])
     }
 }
 

@@ -7,6 +7,7 @@ public struct LoadedUser: Sendable {
     public var relationships: [RelationshipSide]
     /// Open and closed.
     public var directMessages: [DirectMessage]
+    /// Only the marks. `ReadStates.list` counts mentions when a session opens.
     public var readStates: [StoredReadState]
     /// A JSON object in UTF-8; nil if none were ever set.
     public var settings: [UInt8]?
@@ -49,10 +50,10 @@ public struct UserLoading: Sendable {
         let statements = [
             Statement(Users.Queries.batch, [.ids(ids)]),
             Relationships.statement(of: ids), DirectMessages.statement(of: ids, closed: true),
-            ReadStates.statement(of: ids), Settings.statement(of: ids), Memberships.statement(of: ids),
+            ReadStates.marks(of: ids), Settings.statement(of: ids), Memberships.statement(of: ids),
             Outbox.statement(of: ids, kind: outboxKind),
         ]
-        let answers = try await database.transaction(statements + PersonalTable.all.map { $0.listing(ids) })
+        let answers = try await database.lookUp(statements + PersonalTable.all.map { $0.listing(ids) })
         let relationships = try answers[1].byWanted()
         let directMessages = try answers[2].byWanted()
         let readStates = try answers[3].byWanted()
@@ -67,7 +68,9 @@ public struct UserLoading: Sendable {
             loaded[id] = LoadedUser(
                 user: user, relationships: try Relationships.readAll(relationships[id] ?? []),
                 directMessages: try DirectMessages.readAll(directMessages[id] ?? []),
-                readStates: try ReadStates.readAll(readStates[id] ?? [], of: id),
+                readStates: try (readStates[id] ?? []).map { row throws(StoreError) in
+                    try ReadStates.readMark(row, of: id)
+                },
                 settings: try Settings.read(settings[id] ?? []),
                 guildIDs: guildIDs,
                 outbox: try Outbox.readAll(outbox[id] ?? []))
@@ -80,7 +83,7 @@ public struct UserLoading: Sendable {
 
     /// The conversations of people with where their logs stand, those that are closed too; of everybody who was asked for.
     public func directMessages(_ ids: [UserID]) async throws(StoreError) -> [UserID: [DirectMessage]] {
-        let answers = try await database.transaction([DirectMessages.statement(of: ids, closed: true)])
+        let answers = try await database.lookUp([DirectMessages.statement(of: ids, closed: true)])
         let rows = try answers[0].byWanted()
         var lists: [UserID: [DirectMessage]] = [:]
         for id in ids { lists[id] = try DirectMessages.readAll(rows[id] ?? []) }
@@ -90,7 +93,7 @@ public struct UserLoading: Sendable {
     /// Loads the data that opening sessions need and actors do not hold, for every requested user.
     /// - Parameter outboxKind: what stands for a user in the outbox's entries.
     public func readyParts(_ ids: [UserID], outboxKind: UInt8) async throws(StoreError) -> [UserID: ReadyParts] {
-        let answers = try await database.transaction([
+        let answers = try await database.lookUp([
             DirectMessages.statement(of: ids, closed: false), ReadStates.statement(of: ids),
             Outbox.statement(of: ids, kind: outboxKind),
         ])

@@ -27,14 +27,16 @@ public struct ForumRoutes: Sendable {
             {
                 return refusal
             }
-            return try await respond(indexed(query).find(query), request)
+            let coverage = try await catchUp(query)
+            return try await respond(PostSearch(search).find(query), request, coverage)
         }
         Route(
             .get, "/channels/{channel}/threads/similar", "List posts with a similar title", access: .user,
             limit: .search, query: ["name": .string(0, 100)], response: .postList
         ) { request in
             let (query, title) = (try await readableForum(request), try request.query.postTitle())
-            return try await respond(indexed(query).similar(to: title, in: query.forum), request)
+            let coverage = try await catchUp(query)
+            return try await respond(PostSearch(search).similar(to: title, in: query.forum), request, coverage)
         }
         Route(
             .put, "/channels/{channel}/answer", "Mark a post's answer", access: .user, limit: .guildChange,
@@ -85,18 +87,21 @@ public struct ForumRoutes: Sendable {
     }
 
     /// Brings the index up to date for the forum's recent posts.
-    private func indexed(_ query: PostQuery) async throws -> PostSearch {
-        let posts = PostSearch(search)
-        _ = try await SearchIndex(search).catchUp(posts.loadedPosts(in: query.forum, of: query.guild))
-        return posts
+    private func catchUp(_ query: PostQuery) async throws -> SearchIndex.Coverage {
+        var scope = ReadableChannels(try await PostSearch(search).loadedPosts(in: query.forum, of: query.guild))
+        scope.parents = [query.forum]
+        return try await SearchIndex(search).catchUp(scope)
     }
 
     /// Asks the forum, which knows whether the caller may still read it (I7).
-    private func respond(_ hits: PostSearch.Hits, _ request: APIRequest) async throws -> APIResponse {
+    private func respond(_ hits: PostSearch.Hits, _ request: APIRequest, _ coverage: SearchIndex.Coverage = .complete)
+        async throws -> APIResponse
+    {
         let reply = try await services.channelReply(.posts(hits.page), on: request.id("channel"), request)
         return .json(
             try JSON.parse(reply.body).overlaid(with: [
                 "has_more": .bool(hits.hasMore), "total_results": JSON(hits.total),
+                "doing_deep_historical_index": .bool(coverage != .complete),
             ]))
     }
 

@@ -5,7 +5,10 @@ extension Schema {
     static let tagSetting: Schema = .choice("match_some", "match_all")
     static let appliedTags: Schema = .list(.id, 0, 5)
     static let postList = named(
-        "PostList", .all(.threadList, ["first_messages": .list(.message), "total_results": .integer]))
+        "PostList",
+        .all(
+            .threadList,
+            ["first_messages": .list(.message), "total_results": .integer, "doing_deep_historical_index?": .bool]))
     static let postQuery: Schema = [
         "name?": .string(0, 100), "tag?": .list(.id, 0, 20), "tag_setting?": .tagSetting, "archived?": .bool,
         "answered?": .bool, "following?": .bool,

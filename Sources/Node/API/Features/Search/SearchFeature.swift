@@ -8,15 +8,13 @@ public struct SearchFeature: Feature {
     private let services: Services
     private let index: SearchIndex
     private let search: MessageSearch
-    private let posts: Posts
     private let sweep: SearchSweep
 
-    public init(services: Services, database: Database, node: UInt16) {
+    public init(services: Services, database: Database, node: UInt16, lanes: LanePool) {
         self.services = services
         index = SearchIndex(database)
         search = MessageSearch(database)
-        posts = Posts(database)
-        sweep = SearchSweep(index: index, node: node)
+        sweep = SearchSweep(index: index, node: node, lanes: lanes)
     }
 
     public var jobs: [Job] {
@@ -30,18 +28,14 @@ public struct SearchFeature: Feature {
         ) { request in
             let (guild, parameters) = (try request.id("guild"), try QueryParameters(ofSearch: request))
             let (query, asked) = (try SearchQuery(parameters), Set(try parameters.filterIDs("channel_id", limit: 500)))
-            let readable = try await services.access(of: request.caller.userID, in: guild, channels: .all).channels
-                .filter { $0.value.contains(.readMessageHistory) }
-            var channels = Set(readable.keys)
+            var visible = try await services.access(of: request.caller.userID, in: guild, channels: .all).channels
             if try !(parameters.flag("include_nsfw") ?? !request.caller.isBot) {
-                channels.subtract(try await search.ageRestricted(among: Array(channels)))
+                for id in try await search.ageRestricted(among: Array(visible.keys)) { visible[id] = nil }
             }
-            if !asked.isEmpty {
-                // The guild has not named its unloaded posts.
-                let inForums = try await posts.forums(of: Array(asked)).filter { channels.contains($0.forum) }
-                channels = channels.intersection(asked).union(inForums.map(\.post))
-            }
-            return try await respond(query, in: Array(channels), of: guild, request)
+            var scope = ReadableChannels()
+            scope.add(visible, of: try request.caller.userID)
+            if !asked.isEmpty { scope = try await search.narrow(scope, to: Array(asked)) }
+            return try await respond(query, in: scope, of: guild, request)
         }
         Route(
             .get, "/channels/{channel}/messages/search", "Search a channel", access: .person, limit: .search,
@@ -50,24 +44,22 @@ public struct SearchFeature: Feature {
             let (channel, query) = (try request.id("channel"), try SearchQuery(QueryParameters(ofSearch: request)))
             // Whoever may read a page may search.
             _ = try await services.channelReply(.history(.newest, limit: 1), on: channel, request)
-            return try await respond(query, in: [channel], of: nil, request)
+            return try await respond(query, in: ReadableChannels([channel]), of: nil, request)
         }
     }
 
-    private func respond(_ query: SearchQuery, in channels: [ChannelID], of guild: GuildID?, _ request: APIRequest)
+    private func respond(_ query: SearchQuery, in scope: ReadableChannels, of guild: GuildID?, _ request: APIRequest)
         async throws
         -> APIResponse
     {
-        let behind = try await index.catchUp(channels)
-        guard behind.allSatisfy(\.isBuilt) else {
+        let coverage = try await index.catchUp(scope)
+        guard coverage != .building else {
             let notYet: JSON = [
                 "message": "Index not yet available. Try again later", "code": 110_000, "retry_after": 2,
             ]
             return .json(notYet, status: 202)
         }
-        // A forum stands for its posts. Those that the guild has not named are unloaded, and left to the sweep.
-        let all = Set(channels).union(guild == nil ? [] : try await posts.ids(in: channels))
-        let hits = try await search.find(query, in: Array(all), of: guild)
+        let hits = try await search.find(query, in: scope, of: guild)
         let messages = try await boundedMap(hits.page, concurrency: 16) { try await hit(at: $0, request) }.compactMap(
             \.self)
         let places = guild == nil ? [] : Set(messages.compactMap { $0["channel_id"]?.snowflakeValue }).sorted()
@@ -76,7 +68,7 @@ public struct SearchFeature: Feature {
             "threads": .array(threads), "members": .array(threads.compactMap { $0["member"] }),
             "total_results": JSON(hits.total - hits.page.count + messages.count),
             "exact_total": .bool(hits.isCounted),
-            "messages": .array(messages.map { [$0] }), "doing_deep_historical_index": .bool(!behind.isEmpty),
+            "messages": .array(messages.map { [$0] }), "doing_deep_historical_index": .bool(coverage != .complete),
         ]
         return .json(body)
     }

@@ -2,12 +2,14 @@ import FluxCore
 import FluxStore
 import Metrics
 
-/// Walks all channels again and again, and indexes their changes. It rests between steps while people write.
+/// Indexes the channels that this node's lanes have written to. It rests between steps while people write.
+///
+/// The owner of slot 0 also takes the channels of `search_queue`, and slowly checks all others for what a stopped node left behind.
 actor SearchSweep {
     /// Steps for one page of channels before the next has its turn.
     private static let stepLimit = 50
-    /// Imports and purges pass no lane, so they are looked for this often.
-    private static let quietInterval = Duration.seconds(10)
+    /// The time between two pages of the check of all channels.
+    private static let checkInterval = Duration.seconds(5)
     /// The longest rest, as a multiple of the work before it.
     private static let fullRest = 19.0
     /// Batches a second, of all lanes together, that earn the longest rest.
@@ -15,61 +17,75 @@ actor SearchSweep {
 
     private let index: SearchIndex
     private let node: UInt16
+    private let lanes: LanePool
     private let lag = Gauge(label: "flux_search_lag_seconds")
-    /// The start of the last sweep that left nothing behind.
-    private var whole = (at: ContinuousClock.now, commits: Int64(-1))
+    private var changed: Set<ChannelID> = []
+    private var checked = (at: ContinuousClock.now, upTo: ChannelID(0))
     private var seen = (at: ContinuousClock.now, commits: Int64.max)
-    /// Everything that lanes committed before this moment is indexed.
+    /// The start of the last round that left nothing behind.
     private var indexedUntil = ContinuousClock.now
-    private var purgedAt = ContinuousClock.now
 
-    init(index: SearchIndex, node: UInt16) {
+    init(index: SearchIndex, node: UInt16, lanes: LanePool) {
         self.index = index
         self.node = node
+        self.lanes = lanes
     }
 
-    /// Sweeps once, if that is this node's task.
     func round() async throws {
         defer { reportLag() }
         let start = ContinuousClock.now
-        guard let commits = try await index.commits(ifSweptBy: node),
-            commits != whole.commits || start - whole.at > Self.quietInterval
-        else {
-            indexedUntil = start
-            return
+        changed.formUnion(lanes.takeChangedChannels())
+        let isLeading = try await index.isLed(by: node)
+        if isLeading, start - checked.at > Self.checkInterval {
+            let page = try await index.channels(after: checked.upTo)
+            changed.formUnion(page)
+            checked = (start, (page.count == SearchIndex.pageSize ? page.last : nil) ?? ChannelID(0))
         }
-        var isWhole = true
-        var page = try await index.channels(after: ChannelID(0))
-        while let last = page.last {
-            if try await !catchUp(page) { isWhole = false }
-            page = try await index.channels(after: last)
+        let channels = Array(changed)
+        for first in stride(from: 0, to: channels.count, by: SearchIndex.pageSize) {
+            changed.subtract(try await catchUp(Set(channels[first...].prefix(SearchIndex.pageSize))))
         }
-        if isWhole { (whole, indexedUntil) = ((start, commits), start) }
-        if start - purgedAt > Self.quietInterval, try await !index.purge() { purgedAt = start }
+        let isQueueDone = isLeading ? try await takeQueue() : true
+        if isQueueDone, changed.isEmpty { indexedUntil = start }
     }
 
     /// Returns whether nothing is left behind.
-    private func catchUp(_ channels: [ChannelID]) async throws -> Bool {
+    private func takeQueue() async throws -> Bool {
+        var isDone = true
+        var page = try await index.queued(after: 0)
+        while let last = page.last {
+            let finished = try await catchUp(Set(page.map(\.channel)))
+            let entries = page.filter { finished.contains($0.channel) }.map(\.id)
+            try await index.dequeue(entries)
+            if entries.count < page.count { isDone = false }
+            page = page.count < SearchIndex.pageSize ? [] : try await index.queued(after: last.id)
+        }
+        return isDone
+    }
+
+    /// Returns the channels that are up to date afterwards.
+    private func catchUp(_ channels: Set<ChannelID>) async throws -> Set<ChannelID> {
         var start = ContinuousClock.now
-        var waiting = try await index.behind(among: channels)
-        // Looking never ends, so it takes little of a processor even on a quiet server.
-        try await rest(since: start, times: Self.fullRest)
+        let unpurged = try await index.purge(among: Array(channels))
+        var waiting = try await index.behind(among: Array(channels))
+        try await rest(since: start)
         for _ in 0..<Self.stepLimit where !waiting.isEmpty {
             start = .now
             waiting = try await index.step(waiting)
-            guard let commits = try await index.commits(ifSweptBy: node) else { return false }
-            let rate = Double(max(0, commits - seen.commits)) / ((.now - seen.at) / .seconds(1))
-            seen = (.now, commits)
-            try await rest(since: start, times: Self.fullRest * min(1, rate / Self.busyRate))
+            try await rest(since: start)
         }
-        return waiting.isEmpty
+        return channels.subtracting(unpurged + waiting.map(\.channel))
     }
 
-    private func rest(since start: ContinuousClock.Instant, times factor: Double) async throws {
+    /// The nodes share one Postgres, so each rests longer where there are more of them.
+    private func rest(since start: ContinuousClock.Instant) async throws {
         reportLag()
-        try await Task.sleep(for: min((.now - start) * factor, .seconds(5)))
+        let (commits, nodes) = try await index.load()
+        let rate = Double(max(0, commits - seen.commits)) / ((.now - seen.at) / .seconds(1))
+        seen = (.now, commits)
+        let factor = Self.fullRest * min(1, rate / Self.busyRate)
+        try await Task.sleep(for: min((.now - start) * factor, .seconds(5)) * nodes)
     }
 
     private func reportLag() { lag.record((.now - indexedUntil) / .seconds(1)) }
-
 }

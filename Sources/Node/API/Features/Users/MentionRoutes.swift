@@ -4,9 +4,6 @@ import FluxStore
 
 /// Where one was mentioned (protocol 5.2).
 struct MentionRoutes {
-    /// Pages that are looked through for messages that the caller may see.
-    private static let pages = 4
-
     let services: Services
 
     @RouteBuilder var routes: [Route] {
@@ -31,7 +28,8 @@ struct MentionRoutes {
         let caller = try request.caller.userID
         let budget = ByteBudget(Services.heldListBytes)
         var messages: [Services.ListedMessage] = []
-        for _ in 0..<Self.pages {
+        // A round that does not fill the page rules out the hidden channels of a guild, or passes messages that were just deleted.
+        while true {
             let places = try await services.directory.mentions(of: caller, filter, limit: limit)
             let found = try await boundedMap(places, concurrency: 16) { place -> Services.ListedMessage? in
                 try await services.visibleMessage(place.messageID, in: place.channelID, request).map { body in
@@ -41,12 +39,26 @@ struct MentionRoutes {
             messages += found.compactMap(\.self)
             guard places.count == limit, messages.count < limit else { break }
             filter.before = places.last?.messageID
+            for channel in Set(zip(places, found).filter { $1 == nil }.map(\.0.channelID)) {
+                try await checkGuild(of: channel, for: caller, in: &filter)
+            }
         }
         guard !budget.isSpent else { return services.stream(Array(messages.prefix(limit)), request) }
         return APIResponse.writing { writer in
             writer.beginArray()
             for body in messages.prefix(limit).compactMap(\.body) { writer.raw(body) }
             writer.endArray()
+        }
+    }
+
+    /// Restricts the filter to what the caller may read in a channel's guild. Most lists need this for no guild.
+    private func checkGuild(of channel: ChannelID, for caller: UserID, in filter: inout Mentions.Filter) async throws {
+        do {
+            guard let guild = try await services.owners.guild(of: channel), filter.checkedGuilds.insert(guild).inserted
+            else { return }
+            filter.readable.add(try await services.access(of: caller, in: guild, channels: .all).channels, of: caller)
+        } catch let error as APIError where error.status == 403 || error.status == 404 {
+            // The channel or the membership has just ended.
         }
     }
 }

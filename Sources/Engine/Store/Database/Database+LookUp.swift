@@ -1,0 +1,20 @@
+extension Database {
+    /// Runs reads that only follow B-tree indexes, in one transaction, with the plans that their connection made at first use.
+    ///
+    /// Postgres prices a generic plan as if it read every partition, so it would plan each call anew. On an old server that costs ten
+    /// times as much as the read. A statement whose best plan depends on its parameters does not belong here.
+    func lookUp(_ statements: [Statement]) async throws(StoreError) -> [Rows] {
+        Array(try await transaction([Statement(Self.lookUpSettings)] + statements).dropFirst())
+    }
+
+    func lookUp(_ statement: Statement) async throws(StoreError) -> Rows { try await lookUp([statement])[0] }
+
+    // A plan may be made while its tables are empty, so other scans are ruled out. That inflates costs, which must not start the JIT.
+    static let lookUpSettings = PreparedQuery(
+        "database.lookUpSettings",
+        """
+        SELECT set_config('plan_cache_mode', 'force_generic_plan', true), set_config('enable_seqscan', 'off', true),
+            set_config('enable_bitmapscan', 'off', true), set_config('jit', 'off', true),
+            set_config('max_parallel_workers_per_gather', '0', true)
+        """)
+}
