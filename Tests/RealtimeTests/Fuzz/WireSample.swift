@@ -181,11 +181,11 @@ struct WireSample {
             [.everyone, .viewers(of: a), .users([a]), .threadReaders([a], parent: b), .nobody] as [Audience],
             [
                 .access([]), .memberRemoved(a), .streamEnded, .guildJoined(a), .guildLeft(a), .loginEnded(a),
-                .credentialsRevoked, .broken,
+                .credentialsRevoked, .broken, .forgotten([a]),
             ] as [StreamControl],
             [.markStarter(a), .alert(about: a, in: b, ["a": 1]), .followed(followed, by: a), .announceJoin(a)]
                 as [ChannelTask],
-            [GuildNotice.userChanged(a)], purges,
+            [GuildNotice.userChanged(a), .formerMembers([a, b])], purges,
             [.peer(peer), .membership(a), .conversation(a), .joinRequest(.guildJoinRequestCreate, ["a": 1])]
                 as [UserNotice],
         ]

@@ -113,18 +113,16 @@ import Testing
         #expect(reopenings == [160006, 160006, nil])
     }
 
-    @Test func archivedThreadsCountTooUntilTheyAreDeleted() throws {
+    @Test func archivedThreadsCountAgainstNoLimit() throws {
         var world = GuildWorld()
-        for number in 0..<UInt64(GuildLimits.threads / 10) {
+        for number in 0..<UInt64(5_000) {
             var thread = Channel(id: ChannelID(10_000 + number), kind: .publicThread, parentID: general, ownerID: plain)
             thread.thread = ThreadDetails(createdAt: world.now)
             thread.thread?.isArchived = true
             world.state.threads.insert(thread)
         }
         let refusal = world.refusal(start, by: plain, ["name": "t"])
-        #expect(refusal == 30013)
-        _ = try world.perform(.deleteChannel(ChannelID(10_000)))
-        _ = try world.perform(start, by: plain, ["name": "t"])
+        #expect(refusal == nil)
     }
 
     @Test func slowModeAllowsOneThreadInEachInterval() throws {

@@ -132,10 +132,28 @@ struct GuildWorld {
             #expect(!entry.member.roles.contains(state.guild.id), sourceLocation: sourceLocation)
             checkAccess(of: id, entry.member, sourceLocation)
         }
+        checkHolders(sourceLocation)
         for channel in state.channels.values {
             if let parent = channel.parentID {
                 #expect(state.channels[parent]?.kind == .category, sourceLocation: sourceLocation)
             }
+        }
+    }
+
+    /// The index of roles finds those whom a walk through all members finds.
+    private mutating func checkHolders(_ sourceLocation: SourceLocation) {
+        let (everybody, channels) = (state.memberIDs, state.channels.keys.sorted())
+        for (id, other) in zip(channels, channels.dropFirst().map(Optional.some) + [nil]) {
+            for needed: Permissions in [.viewChannel, .sendMessages, [.viewChannel, .manageChannels]] {
+                let expected = everybody.filter { state.permissions(of: $0, in: id, at: now).isSuperset(of: needed) }
+                let found = state.holders(of: needed, in: id, at: now)
+                #expect(found == expected, sourceLocation: sourceLocation)
+            }
+            let expected = everybody.filter {
+                state.visibility(of: $0).map { other.map($0.contains) != false && !$0.contains(id) } == true
+            }
+            let found = state.viewers(of: other, butNot: id)
+            #expect(found == expected, sourceLocation: sourceLocation)
         }
     }
 

@@ -1,3 +1,4 @@
+import FluxCluster
 import FluxCore
 import Testing
 
@@ -53,6 +54,41 @@ import Testing
         #expect(member.isEnded)
         #expect(registry.position(of: subscription) == nil)
         #expect(other.received == [1, 3, 4])
+    }
+
+    /// The end of a session that was never counted makes the owner take a listener for absent.
+    @Test func aListenerWhomTheOwnerForgetsBeginsAnew() throws {
+        let (registry, node) = (SubscriptionRegistry(), try #require(NodeID(rawValue: 1)))
+        let (counted, miscounted, returning) = (Subscriber(1), Subscriber(2), Subscriber(3))
+        var watchers = GuildWatchers()
+        for id in 1...UInt64(600) { watchers.begin(UserID(id), on: node, at: .none) }
+        for id in 2...UInt64(600) { watchers.end(UserID(id), on: node) }
+        #expect(watchers.hasManyAbsent)
+        for one in [counted, miscounted] {
+            registry.becomeLive(registry.register(one, to: Self.key).subscription, at: .none, visibility: visibility)
+        }
+        let opening = registry.register(returning, to: Self.key).subscription
+        let forgetting = event(1, control: .forgotten(watchers.forgetAbsent()))
+        registry.deliver(forgetting, of: Self.key)
+        registry.becomeLive(opening, at: forgetting.position, visibility: visibility)
+        #expect([counted, miscounted, returning].map(\.isBroken) == [false, true, false])
+        #expect(watchers.contains(counted.userID) && !watchers.contains(UserID(600)) && !watchers.hasManyAbsent)
+    }
+
+    @Test func equalChangesOfAccessCrossTheWireOnce() throws {
+        let wide = ChannelVisibility(Set((1...300).map { ChannelID(1 << 40 + $0) }))
+        let changes = (1...UInt64(100)).map { id in
+            AccessChange(
+                userID: UserID(id), visibility: id % 3 == 0 ? visibility : wide, revealed: [],
+                hidden: id % 2 == 0 ? [event(1)] : [])
+        }
+        for control in [StreamControl.access(changes), .forgotten([UserID(1)])] {
+            var writer = WireWriter()
+            control.encode(to: &writer)
+            var reader = WireReader(writer.bytes)
+            let decoded = try StreamControl(from: &reader)
+            #expect(decoded == control && writer.bytes.count < 8_000)
+        }
     }
 
     /// A relay corrects its listeners by what it has shown itself. Who has seen more cannot follow that.

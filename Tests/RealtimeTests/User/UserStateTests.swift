@@ -221,7 +221,7 @@ struct UserStateTests {
         for notice in notices { #expect(UserNotice(notice.entry(id: Snowflake(1), to: ada, at: now)) == notice) }
         let guildNotices: [GuildNotice] = [
             .userChanged(ada), .purge(MessagePurge(authorIDs: [bob], since: now, until: now.adding(seconds: 5))),
-            .purge(MessagePurge(authorIDs: [ada, bob], since: now, until: now)),
+            .purge(MessagePurge(authorIDs: [ada, bob], since: now, until: now)), .formerMembers([ada, bob]),
         ]
         for notice in guildNotices {
             let entry = notice.entry(id: Snowflake(1), to: GuildID(3), at: now)

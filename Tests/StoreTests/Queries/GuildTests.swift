@@ -119,7 +119,9 @@ struct GuildTests {
     @Test func aDeletedRoleLeavesNothingBehind() async throws {
         try await withDatabase { database in
             try await make(database)
-            try await database.run(.deleteRole(Fixture.id(601), guildID: guildID))
+            try await database.apply(
+                .deleteRole(Fixture.id(601), guildID: guildID),
+                .removeRole(Fixture.id(601), from: [Fixture.id(1), Fixture.id(2), Fixture.id(3)], guildID: guildID))
             let loaded = try #require(try await GuildLoading(database).load(guildID))
             #expect(loaded.roles.count == 1)
             #expect(loaded.members.allSatisfy { $0.member.roles.isEmpty })

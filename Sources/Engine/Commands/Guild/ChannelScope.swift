@@ -5,7 +5,7 @@ import FluxCore
 public enum ChannelScope: WireCodable, Sendable, Equatable {
     case none
     case one(ChannelID)
-    /// Without most archived posts. Whoever reads a forum reads all its posts.
+    /// Without most archived threads and posts. Access to them follows from their channel's, and from a private thread's members.
     case all
 
     public func encode(to writer: inout WireWriter) {

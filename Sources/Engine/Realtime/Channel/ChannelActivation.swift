@@ -37,7 +37,7 @@ extension ChannelActor {
         var state = try await state(from: stored, noncesSince: oldestNonce, epoch: epoch, services: services)
         state.enqueueInherited(try await inheritedCorrections(of: stored.channel, services))
         let slowmode = try await restoredSlowmode(of: stored.channel, services)
-        try await (conversation as? GuildHome)?.retain(id)
+        try await (conversation as? GuildHome)?.retain([id])
         let channel = ChannelActor(
             channelID: id, slot: address.slot, conversation: conversation, state: state, slowmode: slowmode, loop: loop,
             system: services.system)

@@ -73,7 +73,7 @@ distributed actor ChannelActor: KeyedActor {
     func deactivated(_ reason: DeactivationReason) {
         if let guildID = state.guildID { loop.channelDeactivated(in: guildID) }
         // For any other reason the guild goes too.
-        if reason == .idle { home?.release(channelID) }
+        if reason == .idle { home?.release([channelID]) }
         if let direct = loop.directs[channelID], direct === conversation { loop.directs[channelID] = nil }
         if let direct = conversation as? DirectConversation { loop.voice.closeCoordinator(of: direct) }
         writer.deactivate()

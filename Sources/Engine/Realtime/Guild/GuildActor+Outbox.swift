@@ -19,7 +19,7 @@ extension GuildActor: OutboxReader {
     private func take(_ entry: OutboxEntry) async throws {
         switch GuildNotice(entry) {
         case .userChanged(let userID)?: try await take(entry.id, changed: userID)
-        case .purge?: await carryOutPurge(entry)
+        case .purge?, .formerMembers?: startCleanup(entry)
         case nil:
             services.logger.error("guild \(home.guildID): outbox entry \(entry.id) says nothing that is known")
             try await commit([.takeFromOutbox(entry.id)])
@@ -32,48 +32,30 @@ extension GuildActor: OutboxReader {
         let changes = user.flatMap { home.state?.changes(with: $0) } ?? []
         guard !changes.isEmpty else { return try await commit([.takeFromOutbox(entry)]) }
         let plan = GuildPlan(changes: changes, reply: .nothing)
-        let identifiers = services.identifiers
-        let notices = try plan.notices(of: home.guildID, members: home.state?.memberIDs ?? [], at: .now()) {
-            () throws(APIError) in try identifiers.next()
-        }
+        let notices = try notices(for: plan)
         try await commit(
             [.takeFromOutbox(entry)] + home.statements(for: plan) + (notices.isEmpty ? [] : [.insertOutbox(notices)]))
         home.apply(plan)
         guard !notices.isEmpty else { return }
         let services = services
         // Not waited for: they may be waiting for this guild.
-        Task.detached { await services.hint(notices.compactMap(\.target)) }
+        Task.detached { await services.hint(Array(Set(notices.compactMap(\.target)))) }
     }
 
-    /// Deletes the messages of a purge, if the entry is one. It leaves the outbox when all of them are deleted.
-    func carryOutPurge(_ entry: OutboxEntry) async {
-        guard case .purge(let purge)? = GuildNotice(entry) else { return }
-        do {
-            let threads =
-                home.state?.threads.all.values.filter { $0.lastMessageID.map { $0.timestamp >= purge.since } ?? false }
-                ?? []
-            let channels = home.state?.isDeleted == false ? (home.state?.orderedChannels ?? []) + threads : []
-            var ids = channels.filter(\.kind.holdsMessages).map(\.id)
-            if case let forums = channels.filter(\.kind.isForum).map(\.id), !forums.isEmpty {
-                let posts = try await Posts(services.database).ids(
-                    in: forums, writtenInBy: purge.authorIDs, from: .lowest(atMilliseconds: purge.since.milliseconds))
-                ids += Set(posts).subtracting(ids)
-            }
-            for id in ids {
-                do {
-                    try await services.channel(id)
-                        .purgeAuthors(purge.authorIDs, since: purge.since, until: purge.until)
-                } catch let error as APIError where error.code == APIError.unknownChannel.code {
-                    // Deleted meanwhile, with its messages.
-                    continue
-                }
-            }
-            let plan = GuildPlan(changes: home.state?.deletions(after: purge) ?? [], reply: .nothing)
-            try await commit([.takeFromOutbox(entry.id)] + (plan.changes.isEmpty ? [] : home.statements(for: plan)))
-            if !plan.changes.isEmpty { home.apply(plan) }
-        } catch {
-            services.logger.warning("messages of a banned user stay for now in guild \(home.guildID): \(error)")
+    /// The outbox entries that are written with a plan's changes. A large guild's deletion has one for each batch of members.
+    func notices(for plan: GuildPlan) throws(APIError) -> [OutboxEntry] {
+        let (identifiers, members) = (services.identifiers, home.state?.memberIDs ?? [])
+        let isBatched =
+            members.count > Self.awaitedNotices && plan.changes.contains(.guildDeleted)
+            && !services.system.hasOwner(olderThan: .v10)
+        var entries = try plan.notices(of: home.guildID, members: isBatched ? [] : members, at: .now()) {
+            () throws(APIError) in try identifiers.next()
         }
+        for start in stride(from: 0, to: isBatched ? members.count : 0, by: GuildLimits.cleanupRows) {
+            let batch = GuildNotice.formerMembers(Array(members[start...].prefix(GuildLimits.cleanupRows)))
+            entries.append(batch.entry(id: try identifiers.next(), to: home.guildID, at: .now()))
+        }
+        return entries
     }
 }
 

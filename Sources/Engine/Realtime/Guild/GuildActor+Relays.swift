@@ -43,8 +43,9 @@ extension GuildActor {
 
     /// Returns the corrections that bring a relay from `view` to the state committed when this owner began; nil if they are unavailable.
     private func corrections(for view: RelayView) async -> [ChannelCorrection]? {
-        let view = await home.withoutUnloadedPosts(view)
-        guard let channels = home.succession.channelsToCorrect(in: view) else { return nil }
+        guard let view = await home.withoutUnloadedThreads(view),
+            let channels = home.succession.channelsToCorrect(in: view)
+        else { return nil }
         var corrections: [ChannelCorrection] = []
         for channelID in channels {
             guard let correction = await correction(of: channelID, shown: view.heads[channelID]) else { return nil }
@@ -55,14 +56,18 @@ extension GuildActor {
 
     private func correction(of channelID: ChannelID, shown: ChannelHead?) async -> ChannelCorrection? {
         let guildID = home.guildID
-        // A relay that has shown nothing of an old post would repeat all its messages.
-        if shown == nil, home.state?.threads[channelID]?.post != nil { return nil }
+        // A relay that has shown nothing of a thread that was unloaded would repeat all its messages.
+        if shown == nil, let thread = home.state?.threads[channelID]?.thread,
+            thread.post != nil || thread.isArchived || thread.unarchivedBy != nil
+        {
+            return nil
+        }
         do {
             let page = try await services.channelEvents.after(
                 shown?.sequence ?? 0, epoch: shown?.epoch, in: channelID, guildID: guildID,
                 limit: ChannelEvents.pageLimit)
             let bodies = try await LoadedLog(page, of: channelID, guildID: guildID, services.renderer).events(in: home)
-            // The readers of a post that has been unloaded meanwhile are unknown.
+            // The readers of a thread that has been unloaded meanwhile are unknown.
             if home.succession.inherited.heads[channelID] != nil, home.channel(channelID) == nil { return nil }
             var correction = home.succession.correction(of: channelID, shown: shown, page: page, bodies: bodies)
             // No session has a thread among its visible channels.

@@ -19,6 +19,9 @@ distributed actor GuildActor: KeyedActor {
     private var performed: PerformedKeys
     /// A look into the outbox that waits for its turn; who wants one meanwhile waits for the same.
     var nextLook: Task<Void, Never>?
+    /// The guild's own outbox entries that are being carried out, one after the other.
+    var cleanups: [Snowflake: Task<Void, Never>] = [:]
+    let cleanupTurns = AsyncLock()
 
     init(_ home: GuildHome, address: ActorAddress, loop: RealtimeLoop, system: ClusterActorSystem) {
         actorSystem = system
@@ -29,6 +32,8 @@ distributed actor GuildActor: KeyedActor {
         loop.guilds[home.guildID] = home
         home.actor = self
         home.watchIdleThreads()
+        // The relays of the last owner come first: their corrections need the archived threads.
+        home.cleanUp(after: .seconds(5))
         home.watchTimeouts()
     }
 
@@ -37,7 +42,7 @@ distributed actor GuildActor: KeyedActor {
     /// A guild stays while somebody listens to it or one of its channels is active.
     var canPassivate: Bool {
         turns.isIdle && !loop.relays.hasSubscribers(home.publisher.key) && !loop.hasActiveChannels(of: home.guildID)
-            && loop.voice[home.guildID] == nil
+            && loop.voice[home.guildID] == nil && cleanups.isEmpty && !home.isCleaningUp
     }
 
     func deactivated(_ reason: DeactivationReason) {
@@ -105,10 +110,17 @@ distributed actor GuildActor: KeyedActor {
     /// Carries out a command of a person or bot. Changes are durable, and in force at every session, when it returns.
     /// - Throws: `APIError` in the contract's words; `SlotLoss`.
     distributed func perform(_ command: GuildCommand) async throws -> CommandReply {
-        let channelID = command.operation.channelID
-        if let channelID { try await home.retain(channelID) }
-        defer { if let channelID { home.release(channelID) } }
-        let reply = try await performInTurn(command)
+        let channelIDs = command.channelIDs
+        try await home.retain(channelIDs)
+        defer { home.release(channelIDs) }
+        switch command.operation {
+        case .thread(let list, let id, _) where list.listsArchived: return try await listArchived(list, in: id, command)
+        // A user's actor asks this within its own turn, for which the guild's turn may be waiting.
+        case .channel: return try plan(command, [:], StoredIntegrations(), StoredNewMembers(), [:]).reply
+        default: break
+        }
+        let (reply, purge) = try await performInTurn(command)
+        await purge?.value
         // Outside the turn, so that the raised hands of a whole stage share their commits.
         switch command.operation {
         case .updateMember(let userID), .voice(.updateState, let userID): await home.voiceIsAnnounced(of: userID)
@@ -120,11 +132,12 @@ distributed actor GuildActor: KeyedActor {
         return reply
     }
 
-    private func performInTurn(_ command: GuildCommand) async throws -> CommandReply {
+    /// - Returns: also the purge of a ban, which goes on after the turn.
+    private func performInTurn(_ command: GuildCommand) async throws -> (CommandReply, purge: Task<Void, Never>?) {
         let people = try await unknownPeople(in: command)
         guard await turns.enter() else { throw APIError.notCommitted }
         defer { turns.leave() }
-        if let reply = try await replyToEarlierTry(of: command) { return reply }
+        if let reply = try await replyToEarlierTry(of: command) { return (reply, nil) }
         let stored = try await integrations(for: command)
         let newMembers = try await storedNewMembers(for: command)
         let plan = try plan(command, people, stored, newMembers, await timeZones(in: command))
@@ -136,13 +149,10 @@ distributed actor GuildActor: KeyedActor {
             if !command.operation.isRead { try await commitNothing() }
             for event in plan.events { home.publish(event) }
             home.applyVoiceCommands(of: plan)
-            return plan.reply
+            return (plan.reply, nil)
         }
         try await reserveMemberships(of: plan)
-        let identifiers = services.identifiers
-        let notices = try plan.notices(of: home.guildID, members: home.state?.memberIDs ?? [], at: .now()) {
-            () throws(APIError) in try identifiers.next()
-        }
+        let notices = try notices(for: plan)
         let outbox = notices.isEmpty ? [] : [Statement.insertOutbox(notices)]
         let record = PerformedCommand(command.idempotencyKey, of: home.guildID, answered: plan.reply)
         try await commit(
@@ -151,7 +161,8 @@ distributed actor GuildActor: KeyedActor {
         home.apply(plan)
         home.applyVoiceCommands(of: plan)
         await settle(plan, notices)
-        return plan.reply
+        let started = notices.filter { $0.target == outboxKey }.map { startCleanup($0) }
+        return (plan.reply, plan.purge == nil ? nil : started.last)
     }
 
     /// Refuses a plan that would take somebody over their limit of guilds. Every way into a guild is one of these two changes.
@@ -263,7 +274,6 @@ distributed actor GuildActor: KeyedActor {
             let services = services
             Task.detached { await services.hint(people) }
         }
-        for entry in notices { await carryOutPurge(entry) }
         for (channelID, errand) in plan.errands {
             do {
                 _ = try await services.system.invoke(

@@ -23,7 +23,9 @@ final class GuildHome: Conversation, @unchecked Sendable {
     /// Where the stream stood after the last of them, or when this owner began.
     private(set) var changedAt: StreamPosition
     private(set) var watchers: GuildWatchers
-    var posts = PostUses()
+    var threadUses = ThreadUses()
+    /// Whether a step of `cleanUp` is scheduled or being committed.
+    var isCleaningUp = false
     /// For the actors of its forums.
     weak var actor: GuildActor?
     /// Whether a look for idle threads is scheduled.
@@ -63,12 +65,21 @@ final class GuildHome: Conversation, @unchecked Sendable {
         return home
     }
 
+    /// False once its actor is deactivated.
+    var isCurrent: Bool { loop.guilds[guildID] === self }
+
     /// A session of a member on a node listens.
     func watch(_ userID: UserID, on node: NodeID) {
         watchers.begin(userID, on: node, at: publisher.position)
     }
 
-    func unwatch(_ userID: UserID, on node: NodeID) { watchers.end(userID, on: node) }
+    func unwatch(_ userID: UserID, on node: NodeID) {
+        watchers.end(userID, on: node)
+        guard watchers.hasManyAbsent, state?.isDeleted == false, loop.services.system.everyOwnerSpeaks(.v10) else {
+            return
+        }
+        publish(GuildEvent(.channelUpdate, body: [], audience: .nobody, control: .forgotten(watchers.forgetAbsent())))
+    }
 
     /// All who listen on a node, each session once.
     func setWatchers(_ users: [UserID], on node: NodeID) {
@@ -101,7 +112,11 @@ final class GuildHome: Conversation, @unchecked Sendable {
             if case .memberRemoved(let userID) = change { watchers.forget(userID) }
         }
         reviewVoice(after: plan.changes)
-        unloadPosts(among: state?.threads.posts ?? [])
+        for case .threadUpdated(let thread) in plan.changes where thread.thread?.isArchived == false {
+            threadUses.storedAsUnloaded.remove(thread.id)
+        }
+        unloadThreads()
+        cleanUp()
         watchIdleThreads()
         watchTimeouts()
     }

@@ -10,17 +10,14 @@ enum GuildLimits {
     static let overwritesOfGuild = 10_000
     /// Overwrites that one request adds, changes or removes, those copied from a category included.
     static let overwritesPerRequest = 1_000
-    /// Archived ones too, since all are held in memory.
-    static let threads = 50_000
+    /// Archived threads count against no limit.
     static let activeThreads = 1_000
-    /// Of all forums together, beside the pinned ones. Posts count against neither limit of threads.
+    /// Of all forums together, beside the pinned ones. Posts do not count as active threads.
     static let activePosts = 250
     /// In one forum.
     static let pinnedPosts = 5
     /// Members of one thread.
     static let threadMembers = 1_000
-    /// Members of all threads together.
-    static let threadMemberships = 1_000_000
     static let emojis = 500
     /// Roles of all emoji together.
     static let emojiRoles = 10_000
@@ -36,6 +33,8 @@ enum GuildLimits {
     static let rejectionSeconds: Int64 = 86_400
     /// Mutes of people who have left.
     static let absentMutes = 10_000
+    /// Rows that one step of a cleanup changes, so that it does not hold up the lane.
+    static let cleanupRows = 250
 
     /// Unicode scalar values.
     static let guildName = 1...100

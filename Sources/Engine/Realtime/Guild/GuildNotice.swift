@@ -8,6 +8,8 @@ enum GuildNotice: WireCodable, Equatable {
     case userChanged(UserID)
     /// Messages that go with a ban: what is left of them when the guild's node dies is deleted by the next one.
     case purge(MessagePurge)
+    /// Members of a large deleted guild whose actors have yet to be told. Since wire version 10.
+    case formerMembers([UserID])
 
     /// Reads the payload of an outbox entry; nil for one that is none of ours.
     init?(_ entry: OutboxEntry) {
@@ -37,6 +39,9 @@ enum GuildNotice: WireCodable, Equatable {
             }
             writer.signed(purge.since.microseconds)
             writer.signed(purge.until.microseconds)
+        case .formerMembers(let userIDs):
+            writer.byte(4)
+            writer.list(userIDs)
         }
     }
 
@@ -50,6 +55,7 @@ enum GuildNotice: WireCodable, Equatable {
                 MessagePurge(
                     authorIDs: authorIDs, since: Timestamp(microseconds: try reader.signed()),
                     until: Timestamp(microseconds: try reader.signed())))
+        case 4: self = .formerMembers(try reader.list())
         default: throw .unknownCase(UInt64(number))
         }
     }

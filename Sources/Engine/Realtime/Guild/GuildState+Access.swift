@@ -56,11 +56,6 @@ extension GuildState {
         return accessClass(key).visibility
     }
 
-    /// The members with a permission in a channel, by growing id.
-    mutating func holders(of permission: Permissions, in channelID: ChannelID, at now: Timestamp) -> [UserID] {
-        memberIDs.filter { permissions(of: $0, in: channelID, at: now).isSuperset(of: permission) }
-    }
-
     /// The class to which a member belongs.
     func accessKey(of member: Member) -> AccessKey {
         let isAlone = member.userID == guild.ownerID || individualOverwrites[member.userID] != nil
@@ -77,9 +72,9 @@ extension GuildState {
         var permissions: [Permissions] = []
         permissions.reserveCapacity(slots.count)
         var visible = VisibleChannels()
-        let all = overwriteIndex ?? OverwriteIndex(channels, slots: slots)
+        let all = overwriteIndex ?? OverwriteIndex(channels, slots: slots, everyone: guild.id)
         overwriteIndex = all
-        let overwrites = all.overwrites(for: [guild.id, key.individual].compactMap(\.self) + key.roles)
+        let overwrites = all.overwrites(for: key.roles + (key.individual.map { [$0] } ?? []))
         for (index, id) in slots.channels.enumerated() {
             let computed = id == nil ? [] : compute(key, base, under: overwrites[index])
             permissions.append(computed)
@@ -96,10 +91,10 @@ extension GuildState {
         compute(key, basePermissions(of: key), under: overwrites)
     }
 
-    private func basePermissions(of key: AccessKey) -> Permissions {
+    func basePermissions(of key: AccessKey) -> Permissions {
         PermissionComputation.base(
             isOwner: key.individual == guild.ownerID, everyone: roles[guild.id]?.permissions ?? [],
-            roles: key.roles.compactMap { roles[$0]?.permissions })
+            roles: key.roles.lazy.compactMap { roles[$0]?.permissions })
     }
 
     private func compute(_ key: AccessKey, _ base: Permissions, under overwrites: [Overwrite]) -> Permissions {
@@ -147,6 +142,18 @@ extension GuildState {
         } else {
             classes = classes.filter { !$0.key.roles.contains(roleID) }
         }
+    }
+
+    /// Keeps only these members' classes, so that a change of a channel updates no others.
+    mutating func keepClasses(of userIDs: [UserID]) {
+        let all = exchange(&classes, with: [:])
+        for case let key? in userIDs.map({ members[$0]?.access }) { classes[key] = all[key] }
+    }
+
+    /// Whether a role's new permissions may alter which channels, history or threads its members see.
+    func changesSight(_ role: Role) -> Bool {
+        !role.permissions.symmetricDifference(roles[role.id]?.permissions ?? [])
+            .isDisjoint(with: [.administrator, .viewChannel, .readMessageHistory, .manageThreads])
     }
 
     /// The owner changed.

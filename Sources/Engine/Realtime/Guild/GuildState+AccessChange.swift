@@ -14,6 +14,7 @@ extension GuildState {
     ) -> [GuildEvent] {
         guard !affected.isEmpty else { return change(&self) }
         let before = affected.filter(listens).map { ($0, visibility(of: $0)) }
+        if affected.count == members.count { keepClasses(of: before.map(\.0)) }
         let former = channels
         let events = change(&self)
         var differences = AccessDifferences(former: former)

@@ -189,7 +189,7 @@ extension GuildState {
 
     private mutating func update(_ role: Role, _ listens: (UserID) -> Bool) -> [GuildEvent] {
         let touchesAccess = roles[role.id]?.permissions != role.permissions
-        return changingAccess(of: touchesAccess ? holders(of: role.id) : [], listens: listens) { state in
+        return changingAccess(of: changesSight(role) ? targets([role.id]) : [], listens: listens) { state in
             state.setRole(role)
             if touchesAccess { state.forgetAccess(ofRole: role.id) }
             return [state.roleEvent(.guildRoleUpdate, role)]
@@ -204,14 +204,8 @@ extension GuildState {
     }
 
     private mutating func delete(role id: RoleID, _ listens: (UserID) -> Bool) -> [GuildEvent] {
-        let holders = holders(of: id)
-        return changingAccess(of: holders, listens: listens) { state in
+        changingAccess(of: targets([id]), listens: listens) { state in
             state.removeRole(id)
-            for holder in holders {
-                guard var member = state.members[holder]?.member else { continue }
-                member.roles.removeAll { $0 == id }
-                state.replace(member)
-            }
             state.removeOverwrites(of: id)
             state.forgetAccess(ofRole: id)
             let event = GuildEvent(.guildRoleDelete) { writer in
@@ -222,10 +216,6 @@ extension GuildState {
             }
             return [event] + state.removeFromEmojis(id)
         }
-    }
-
-    private func holders(of roleID: RoleID) -> [UserID] {
-        roleID == guild.id ? memberIDs : memberIDs.filter { members[$0]?.member.roles.contains(roleID) ?? false }
     }
 
     /// Overwrites for what is gone mean nothing to anybody else: nobody's rights change by this.

@@ -13,12 +13,8 @@ extension GuildState {
 
     /// How many members have each role but `@everyone`.
     func countRoleMembers() -> GuildPlan {
-        var counts: [RoleID: Int] = [:]
-        for entry in members.values {
-            for id in entry.member.roles { counts[id, default: 0] += 1 }
-        }
         let fields = orderedRoles.filter { !$0.isEveryone }.map {
-            JSONObject.Member(key: $0.id.description, value: JSON(counts[$0.id] ?? 0))
+            JSONObject.Member(key: $0.id.description, value: JSON(roleHolders[$0.id]?.count ?? 0))
         }
         return GuildPlan(reply: .ok { $0.json(.object(JSONObject(fields))) })
     }

@@ -38,7 +38,7 @@ extension GuildState {
     /// The members who hold permissions in a channel, or in the guild as a whole.
     mutating func audience(holding needed: Permissions, in channelID: ChannelID?, at now: Timestamp) -> Audience {
         if let channelID { return .users(holders(of: needed.union(.viewChannel), in: channelID, at: now)) }
-        return needed.isEmpty ? .everyone : .users(memberIDs.filter { holds(needed, $0, at: now) })
+        return needed.isEmpty ? .everyone : .users(holders(of: needed, in: nil, at: now))
     }
 
     /// The bots that hold permissions. As at Discord, only bots get the events of the audit log and of filters.

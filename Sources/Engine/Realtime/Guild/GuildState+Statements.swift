@@ -23,7 +23,11 @@ extension GuildState {
         case .roleCreated(let role): [.insertRole(role)]
         case .roleUpdated(let role): [.updateRole(role)]
         case .rolesMoved(let positions): [.updateRolePositions(positions, guildID: guild.id)]
-        case .roleDeleted(let id): [.deleteRole(id, guildID: guild.id)]
+        case .roleDeleted(let id):
+            [
+                .deleteRole(id, guildID: guild.id),
+                .removeRole(id, from: targets([id]).suffix(GuildLimits.cleanupRows), guildID: guild.id),
+            ]
 
         case .emojiChanged(let emoji): [.putEmoji(emoji)]
         case .emojiDeleted(let id): [.deleteEmoji(id, guildID: guild.id)]
@@ -34,11 +38,7 @@ extension GuildState {
 
         case .memberAdded(let member, _): [.insertMember(member)]
         case .memberUpdated(let member): [.updateMember(member)]
-        case .memberRemoved(let userID) where !forumIDs.isEmpty:
-            [.deleteMember(userID, guildID: guild.id), .deleteThreadMember(userID, inGuild: guild.id)]
-        case .memberRemoved(let userID):
-            [.deleteMember(userID, guildID: guild.id)]
-                + (threads.joined[userID].map { [Statement.deleteThreadMember(userID, of: $0.sorted())] } ?? [])
+        case .memberRemoved(let userID): [.deleteMember(userID, guildID: guild.id)]
         case .absentMuteSet(let userID, let mute): [.setAbsentMute(mute, of: userID, guildID: guild.id)]
         case .userChanged, .integrationCreated, .integrationDeleted: []
 

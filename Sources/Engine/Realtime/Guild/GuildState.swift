@@ -17,6 +17,10 @@ package struct GuildState {
     private(set) var members: [UserID: MemberEntry] = [:]
     /// The members' ids in growing order.
     private(set) var memberIDs: [UserID] = []
+    /// Who has each role, by growing id.
+    private(set) var roleHolders: [RoleID: [UserID]] = [:]
+    /// Deleted roles, with the members whose rows still name them.
+    var staleRoles: [RoleID: [UserID]] = [:]
     private(set) var botIDs: Set<UserID> = []
     private(set) var emojis: [EmojiID: GuildEmoji] = [:]
     private(set) var stickers: [Snowflake: Sticker] = [:]
@@ -86,16 +90,18 @@ package struct GuildState {
         for sound in loaded.sounds { sounds[sound.id] = sound }
         members.reserveCapacity(loaded.members.count)
         for entry in loaded.members {
-            // A role whose deletion is committed may still stand in a member that was read just before.
             var member = entry.member
-            member.roles.removeAll { roles[$0] == nil }
+            for id in entry.member.roles where roles.index(forKey: id) == nil {
+                member.roles.removeAll { $0 == id }
+                staleRoles[id, default: []].append(member.userID)
+            }
             insert(member, entry.user)
         }
         for invite in invites { self.invites[invite.code] = invite }
         for ban in bans { self.bans[ban.userID] = ban }
         absentTimeOuts = loaded.absentTimeOuts
         absentMutes = loaded.absentMutes
-        for thread in loaded.threads { threads.insert(forum(of: thread).map(thread.keepingTags) ?? thread) }
+        for thread in loaded.threads { load(thread: thread) }
         filters = loaded.rules.map(RuleFilter.init)
         safety = loaded.safety
         setNewMembers(loaded.newMembers)
@@ -183,6 +189,10 @@ extension GuildState {
 
     mutating func removeRole(_ id: RoleID) {
         roles[id] = nil
+        let holders = roleHolders.removeValue(forKey: id) ?? []
+        for userID in holders { members[userID]?.remove(role: id) }
+        memberOrder?.changed.formUnion(holders)
+        if holders.count > GuildLimits.cleanupRows { staleRoles[id] = holders.dropLast(GuildLimits.cleanupRows) }
         bodies.forgetGuild()
         memberOrder?.haveRolesChanged = true
     }
@@ -235,8 +245,11 @@ extension GuildState {
     }
 
     mutating func insert(_ member: Member, _ user: User) {
-        if members[member.userID] == nil { memberIDs.insert(member.userID, at: memberIDs.place(for: member.userID)) }
-        members[member.userID] = MemberEntry(member: member, user: user, access: accessKey(of: member))
+        let entry = MemberEntry(member: member, user: user, access: accessKey(of: member))
+        memberIDs.insertSorted(member.userID)
+        index(
+            roles: member.roles, was: members.updateValue(entry, forKey: member.userID)?.member.roles, of: member.userID
+        )
         absentTimeOuts[member.userID] = nil
         timeouts[member.userID] = member.timedOutUntil
         if user.isBot { botIDs.insert(user.id) }
@@ -244,6 +257,8 @@ extension GuildState {
     }
 
     mutating func replace(_ member: Member) {
+        guard let former = members[member.userID]?.member.roles else { return }
+        index(roles: member.roles, was: former, of: member.userID)
         let access = accessKey(of: member)
         if member.timedOutUntil != members[member.userID]?.member.timedOutUntil {
             timeouts[member.userID] = member.timedOutUntil
@@ -271,8 +286,8 @@ extension GuildState {
         timeouts[userID] = nil
         botIDs.remove(userID)
         lastSends[userID] = nil
-        let place = memberIDs.place(for: userID)
-        if place < memberIDs.count, memberIDs[place] == userID { memberIDs.remove(at: place) }
+        memberIDs.removeSorted(userID)
+        index(roles: [], was: entry.member.roles, of: userID)
         setPresence(.offline(userID))
     }
 
@@ -333,6 +348,12 @@ extension GuildState {
         memberOrder?.changed.insert(presence.userID)
     }
 
+    private mutating func index(roles new: [RoleID], was old: [RoleID]?, of userID: UserID) {
+        guard new != old else { return }
+        for id in old ?? [] where !new.contains(id) { roleHolders[id]?.removeSorted(userID) }
+        for id in new { roleHolders[id, default: []].insertSorted(userID) }
+    }
+
     private mutating func countChild(_ channel: Channel, by step: Int) {
         guard let parentID = channel.parentID else { return }
         let count = (childCounts[parentID] ?? 0) + step
@@ -359,5 +380,17 @@ extension [UserID] {
             if self[middle] < id { low = middle + 1 } else { high = middle }
         }
         return low
+    }
+
+    /// Adds an id at its place in growing order, unless it is there.
+    fileprivate mutating func insertSorted(_ id: UserID) {
+        guard let last, last >= id else { return append(id) }
+        let place = place(for: id)
+        if self[place] != id { insert(id, at: place) }
+    }
+
+    fileprivate mutating func removeSorted(_ id: UserID) {
+        let place = place(for: id)
+        if place < count, self[place] == id { remove(at: place) }
     }
 }

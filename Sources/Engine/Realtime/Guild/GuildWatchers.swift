@@ -3,7 +3,7 @@ import FluxCore
 
 /// How many sessions of each member listen to a guild, on which node. A value.
 ///
-/// Only of members who listen, or have listened, changes of access are told. To know one too many does no harm; none is
+/// Only of members who listen, or have listened lately, changes of access are told. To know one too many does no harm; none is
 /// ever missed: the end of a session that an earlier owner had counted takes nobody away, and a relay begins anew if listeners
 /// of its own were not known when such a change was told (`knew`).
 package struct GuildWatchers {
@@ -13,7 +13,7 @@ package struct GuildWatchers {
 
     package init() {}
 
-    /// Whether the member listens, or has listened.
+    /// Whether the member listens, or has listened and is not forgotten.
     package func contains(_ userID: UserID) -> Bool { firstCounted[userID] != nil }
 
     /// How many members listen now. One who listens on two nodes counts twice.
@@ -48,6 +48,16 @@ package struct GuildWatchers {
         let all = users.reduce(into: [UserID: Int]()) { $0[$1, default: 0] += 1 }
         counts[node] = all.isEmpty ? nil : all
         for userID in all.keys where firstCounted[userID] == nil { firstCounted[userID] = position }
+    }
+
+    /// Whether so many have stopped listening that they make changes of access dearer.
+    var hasManyAbsent: Bool { firstCounted.count - onlineCount > max(500, onlineCount / 4) }
+
+    /// Forgets those who do not listen now, and returns them. The counts may be too low, so `StreamControl.forgotten` must follow.
+    mutating func forgetAbsent() -> [UserID] {
+        let absent = firstCounted.keys.filter { !isListening($0) }
+        for userID in absent { firstCounted[userID] = nil }
+        return absent
     }
 
     /// Somebody is no member any more.

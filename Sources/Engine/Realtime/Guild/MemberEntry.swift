@@ -36,6 +36,11 @@ struct MemberEntry: Sendable {
         return body
     }
 
+    mutating func remove(role id: RoleID) {
+        member.roles.removeAll { $0 == id }
+        access.roles.removeAll { $0 == id }
+    }
+
     private mutating func forgetBodies() {
         plain = nil
         full = nil

@@ -20,7 +20,6 @@ struct Quota {
     }
 
     static let invites = Quota(total: GuildLimits.invites, name: "invites", code: 30016)
-    static let threads = Quota(total: GuildLimits.threads, name: "threads", code: 30013)
     static let activeThreads = Quota(total: GuildLimits.activeThreads, name: "active threads", code: 160006)
 }
 

@@ -91,9 +91,7 @@ extension GuildState {
         var changes: [GuildChange] = []
         var added: [ChannelID: ChannelKind] = [:]
         var (channelCount, overwrites) = (channels.count, overwriteCount)
-        var counts = (
-            threads: threads.all.count - threads.posts.count, activePosts: threads.activePosts.count, active: 0
-        )
+        var counts = (activePosts: threads.activePosts.count, active: 0)
         counts.active = threads.active.count - counts.activePosts
         for var channel in wanted where threads[channel.id] == nil && added[channel.id] == nil {
             let parent = channel.parentID.flatMap { added[$0] ?? channels[$0]?.kind }
@@ -116,7 +114,7 @@ extension GuildState {
                 continue
             }
             let isPost = parent?.isForum == true && channel.kind == .publicThread
-            guard isPost || (parent == .text || parent == .news) && counts.threads < GuildLimits.threads else {
+            guard isPost || parent == .text || parent == .news else {
                 skipped.append(channel.id)
                 continue
             }
@@ -125,7 +123,6 @@ extension GuildState {
                 isPost ? counts.activePosts >= GuildLimits.activePosts : counts.active >= GuildLimits.activeThreads
             if isFull { channel.thread?.isArchived = true }
             if channel.thread?.isArchived == false { if isPost { counts.activePosts += 1 } else { counts.active += 1 } }
-            if !isPost { counts.threads += 1 }
             added[channel.id] = channel.kind
             changes.append(.threadImported(channel))
         }

@@ -235,7 +235,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
         case .credentialsRevoked: loop.sessions.end(self, with: .authenticationFailed)
         // A gap cannot be mended by the client: it has to begin anew (I6).
         case .broken: loop.sessions.end(self, with: .unknownError)
-        case .access, .memberRemoved, .streamEnded: break
+        case .access, .forgotten, .memberRemoved, .streamEnded: break
         }
     }
 

@@ -6,6 +6,9 @@ import FluxCore
 public enum StreamControl: Sendable, Equatable {
     /// Guild stream: which channels these members may view changed.
     case access([AccessChange])
+    /// Guild stream: the owner counts no session of these members, and names them in no later change of access. If it has miscounted,
+    /// their sessions begin anew (I7).
+    case forgotten([UserID])
     /// Guild stream: the user is no member any more. Their sessions pass on the event and leave the stream.
     case memberRemoved(UserID)
     /// Guild stream: the guild is gone. Every session passes on the event and leaves the stream.

@@ -125,6 +125,12 @@ extension StreamMark: WireCodable {
 extension StreamControl: WireCodable {
     public func encode(to writer: inout WireWriter) {
         switch self {
+        case .access(let changes) where writer.version >= .v10:
+            writer.byte(10)
+            writer.value(SharedAccessChanges(changes: changes))
+        case .forgotten(let userIDs) where writer.version >= .v10:
+            writer.byte(9)
+            writer.list(userIDs)
         case .access(let changes):
             writer.byte(1)
             writer.list(changes)
@@ -139,7 +145,7 @@ extension StreamControl: WireCodable {
             writer.byte(5)
             writer.value(loginID)
         case .credentialsRevoked: writer.byte(6)
-        case .broken: writer.byte(8)
+        case .broken, .forgotten: writer.byte(8)
         case .guildLeft(let guildID):
             writer.byte(7)
             writer.value(guildID)
@@ -156,7 +162,40 @@ extension StreamControl: WireCodable {
         case 6: self = .credentialsRevoked
         case 7: self = .guildLeft(try reader.value())
         case 8: self = .broken
+        case 9: self = .forgotten(try reader.list())
+        case 10: self = .access(try reader.value(SharedAccessChanges.self).changes)
         case let other: throw .unknownCase(UInt64(other))
+        }
+    }
+}
+
+/// Changes of access on the wire. Members with the same change name the first of them, so a view is encoded and decoded once.
+private struct SharedAccessChanges: WireCodable {
+    var changes: [AccessChange] = []
+
+    init(changes: [AccessChange]) { self.changes = changes }
+
+    func encode(to writer: inout WireWriter) {
+        var firsts: [ChannelVisibility: [Int]] = [:]
+        writer.list(changes.map(\.userID))
+        for (index, change) in changes.enumerated() {
+            let first = firsts[change.visibility]?.first {
+                changes[$0].hidden == change.hidden && changes[$0].revealed == change.revealed
+            }
+            writer.signed(first ?? index)
+            guard first == nil else { continue }
+            firsts[change.visibility, default: []].append(index)
+            writer.value(change)
+        }
+    }
+
+    init(from reader: inout WireReader) throws(WireError) {
+        for userID in try reader.list(of: UserID.self) {
+            let first: Int = try reader.signed()
+            guard (0...changes.count).contains(first) else { throw .malformed("no such change of access") }
+            var change = first < changes.count ? changes[first] : try reader.value(AccessChange.self)
+            change.userID = userID
+            changes.append(change)
         }
     }
 }

@@ -291,6 +291,8 @@ package final class SubscriptionRegistry {
             }
         case .memberRemoved(let user)?:
             if user == subscriber.userID { end(subscription, with: event) } else { passPlain(event, to: subscription) }
+        case .forgotten(let users)?:
+            if users.contains(subscriber.userID) { subscriber.subscriptionBroken(subscription.key) }
         case .streamEnded?:
             end(subscription, with: event)
         case let control?:
@@ -338,6 +340,10 @@ package final class SubscriptionRegistry {
         case .memberRemoved(let user):
             for subscription in stream.byUser[user] ?? [] where subscription.group != nil {
                 end(subscription, with: event)
+            }
+        case .forgotten(let users):
+            for subscription in users.flatMap({ stream.byUser[$0] ?? [] }) where subscription.group != nil {
+                subscription.subscriber.subscriptionBroken(subscription.key)
             }
         case .streamEnded:
             for subscription in stream.byUser.values.joined() where subscription.group != nil {

@@ -184,9 +184,15 @@ extension UserActor {
 
     /// The newest message of a channel, stored or not; 0 where there is none, or the user may not view it.
     private func newestMessage(in id: ChannelID) async throws -> MessageID {
+        let caller = Caller(userID: userID, isBot: user.isBot)
         do {
-            let reply = try await services.channel(id).perform(
-                ChannelCommand(caller: Caller(userID: userID, isBot: user.isBot), operation: .get))
+            let reply: CommandReply
+            // The guild knows the head without loading the channel. An older one answers in its turn, which may wait for this actor.
+            if let guildID = services.channels.known(id)?.guildID, !services.system.hasOwner(olderThan: .v10) {
+                reply = try await services.guild(guildID).perform(GuildCommand(caller: caller, operation: .channel(id)))
+            } else {
+                reply = try await services.channel(id).perform(ChannelCommand(caller: caller, operation: .get))
+            }
             return try ChannelReply(reply).lastMessageID ?? Snowflake(0)
         } catch let error as APIError where error.status == 403 || error.status == 404 { return Snowflake(0) }
     }

@@ -27,7 +27,7 @@ extension Rows {
     /// The rows of a query that was asked for many ids, by the id that each is for, in their order.
     func byWanted() throws(StoreError) -> [Snowflake: [Row]] {
         var rows: [Snowflake: [Row]] = [:]
-        for row in self { rows[try row.id("wanted_id"), default: []].append(row) }
+        for row in self { rows[try row.id(.position(row.storage.columnNames.count - 1)), default: []].append(row) }
         return rows
     }
 }

@@ -74,5 +74,6 @@ public struct Migration: Sendable {
         Migration(50, "derived", PackageResources._050_derived_sql, oldestReader: 11),
         Migration(51, "active_conversations", PackageResources._051_active_conversations_sql, oldestReader: 11),
         Migration(52, "history_indexes", PackageResources._052_history_indexes_sql, oldestReader: 11),
+        Migration(53, "archived_threads", PackageResources._053_archived_threads_sql, oldestReader: 11),
     ]
 }

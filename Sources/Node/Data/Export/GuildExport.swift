@@ -12,19 +12,19 @@ final class GuildExport {
     private(set) var emojiPictures: [EmojiID: String] = [:]
     private(set) var stickerPictures: [Snowflake: String] = [:]
     private var count = 0
-    /// With threads, and once `run` has begun with all posts.
+    /// With all threads and posts, once `run` has begun.
     private var channels: [Channel]
 
     init(_ loaded: LoadedGuild, database: Database, media: ExportedMedia) {
         self.loaded = loaded
         self.database = database
         self.media = media
-        channels = loaded.channels + loaded.threads.filter { $0.post == nil }
+        channels = loaded.channels
     }
 
     /// Returns the number of messages.
     func run() async throws -> Int {
-        try await readPosts()
+        try await readThreads()
         for emoji in loaded.emojis { emojiPictures[emoji.id] = try await media.emoji(emoji) }
         for sticker in loaded.stickers { stickerPictures[sticker.id] = try await media.sticker(sticker) }
         var listed = loaded.members.map(\.user.id)
@@ -47,17 +47,10 @@ final class GuildExport {
         return count
     }
 
-    /// A guild is loaded without most of its posts.
-    private func readPosts() async throws {
-        let posts = Posts(database)
-        for forum in loaded.channels {
-            guard let settings = forum.forum else { continue }
-            let ids = try await posts.ids(in: [forum.id]).sorted()
-            for start in stride(from: 0, to: ids.count, by: Channels.batchLimit) {
-                channels += try await posts.batch(Array(ids[start...].prefix(Channels.batchLimit))).map {
-                    $0.keepingTags(of: settings)
-                }
-            }
+    /// A guild is loaded without most of its threads.
+    private func readThreads() async throws {
+        for parent in loaded.channels {
+            channels += try await Threads(database).all(in: parent.id).map { parent.forum.map($0.keepingTags) ?? $0 }
         }
     }
 

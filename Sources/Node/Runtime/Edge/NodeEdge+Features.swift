@@ -41,7 +41,12 @@ extension NodeEdge {
             },
             ChannelFeature(services: services),
             ThreadFeature(
-                services: services, forums: ForumRoutes(services: services, database: database, search: store.search)),
+                services: services, forums: ForumRoutes(services: services, database: database, search: store.search),
+                jobs: [
+                    Job("threads.unload", every: .seconds(3_600)) { [realtime = engine.realtime] in
+                        try await realtime.unloadQuietThreads()
+                    }
+                ]),
             VoiceFeature(services: services),
             events,
             MessageFeature(services: services),

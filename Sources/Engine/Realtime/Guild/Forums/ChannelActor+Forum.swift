@@ -111,7 +111,9 @@ extension ChannelActor {
     {
         let (store, forum) = (Posts(services.database), try requireForum())
         do {
-            let posts = try await store.batch(ids).filter { $0.parentID == channelID }.map { $0.keepingTags(of: forum) }
+            let posts = try await Threads(services.database).batch(ids).filter { $0.parentID == channelID }.map {
+                $0.keepingTags(of: forum)
+            }
             var room = Messages.pageBytes
             let messages = try await store.firstMessages(of: posts.map(\.id), guildID: state.guildID).prefix {
                 message in

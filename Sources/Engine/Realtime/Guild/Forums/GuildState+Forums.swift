@@ -2,8 +2,6 @@ import FluxCore
 
 /// The settings of forums.
 extension GuildState {
-    var forumIDs: [ChannelID] { channels.values.filter(\.kind.isForum).map(\.id) }
-
     func forum(of post: Channel) -> ForumSettings? { post.parentID.flatMap { channels[$0]?.forum } }
 
     /// Reads a forum's own fields. A tag whose id the forum does not know is new.

@@ -116,12 +116,4 @@ extension GuildState {
         }
         return create(thread: post)
     }
-
-    /// Takes in an archived post from Postgres, without what has left the guild while it was read.
-    mutating func load(post stored: Channel) {
-        guard let forum = forum(of: stored) else { return }
-        var post = stored.keepingTags(of: forum)
-        post.thread?.members = stored.thread?.members.filter { isMember($0.key) } ?? [:]
-        threads.insert(post)
-    }
 }

@@ -38,8 +38,8 @@ extension GuildState {
             scheduledEvents.put(event)
             return [announce(.guildScheduledEventCreate, event)]
         }
-        let affected = old.channelID == event.channelID ? [] : memberIDs.filter { maySee(old, $0) != maySee(event, $0) }
-        let (losing, gaining) = (affected.filter { maySee(old, $0) }, affected.filter { maySee(event, $0) })
+        let losing = viewers(of: old.channelID, butNot: event.channelID)
+        let gaining = viewers(of: event.channelID, butNot: old.channelID)
         var events = losing.isEmpty ? [] : [announce(.guildScheduledEventDelete, old, to: .users(losing))]
         scheduledEvents.put(event)
         if !gaining.isEmpty { events.append(announce(.guildScheduledEventCreate, event, to: .users(gaining))) }

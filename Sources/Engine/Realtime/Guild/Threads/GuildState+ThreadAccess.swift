@@ -40,7 +40,11 @@ extension GuildState {
         guard let thread = threads[id], let parentID = thread.parentID else { return .viewers(of: id) }
         guard thread.kind == .privateThread else { return .viewers(of: parentID) }
         if let known = threads.viewers[id] { return .threadReaders(known, parent: parentID) }
-        let moderators = threads.moderators[parentID] ?? memberIDs.filter { sight(of: $0, under: parentID) == .all }
+        let moderators =
+            threads.moderators[parentID]
+            ?? holders(of: .manageThreads, in: parentID, at: nil).filter {
+                !isRestricted($0) || sight(of: $0, under: parentID) == .all
+            }
         let viewers = Set(presentMembers(of: thread)).union(moderators).sorted()
         threads.moderators[parentID] = moderators
         threads.viewers[id] = viewers
@@ -79,6 +83,7 @@ extension GuildState {
             case .memberUpdated(let member): users.insert(member.userID)
             case .guildUpdated(let changed): users.formUnion([guild.ownerID, changed.ownerID])
             case .channelUpdated(let channel) where channel.overwrites == channels[channel.id]?.overwrites: break
+            case .roleUpdated(let role) where !changesSight(role): break
             case .channelUpdated, .roleUpdated, .roleDeleted, .newMembers(.pendingCleared): concernsAll = true
             default: break
             }

@@ -35,6 +35,14 @@ extension GuildState {
         return [goneEvent(thread, for: audience)]
     }
 
+    /// Takes in a thread from Postgres, without what has left the guild while it was read.
+    mutating func load(thread stored: Channel) {
+        guard let parent = stored.parentID.flatMap({ channels[$0] }) else { return }
+        var thread = parent.forum.map(stored.keepingTags) ?? stored
+        thread.thread?.members = stored.thread?.members.filter { isMember($0.key) } ?? [:]
+        threads.insert(thread)
+    }
+
     mutating func forget(thread id: ChannelID) {
         threads.remove(id)
         newestMentions[id] = nil

@@ -5,45 +5,17 @@ import FluxCore
 extension GuildState {
     mutating func listActiveThreads(_ request: GuildRequest) throws(APIError) -> GuildPlan {
         guard isMember(request.callerID) else { throw .missingAccess }
-        return Self.list(activeThreads(seenBy: request.callerID), hasMore: false, request)
+        return GuildPlan(
+            reply: Self.list(activeThreads(seenBy: request.callerID), hasMore: false, for: request.callerID))
     }
 
-    mutating func listArchived(_ list: ThreadOperation, in parentID: ChannelID, _ request: GuildRequest)
-        throws(APIError) -> GuildPlan
-    {
-        let held = try checkedPermissions(of: request.callerID, in: parentID, at: request.now)
-        guard held.contains(.readMessageHistory), list != .listPrivate || held.contains(.manageThreads) else {
-            throw .missingPermissions
+    static func list(_ threads: [Channel], hasMore: Bool, for reader: UserID) -> CommandReply {
+        .ok { writer in
+            writer.beginObject()
+            writeList(threads, for: reader, to: &writer)
+            writer.field("has_more", hasMore)
+            writer.endObject()
         }
-        var reader = request.reader
-        let limit = reader.integer("limit", in: 1...100).value ?? 50
-        // Joined threads are paged by id, the others by the time of archiving.
-        let before =
-            list == .listJoined
-            ? reader.integer("before", in: 0...Int.max).value.map(Int64.init)
-            : reader.timestamp("before").value?.microseconds
-        try reader.finish()
-        var found: [(order: Int64, id: ChannelID)] = []
-        for channel in threads.all.values where channel.parentID == parentID {
-            guard let details = channel.thread, details.isArchived,
-                (channel.kind == .privateThread) == (list != .listPublic),
-                list != .listJoined || details.members[request.callerID] != nil
-            else { continue }
-            let order = list == .listJoined ? Int64(clamping: channel.id.rawValue) : details.changedAt.microseconds
-            if order < before ?? .max { found.append((order, channel.id)) }
-        }
-        let page = found.sorted { $0 > $1 }.prefix(limit).compactMap { threads[$0.id] }
-        return Self.list(page, hasMore: found.count > limit, request)
-    }
-
-    private static func list(_ threads: [Channel], hasMore: Bool, _ request: GuildRequest) -> GuildPlan {
-        GuildPlan(
-            reply: .ok { writer in
-                writer.beginObject()
-                writeList(threads, for: request.callerID, to: &writer)
-                writer.field("has_more", hasMore)
-                writer.endObject()
-            })
     }
 
     /// Writes the fields `threads` and `members`, which holds the reader's memberships.

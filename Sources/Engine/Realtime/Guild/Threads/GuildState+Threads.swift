@@ -14,7 +14,8 @@ extension GuildState {
         case .member: return try showThreadMember(userID, of: viewed(id, request).channel, request)
         case .listMembers: return try listThreadMembers(of: viewed(id, request).channel, after: target, request)
         case .listActive: return try listActiveThreads(request)
-        case .listPublic, .listPrivate, .listJoined: return try listArchived(operation, in: id, request)
+        // The actor answers these from Postgres.
+        case .listPublic, .listPrivate, .listJoined: throw .internalFailure
         case .reopen: return try reopen(id, request)
         case .gather: return try gather(in: viewed(id, request), request)
         case .archiveIdle:
@@ -97,9 +98,6 @@ extension GuildState {
         try reader.finish()
         try screen(title: channel.name, by: userID, in: parentID, at: now)
         if let messageID, self.channel(messageID) != nil { throw .threadExists }
-        try Quota.threads.requireRoom(
-            used: threads.all.count - threads.posts.count, own: threads.started[userID]?.count ?? 0,
-            isModerator: held.contains(.manageThreads))
         try requireRoomForActiveThread(of: userID, under: parentID)
         if authorKind(of: userID).isSubject(to: .slowmode), !held.contains(.bypassSlowmode) {
             try checkSlowmode(of: parent, for: userID, at: now)
@@ -143,6 +141,15 @@ extension GuildState {
         guard parent.slowmodeSeconds > 0, let last = threads.lastStart(by: userID, in: parent.id) else { return }
         let wait = last.adding(seconds: Int64(parent.slowmodeSeconds)).microseconds - now.microseconds
         if wait > 0 { throw .rateLimited(retryAfter: Double(wait) / 1e6) }
+    }
+
+    /// Whether a thread still keeps its starter from starting another. It stays in memory for so long, also if it is archived.
+    func countsForSlowmode(_ thread: Channel, at now: Timestamp) -> Bool {
+        guard let parent = thread.parentID.flatMap({ channels[$0] }), parent.slowmodeSeconds > 0,
+            let starter = thread.ownerID, let start = thread.thread?.createdAt
+        else { return false }
+        return start.adding(seconds: Int64(parent.slowmodeSeconds)) > now
+            && threads.lastStart(by: starter, in: parent.id) == start
     }
 
     mutating func updateThread(_ id: ChannelID, _ request: GuildRequest) throws(APIError) -> GuildPlan {
@@ -220,11 +227,7 @@ extension GuildState {
 
     /// How many more members a thread may take.
     func room(in details: ThreadDetails) -> Int {
-        max(
-            0,
-            min(
-                GuildLimits.threadMembers - details.members.count,
-                GuildLimits.threadMemberships - threads.membershipCount))
+        max(0, GuildLimits.threadMembers - details.members.count)
     }
 
     private mutating func add(_ userID: UserID, to thread: Viewed, _ request: GuildRequest) throws(APIError)

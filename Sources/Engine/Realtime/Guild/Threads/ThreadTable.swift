@@ -1,16 +1,16 @@
 import FluxCore
 
-/// A guild's threads, archived ones too, with their indexes. Of the archived posts it has only those in use (`PostUses`).
+/// A guild's threads, with their indexes. Of the archived ones it has only those in use (`ThreadUses`).
 struct ThreadTable {
     private(set) var all: [ChannelID: Channel] = [:]
     private(set) var active: Set<ChannelID> = []
+    private(set) var archived: Set<ChannelID> = []
     /// Those of `all` that are posts.
     private(set) var posts: Set<ChannelID> = []
     /// The threads of each member.
     private(set) var joined: [UserID: Set<ChannelID>] = [:]
     /// The threads that each person has started, without posts.
     private(set) var started: [UserID: Set<ChannelID>] = [:]
-    private(set) var membershipCount = 0
     /// The viewers of private threads, computed when first needed and dropped at each change of the guild.
     var viewers: [ChannelID: [UserID]] = [:]
     /// The holders of MANAGE_THREADS by channel, kept likewise.
@@ -26,14 +26,13 @@ struct ThreadTable {
     mutating func insert(_ channel: Channel) {
         guard let details = channel.thread else { return }
         all[channel.id] = channel
-        if !details.isArchived { active.insert(channel.id) }
+        if details.isArchived { archived.insert(channel.id) } else { active.insert(channel.id) }
         if details.post != nil {
             posts.insert(channel.id)
         } else if let starter = channel.ownerID {
             started[starter, default: []].insert(channel.id)
         }
         for userID in details.members.keys { joined[userID, default: []].insert(channel.id) }
-        membershipCount += details.members.count
     }
 
     /// Takes over a thread's settings. Its head and counts stay, because messages went on while the change was committed.
@@ -44,6 +43,7 @@ struct ThreadTable {
             ($0.name, $0.slowmodeSeconds, $0.thread) = (changed.name, changed.slowmodeSeconds, details)
         }
         if details.isArchived { active.remove(changed.id) } else { active.insert(changed.id) }
+        if details.isArchived { archived.insert(changed.id) } else { archived.remove(changed.id) }
     }
 
     mutating func remove(_ id: ChannelID) {
@@ -53,6 +53,8 @@ struct ThreadTable {
             if started[starter]?.isEmpty == true { started[starter] = nil }
         }
         active.remove(id)
+        archived.remove(id)
+        viewers[id] = nil
         posts.remove(id)
     }
 
@@ -65,14 +67,12 @@ struct ThreadTable {
     mutating func join(_ id: ChannelID, _ userID: UserID, at moment: Timestamp) {
         guard joined[userID, default: []].insert(id).inserted else { return }
         all[id]?.thread?.members[userID] = moment
-        membershipCount += 1
     }
 
     mutating func leave(_ id: ChannelID, _ userID: UserID) {
         guard joined[userID]?.remove(id) != nil else { return }
         if joined[userID]?.isEmpty == true { joined[userID] = nil }
         all[id]?.thread?.members[userID] = nil
-        membershipCount -= 1
     }
 
     /// Changes fields that no index depends on.

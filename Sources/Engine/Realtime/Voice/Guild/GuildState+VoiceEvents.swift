@@ -14,9 +14,7 @@ extension GuildState {
         var events = [event(state, for: .viewers(of: channelID))]
         if let former = state.formerChannelID, channels[former]?.overwrites != channels[channelID]?.overwrites {
             // To those who cannot see the new channel, the user has left.
-            let behind = memberIDs.filter {
-                visibility(of: $0).map { $0.contains(former) && !$0.contains(channelID) } ?? false
-            }
+            let behind = viewers(of: former, butNot: channelID)
             if !behind.isEmpty { events.append(event(state.ended, for: .users(behind))) }
         }
         return events

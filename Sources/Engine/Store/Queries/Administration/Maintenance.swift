@@ -68,7 +68,8 @@ public struct Maintenance: Sendable {
 
     /// Removes a piece of what deleted guilds and channels have left behind; 0 when nothing is left.
     public func purgeDeleted() async throws(StoreError) -> Int {
-        var removed = 0
+        var removed = try await Threads(database).deleteOrphans()
+        guard removed == 0 else { return removed }
         for (deleted, purges) in [
             (Queries.deletedChannels, Queries.ofChannels), (Queries.deletedGuilds, Queries.ofGuilds),
         ] {

@@ -14,7 +14,7 @@ extension Statement {
     }
 
     /// The channel of a guild goes, with its overwrites, invites and threads; channels under it lose their parent. Its messages
-    /// are removed little by little (`Maintenance`).
+    /// and unloaded threads are removed little by little (`Maintenance`).
     public static func deleteChannel(_ id: ChannelID, guildID: GuildID) -> Statement {
         Statement(Queries.delete, [.id(guildID), .id(id)])
     }
@@ -84,8 +84,10 @@ extension Statement {
             """
             WITH open AS (DELETE FROM overwrites WHERE guild_id = $1 AND channel_id = $2),
                 entries AS (DELETE FROM invites WHERE guild_id = $1 AND channel_id = $2),
-                children AS (UPDATE channels SET parent_id = NULL WHERE guild_id = $1 AND parent_id = $2 AND kind NOT IN (10, 11, 12)),
-                threads AS (UPDATE channels SET deleted_at = now() WHERE guild_id = $1 AND parent_id = $2 AND kind IN (10, 11, 12))
+                children AS (UPDATE channels SET parent_id = NULL
+                    WHERE guild_id = $1 AND NOT is_unloaded AND parent_id = $2 AND kind NOT IN (10, 11, 12)),
+                threads AS (UPDATE channels SET deleted_at = now()
+                    WHERE guild_id = $1 AND NOT is_unloaded AND parent_id = $2 AND kind IN (10, 11, 12))
             UPDATE channels SET deleted_at = now() WHERE id = $2 AND guild_id = $1 AND deleted_at IS NULL
             """, [.int8, .int8])
 

@@ -160,10 +160,11 @@ public struct Channels: Sendable {
     }
 
     enum Queries {
-        // A channel of a deleted guild is gone with it, though its row is still to be removed.
+        // A channel is gone with its guild, and a thread with its channel, though its row is still to be removed.
         static let alive = """
             c.id = $1 AND c.deleted_at IS NULL
                 AND NOT EXISTS (SELECT FROM guilds g WHERE g.id = c.guild_id AND g.deleted_at IS NOT NULL)
+                AND (SELECT deleted_at FROM channels WHERE id = c.parent_id AND c.is_unloaded) IS NULL
             """
 
         static let place = PreparedQuery(
@@ -178,6 +179,7 @@ public struct Channels: Sendable {
             SELECT \(ChannelRow.columns) FROM channels c \(ChannelRow.heads)
             WHERE c.id = ANY ($1) AND c.deleted_at IS NULL
                 AND NOT EXISTS (SELECT FROM guilds g WHERE g.id = c.guild_id AND g.deleted_at IS NOT NULL)
+                AND (SELECT deleted_at FROM channels WHERE id = c.parent_id AND c.is_unloaded) IS NULL
             """, [.int8Array])
 
         static let tail = PreparedQuery(

@@ -35,10 +35,30 @@ extension Statement {
         Statement(Queries.deleteMember, [.ids(threadIDs), .id(userID)])
     }
 
+    /// These archived threads and posts are no longer loaded with their guild.
+    package static func unloadThreads(_ threads: [Channel]) -> Statement {
+        Statement(Queries.unload, [.ids(threads.map(\.id)), .ids(threads.map { $0.lastMessageID ?? $0.id })])
+    }
+
+    /// An archived thread is loaded with its guild again.
+    package static func loadThread(_ id: ChannelID) -> Statement { Statement(Queries.load, [.id(id)]) }
+
     private enum Queries {
+        static let unload = PreparedQuery(
+            "threads.unload",
+            """
+            WITH unloaded AS (UPDATE channels SET is_unloaded = true WHERE id = ANY ($1))
+            UPDATE posts p SET last_message_id = ($2)[array_position($1, p.id)]
+            WHERE p.id = ANY ($1) AND p.last_message_id <> ($2)[array_position($1, p.id)]
+            """, [.int8Array, .int8Array])
+
+        static let load = PreparedQuery(
+            "threads.load", "UPDATE channels SET is_unloaded = false WHERE id = $1 AND is_unloaded", [.int8])
+
         static let put = PreparedQuery(
             "threads.put",
             """
+            WITH reopened AS (UPDATE channels SET is_unloaded = false WHERE id = $1 AND is_unloaded AND NOT $8)
             INSERT INTO threads (id, created_at, changed_at, counted_up_to, message_count, total_sent, idle_minutes,
                 archived, locked, invitable, unarchived_by)
             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)

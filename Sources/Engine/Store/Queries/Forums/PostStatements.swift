@@ -18,7 +18,7 @@ extension Statement {
         let archived = posts.filter { $0.thread?.isArchived == true }
         let newest = Dictionary(posts.map { ($0.parentID ?? $0.id, $0.id) }, uniquingKeysWith: max)
         return posts.map(putPost) + newest.map { setNewestPost($0.value, in: $0.key) }
-            + stride(from: 0, to: archived.count, by: 500).map { unloadPosts(Array(archived[$0...].prefix(500))) }
+            + stride(from: 0, to: archived.count, by: 500).map { unloadThreads(Array(archived[$0...].prefix(500))) }
     }
 
     /// Its messages are removed little by little, as those of any channel.
@@ -29,24 +29,10 @@ extension Statement {
         Statement(Queries.setNewest, [.id(forumID), .id(id)])
     }
 
-    /// These archived posts are no longer loaded with their guild.
-    package static func unloadPosts(_ posts: [Channel]) -> Statement {
-        Statement(Queries.unload, [.ids(posts.map(\.id)), .ids(posts.map { $0.lastMessageID ?? $0.id })])
-    }
-
-    /// An archived post is loaded with its guild again.
-    package static func loadPost(_ id: ChannelID) -> Statement { Statement(Queries.load, [.id(id)]) }
-
-    /// Removes a member from all threads of a guild, also from the posts that are not in memory.
-    package static func deleteThreadMember(_ userID: UserID, inGuild guildID: GuildID) -> Statement {
-        Statement(Queries.deleteMember, [.id(guildID), .id(userID)])
-    }
-
     private enum Queries {
         static let put = PreparedQuery(
             "posts.put",
             """
-            WITH reopened AS (UPDATE channels SET is_unloaded = false WHERE id = $1 AND is_unloaded AND $5 IS NULL)
             INSERT INTO posts (id, forum_id, last_message_id, answer_id, archived_at, is_pinned, tags)
             VALUES ($1, $2, $3, (SELECT id FROM messages WHERE channel_id = $1 AND id = $4 AND deleted_seq IS NULL), $5, $6, $7)
             ON CONFLICT (id) DO UPDATE SET last_message_id = $3, answer_id = excluded.answer_id, archived_at = $5,
@@ -64,23 +50,6 @@ extension Statement {
             """
             INSERT INTO channel_floors AS f (channel_id, seq, epoch, last_message_id) VALUES ($1, 0, 0, $2)
             ON CONFLICT (channel_id) DO UPDATE SET last_message_id = greatest(f.last_message_id, $2)
-            """, [.int8, .int8])
-
-        static let unload = PreparedQuery(
-            "posts.unload",
-            """
-            WITH unloaded AS (UPDATE channels SET is_unloaded = true WHERE id = ANY ($1))
-            UPDATE posts p SET last_message_id = ($2)[array_position($1, p.id)]
-            WHERE p.id = ANY ($1) AND p.last_message_id <> ($2)[array_position($1, p.id)]
-            """, [.int8Array, .int8Array])
-
-        static let load = PreparedQuery("posts.load", "UPDATE channels SET is_unloaded = false WHERE id = $1", [.int8])
-
-        static let deleteMember = PreparedQuery(
-            "posts.deleteMember",
-            """
-            DELETE FROM thread_members m
-            WHERE user_id = $2 AND (SELECT guild_id FROM channels WHERE id = m.thread_id) = $1
             """, [.int8, .int8])
     }
 }

@@ -6,17 +6,6 @@ package struct Posts: Sendable {
 
     package init(_ database: Database) { self.database = database }
 
-    /// The posts among these channels, in the same order, each with its members and the head of its log.
-    package func batch(_ ids: [ChannelID]) async throws(StoreError) -> [Channel] {
-        guard !ids.isEmpty else { return [] }
-        let answers = try await database.transaction([
-            Statement(Queries.batch, [.ids(ids)]), Statement(Queries.members, [.ids(ids)]),
-        ])
-        let found = try ThreadRow.read(Array(answers[0]), members: Array(answers[1]))
-        let byID = Dictionary(found.map { ($0.id, $0) }) { first, _ in first }
-        return ids.compactMap { byID[$0] }
-    }
-
     /// The first messages of posts, without those that are deleted.
     package func firstMessages(of ids: [ChannelID], guildID: GuildID?) async throws(StoreError) -> [Message] {
         let rows = try await database.run(Statement(Queries.firstMessages, [.ids(ids)]))
@@ -32,14 +21,6 @@ package struct Posts: Sendable {
     package func forums(of channels: [ChannelID]) async throws(StoreError) -> [(post: ChannelID, forum: ChannelID)] {
         try await database.run(Statement(Queries.forums, [.ids(channels)]))
             .map { row throws(StoreError) in (try row.id(0), try row.id(1)) }
-    }
-
-    /// The posts in which one of the authors has written from `first` on. Posts that are in memory may be missing.
-    package func ids(in forums: [ChannelID], writtenInBy authors: [UserID], from first: MessageID)
-        async throws(StoreError) -> [ChannelID]
-    {
-        try await database.run(Statement(Queries.writtenIn, [.ids(forums), .ids(authors), .id(first)])).first?.ids(0)
-            ?? []
     }
 
     /// The post that an earlier try made: under this id, or else from `first` on with this nonce (I4).
@@ -61,13 +42,6 @@ package struct Posts: Sendable {
     }
 
     private enum Queries {
-        static let batch = PreparedQuery.forEach(
-            "posts.batch", order: nil, [], "\(ThreadRow.all) AND c.id = wanted.id AND p.id IS NOT NULL LIMIT 1")
-
-        static let members = PreparedQuery.forEach(
-            "posts.members", order: nil, [],
-            "SELECT thread_id, user_id, joined_at FROM thread_members WHERE thread_id = wanted.id OFFSET 0")
-
         static let firstMessages = PreparedQuery.forEach(
             "posts.firstMessages", order: nil, [],
             """
@@ -80,14 +54,6 @@ package struct Posts: Sendable {
 
         static let forums = PreparedQuery(
             "posts.forums", "SELECT id, forum_id FROM posts WHERE id = ANY ($1)", [.int8Array])
-
-        static let writtenIn = PreparedQuery(
-            "posts.writtenIn",
-            """
-            SELECT ARRAY(SELECT p.id FROM posts p CROSS JOIN LATERAL (
-                SELECT FROM messages WHERE channel_id = p.id AND id >= $3 AND author_id = ANY ($2) LIMIT 1) m
-                WHERE p.forum_id = ANY ($1) AND p.last_message_id >= $3)
-            """, [.int8Array, .int8Array, .int8])
 
         static let earlierTry = PreparedQuery(
             "posts.earlierTry",

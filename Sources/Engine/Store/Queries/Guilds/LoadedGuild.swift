@@ -24,7 +24,7 @@ public struct LoadedGuild: Sendable, Equatable {
     public var version: UInt64
     /// The newest message that mentions anybody, of the channels that have one.
     public var newestMentions: [ChannelID: MessageID]
-    /// By id, each with its members and the head of its log. Archived ones too, but no unloaded posts.
+    /// By id, each with its members and the head of its log. Most archived ones are unloaded, and left out.
     public var threads: [Channel] = []
     /// By id.
     public var rules: [ModerationRule] = []

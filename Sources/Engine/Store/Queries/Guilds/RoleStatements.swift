@@ -20,9 +20,14 @@ extension Statement {
             [.id(guildID), .ids(ordered.map(\.key)), .intArray(ordered.map { Int64($0.value) })])
     }
 
-    /// The role goes, with its overwrites, and out of the list of every member and emoji that has it.
+    /// The role goes, with its overwrites, and out of every emoji's list. Members' rows name it until `removeRole`.
     public static func deleteRole(_ id: RoleID, guildID: GuildID) -> Statement {
         Statement(Queries.delete, [.id(guildID), .id(id)])
+    }
+
+    /// Takes a deleted role out of these members' rows.
+    package static func removeRole(_ id: RoleID, from members: [UserID], guildID: GuildID) -> Statement {
+        Statement(Queries.remove, [.id(guildID), .id(id), .ids(members)])
     }
 
     private static func roleParameters(_ role: Role) -> [SQLValue] {
@@ -67,9 +72,15 @@ extension Statement {
             "roles.delete",
             """
             WITH gone AS (DELETE FROM roles WHERE guild_id = $1 AND id = $2),
-                opened AS (DELETE FROM overwrites WHERE guild_id = $1 AND target_id = $2),
-                freed AS (UPDATE emojis SET roles = array_remove(roles, $2) WHERE guild_id = $1 AND $2 = ANY (roles))
-            UPDATE members SET roles = array_remove(roles, $2) WHERE guild_id = $1 AND $2 = ANY (roles)
+                opened AS (DELETE FROM overwrites WHERE guild_id = $1 AND target_id = $2)
+            UPDATE emojis SET roles = array_remove(roles, $2) WHERE guild_id = $1 AND $2 = ANY (roles)
             """, [.int8, .int8])
+
+        static let remove = PreparedQuery(
+            "roles.remove",
+            """
+            UPDATE members SET roles = array_remove(roles, $2) WHERE ctid = ANY (ARRAY(
+                SELECT (SELECT ctid FROM members WHERE guild_id = $1 AND user_id = wanted.id) FROM unnest($3) AS wanted (id)))
+            """, [.int8, .int8, .int8Array])
     }
 }

@@ -16,10 +16,12 @@ public struct ReportFeature: Feature {
     public let tag = "Moderation"
     private let service: ReportService
     private let services: Services
+    private let threads: Threads
 
     public init(services: Services, database: Database) {
         service = ReportService(database, services: services)
         self.services = services
+        threads = Threads(database)
     }
 
     public var jobs: [Job] {
@@ -106,9 +108,12 @@ public struct ReportFeature: Feature {
         let (user, guild) = (try request.caller.userID, try request.id("guild"))
         let access = try await services.access(of: user, in: guild, channels: .all)
         try access.require(.manageMessages)
-        let readable = access.channels.filter { $0.value.contains(.readMessageHistory) }.map(\.key)
         // Somebody has to see the reports from deleted channels.
-        let seesAll = access.permissions.contains(.administrator)
-        return Reports.Scope(queue: .guild, guild: guild, channels: seesAll ? nil : readable, notAbout: user)
+        if access.permissions.contains(.administrator) {
+            return Reports.Scope(queue: .guild, guild: guild, notAbout: user)
+        }
+        let readable = access.channels.filter { $0.value.contains(.readMessageHistory) }
+        let archived = try await threads.reported(in: guild, readBy: user, under: readable)
+        return Reports.Scope(queue: .guild, guild: guild, channels: readable.keys + archived, notAbout: user)
     }
 }

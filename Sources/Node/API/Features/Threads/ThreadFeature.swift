@@ -4,10 +4,12 @@ import FluxCore
 /// Starting and listing threads, and their members. A thread's other routes are those of a channel.
 public struct ThreadFeature: Feature {
     public let tag = "Threads"
+    public let jobs: [Job]
     let services: Services
     private let forums: ForumRoutes?
 
-    public init(services: Services, forums: ForumRoutes? = nil) {
+    public init(services: Services, forums: ForumRoutes? = nil, jobs: [Job] = []) {
+        self.jobs = jobs
         self.services = services
         self.forums = forums
     }

@@ -1,0 +1,79 @@
+import Distributed
+import FluxCluster
+import FluxCore
+import FluxStore
+
+/// The work that follows a deletion or a ban. It runs in bounded steps outside the guild's turn, and the next owner finds what is left.
+extension GuildActor {
+    /// Carries out one of the guild's own outbox entries, after those before it. If it fails, `OutboxSweep` brings it back.
+    @discardableResult
+    func startCleanup(_ entry: OutboxEntry) -> Task<Void, Never> {
+        if let running = cleanups[entry.id] { return running }
+        let task = Task { await self.cleanUp(entry) }
+        cleanups[entry.id] = task
+        return task
+    }
+
+    private func cleanUp(_ entry: OutboxEntry) async {
+        defer { cleanups[entry.id] = nil }
+        guard await cleanupTurns.enter() else { return }
+        defer { cleanupTurns.leave() }
+        guard home.isCurrent else { return }
+        do {
+            switch GuildNotice(entry) {
+            case .purge(let purge)?: try await carryOut(purge, entry.id)
+            case .formerMembers(let userIDs)?: try await tell(formerMembers: userIDs, entry.id)
+            case .userChanged?, nil: break
+            }
+        } catch {
+            services.logger.warning("guild \(home.guildID) will try outbox entry \(entry.id) again: \(error)")
+        }
+    }
+
+    private func carryOut(_ purge: MessagePurge, _ entry: Snowflake) async throws {
+        // Messages that were accepted while the ban was being committed are stored after this.
+        try await commit([])
+        let places = try await RecentAuthors(services.database).firstMessages(
+            of: purge.authorIDs, in: home.guildID, since: purge.since, until: purge.until)
+        for (channelID, first) in places {
+            do {
+                try await home.retain([channelID])
+                defer { home.release([channelID]) }
+                guard home.state?.isDeleted == false, home.channel(channelID) != nil else { continue }
+                try await services.channel(channelID).purgeAuthors(
+                    purge.authorIDs, since: max(purge.since, first.timestamp.adding(seconds: -1)), until: purge.until)
+                if first == channelID { try await deletePosts(emptiedBy: purge) }
+            } catch let error as APIError where error.code == APIError.unknownChannel.code {
+                // Deleted meanwhile, with its messages.
+                continue
+            }
+        }
+        try await commitInTurn([.takeFromOutbox(entry)])
+    }
+
+    private func deletePosts(emptiedBy purge: MessagePurge) async throws {
+        guard await turns.enter() else { throw APIError.notCommitted }
+        defer { turns.leave() }
+        guard let changes = home.state?.deletions(after: purge), !changes.isEmpty else { return }
+        let plan = GuildPlan(changes: changes, reply: .nothing)
+        try await commit(home.statements(for: plan))
+        home.apply(plan)
+    }
+
+    private func tell(formerMembers userIDs: [UserID], _ entry: Snowflake) async throws {
+        let (identifiers, notice, begun) = (
+            services.identifiers, UserNotice.membership(home.guildID), ContinuousClock.now
+        )
+        let notices = try userIDs.map { notice.entry(id: try identifiers.next(), to: $0, at: .now()) }
+        try await commitInTurn([.takeFromOutbox(entry), .insertOutbox(notices)])
+        await services.hint(notices.compactMap(\.target))
+        try await Task.sleep(for: .now - begun)
+    }
+
+    /// The outbox is read in a turn too, so an entry that this takes out is not started again.
+    private func commitInTurn(_ statements: [Statement]) async throws {
+        guard await turns.enter() else { throw APIError.notCommitted }
+        defer { turns.leave() }
+        try await commit(statements)
+    }
+}

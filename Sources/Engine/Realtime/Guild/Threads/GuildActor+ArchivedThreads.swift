@@ -1,0 +1,54 @@
+import Distributed
+import FluxCommands
+import FluxCore
+import FluxStore
+
+extension GuildActor {
+    /// Reads a page from Postgres, outside the guild's turn and without loading a thread.
+    func listArchived(_ list: ThreadOperation, in parentID: ChannelID, _ command: GuildCommand) async throws(APIError)
+        -> CommandReply
+    {
+        let userID = command.caller.userID
+        try checkAccess(to: list, in: parentID, of: userID)
+        var reader = BodyReader(command.body == .null ? [:] : command.body)
+        let limit = reader.integer("limit", in: 1...100).value ?? 50
+        let page: Threads.Page =
+            list == .listJoined
+            ? .joined(by: userID, before: reader.integer("before", in: 0...Int.max).value.map { ChannelID(UInt64($0)) })
+            : .all(arePrivate: list == .listPrivate, before: reader.timestamp("before").value)
+        try reader.finish()
+        let stored: [Channel]
+        do { stored = try await Threads(services.database).archived(page, in: parentID, limit: limit + 1) } catch {
+            throw .notCommitted
+        }
+        // The reader may have lost the channel meanwhile (I7).
+        try checkAccess(to: list, in: parentID, of: userID)
+        let threads = stored.prefix(limit).map { home.channel($0.id) ?? $0 }.filter {
+            $0.thread?.isArchived == true && (list != .listJoined || $0.thread?.members[userID] != nil)
+        }
+        return GuildState.list(threads, hasMore: stored.count > limit, for: userID)
+    }
+
+    private func checkAccess(to list: ThreadOperation, in parentID: ChannelID, of userID: UserID) throws(APIError) {
+        let held = try home.permissions(of: userID, in: parentID)
+        guard held.contains(.readMessageHistory), list != .listPrivate || held.contains(.manageThreads) else {
+            throw .missingPermissions
+        }
+    }
+}
+
+extension ThreadOperation {
+    var listsArchived: Bool { self == .listPublic || self == .listPrivate || self == .listJoined }
+}
+
+extension GuildCommand {
+    /// The channels that it names and that may be unloaded threads.
+    var channelIDs: [ChannelID] {
+        switch operation {
+        case .thread(.start, let id, let starter?): [id, starter]
+        case .imports(.add, _): body.elements("channels").compactMap { $0["id"]?.snowflakeValue }
+        case .imports: AuthorRights(json: body)?.threads ?? []
+        default: operation.channelID.map { [$0] } ?? []
+        }
+    }
+}

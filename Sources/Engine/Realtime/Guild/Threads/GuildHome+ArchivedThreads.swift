@@ -1,0 +1,114 @@
+import FluxCluster
+import FluxCore
+import FluxStore
+
+/// Which archived threads and posts are in use. No others stay in memory, so a guild pays only for its active ones.
+struct ThreadUses {
+    struct Use {
+        var count = 0
+        /// Whether the thread has been in memory since this use began. A read that returns later is outdated.
+        var wasLoaded = false
+    }
+
+    var uses: [ChannelID: Use] = [:]
+    /// The threads in memory whose rows still say that they are unloaded.
+    var storedAsUnloaded: Set<ChannelID> = []
+}
+
+extension WireVersion {
+    /// Older owners find unloaded posts, but no other unloaded threads.
+    static let unloadedThreads = WireVersion.v10
+}
+
+/// Loads archived threads for the commands and actors that use them, and unloads them afterwards.
+extension GuildHome {
+    /// Keeps channels in memory until `release`. Archived threads among them are loaded.
+    func retain(_ ids: [ChannelID], isolation: isolated (any Actor)? = #isolation) async throws(APIError) {
+        for id in ids {
+            threadUses.uses[id, default: ThreadUses.Use()].count += 1
+            if state?.channel(id) != nil { threadUses.uses[id]?.wasLoaded = true }
+        }
+        let missing = ids.filter { threadUses.uses[$0]?.wasLoaded == false && $0 != guildID }
+        guard !missing.isEmpty, state != nil else { return }
+        let stored: [Channel]
+        do { stored = try await Threads(loop.services.database).batch(missing) } catch {
+            release(ids)
+            throw .notCommitted
+        }
+        // An active thread that is missing here has just been committed, and is about to be applied.
+        for thread in stored where thread.thread?.isArchived == true {
+            guard threadUses.uses[thread.id]?.wasLoaded == false, state?.channel(thread.id) == nil else { continue }
+            threadUses.uses[thread.id]?.wasLoaded = true
+            state?.load(thread: thread)
+            if state?.threads[thread.id] != nil { threadUses.storedAsUnloaded.insert(thread.id) }
+        }
+    }
+
+    func release(_ ids: [ChannelID]) {
+        for id in ids {
+            threadUses.uses[id]?.count -= 1
+            guard threadUses.uses[id]?.count == 0 else { continue }
+            threadUses.uses[id] = nil
+            if threadUses.storedAsUnloaded.remove(id) != nil { state?.forget(thread: id) }
+        }
+        if ids.contains(where: { state?.threads.archived.contains($0) == true }) { unloadThreads() }
+    }
+
+    /// The archived threads in memory that may be unloaded, at most `GuildLimits.cleanupRows`.
+    var unusedThreads: [Channel] {
+        guard let state, !state.threads.archived.isEmpty else { return [] }
+        let onlyPosts = !loop.services.system.everyOwnerSpeaks(.unloadedThreads)
+        var unused: [Channel] = []
+        for id in onlyPosts ? state.threads.posts.intersection(state.threads.archived) : state.threads.archived {
+            guard threadUses.uses[id] == nil, let thread = state.threads[id],
+                !state.countsForSlowmode(thread, at: .now())
+            else { continue }
+            unused.append(thread)
+            if unused.count == GuildLimits.cleanupRows { break }
+        }
+        return unused
+    }
+
+    func unloadThreads() {
+        let unused = unusedThreads
+        for thread in unused { state?.forget(thread: thread.id) }
+        // If this fails, the next owner loads them with the guild, and unloads them.
+        if !unused.isEmpty { commitInBackground(.unloadThreads(unused)) }
+    }
+
+    /// A channel's log is about to grow. The next owner must then know its head, to find the events that a relay has missed (I6).
+    func willLog(in id: ChannelID) {
+        guard state?.threads.archived.contains(id) == true else { return }
+        threadUses.storedAsUnloaded.remove(id)
+        // Each time, because `Threads.unloadQuiet` marks threads without telling their owner.
+        commitInBackground(.loadThread(id))
+    }
+
+    /// The view without the heads of unloaded threads that stand as it has shown them. They need no correction, however many they are.
+    /// - Returns: nil if the relay has missed events of an earlier owner in such a thread, or that cannot be ruled out.
+    func withoutUnloadedThreads(_ view: RelayView, isolation: isolated (any Actor)? = #isolation) async -> RelayView? {
+        var heads = view.heads
+        let unknown = heads.keys.filter { succession.inherited.heads[$0] == nil }
+        for start in stride(from: 0, to: unknown.count, by: Channels.batchLimit) {
+            let ids = Array(unknown[start...].prefix(Channels.batchLimit))
+            guard let stored = try? await loop.services.channelReads.batch(ids) else { return nil }
+            for (id, thread) in stored {
+                if heads[id] == ChannelHead(channelID: id, sequence: thread.lastSeq, epoch: thread.epoch) {
+                    heads[id] = nil
+                } else if thread.epoch < epoch, thread.lastSeq > heads[id]?.sequence ?? 0 {
+                    return nil
+                }
+            }
+        }
+        return RelayView(heads: Array(heads.values), version: view.version)
+    }
+}
+
+extension Realtime {
+    /// Unloads the archived threads that an import or an older version has left, so that their guilds need not load them first.
+    /// Waits until every node is upgraded.
+    package func unloadQuietThreads() async throws {
+        while !services.system.everyOwnerSpeaks(.unloadedThreads) { try await Task.sleep(for: .seconds(1)) }
+        try await Threads(services.database).unloadQuiet()
+    }
+}

@@ -1,0 +1,148 @@
+import FluxCore
+
+/// Threads and posts in Postgres, whether or not their guild holds them in memory.
+package struct Threads: Sendable {
+    /// A page of a channel's archived threads.
+    package enum Page: Sendable {
+        /// By the time of archiving, the latest first.
+        case all(arePrivate: Bool, before: Timestamp?)
+        /// Private threads, by falling id.
+        case joined(by: UserID, before: ChannelID?)
+    }
+
+    private static let pieceSize = 500
+
+    private let database: Database
+
+    package init(_ database: Database) { self.database = database }
+
+    /// The threads among these channels, in the same order, each with its members and the head of its log.
+    package func batch(_ ids: [ChannelID]) async throws(StoreError) -> [Channel] {
+        var found: [ChannelID: Channel] = [:]
+        for start in stride(from: 0, to: ids.count, by: Self.pieceSize) {
+            let piece = SQLValue.ids(ids[start...].prefix(Self.pieceSize))
+            let answers = try await database.transaction([
+                Statement(Queries.batch, [piece]), Statement(Queries.members, [piece]),
+            ])
+            for thread in try ThreadRow.read(Array(answers[0]), members: Array(answers[1])) {
+                found[thread.id] = thread
+            }
+        }
+        return ids.compactMap { found[$0] }
+    }
+
+    /// Every thread of a channel, by growing id.
+    package func all(in parent: ChannelID) async throws(StoreError) -> [Channel] {
+        try await batch(ids(Queries.all, [.id(parent)]))
+    }
+
+    package func archived(_ page: Page, in parent: ChannelID, limit: Int) async throws(StoreError) -> [Channel] {
+        switch page {
+        case .all(let arePrivate, let before):
+            try await batch(ids(Queries.archived, [.id(parent), .bool(arePrivate), .timestamp(before), .int(limit)]))
+        case .joined(let user, let before):
+            try await batch(ids(Queries.joined, [.id(parent), .id(user), .id(before), .int(limit)]))
+        }
+    }
+
+    /// The unloaded threads with reports that a member may read.
+    /// - Parameter readable: the channels that the member reads, with their permissions there.
+    package func reported(in guild: GuildID, readBy user: UserID, under readable: [ChannelID: Permissions])
+        async throws(StoreError) -> [ChannelID]
+    {
+        let managed = readable.filter { $0.value.contains(.manageThreads) }
+        return try await ids(
+            Queries.reported, [.id(guild), .id(user), .ids(Array(readable.keys)), .ids(Array(managed.keys))])
+    }
+
+    /// Unloads the archived threads in which nothing has happened for a day. Posts are left to their guild, which stores their heads.
+    package func unloadQuiet() async throws(StoreError) {
+        let quiet = try await ids(Queries.quiet, [])
+        for start in stride(from: 0, to: quiet.count, by: Self.pieceSize) where !Task.isCancelled {
+            try await database.run(Statement(Queries.unloadQuiet, [.ids(quiet[start...].prefix(Self.pieceSize))]))
+        }
+    }
+
+    /// Marks a piece of the threads of deleted channels as deleted. Returns how many.
+    func deleteOrphans() async throws(StoreError) -> Int { try await ids(Queries.deleteOrphans, []).count }
+
+    private func ids(_ query: PreparedQuery, _ parameters: [SQLValue]) async throws(StoreError) -> [ChannelID] {
+        try await database.run(Statement(query, parameters)).map { row throws(StoreError) in try row.id(0) }
+    }
+
+    private enum Queries {
+        static let batch = PreparedQuery.forEach(
+            "threads.batch", order: nil, [], "\(ThreadRow.all) AND c.id = wanted.id LIMIT 1")
+
+        static let members = PreparedQuery.forEach(
+            "threads.members", order: nil, [],
+            "SELECT thread_id, user_id, joined_at FROM thread_members WHERE thread_id = wanted.id OFFSET 0")
+
+        static let all = PreparedQuery(
+            "threads.all",
+            "SELECT id FROM channels WHERE parent_id = $1 AND deleted_at IS NULL AND kind IN (10, 11, 12) ORDER BY id",
+            [.int8])
+
+        private static let stands = "(SELECT deleted_at FROM channels WHERE id = t.id) IS NULL"
+
+        static let archived = PreparedQuery(
+            "threads.archived",
+            """
+            SELECT id FROM (
+                SELECT id, changed_at FROM threads
+                WHERE parent_id = $1 AND archived AND is_private = $2 AND changed_at < coalesce($3, 'infinity')
+                ORDER BY changed_at DESC, id DESC OFFSET 0) t
+            WHERE \(stands) ORDER BY changed_at DESC, id DESC LIMIT $4
+            """, [.int8, .bool, .timestamptz, .int4])
+
+        static let joined = PreparedQuery(
+            "threads.joined",
+            """
+            SELECT t.id FROM thread_members m CROSS JOIN LATERAL (
+                SELECT * FROM threads WHERE id = m.thread_id OFFSET 0) t
+            WHERE m.user_id = $2 AND ($3 IS NULL OR m.thread_id < $3) AND t.parent_id = $1 AND t.archived AND t.is_private
+                AND \(stands)
+            ORDER BY m.thread_id DESC LIMIT $4
+            """, [.int8, .int8, .int8, .int4])
+
+        static let reported = PreparedQuery(
+            "threads.reported",
+            """
+            SELECT t.id FROM (SELECT DISTINCT channel_id FROM reports WHERE guild_id = $1) r
+            CROSS JOIN LATERAL (SELECT * FROM threads WHERE id = r.channel_id OFFSET 0) t
+            WHERE t.archived AND t.parent_id = ANY ($3) AND \(stands) AND (NOT t.is_private OR t.parent_id = ANY ($4)
+                OR EXISTS (SELECT FROM thread_members WHERE thread_id = t.id AND user_id = $2))
+            """, [.int8, .int8, .int8Array, .int8Array])
+
+        private static let isQuiet = "t.archived AND t.changed_at < now() - interval '1 day'"
+
+        static let quiet = PreparedQuery(
+            "threads.quiet",
+            """
+            SELECT id FROM channels c JOIN threads t USING (id)
+            WHERE c.guild_id IS NOT NULL AND NOT c.is_unloaded AND \(isQuiet) AND NOT EXISTS (SELECT FROM posts WHERE id = c.id)
+            LIMIT 1000000
+            """)
+
+        // The lock makes Postgres check again a thread that is being unarchived. It waits for no lane, so it cannot deadlock with one.
+        static let unloadQuiet = PreparedQuery(
+            "threads.unloadQuiet",
+            """
+            UPDATE channels SET is_unloaded = true WHERE id = ANY (ARRAY(
+                SELECT c.id FROM channels c JOIN threads t ON t.id = c.id WHERE c.id = ANY ($1) AND \(isQuiet)
+                    AND NOT EXISTS (SELECT FROM channel_log WHERE channel_id = c.id AND created_at > now() - interval '1 day')
+                FOR NO KEY UPDATE SKIP LOCKED))
+            """, [.int8Array])
+
+        static let deleteOrphans = PreparedQuery(
+            "threads.deleteOrphans",
+            """
+            UPDATE channels SET deleted_at = now() WHERE id = ANY (ARRAY(
+                SELECT t.id FROM channels p CROSS JOIN LATERAL (
+                    SELECT id FROM channels WHERE parent_id = p.id AND deleted_at IS NULL AND kind IN (10, 11, 12)
+                    LIMIT \(pieceSize) FOR NO KEY UPDATE SKIP LOCKED) t
+                WHERE p.deleted_at IS NOT NULL AND p.kind NOT IN (10, 11, 12) LIMIT \(pieceSize)))
+            RETURNING id
+            """)
+    }
+}
