@@ -20,12 +20,22 @@ struct DemoCommand: AsyncParsableCommand {
     @Option(help: "The password of all accounts: 8 to 72 characters. If omitted, one is generated.")
     var password: String?
 
+    @Flag(help: "Write a five-year-old server instead, with 50,000 members and a million messages.")
+    var large = false
+
+    @Flag(help: "With --large: write a tenth of the members, channels and messages.")
+    var tenth = false
+
+    @Option(help: "With --large: the same seed gives the same names and texts. (default: 1)")
+    var seed: UInt64?
+
     @OptionGroup var options: ConfigurationOptions
 
     mutating func validate() throws {
         guard (8...72).contains(password?.count ?? 8) else {
             throw ValidationError("--password: expected 8 to 72 characters")
         }
+        guard large || !tenth && seed == nil else { throw ValidationError("--tenth and --seed need --large") }
     }
 
     func run() async throws {
@@ -33,6 +43,11 @@ struct DemoCommand: AsyncParsableCommand {
         let logger = loaded.configuration.logging.logger("flux.demo")
         let password = password ?? SecureRandom.text(byteCount: 9)
         try await fill(loaded.configuration, password: password, logger: logger)
+        guard !large else {
+            print("Log in with the password \(password) as")
+            for login in LargeDemo.Login.allCases { print("  \(login.rawValue), \(login.summary)") }
+            return
+        }
         print(
             """
             Log in as \(DemoCommunity.visitor) with the password \(password)
@@ -43,7 +58,12 @@ struct DemoCommand: AsyncParsableCommand {
     private func fill(_ configuration: NodeConfiguration, password: String, logger: Logger) async throws {
         do {
             try await NodeFounding(configuration: configuration, isAnew: false, logger: logger).run {
-                try await DemoFilling.fill($0, configuration: configuration, in: $1, password: password)
+                if large {
+                    try await DemoFilling.fillLarge(
+                        $0, scale: tenth ? 1 : 10, seed: seed ?? 1, password: password, logger: logger)
+                } else {
+                    try await DemoFilling.fill($0, configuration: configuration, in: $1, password: password)
+                }
             }
         } catch let error as StoreError {
             throw CommandFailure(error)

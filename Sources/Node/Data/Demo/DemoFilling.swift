@@ -4,9 +4,10 @@ import FluxCore
 import FluxSecurity
 import FluxStore
 import Foundation
+import Logging
 import NIOPosix
 
-/// Fills a new server with the people and the talk of ``DemoCommunity``, before a node serves it.
+/// Fills a new server with ``DemoCommunity`` or ``LargeDemo``, before a node serves it.
 ///
 /// Everything is written in one transaction: after an interruption nobody is there, and it can be done again.
 package enum DemoFilling {
@@ -14,14 +15,7 @@ package enum DemoFilling {
     package static func fill(
         _ database: Database, configuration: NodeConfiguration, in directory: DataDirectory, password: String
     ) async throws {
-        guard try await !Accounts(database).isAnybodyHere() else {
-            throw CommandFailure(
-                .failure,
-                """
-                people have accounts on this server, and the demo needs a new one. To see an existing demo, run the node; \
-                for another demo, choose an empty --data-dir
-                """)
-        }
+        try await requireNew(database)
         let storage = try configuration.storage.open(
             dataDirectory: directory.path, group: MultiThreadedEventLoopGroup.singleton)
         let files = StoredFiles(database)
@@ -31,5 +25,26 @@ package enum DemoFilling {
             directMessages: DirectMessages(database), passwordHash: try await PasswordHasher().hash(password))
         try await writer.write()
         try await database.transaction(writer.statements, timeout: .seconds(60))
+    }
+
+    /// - Parameter scale: the size in tenths, 1 to 10.
+    package static func fillLarge(_ database: Database, scale: Int, seed: UInt64, password: String, logger: Logger)
+        async throws
+    {
+        try await requireNew(database)
+        let demo = LargeDemo(
+            scale: scale, seed: seed, passwordHash: try await PasswordHasher().hash(password), now: .now())
+        try await demo.history.write(to: database) { logger.info("writing \($0)") }
+    }
+
+    private static func requireNew(_ database: Database) async throws {
+        guard try await !Accounts(database).isAnybodyHere() else {
+            throw CommandFailure(
+                .failure,
+                """
+                people have accounts on this server, and the demo needs a new one. To see an existing demo, run the node; \
+                for another demo, choose an empty --data-dir
+                """)
+        }
     }
 }

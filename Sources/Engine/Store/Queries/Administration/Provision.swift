@@ -14,17 +14,7 @@ public struct Provision: Sendable {
     /// Makes accounts. All get the same password hash, or none: then they sign in by tokens alone.
     public func insert(users: [User], passwordHash: String? = nil) async throws(StoreError) {
         try await inPieces(users) { piece in
-            var statements = [
-                Statement(
-                    Queries.users,
-                    [
-                        .ids(piece.map(\.id)), .textArray(piece.map(\.username)),
-                        .textArray(piece.map(\.discriminator)),
-                        .textArray(piece.map(\.globalName)), .boolArray(piece.map(\.isBot)),
-                        .textArray(piece.map(\.email)), .textArray(piece.map(\.locale)),
-                        .timestampArray(piece.map(\.createdAt)),
-                    ])
-            ]
+            var statements = [Self.insert(piece)]
             if let passwordHash {
                 statements.append(
                     Statement(Queries.passwords, [.ids(piece.map(\.id)), .text(passwordHash)]))
@@ -42,17 +32,29 @@ public struct Provision: Sendable {
 
     /// Makes members.
     public func insert(members: [Member]) async throws(StoreError) {
-        try await inPieces(members) { piece in
+        try await inPieces(members) { [Self.insert($0)] }
+    }
+
+    static func insert(_ piece: ArraySlice<User>) -> Statement {
+        Statement(
+            Queries.users,
             [
-                Statement(
-                    Queries.members,
-                    [
-                        .ids(piece.map(\.guildID)), .ids(piece.map(\.userID)),
-                        .textArray(piece.map { "{" + $0.roles.map(\.description).joined(separator: ",") + "}" }),
-                        .timestampArray(piece.map(\.joinedAt)), .textArray(piece.map(\.nick)),
-                    ])
-            ]
-        }
+                .ids(piece.map(\.id)), .textArray(piece.map(\.username)),
+                .textArray(piece.map(\.discriminator)),
+                .textArray(piece.map(\.globalName)), .boolArray(piece.map(\.isBot)),
+                .textArray(piece.map(\.email)), .textArray(piece.map(\.locale)),
+                .timestampArray(piece.map(\.createdAt)),
+            ])
+    }
+
+    static func insert(_ piece: ArraySlice<Member>) -> Statement {
+        Statement(
+            Queries.members,
+            [
+                .ids(piece.map(\.guildID)), .ids(piece.map(\.userID)),
+                .textArray(piece.map { "{" + $0.roles.map(\.description).joined(separator: ",") + "}" }),
+                .timestampArray(piece.map(\.joinedAt)), .textArray(piece.map(\.nick)),
+            ])
     }
 
     private func inPieces<Element: Sendable>(
