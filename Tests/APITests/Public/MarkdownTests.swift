@@ -36,6 +36,7 @@ import Testing
 
     @Test(arguments: [
         "attachment:///1/2/b.png", "a.example/%61ttachments/1/%32/b", #"HTTP://A\ATTACHMENTS\1\2\b"#,
+        "https://a.example/external/c2ln/aHR0cDovL2IvYXR0YWNobWVudHMvMS8yL2I?width=16",
         "/attachments//1/./x/../2/b", "https://b.example/?to=a%252Fattachments%252F1%252F2",
         "https://cdn.discordapp.com/attachments/3/4/?https://a.example/attachments/1/2/b",
     ])

@@ -25,7 +25,7 @@ class Account:
         self.intruder = copy(self.own)
         self.intruder.token = log_in(self.own.url, self.own.name, self.own.password).token
         self.login, = (one["id"] for one in self.own.get("/auth/sessions")["user_sessions"] if not one["current"])
-        self.app = Dashboard(self.own)
+        self.app, self.key = Dashboard(self.own), Authenticator()
         guild = self.own.post("/guilds", {"name": "Club"})["id"]
         self.channel = self.own.post(f"/guilds/{guild}/channels", {"name": "talk"})["id"]
 
@@ -39,7 +39,7 @@ class Account:
 
 WAYS = {
     "device logout": lambda a: a.own.post("/auth/sessions/logout", {"session_ids": [a.login]}),
-    "password change": lambda a: a.own.patch("/users/@me", {"password": a.own.password, "new_password": PASSWORD}),
+    "password change": lambda a: a.own.patch("/users/@me", {**a.key.proof(a.own), "password": a.own.password, "new_password": PASSWORD}),
     "password reset": lambda a: a.administer("POST", "/password", password=PASSWORD),
     "administrator's logout": lambda a: a.administer("POST", "/logout"),
     "lock and unlock": lambda a: [a.administer("PATCH", locked=locked) for locked in (True, False)],
@@ -93,7 +93,7 @@ def identity(a):
 
 
 def passkey(a):
-    key, door = Authenticator().add(a.intruder), a.stranger
+    key, door = a.key.add(a.intruder), a.stranger
     return lambda: door.request("POST", "/auth/passkey/finish", {"passkey": key.get(door, door.post("/auth/passkey/start", {}))}).is_success
 
 

@@ -1,4 +1,5 @@
 import FluxCore
+import FluxSecurity
 
 /// Links to uploads in what people write. Whoever has such a link can read the file, whatever its channel and for as long as it exists.
 enum UploadLinks {
@@ -39,6 +40,13 @@ enum UploadLinks {
                 _ = path.popLast()
                 continue
             case let segment: path.append(segment)
+            }
+            // The image proxy's path holds a picture's address (`ProxySigner`).
+            if path.dropLast(2).last == "external",
+                let address = Base64URL.decode(utf8: bytes.prefix { !"?#&.:".utf8.contains($0) }),
+                isUpload(address[...])
+            {
+                return true
             }
             guard path.count >= 3, bytes.prefix(1).allSatisfy(MarkdownSource.isDigit) else { continue }
             let (folder, channel) = (path[path.count - 3], path[path.count - 2])
