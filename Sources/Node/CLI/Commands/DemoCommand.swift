@@ -26,6 +26,9 @@ struct DemoCommand: AsyncParsableCommand {
     @Flag(help: "With --large: write a tenth of the members, channels and messages.")
     var tenth = false
 
+    @Flag(help: "With --large: write the same channels after half a year, with a tenth of the members and messages.")
+    var young = false
+
     @Option(help: "With --large: the same seed gives the same names and texts. (default: 1)")
     var seed: UInt64?
 
@@ -35,7 +38,9 @@ struct DemoCommand: AsyncParsableCommand {
         guard (8...72).contains(password?.count ?? 8) else {
             throw ValidationError("--password: expected 8 to 72 characters")
         }
-        guard large || !tenth && seed == nil else { throw ValidationError("--tenth and --seed need --large") }
+        guard large || !tenth && !young && seed == nil else {
+            throw ValidationError("--tenth, --young and --seed need --large")
+        }
     }
 
     func run() async throws {
@@ -60,7 +65,7 @@ struct DemoCommand: AsyncParsableCommand {
             try await NodeFounding(configuration: configuration, isAnew: false, logger: logger).run {
                 if large {
                     try await DemoFilling.fillLarge(
-                        $0, scale: tenth ? 1 : 10, seed: seed ?? 1, password: password, logger: logger)
+                        $0, isTenth: tenth, isYoung: young, seed: seed ?? 1, password: password, logger: logger)
                 } else {
                     try await DemoFilling.fill($0, configuration: configuration, in: $1, password: password)
                 }

@@ -27,13 +27,15 @@ package enum DemoFilling {
         try await database.transaction(writer.statements, timeout: .seconds(60))
     }
 
-    /// - Parameter scale: the size in tenths, 1 to 10.
-    package static func fillLarge(_ database: Database, scale: Int, seed: UInt64, password: String, logger: Logger)
+    package static func fillLarge(
+        _ database: Database, isTenth: Bool, isYoung: Bool, seed: UInt64, password: String, logger: Logger
+    )
         async throws
     {
         try await requireNew(database)
         let demo = LargeDemo(
-            scale: scale, seed: seed, passwordHash: try await PasswordHasher().hash(password), now: .now())
+            scale: isTenth ? 1 : 10, halfYears: isYoung ? 1 : 10, seed: seed,
+            passwordHash: try await PasswordHasher().hash(password), now: .now())
         try await demo.history.write(to: database) { logger.info("writing \($0)") }
     }
 

@@ -18,11 +18,11 @@ extension LargeDemo {
         addMembers(with: roles)
         let (rooms, forum) = addChannels(with: roles)
         // Channel n gets 1/n of the first one's messages.
-        let first = Double(85_000 * scale) / rooms.indices.reduce(0) { $0 + 1 / Double($1 + 1) }
+        let first = Double(8_500 * growth) / rooms.indices.reduce(0) { $0 + 1 / Double($1 + 1) }
         for (index, room) in rooms.enumerated() {
             history.conversations.append(.init(in: room, count: Int(first) / (index + 1) + 1, period: founded...now))
         }
-        for number in 0..<2_000 * scale {
+        for number in 0..<200 * growth {
             let period = someDay(after: number < 10 ? now.adding(seconds: -2 * Self.day) : founded)
             history.conversations.append(
                 .init(
@@ -107,7 +107,7 @@ extension LargeDemo {
         _ = add("Lounge", .voice, in: hall, common)
         let moderators = history.users.prefix(Self.moderatorCount).map(\.id)
         history.conversations += [notices, staff].map {
-            .init(in: $0, count: 100 * scale, period: founded...now, authors: moderators)
+            .init(in: $0, count: 50 + 10 * growth, period: founded...now, authors: moderators)
         }
         history.rulesChannelID = notices
 

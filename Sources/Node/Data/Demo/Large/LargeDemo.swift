@@ -17,7 +17,7 @@ package struct LargeDemo {
             case .moderator: "a moderator"
             case .member: "an ordinary member"
             case .regular: "who is in every guild and has many DMs"
-            case .returning: "who has as many, and was away for a year"
+            case .returning: "who has as many, and has long been away"
             }
         }
 
@@ -34,11 +34,11 @@ package struct LargeDemo {
     }
 
     static let day: Int64 = 86_400
-    static let age = 1_826 * day
     static let moderatorCount = 12
 
-    /// The size in tenths: 10 gives 50,000 members and a million messages.
+    /// The size in tenths: 10 gives 300 channels, and in five years 50,000 members and a million messages.
     let scale: Int
+    let halfYears: Int
     let now: Timestamp
     let founded: Timestamp
     let guildID: GuildID
@@ -46,10 +46,11 @@ package struct LargeDemo {
     var identifiers = ImportedIdentifiers()
     var history: GeneratedHistory
 
-    init(scale: Int, seed: UInt64, passwordHash: String, now: Timestamp) {
+    init(scale: Int, halfYears: Int, seed: UInt64, passwordHash: String, now: Timestamp) {
         self.scale = scale
+        self.halfYears = halfYears
         self.now = now
-        founded = now.adding(seconds: -Self.age)
+        founded = now.adding(seconds: -Int64(halfYears) * 183 * Self.day)
         guildID = identifiers.next(at: founded)
         random = SplitMix64(seed: seed)
         history = GeneratedHistory(seed: seed, guildID: guildID)
@@ -59,13 +60,16 @@ package struct LargeDemo {
         for number in 1..<10 * scale { addSmallGuild(number) }
         addDirectMessages(of: .regular)
         addDirectMessages(of: .returning)
-        history.texts = (0..<2_000 * scale).map { _ in LargeDemoWords.text(using: &random) }
-        history.titles = (0..<500 * scale).map { _ in LargeDemoWords.title(using: &random) }
+        history.texts = (0..<200 * growth).map { _ in LargeDemoWords.text(using: &random) }
+        history.titles = (0..<50 * growth).map { _ in LargeDemoWords.title(using: &random) }
         history.readers = [Login.owner, .moderator, .regular].map { (id(of: $0), now) }
-        history.readers.append((id(of: .returning), now.adding(seconds: -365 * Self.day)))
+        history.readers.append((id(of: .returning), now.adding(seconds: -age / 5)))
     }
 
-    var memberCount: Int { 5_000 * scale }
+    /// The factor of everything that grows with both size and age.
+    var growth: Int { scale * halfYears }
+    var memberCount: Int { 500 * growth }
+    private var age: Int64 { now.seconds - founded.seconds }
 
     func id(of login: Login) -> UserID { history.users[login.rank].id }
 
@@ -82,7 +86,7 @@ package struct LargeDemo {
         for rank in 0..<memberCount + memberCount / 10 {
             var (username, name) = LargeDemoWords.person(using: &random)
             while !taken.insert(username).inserted { username += String(Int.random(in: 0...9, using: &random)) }
-            let arrival = founded.adding(seconds: Self.age * Int64(max(0, rank - 50)) / Int64(memberCount))
+            let arrival = founded.adding(seconds: age * Int64(max(0, rank - 50)) / Int64(memberCount))
             let id = identifiers.next(at: rank < memberCount ? arrival : someDay(after: founded).lowerBound)
             if let login = logins[rank] {
                 (username, name) = (login, login.prefix(1).uppercased() + login.dropFirst())
@@ -103,7 +107,7 @@ package struct LargeDemo {
     private mutating func addSmallGuild(_ number: Int) {
         let others = history.users[250 + 8 * number..<258 + 8 * number].map(\.id)
         let people = others + [id(of: .regular), id(of: .returning)]
-        let start = founded.adding(seconds: 200 * Self.day)
+        let start = history.users[258 + 8 * number].createdAt
         let guild = Guild(id: identifiers.next(at: start), name: LargeDemoWords.guild(number), ownerID: people[0])
         add(guild)
         history.members += people.map { Member(userID: $0, guildID: guild.id, joinedAt: start) }
@@ -118,7 +122,7 @@ package struct LargeDemo {
 
     private mutating func addDirectMessages(of login: Login) {
         for number in 0..<50 * scale {
-            let other = history.users[200 + 20 * number]
+            let other = history.users[200 + 4 * number]
             let (pair, period) = ([id(of: login), other.id], someDay(after: other.createdAt))
             let id = identifiers.next(at: period.lowerBound)
             history.statements.append(.insertChannel(Channel(id: id, kind: .directMessage, recipients: pair)))
