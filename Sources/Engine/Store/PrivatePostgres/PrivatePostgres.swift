@@ -240,16 +240,18 @@ public final class PrivatePostgres: Sendable {
         if configuration.guardsAgainstFullDisk, slots?.isEmpty == true, let major = programs.major {
             settings[major < 18 ? "max_replication_slots" : "max_active_replication_origins"] = "0"
         }
+        let main = place.data + "/postgresql.conf"
+        guard let text = try? String(contentsOfFile: main, encoding: .utf8) else {
+            throw .cannotStart("\(main) cannot be read")
+        }
+        let data = MemorySettings.dataSize(in: place.data)
+        settings.merge(MemorySettings.settings(memory: MachineMemory.bytes, data: data, configuration: text)) { $1 }
         settings.merge(configuration.settings) { $1 }
         let lines = settings.sorted { $0.key < $1.key }.map { name, value in
             "\(name) = '\(value.replacingOccurrences(of: "'", with: "''"))'\n"
         }
         try write("# Written at every start.\n" + lines.joined(), to: place.data + "/flux.conf")
-        let main = place.data + "/postgresql.conf"
         let include = "include 'flux.conf'\n"
-        guard let text = try? String(contentsOfFile: main, encoding: .utf8) else {
-            throw .cannotStart("\(main) cannot be read")
-        }
         if !text.hasSuffix(include) { try write(text + include, to: main) }
     }
 

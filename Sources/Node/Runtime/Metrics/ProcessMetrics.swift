@@ -24,13 +24,6 @@ struct ProcessMetrics: Sendable {
         text.single(MetricCatalog.startTime, startSeconds)
     }
 
-    /// Bytes of RAM of the machine, or of its control group where that has less.
-    static func memoryOfMachine() -> Int {
-        let machine = Int(sysconf(Int32(_SC_PHYS_PAGES))) * Int(sysconf(Int32(_SC_PAGESIZE)))
-        let group = fields(of: "/sys/fs/cgroup/memory.max").first.flatMap { Int($0) }
-        return min(machine, group ?? machine)
-    }
-
     private static func processorSeconds() -> Double {
         var usage = rusage()
         getrusage(RUSAGE_SELF.rawValue, &usage)

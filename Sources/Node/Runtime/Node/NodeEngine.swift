@@ -105,7 +105,7 @@ struct NodeEngine: Sendable {
         result.resumeMilliseconds = UInt64(TimeAmount(limits.sessionResume).nanoseconds / 1_000_000)
         result.replayEvents = limits.replayEvents
         result.replayBytes = limits.replayBytes
-        result.heldEventBytes = limits.replayMemory.bytes(ofMemory: ProcessMetrics.memoryOfMachine())
+        result.heldEventBytes = limits.replayMemory.bytes(ofMemory: MachineMemory.bytes)
         return result
     }
 }
