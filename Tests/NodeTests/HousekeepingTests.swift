@@ -22,7 +22,7 @@ struct HousekeepingTests {
         """
         SELECT count(*) AS entries, min(seq) AS first,
             (SELECT max(seq) FROM channel_floors WHERE channel_id = 1) AS floor,
-            (SELECT count(*) FROM pg_inherits WHERE inhparent = 'messages'::regclass) AS partitions
+            (SELECT max(substring(relid::text FROM '[0-9]+$')::bigint) FROM pg_partition_tree('messages')) AS newest
         FROM channel_log
         """)
 
@@ -44,7 +44,7 @@ struct HousekeepingTests {
         let future = Housekeeping(database, now: { .now().adding(seconds: 120 * 86_400) }, logger: TestDatabase.silence)
         for job in future.jobs { try await job.run() }
         let later = try await database.run(Statement(Self.left))[0]
-        #expect(try later.int("partitions") > after.int("partitions"))
+        #expect(try later.int("newest") >= after.int("newest") + 2)
         await database.close()
     }
 

@@ -135,39 +135,4 @@ struct ChannelEventsTests {
             #expect(channel.lastMessageID == message.id && channel.lastSeq == 1)
         }
     }
-
-    @Test func droppedPartitionsLeaveTheirNumbers() async throws {
-        try await withDatabase { database in
-            let maintenance = Maintenance(database)
-            let now = Timestamp.now()
-            let year: Int64 = 365 * 86_400
-            #expect(try await maintenance.extendPartitions(at: now.adding(seconds: year)) > 6)
-            #expect(try await maintenance.extendPartitions(at: now.adding(seconds: year)) == 0)
-            let old = Message(
-                id: .lowest(atMilliseconds: now.milliseconds), channelID: channelID, authorID: Fixture.id(1), seq: 1,
-                epoch: 1)
-            var new = old
-            new.id = .lowest(atMilliseconds: now.adding(seconds: year).milliseconds)
-            new.seq = 2
-            try await database.insert([old, new])
-            try await database.run(
-                LaneStatements.addReactions([
-                    .init(
-                        key: .init(channelID: channelID, messageID: old.id, userID: Fixture.id(1), emoji: "🦊"),
-                        animated: false, seq: 3)
-                ]))
-            // A partition of which a part is younger stays.
-            #expect(try await maintenance.dropMessages(before: now) == 0)
-            #expect(try await maintenance.dropMessages(before: now.adding(seconds: year / 2)) > 2)
-            let history = try await Messages(database).history(.newest, in: channelID, guildID: nil, limit: 9)
-            #expect(history.map(\.id) == [new.id])
-            #expect(try await MessageReactions(database).all(of: old.id, in: channelID).isEmpty)
-            let page = try await ChannelEvents(database).after(0, epoch: nil, in: channelID, guildID: nil, limit: 9)
-            #expect(page.isTruncated && page.events.map(\.seq) == [2])
-            #expect(try await maintenance.dropMessages(before: now.adding(seconds: 2 * year)) > 0)
-            try await database.run(.insertChannel(Channel(id: channelID, kind: .text)))
-            let emptied = try #require(try await Channels(database).find(channelID))
-            #expect(emptied.lastSeq == 2 && emptied.lastMessageID == new.id)
-        }
-    }
 }

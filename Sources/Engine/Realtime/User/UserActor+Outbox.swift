@@ -44,7 +44,12 @@ extension UserActor: OutboxReader {
     /// Takes in of which guilds the user has become a member, or is one no more. The guilds' own rows say which.
     private func take(_ notices: [(entry: Snowflake, guildID: GuildID)]) async throws {
         let memberOf = Set(try await services.memberships.guildIDs(of: userID))
-        let changes = state.joining(notices.map(\.guildID).filter(memberOf.contains))
+        // The purge of a deleted guild would remove its settings past this actor, whose digest would then differ from the stored one.
+        let configured = notices.map(\.guildID).filter { !memberOf.contains($0) && state[.guildSettings][$0] != nil }
+        let deleted = try await Maintenance(services.database).deleted(among: configured)
+        let changes =
+            state.joining(notices.map(\.guildID).filter(memberOf.contains))
+            + deleted.map { UserChange.entry(.guildSettings, $0, nil) }
         try await commit(notices.map { .takeFromOutbox($0.entry) } + state.writes(for: changes, at: .now()).statements)
         for event in state.apply(changes).events { emit(event.kind, body: event.body, shown: .part) }
         var seen: Set<GuildID> = []

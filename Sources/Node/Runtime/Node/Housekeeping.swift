@@ -5,7 +5,7 @@ import Logging
 
 /// Makes the partitions that messages of the next weeks will need, and removes what is kept for a time only: the channels'
 /// logs and the tombstones of deleted messages for seven days, ended logins for one, performed commands for ten minutes,
-/// and refresh tokens and the time-outs of people who have left until they are over.
+/// and refresh tokens and the time-outs of people who have left until they are over. It also merges emptied partitions.
 ///
 /// Every node does it; two at once do no harm. The jobs take turns and work in small batches, with a pause as long as each
 /// batch took, so together they use half of one connection at most.
@@ -41,6 +41,12 @@ actor Housekeeping {
                 try await maintenance.purgePerformedCommands(before: $0)
             },
             purge("time_outs.purge") { try await maintenance.purgeTimeOuts(at: $0) },
+            purge("partitions.merge", after: Maintenance.logSeconds) {
+                try await maintenance.mergeEmptyPartitions(before: $0)
+            },
+            Job("orphans.purge", every: .seconds(86_400)) {
+                try await self.alone { _ in try await maintenance.sweepOrphans() }
+            },
         ]
     }
 

@@ -6,7 +6,8 @@ extension UserSubject {
     /// A person's notification settings for each guild and its channels (protocol 5.2).
     static let guildSettings = UserSubject(
         table: .guildSettings, part: .guildSettings,
-        event: { _, settings, _ in UserEvent(.userGuildSettingsUpdate) { $0.raw(settings ?? Array("{}".utf8)) } },
+        // They are removed only with their guild, which has an event of its own.
+        event: { _, settings, _ in settings.map { bytes in UserEvent(.userGuildSettingsUpdate) { $0.raw(bytes) } } },
         ready: { entries, writer in
             writer.beginObject()
             writer.key("entries")

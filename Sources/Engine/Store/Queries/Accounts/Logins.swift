@@ -80,6 +80,12 @@ public struct Logins: Sendable {
         return ended
     }
 
+    /// Up to 1,000 logins that have not ended, and were last refreshed before `moment`.
+    package func unused(since moment: Timestamp) async throws(StoreError) -> [(id: LoginID, userID: UserID)] {
+        try await database.run(Statement(Queries.unused, [.timestamp(moment)]))
+            .map { row throws(StoreError) in (try row.id(0), try row.id(1)) }
+    }
+
     /// Whether any of these is a login of the person that has not ended.
     package func isAnyCurrent(_ loginIDs: [LoginID], of userID: UserID) async throws(StoreError) -> Bool {
         try await !database.run(Statement(Queries.anyCurrent, [.id(userID), .ids(loginIDs)])).isEmpty
@@ -160,6 +166,11 @@ public struct Logins: Sendable {
             "logins.endOthers",
             "UPDATE logins SET ended_at = $3 WHERE id <> ALL ($2) AND user_id = $1 AND ended_at IS NULL RETURNING id",
             [.int8, .int8Array, .timestamptz])
+
+        // Without an index, which every refresh would have to write.
+        static let unused = PreparedQuery(
+            "logins.unused", "SELECT id, user_id FROM logins WHERE last_used_at < $1 AND ended_at IS NULL LIMIT 1000",
+            [.timestamptz])
 
         static let require = PreparedQuery("logins.require", "SELECT require_login($1, $2)", [.int8, .int8])
 

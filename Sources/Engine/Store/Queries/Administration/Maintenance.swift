@@ -27,13 +27,10 @@ public struct Maintenance: Sendable {
         }
     }
 
-    /// Forgets whole partitions of messages and reactions that are older than `moment`; returns how many.
-    @discardableResult
-    public func dropMessages(before moment: Timestamp) async throws(StoreError) -> Int {
-        let oldest = SQLValue.id(.lowest(atMilliseconds: moment.milliseconds))
-        // Rows that are removed take their files along, and partitions do not.
-        try await database.run(Statement(Queries.removeWithFiles, [oldest]))
-        return try await count(Queries.dropMessages, [oldest])
+    /// Replaces one or two empty partitions that ended before `moment` by a new one, which frees their space. Returns how many; 0 also
+    /// while a backup runs.
+    public func mergeEmptyPartitions(before moment: Timestamp) async throws(StoreError) -> Int {
+        try await count(Queries.merge, [.id(.lowest(atMilliseconds: moment.milliseconds))])
     }
 
     /// Removes log entries that were committed before `moment`.
@@ -70,16 +67,19 @@ public struct Maintenance: Sendable {
     public func purgeDeleted() async throws(StoreError) -> Int {
         var removed = try await Threads(database).deleteOrphans()
         guard removed == 0 else { return removed }
-        for (deleted, purges) in [
-            (Queries.deletedChannels, Queries.ofChannels), (Queries.deletedGuilds, Queries.ofGuilds),
-        ] {
-            let rows = try await database.run(Statement(deleted))
-            if rows.isEmpty { continue }
-            var ids: [Snowflake] = []
-            for row in rows { ids.append(try row.id(0)) }
-            for query in purges { removed += try await count(query, [.ids(ids), .int(Self.pieceSize)]) }
-        }
+        for rows in [DeletedRows.ofChannels, .ofGuilds] { removed += try await rows.purge(in: database) }
         return removed
+    }
+
+    /// Removes what was written for a channel or guild after its purge, or what an older build's purge has left. It pauses between pieces.
+    public func sweepOrphans() async throws {
+        for rows in [DeletedRows.ofChannels, .ofGuilds] { try await rows.sweep(in: database) }
+    }
+
+    /// Those of the guilds that have been deleted.
+    package func deleted(among guilds: [GuildID]) async throws(StoreError) -> [GuildID] {
+        guilds.isEmpty
+            ? [] : try await database.run(Statement(Queries.deletedGuilds, [.ids(guilds)])).first?.ids(0) ?? []
     }
 
     private func count(_ query: PreparedQuery, _ parameters: [SQLValue]) async throws(StoreError) -> Int {
@@ -90,15 +90,7 @@ public struct Maintenance: Sendable {
         static let extend = PreparedQuery(
             "maintenance.extendPartitions", "SELECT extend_message_partitions($1)", [.int8], repeatable: true)
 
-        static let dropMessages = PreparedQuery(
-            "maintenance.dropMessages", "SELECT drop_messages_before($1)", [.int8], repeatable: false)
-
-        static let removeWithFiles = PreparedQuery(
-            "maintenance.removeWithFiles",
-            """
-            DELETE FROM messages WHERE id < message_partition_start($1 >> 54)
-                AND position('"attachments":'::bytea IN extras) > 0
-            """, [.int8])
+        static let merge = PreparedQuery("maintenance.mergePartitions", "SELECT merge_empty_partitions($1)", [.int8])
 
         // The statement that purges rows also notes them in channel_floors, so that no number is ever reused.
         static let raiseFloors = """
@@ -181,66 +173,9 @@ public struct Maintenance: Sendable {
             SELECT count(*) FROM gone
             """, [.timestamptz, .int4])
 
-        static let deletedChannels = PreparedQuery(
-            "maintenance.channelsToPurge",
-            """
-            SELECT id FROM channels WHERE deleted_at IS NOT NULL UNION
-            SELECT c.id FROM guilds g JOIN channels c ON c.guild_id = g.id WHERE g.deleted_at IS NOT NULL LIMIT 500
-            """)
-
         static let deletedGuilds = PreparedQuery(
-            "maintenance.guildsToPurge", "SELECT id FROM guilds WHERE deleted_at IS NOT NULL LIMIT 100")
-
-        // From the leaves to the root: a row goes when nothing refers to it any more.
-        static let ofChannels: [PreparedQuery] = [
-            purge("deletedMessages", table: "messages", key: "channel_id, id", where: "x.channel_id = ANY ($1)"),
-            purge(
-                "deletedReactions", table: "reactions", key: "channel_id, message_id, emoji, user_id",
-                where: "x.channel_id = ANY ($1)"),
-            purge("deletedLog", table: "channel_log", key: "channel_id, seq", where: "x.channel_id = ANY ($1)"),
-            purge("deletedFloors", table: "channel_floors", key: "channel_id", where: "x.channel_id = ANY ($1)"),
-            purge(
-                "deletedChannels", table: "channels", key: "id",
-                where: """
-                    x.id = ANY ($1) AND NOT EXISTS (SELECT FROM messages m WHERE m.channel_id = x.id)
-                    AND NOT EXISTS (SELECT FROM reactions r WHERE r.channel_id = x.id)
-                    AND NOT EXISTS (SELECT FROM channel_log l WHERE l.channel_id = x.id)
-                    """),
-        ]
-
-        static let ofGuilds: [PreparedQuery] = [
-            purge("deletedMembers", table: "members", key: "guild_id, user_id", where: "x.guild_id = ANY ($1)"),
-            purge("deletedBans", table: "bans", key: "guild_id, user_id", where: "x.guild_id = ANY ($1)"),
-            purge(
-                "deletedOverwrites", table: "overwrites", key: "guild_id, channel_id, target_id",
-                where: "x.guild_id = ANY ($1)"),
-            purge("deletedRoles", table: "roles", key: "guild_id, id", where: "x.guild_id = ANY ($1)"),
-            purge("deletedEmojis", table: "emojis", key: "guild_id, id", where: "x.guild_id = ANY ($1)"),
-            purge("deletedSounds", table: "soundboard_sounds", key: "id", where: "x.guild_id = ANY ($1)"),
-            purge("deletedStickers", table: "stickers", key: "id", where: "x.guild_id = ANY ($1)"),
-            purge(
-                "deletedGuilds", table: "guilds", key: "id",
-                where: """
-                    x.id = ANY ($1) AND NOT EXISTS (SELECT FROM channels c WHERE c.guild_id = x.id)
-                    AND NOT EXISTS (SELECT FROM members m WHERE m.guild_id = x.id)
-                    """),
-        ]
-
-        /// Removes rows of one table, named by their key, under a condition on `x`; all of it text of this file.
-        static func purge(
-            _ name: String, table: String, key: String, where condition: String
-        ) -> PreparedQuery {
-            let keys = key.split(separator: ", ").map { "x.\($0)" }.joined(separator: ", ")
-            return PreparedQuery(
-                "maintenance.\(name)",
-                """
-                WITH gone AS (
-                    DELETE FROM \(table) WHERE (\(key)) IN (
-                        SELECT \(keys) FROM \(table) x WHERE \(condition) LIMIT $2 FOR UPDATE OF x SKIP LOCKED)
-                    RETURNING 1
-                )
-                SELECT count(*) FROM gone
-                """, [.int8Array, .int4])
-        }
+            "maintenance.deletedGuilds",
+            "SELECT ARRAY(SELECT unnest($1) EXCEPT SELECT id FROM guilds WHERE id = ANY ($1) AND deleted_at IS NULL)",
+            [.int8Array])
     }
 }

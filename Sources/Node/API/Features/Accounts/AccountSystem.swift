@@ -63,6 +63,7 @@ public struct AccountSystem: Sendable {
     var jobs: [Job] {
         [
             Job("logins.refresh", every: .seconds(EndedLogins.refreshSeconds)) { try await ended.refresh() },
+            Job("logins.expire", every: .seconds(3_600)) { try await logins.endExpired() },
             Job("signing_keys.refresh", every: .seconds(60)) { try await tokens.refresh() },
         ]
     }

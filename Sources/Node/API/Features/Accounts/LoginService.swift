@@ -113,6 +113,14 @@ public struct LoginService: Sendable {
         await spread(endOf: ending, of: userID, at: moment)
     }
 
+    /// Ends some of the logins whose refresh tokens have expired. Merely deleting one could leave a session that no log-out reaches.
+    func endExpired() async throws {
+        for login in try await logins.unused(since: now().adding(seconds: -RefreshToken.lifetimeSeconds)) {
+            try Task.checkCancellation()
+            try await end([login.id], of: login.userID)
+        }
+    }
+
     /// Ends the logins that a person has chosen. If another device is among them, it may be an intruder's, so that is a revocation.
     func logOut(_ loginIDs: [LoginID], by caller: Credential) async throws {
         if try await logins.isAnyCurrent(loginIDs.filter { $0 != caller.loginID }, of: caller.userID) {

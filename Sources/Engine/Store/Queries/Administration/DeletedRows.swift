@@ -1,0 +1,111 @@
+import FluxCore
+
+/// The rows that belong to deleted channels, or to deleted guilds. They are removed in pieces, and the owner's own row last, so that
+/// any node can go on after a crash.
+///
+/// A table with a few rows for each owner needs only `ON DELETE CASCADE`. One that can have many is listed here.
+struct DeletedRows: Sendable {
+    static let ofChannels = DeletedRows(
+        owner: "channels", column: "channel_id",
+        deleted: """
+            (SELECT id FROM channels WHERE deleted_at IS NOT NULL ORDER BY id LIMIT 100) UNION
+            (SELECT c.id FROM guilds g CROSS JOIN LATERAL (SELECT id FROM channels WHERE guild_id = g.id ORDER BY id LIMIT 100) c
+                WHERE g.deleted_at IS NOT NULL LIMIT 100)
+            """,
+        tables: [
+            "messages", "reactions", "reaction_counts", "channel_log", "channel_floors", "read_states", "receipts",
+            "poll_votes", "polls", "bridged_messages", "crosspost_copies", "search_stale", "thread_members",
+        ], swept: ["read_states", "receipts"])
+
+    static let ofGuilds = DeletedRows(
+        owner: "guilds", column: "guild_id", deleted: "SELECT id FROM guilds WHERE deleted_at IS NOT NULL LIMIT 100",
+        tables: [
+            "emojis", "stickers", "soundboard_sounds", "guild_event_users", "members", "bans", "overwrites", "roles",
+            "audit_entries", "join_requests", "time_outs", "absent_mutes", "lost_nicknames", "imported_ids",
+            "imported_authors", "import_cursors", "imports", "user_guild_settings",
+        ], awaited: ["channels"], swept: ["user_guild_settings", "bans", "overwrites", "soundboard_sounds"])
+
+    private let deleted: PreparedQuery
+    private let purges: [PreparedQuery]
+    private let sweeps: [(find: PreparedQuery, purge: PreparedQuery)]
+
+    /// - Parameters:
+    ///   - awaited: tables that something else empties first.
+    ///   - swept: tables in which a late write or an older build may have left rows.
+    private init(
+        owner: String, column: String, deleted: String, tables: [String], awaited: [String] = [], swept: [String]
+    ) {
+        func key(of table: String) -> String { table == "thread_members" ? "thread_id" : column }
+        let isEmpty = (tables + awaited).map {
+            " AND (SELECT true FROM \($0) WHERE \(key(of: $0)) = x.id LIMIT 1) IS NULL"
+        }
+        // An import may bring an id back, so each piece checks again that its owners are gone.
+        let isGone =
+            owner == "guilds"
+            ? "o.deleted_at IS NOT NULL"
+            : "coalesce(o.deleted_at, (SELECT deleted_at FROM guilds WHERE id = o.guild_id)) IS NOT NULL"
+        let doomed = "ARRAY(SELECT id FROM \(owner) o WHERE id = ANY ($1) AND \(isGone))"
+        let missing = """
+            ARRAY(SELECT id FROM unnest($1) AS asked (id) WHERE (SELECT true FROM \(owner) WHERE id = asked.id) IS NULL)
+            """
+        self.deleted = PreparedQuery("deleted.\(owner)", deleted, repeatable: true)
+        purges =
+            tables.map { Self.removal("purge", from: $0, where: "\(key(of: $0)) = ANY (\(doomed))") }
+            + [Self.removal("purge", from: owner, where: "id = ANY (\(doomed))" + isEmpty.joined())]
+        sweeps = swept.map {
+            (Self.owners(in: $0, column), Self.removal("sweep", from: $0, where: "\(column) = ANY (\(missing))"))
+        }
+    }
+
+    /// Removes up to a piece of rows, and returns how many.
+    func purge(in database: Database) async throws(StoreError) -> Int {
+        let ids = try await database.run(Statement(deleted)).map { row throws(StoreError) in try row.id(0) }
+        var removed = 0
+        for query in purges where !ids.isEmpty && removed < Maintenance.pieceSize {
+            removed += try await Self.run(query, ids, limit: Maintenance.pieceSize - removed, database)
+        }
+        return removed
+    }
+
+    /// Removes the rows whose owner has no row any more. It looks at each owner once, not at each row.
+    func sweep(in database: Database) async throws {
+        for (find, purge) in sweeps {
+            var last = Snowflake(0)
+            while true {
+                let begun = ContinuousClock.now
+                let ids = try await database.run(Statement(find, [.id(last)])).map { try $0.id(0) }
+                guard let end = ids.last else { break }
+                if try await Self.run(purge, ids, limit: Maintenance.pieceSize, database) == 0 { last = end }
+                try await Task.sleep(for: .now - begun)
+            }
+        }
+    }
+
+    private static func run(_ query: PreparedQuery, _ ids: [Snowflake], limit: Int, _ database: Database)
+        async throws(StoreError) -> Int
+    {
+        try await database.lookUp(Statement(query, [.ids(ids), .int(limit)])).first?.integer(0) ?? 0
+    }
+
+    /// The next distinct values of an indexed column.
+    private static func owners(in table: String, _ column: String) -> PreparedQuery {
+        PreparedQuery(
+            "deleted.owners.\(table)",
+            """
+            WITH RECURSIVE walk (id) AS (
+                SELECT $1 UNION ALL SELECT (SELECT min(\(column)) FROM \(table) WHERE \(column) > walk.id) FROM walk WHERE id IS NOT NULL)
+            SELECT id FROM walk WHERE id > $1 LIMIT 1000
+            """, [.int8], repeatable: true)
+    }
+
+    private static func removal(_ name: String, from table: String, where condition: String) -> PreparedQuery {
+        // A row's address is unique only within its partition.
+        let key = ["messages": "channel_id, id", "reactions": "channel_id, message_id, emoji, user_id"][table]
+        let piece = "SELECT \(key ?? "ctid") FROM \(table) x WHERE \(condition) LIMIT $2 FOR UPDATE SKIP LOCKED"
+        let isInPiece = key.map { "(\($0)) IN (\(piece))" } ?? "ctid = ANY (ARRAY(\(piece)))"
+        return PreparedQuery(
+            "deleted.\(name).\(table)",
+            "WITH gone AS (DELETE FROM \(table) WHERE \(isInPiece) RETURNING 1) SELECT count(*) FROM gone",
+            [.int8Array, .int4])
+    }
+}
