@@ -63,7 +63,6 @@ def play(steps, ada, lin):
         if name:
             names[name] = value.get("code") or value["id"]
         outcomes.append({"status": answer.status_code, "answer": value, "event": event and gateway.expect(event)})
-    gateway.socket.close()
 
     def settled():
         """READY, once it has the read mark that sending leaves. That mark is stored a little later."""
@@ -72,7 +71,10 @@ def play(steps, ada, lin):
         again.socket.close()
         return any(entry["last_message_id"] != "0" for entry in again.ready["read_state"]["entries"]) and again.ready
 
-    return until(settled), outcomes, names
+    # The first session stays, or else the guild may hear of the person's return only after READY.
+    ready = until(settled)
+    gateway.socket.close()
+    return ready, outcomes, names
 
 
 def keep(machine):
