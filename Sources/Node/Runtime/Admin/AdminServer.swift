@@ -51,6 +51,7 @@ package struct AdminServer: Sendable {
 
     private func router() -> Router<BasicRequestContext> {
         let router = Router()
+        router.add(middleware: RebindingGuard())
         router.get("/") { _, _ in StatusPage.response }
         router.get("/metrics") { [metrics, refreshMetrics] _, _ in
             await refreshMetrics()

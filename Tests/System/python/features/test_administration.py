@@ -342,3 +342,14 @@ def test_a_full_disk_refuses_files_and_keeps_chat(own_cluster):
     assert ada.send(channel, "still here")["content"] == "still here"
     assert cluster.nodes[0].is_ready() and metric(cluster, "flux_file_room_bytes") == 0
     assert not [path for place in ("files", "node1/uploads") for path in (cluster.home / place).rglob("*") if path.is_file()]
+
+
+def test_a_page_cannot_read_the_admin_port_under_its_own_domain(cluster):
+    port, browser = cluster.nodes[0].admin_url, {"Accept-Language": "en"}
+    for path in "/", "/metrics", "/admin/v1/status":
+        def status(host, headers):
+            return httpx.Client(transport=TRANSPORT).get(port + path, headers={"Host": host, "X-Flux-Admin": "1", **headers}).status_code
+
+        assert status("page.example:9400", browser) == 403
+        assert status("node.example:9400", {}) == status("node.example", {**browser, "Sec-Fetch-Mode": "cors"}) == 200
+        assert {status(host, browser) for host in ("127.0.0.1:9400", "[::1]:9400", "localhost:9400")} == {200}
