@@ -24,8 +24,8 @@ ANYWHERE = Place("anywhere", {"deleted account"}, LOSSES)
 GUILD = Place("guild", {"deleted account", "kick", "ban"}, LOSSES - {"block"})
 TEXT, THREAD, VOICE, STAGE, FORUM, POST = (Place(name, GUILD.closed_by | {"lost role", "hidden channel"}, GUILD.limited_by)
                                            for name in ("text", "thread", "voice", "stage", "forum", "post"))
-# Nobody is a member of it: they see it by MANAGE_THREADS, also during a time-out.
-PRIVATE_THREAD = Place("private thread", TEXT.closed_by | {"demoted"}, GUILD.limited_by)
+# Nobody is a member of it: they see it by MANAGE_THREADS.
+PRIVATE_THREAD = Place("private thread", TEXT.closed_by | {"demoted", "time-out"}, GUILD.limited_by)
 DM = Place("DM", {"deleted account"}, {"block"})
 GROUP = Place("group", {"deleted account", "kick"}, set())
 

@@ -21,6 +21,8 @@ const start = (channel: Id) => openDialog((close) => <NewPoll channel={channel} 
 
 function Result({ message }: { message: Message }) {
   const t = useStrings(pollStrings);
+  // The result is redacted for a reader who may not see the poll.
+  if (message.embeds.length === 0) return <span>{t.ended("…")}</span>;
   const fact = (wanted: string) => message.embeds[0]?.fields?.find(({ name }) => name === wanted)?.value ?? "";
   const victor = fact("victor_answer_text");
   const undecided = fact("total_votes") === "0" ? t.noVotes : t.tie;
