@@ -185,7 +185,7 @@ struct WireSample {
             ] as [StreamControl],
             [.markStarter(a), .alert(about: a, in: b, ["a": 1]), .followed(followed, by: a), .announceJoin(a)]
                 as [ChannelTask],
-            [GuildNotice.userChanged(a), .formerMembers([a, b])], purges,
+            [GuildNotice.userChanged(a), GuildNotice.formerMembers([a, b])], purges,
             [.peer(peer), .membership(a), .conversation(a), .joinRequest(.guildJoinRequestCreate, ["a": 1])]
                 as [UserNotice],
         ]

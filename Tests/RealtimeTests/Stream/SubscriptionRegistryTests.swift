@@ -83,11 +83,9 @@ import Testing
                 hidden: id % 2 == 0 ? [event(1)] : [])
         }
         for control in [StreamControl.access(changes), .forgotten([UserID(1)])] {
-            var writer = WireWriter()
-            control.encode(to: &writer)
-            var reader = WireReader(writer.bytes)
-            let decoded = try StreamControl(from: &reader)
-            #expect(decoded == control && writer.bytes.count < 8_000)
+            let bytes = control.encoded(version: .v10)
+            let decoded = try StreamControl(decoding: bytes, version: .v10)
+            #expect(decoded == control && bytes.count < 8_000)
         }
     }
 

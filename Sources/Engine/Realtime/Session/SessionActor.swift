@@ -98,7 +98,7 @@ distributed actor SessionActor: KeyedActor {
             let guildIDs = opening.guildIDs.filter(session.serves)
             for id in guildIDs { session.subscribe(to: .guild(id)) }
             var guilds = await openGuilds(guildIDs, readStates: opening.readStates)
-            guilds = await withUnloadedPosts(guilds, among: opening.readStates)
+            guilds = await withUnloadedThreads(guilds, among: opening.readStates)
             let countedUpTo = await completeReadStates(of: &opening, guilds)
             guard session.phase == .opening else {
                 for guild in guilds where guild.answer.opening != nil {
@@ -237,21 +237,23 @@ distributed actor SessionActor: KeyedActor {
         }
     }
 
-    /// A guild does not know its unloaded posts. Their read states are shown to whoever may view their forum.
-    private func withUnloadedPosts(_ guilds: [(id: GuildID, answer: Answer)], among readStates: [ReadStateSpan]) async
+    /// A guild does not know its unloaded threads. Their read states are shown to the viewers of their channel, if public or joined.
+    private func withUnloadedThreads(_ guilds: [(id: GuildID, answer: Answer)], among readStates: [ReadStateSpan]) async
         -> [(id: GuildID, answer: Answer)]
     {
         let openings = guilds.reduce(into: [GuildID: GuildOpening]()) { $0[$1.id] = $1.answer.opening }
         let hidden = readStates.filter {
             $0.guildID.flatMap { openings[$0] }?.showsReadState(of: $0.channelID) == false
         }
-        guard !hidden.isEmpty, let posts = try? await Posts(loop.services.database).forums(of: hidden.map(\.channelID))
+        guard
+            let threads = try? await Threads(loop.services.database).places(
+                of: hidden.map(\.channelID), for: session.userID), !threads.isEmpty
         else { return guilds }
-        let byForum = Dictionary(grouping: posts, by: \.forum)
+        let byParent = Dictionary(grouping: threads.filter(\.isOpen), by: \.parent)
         return guilds.map { id, answer in
             guard var opening = answer.opening else { return (id, answer) }
-            for (forum, posts) in byForum where opening.visibility.contains(forum) {
-                opening.readThreads.formUnion(posts.map(\.post))
+            for (parent, threads) in byParent where opening.visibility.contains(parent) {
+                opening.readThreads.formUnion(threads.map(\.id))
             }
             return (id, .opened(opening))
         }

@@ -12,7 +12,7 @@ final class ResultStorage: @unchecked Sendable {
     /// Rows that an INSERT, UPDATE or DELETE touched, or that a SELECT returned.
     let affectedCount: Int
     let columnNames: [String]
-    private let columnTypes: [UInt32]
+    private let columnTypes: [SQLType?]
 
     /// Takes over `result`, which nobody else may use or free from here on.
     init(owning result: OpaquePointer, sealer: Sealer) {
@@ -21,7 +21,7 @@ final class ResultStorage: @unchecked Sendable {
         rowCount = Int(PQntuples(result))
         let columns = PQnfields(result)
         columnNames = (0..<columns).map { PQfname(result, $0).map { String(cString: $0) } ?? "" }
-        columnTypes = (0..<columns).map { PQftype(result, $0) }
+        columnTypes = (0..<columns).map { SQLType(rawValue: PQftype(result, $0)) }
         affectedCount = PQcmdTuples(result).flatMap { Int(String(cString: $0)) } ?? 0
     }
 
@@ -31,7 +31,7 @@ final class ResultStorage: @unchecked Sendable {
     var byteCount: Int { Int(PQresultMemorySize(result)) }
 
     /// The type of column `column`; nil when it is none that we know.
-    func type(ofColumn column: Int) -> SQLType? { SQLType(rawValue: columnTypes[column]) }
+    func type(ofColumn column: Int) -> SQLType? { columnTypes[column] }
 
     /// Calls `body` with the bytes of one value, or with nil for NULL. `row` and `column` must be in range.
     func withValue<Value>(row: Int, column: Int, _ body: (UnsafeRawBufferPointer?) throws(StoreError) -> Value)

@@ -104,7 +104,7 @@ public struct Row: Sendable {
     private func position(of column: Column) throws(StoreError) -> Int {
         switch column {
         case .position(let position):
-            guard storage.columnNames.indices.contains(position) else { throw .corrupt("no column \(column)") }
+            guard position >= 0, position < storage.columnNames.count else { throw .corrupt("no column \(column)") }
             return position
         case .name(let name):
             guard let position = storage.columnNames.firstIndex(of: name) else { throw .corrupt("no column \(column)") }

@@ -37,6 +37,11 @@ def test_archived_threads_are_listed_and_loaded_for_their_use(club, cluster):
     assert ids(owner.get(f"{room}/threads/archived/private")) == [closed, joined]
     assert member.refusal("GET", f"/channels/{closed}/messages") == (403, 50001)
 
+    for thread in second, joined, closed:
+        member.post(f"/channels/{thread}/messages/{thread}/ack", {})
+    shown = str(member.connect().ready["read_state"])
+    assert [thread in shown for thread in (second, joined, closed)] == [True, True, False]
+
     member.send(first, "again")
     assert (count(cluster, unloaded), listen(member, club.guild)[1]) == (3, [first])
     owner.delete(f"/guilds/{club.guild}/members/{member.id}")

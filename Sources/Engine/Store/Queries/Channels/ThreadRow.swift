@@ -5,19 +5,21 @@ enum ThreadRow {
     /// The guild is `wanted.id`, as in every `GuildPart`.
     static let ofGuild = "\(all) AND c.guild_id = wanted.id AND NOT c.is_unloaded ORDER BY c.id"
 
-    /// Every thread that is not deleted. More conditions may follow.
+    /// Every thread that is not deleted. More conditions may follow. OFFSET 0 keeps Postgres from walking all threads to join them.
     static let all = """
         SELECT \(ChannelRow.columns), t.created_at, t.changed_at, t.idle_minutes, t.archived, t.locked, t.invitable,
             t.message_count + later.standing, t.total_sent + later.sent, t.unarchived_by, p.tags, p.is_pinned, p.answer_id
-        FROM channels c JOIN threads t ON t.id = c.id LEFT JOIN posts p ON p.id = c.id \(ChannelRow.heads)
+        FROM channels c CROSS JOIN LATERAL (SELECT * FROM threads WHERE id = c.id OFFSET 0) t
+        LEFT JOIN LATERAL (SELECT * FROM posts WHERE id = c.id OFFSET 0) p ON true \(ChannelRow.heads)
         CROSS JOIN LATERAL (
             SELECT count(*) AS sent, count(*) - count(deleted_seq) AS standing FROM messages
             WHERE newest.id > t.counted_up_to AND channel_id = c.id AND id > t.counted_up_to) later
-        WHERE c.deleted_at IS NULL
+        WHERE c.deleted_at IS NULL AND c.kind BETWEEN 10 AND 12
         """
 
     static let members = """
-        SELECT m.thread_id, m.user_id, m.joined_at FROM channels c JOIN thread_members m ON m.thread_id = c.id
+        SELECT m.thread_id, m.user_id, m.joined_at FROM channels c
+        CROSS JOIN LATERAL (SELECT * FROM thread_members WHERE thread_id = c.id OFFSET 0) m
         WHERE c.guild_id = wanted.id AND NOT c.is_unloaded AND c.deleted_at IS NULL
         """
 

@@ -21,7 +21,7 @@ package struct Threads: Sendable {
         var found: [ChannelID: Channel] = [:]
         for start in stride(from: 0, to: ids.count, by: Self.pieceSize) {
             let piece = SQLValue.ids(ids[start...].prefix(Self.pieceSize))
-            let answers = try await database.transaction([
+            let answers = try await database.lookUp([
                 Statement(Queries.batch, [piece]), Statement(Queries.members, [piece]),
             ])
             for thread in try ThreadRow.read(Array(answers[0]), members: Array(answers[1])) {
@@ -45,14 +45,31 @@ package struct Threads: Sendable {
         }
     }
 
-    /// The unloaded threads with reports that a member may read.
-    /// - Parameter readable: the channels that the member reads, with their permissions there.
-    package func reported(in guild: GuildID, readBy user: UserID, under readable: [ChannelID: Permissions])
-        async throws(StoreError) -> [ChannelID]
+    /// The threads among these channels. `isOpen` says that one is public, or that the user has joined it.
+    package func places(of ids: [ChannelID], for user: UserID) async throws(StoreError) -> [(
+        id: ChannelID, parent: ChannelID, isOpen: Bool
+    )] {
+        guard !ids.isEmpty else { return [] }
+        return try await database.lookUp(Statement(Queries.places, [.ids(ids), .id(user)]))
+            .map { row throws(StoreError) in (try row.id(0), try row.id(1), try row.bool(2)) }
+    }
+
+    /// Adds to a member's visible channels those of these threads that they see, each with the permissions of its channel.
+    package func adding(_ ids: [ChannelID], to visible: [ChannelID: Permissions], of user: UserID)
+        async throws(StoreError) -> [ChannelID: Permissions]
     {
-        let managed = readable.filter { $0.value.contains(.manageThreads) }
-        return try await ids(
-            Queries.reported, [.id(guild), .id(user), .ids(Array(readable.keys)), .ids(Array(managed.keys))])
+        var all = visible
+        for thread in try await places(of: Set(ids).filter { visible[$0] == nil }, for: user) {
+            if let held = visible[thread.parent], thread.isOpen || held.contains(.manageThreads) {
+                all[thread.id] = held
+            }
+        }
+        return all
+    }
+
+    /// The channels and threads from which a guild has reports.
+    package func reported(in guild: GuildID) async throws(StoreError) -> [ChannelID] {
+        try await ids(Queries.reported, [.id(guild)])
     }
 
     /// Unloads the archived threads in which nothing has happened for a day. Posts are left to their guild, which stores their heads.
@@ -105,14 +122,16 @@ package struct Threads: Sendable {
             ORDER BY m.thread_id DESC LIMIT $4
             """, [.int8, .int8, .int8, .int4])
 
+        static let places = PreparedQuery.forEach(
+            "threads.places", order: nil, [.int8],
+            """
+            SELECT id, parent_id, kind <> 12 OR (SELECT true FROM thread_members WHERE thread_id = c.id AND user_id = $2) IS TRUE
+            FROM channels c WHERE id = wanted.id AND kind BETWEEN 10 AND 12 AND deleted_at IS NULL LIMIT 1
+            """)
+
         static let reported = PreparedQuery(
             "threads.reported",
-            """
-            SELECT t.id FROM (SELECT DISTINCT channel_id FROM reports WHERE guild_id = $1) r
-            CROSS JOIN LATERAL (SELECT * FROM threads WHERE id = r.channel_id OFFSET 0) t
-            WHERE t.archived AND t.parent_id = ANY ($3) AND \(stands) AND (NOT t.is_private OR t.parent_id = ANY ($4)
-                OR EXISTS (SELECT FROM thread_members WHERE thread_id = t.id AND user_id = $2))
-            """, [.int8, .int8, .int8Array, .int8Array])
+            "SELECT DISTINCT channel_id FROM reports WHERE guild_id = $1 AND channel_id IS NOT NULL", [.int8])
 
         private static let isQuiet = "t.archived AND t.changed_at < now() - interval '1 day'"
 

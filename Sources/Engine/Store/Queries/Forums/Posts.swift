@@ -12,17 +12,6 @@ package struct Posts: Sendable {
         return try await MessageColumns.decodeAll(rows, guildID: guildID).map(\.message)
     }
 
-    /// All posts of those of the channels that are forums.
-    package func ids(in channels: [ChannelID]) async throws(StoreError) -> [ChannelID] {
-        try await database.run(Statement(Queries.ids, [.ids(channels)])).first?.ids(0) ?? []
-    }
-
-    /// The forum of each of the channels that is a post.
-    package func forums(of channels: [ChannelID]) async throws(StoreError) -> [(post: ChannelID, forum: ChannelID)] {
-        try await database.run(Statement(Queries.forums, [.ids(channels)]))
-            .map { row throws(StoreError) in (try row.id(0), try row.id(1)) }
-    }
-
     /// The post that an earlier try made: under this id, or else from `first` on with this nonce (I4).
     package func earlierTry(
         _ id: ChannelID, nonce: JSON?, by author: UserID, in forum: ChannelID, from first: ChannelID
@@ -48,12 +37,6 @@ package struct Posts: Sendable {
             SELECT \(MessageColumns.columns) FROM messages m
             WHERE m.channel_id = wanted.id AND m.id = wanted.id AND m.deleted_seq IS NULL LIMIT 1
             """)
-
-        static let ids = PreparedQuery(
-            "posts.ids", "SELECT ARRAY(SELECT id FROM posts WHERE forum_id = ANY ($1))", [.int8Array])
-
-        static let forums = PreparedQuery(
-            "posts.forums", "SELECT id, forum_id FROM posts WHERE id = ANY ($1)", [.int8Array])
 
         static let earlierTry = PreparedQuery(
             "posts.earlierTry",

@@ -14,7 +14,13 @@ public struct GuildLoading: Sendable {
 
     /// The guild, in one round trip whatever its size; nil if there is none, or none any more.
     public func load(_ id: GuildID) async throws(StoreError) -> LoadedGuild? {
-        try await rows(of: [id], limit: .max)[id].map(Self.read)
+        let parts = GuildPart.allCases.filter { $0 != .members }
+        let answers = try await database.transaction(
+            [Statement(Self.members, [.id(id)]), Statement(Database.lookUpSettings)]
+                + parts.map { $0.statement(of: [id], limit: .max) })
+        var rows = Dictionary(uniqueKeysWithValues: zip(parts, answers.dropFirst(2).map { Array($0) }))
+        rows[.members] = Array(answers[0])
+        return rows[.guild]?.isEmpty == false ? try Self.read(rows) : nil
     }
 
     /// The small guilds among these, in one round trip. A large guild is left out, because it would hold up the others.
@@ -36,7 +42,7 @@ public struct GuildLoading: Sendable {
 
     /// The guild's roles and one channel's overwrites.
     package func permissions(in channel: ChannelID, of id: GuildID) async throws(StoreError) -> ([Role], [Overwrite]) {
-        let answers = try await database.transaction([
+        let answers = try await database.lookUp([
             Statement(Self.guildRoles, [.id(id)]), Statement(Self.channelOverwrites, [.id(id), .id(channel)]),
         ])
         return (try answers[0].map(RoleRow.read), try answers[1].map(OverwriteRow.read).map(\.overwrite))
@@ -49,6 +55,14 @@ public struct GuildLoading: Sendable {
         "guildLoading.channelOverwrites",
         "SELECT \(OverwriteRow.columns) FROM overwrites o WHERE o.guild_id = $1 AND o.channel_id = $2", [.int8, .int8])
 
+    // Planned for its guild: if that has most of the server's users, one pass over them is cheaper than a look-up for each.
+    private static let members = PreparedQuery(
+        "guildLoading.allMembers",
+        """
+        SELECT \(MemberRow.columns), \(UserRow.columns) FROM members m JOIN users u ON u.id = m.user_id
+        WHERE m.guild_id = $1 LIMIT \(Guild.maximumMembers)
+        """, [.int8])
+
     private static let preview = PreparedQuery(
         "guildLoading.preview",
         """
@@ -58,7 +72,7 @@ public struct GuildLoading: Sendable {
 
     /// Returns the rows of those guilds that exist, at most `limit` for each part.
     private func rows(of ids: [GuildID], limit: Int) async throws(StoreError) -> [GuildID: [GuildPart: [Row]]] {
-        let answers = try await database.transaction(GuildPart.statements(of: ids, limit: limit))
+        let answers = try await database.lookUp(GuildPart.allCases.map { $0.statement(of: ids, limit: limit) })
         var guilds: [GuildID: [GuildPart: [Row]]] = [:]
         for (part, answer) in zip(GuildPart.allCases, answers) {
             for (id, rows) in try answer.byWanted() { guilds[id, default: [:]][part] = rows }
@@ -72,7 +86,7 @@ public struct GuildLoading: Sendable {
         var loaded = LoadedGuild(
             guild: try GuildRow.read(row), roles: try rows(.roles).map(RoleRow.read).sorted { $0.id < $1.id },
             channels: try channels(rows(.channels), overwrites: rows(.overwrites)),
-            members: try rows(.members).map(MemberRow.readWithUser).sorted { $0.member.userID < $1.member.userID },
+            members: try members(rows(.members)),
             emojis: try rows(.emojis).map(EmojiRow.read).sorted { $0.id < $1.id },
             inviteCount: try row.integer(.position(GuildRow.count)),
             banCount: try row.integer(.position(GuildRow.count + 1)),
@@ -111,6 +125,14 @@ public struct GuildLoading: Sendable {
         loaded.voiceStates = try VoiceStates.read(rows(.voiceStates))
         for row in rows(.voids) { loaded.channelsWithVoids.append(try row.id(0)) }
         return loaded
+    }
+
+    /// Sorts before it decodes, because members are large to move.
+    private static func members(_ rows: [Row]) throws(StoreError) -> [GuildMember] {
+        let ids = try rows.map { row throws(StoreError) in try row.int(0) }
+        return try rows.indices.sorted { ids[$0] < ids[$1] }.map { index throws(StoreError) in
+            try MemberRow.readWithUser(rows[index])
+        }
     }
 
     private static func channels(_ rows: [Row], overwrites: [Row]) throws(StoreError) -> [Channel] {

@@ -10,12 +10,12 @@ enum GuildPart: String, CaseIterable {
     case sounds
     case retentions
 
-    /// Returns a statement for each of `allCases`, with at most `limit` rows for each guild.
-    static func statements(of ids: [GuildID], limit: Int) -> [Statement] {
-        zip(allCases, queries).map { part, query in Statement(query, [.ids(ids), .int(min(limit, part.limit))]) }
+    /// Asks for at most `limit` rows of each guild.
+    func statement(of ids: [GuildID], limit: Int) -> Statement {
+        Statement(Self.queries[self] ?? query, [.ids(ids), .int(min(limit, self.limit))])
     }
 
-    private static let queries = allCases.map(\.query)
+    private static let queries = Dictionary(uniqueKeysWithValues: allCases.map { ($0, $0.query) })
 
     /// The readers sort. Postgres would sort a large guild's members on disk.
     var query: PreparedQuery { .forEach("guildLoading.\(rawValue)", order: nil, [.int4], "\(selection) LIMIT $2") }
@@ -75,6 +75,7 @@ enum GuildPart: String, CaseIterable {
             """
             SELECT c.id, newest.id FROM channels c CROSS JOIN LATERAL (
                 SELECT m.id FROM messages m WHERE m.channel_id = c.id AND (\(ReadStates.Queries.mentionsAnybody))
+                    AND \(MessageSpans.bound("m.id", in: "c.id"))
                 ORDER BY m.id DESC LIMIT 1) newest
             WHERE \(Self.isLoaded)
             """

@@ -39,8 +39,12 @@ public struct ModerationFeature: Feature {
                 limit: query.integer("limit", in: 1...100) ?? 50)
             // After the query, so that the access is no older than any entry (I7).
             let access = try await services.access(of: request.caller.userID, in: guild, channels: .all)
-            let entries = stored.compactMap(AuditEntry.init(json:)).map { entry -> JSON in
-                let isReadable = entry.isReadable(with: access.permissions) { access.channels[$0] ?? [] }
+            let parsed = stored.compactMap(AuditEntry.init(json:))
+            let visible = try await Threads(database).adding(
+                parsed.flatMap { $0.namedChannelIDs + ($0.scope?.channelIDs ?? []) }, to: access.channels,
+                of: request.caller.userID)
+            let entries = parsed.map { entry -> JSON in
+                let isReadable = entry.isReadable(with: access.permissions) { visible[$0] ?? [] }
                 return isReadable ? entry.json : entry.redacted.json
             }
             let named = entries.flatMap { entry in ["user_id", "target_id"].compactMap { entry[$0]?.snowflakeValue } }

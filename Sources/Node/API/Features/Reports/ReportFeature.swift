@@ -113,7 +113,7 @@ public struct ReportFeature: Feature {
             return Reports.Scope(queue: .guild, guild: guild, notAbout: user)
         }
         let readable = access.channels.filter { $0.value.contains(.readMessageHistory) }
-        let archived = try await threads.reported(in: guild, readBy: user, under: readable)
-        return Reports.Scope(queue: .guild, guild: guild, channels: readable.keys + archived, notAbout: user)
+        let all = try await threads.adding(threads.reported(in: guild), to: readable, of: user)
+        return Reports.Scope(queue: .guild, guild: guild, channels: Array(all.keys), notAbout: user)
     }
 }
