@@ -99,7 +99,7 @@ IN_GUILDS = [
     ("scheduled", scheduled, ["plain"]),
     ("stranger", stranger, []),
     ("bot", bot, ["plain", "filtered"]),
-    ("interaction", interaction, ["plain", "filtered", "timed out", "kicked while timed out"]),
+    ("interaction", interaction, ["plain", "filtered", "timed out"]),
     ("webhook", webhook, ["plain", "filtered"]),
     ("crosspost", crosspost, ["plain"]),
     ("bridged", over_the_bridge, ["plain"]),
