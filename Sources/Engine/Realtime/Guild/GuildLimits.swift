@@ -8,8 +8,10 @@ enum GuildLimits {
     static let overwrites = 1_000
     /// Overwrites of all channels together.
     static let overwritesOfGuild = 10_000
-    /// Overwrites that one request adds, changes or removes, those copied from a category included.
+    /// Overwrites that one request adds, changes or removes, those copied to a new or moved channel included.
     static let overwritesPerRequest = 1_000
+    /// The same in the channels that follow their category: 60 in each channel of a full one.
+    static let syncedOverwritesPerRequest = 3_000
     /// Archived threads count against no limit.
     static let activeThreads = 1_000
     /// Of all forums together, beside the pinned ones. Posts do not count as active threads.

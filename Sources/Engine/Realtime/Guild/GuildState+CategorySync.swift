@@ -7,8 +7,14 @@ extension GuildState {
     /// Those need no permission check of their own, because equal overwrites give the caller equal permissions.
     func updates(to channel: Channel) throws(APIError) -> [GuildChange] {
         guard channel != channels[channel.id] else { return [] }
+        try checkLimits(ofChannels: [channel])
         let changed = withSyncedChannels([channel])
-        try checkLimits(ofChannels: changed)
+        let (put, gone) = channel.overwrites.changes(from: channels[channel.id]?.overwrites ?? [])
+        guard (put.count + gone.count) * (changed.count - 1) <= GuildLimits.syncedOverwritesPerRequest else {
+            throw .tooMany(
+                "overwrites of synced channels in one request", GuildLimits.syncedOverwritesPerRequest, code: 30060)
+        }
+        try requireRoom(forChannels: changed)
         return changed.map(GuildChange.channelUpdated)
     }
 

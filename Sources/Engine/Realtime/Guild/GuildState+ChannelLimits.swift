@@ -3,17 +3,24 @@ import FluxCore
 /// The limits that span several channels.
 extension GuildState {
     /// Refuses new states of channels that overfill a category or the guild, or that change too many overwrites at once.
-    /// A category or guild that is over its limit may change as long as it does not grow.
     func checkLimits(ofChannels changed: [Channel]) throws(APIError) {
-        var (touched, growth) = (0, 0)
+        var touched = 0
+        for channel in changed {
+            let (put, gone) = channel.overwrites.changes(from: channels[channel.id]?.overwrites ?? [])
+            touched += put.count + gone.count
+            guard touched <= GuildLimits.overwritesPerRequest else { throw .tooManyOverwritesAtOnce }
+        }
+        try requireRoom(forChannels: changed)
+    }
+
+    /// A category or guild that is over its limit may change as long as it does not grow.
+    func requireRoom(forChannels changed: [Channel]) throws(APIError) {
+        var growth = 0
         var arrivals: [ChannelID: Int] = [:]
         for channel in changed {
             let old = channels[channel.id]
             if let parentID = old?.parentID { arrivals[parentID, default: 0] -= 1 }
             if let parentID = channel.parentID { arrivals[parentID, default: 0] += 1 }
-            let (put, gone) = channel.overwrites.changes(from: old?.overwrites ?? [])
-            touched += put.count + gone.count
-            guard touched <= GuildLimits.overwritesPerRequest else { throw .tooManyOverwritesAtOnce }
             growth += channel.overwrites.count - (old?.overwrites.count ?? 0)
         }
         guard growth <= 0 || overwriteCount + growth <= GuildLimits.overwritesOfGuild else {

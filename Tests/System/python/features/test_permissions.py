@@ -63,12 +63,14 @@ def test_synced_channels_follow_their_category(club, method):
     assert member.get(f"/channels/{own}")["permission_overwrites"] == [denial(club, SEND)]
 
 
-def test_synced_channels_count_towards_the_limit(club):
+def test_synced_channels_have_a_limit_of_their_own(club):
     category = make(club, "staff", type=CATEGORY)
-    channels = [make(club, "room", parent_id=category) for _ in range(2)]
-    many = [{"id": str(number), "type": 1, "deny": str(VIEW)} for number in range(1, 401)]
+    channels = [make(club, "room", parent_id=category) for _ in range(10)]
+    many = [{"id": str(number), "type": 1, "deny": str(VIEW)} for number in range(1, 302)]
     assert club.owner.refusal("PATCH", f"/channels/{category}", {"permission_overwrites": many}) == (400, 30060)
     assert not any(club.owner.get(f"/channels/{one}")["permission_overwrites"] for one in [category, *channels])
+    club.owner.patch(f"/channels/{category}", {"permission_overwrites": [denial(club, VIEW), *many[:100]]})
+    assert club.member.refusal("GET", f"/channels/{channels[-1]}/messages") == (403, 50001)
 
 
 def test_a_chosen_role_gives_no_rank(club, person):
