@@ -294,6 +294,7 @@ extension ChannelActor {
         provided condition: () throws -> Void = {}
     ) async throws {
         let ids = messages.map(\.id)
+        if right == nil { try await removeTitle(with: ids) }
         try await record(
             .messageDeleteBulk, about: nil, by: right, provided: condition,
             makeBody: { self.body.messageDeleteBulk(ids, isExpiry: isExpiry, sequence: $0) },

@@ -42,7 +42,7 @@ extension GuildActor {
                 guard home.state?.isDeleted == false, home.channel(channelID) != nil else { continue }
                 try await services.channel(channelID).purgeAuthors(
                     purge.authorIDs, since: max(purge.since, first.timestamp.adding(seconds: -1)), until: purge.until)
-                if first == channelID { try await deletePosts(emptiedBy: purge) }
+                if first == channelID { try await applyUnaudited { $0.deletions(after: purge) } }
             } catch let error as APIError where error.code == APIError.unknownChannel.code {
                 // Deleted meanwhile, with its messages.
                 continue
@@ -51,10 +51,11 @@ extension GuildActor {
         try await commitInTurn([.takeFromOutbox(entry)])
     }
 
-    private func deletePosts(emptiedBy purge: MessagePurge) async throws {
+    /// Commits the server's own changes. They get no audit entries, which would keep the texts that they remove.
+    func applyUnaudited(_ decide: (GuildState) -> [GuildChange]) async throws {
         guard await turns.enter() else { throw APIError.notCommitted }
         defer { turns.leave() }
-        guard let changes = home.state?.deletions(after: purge), !changes.isEmpty else { return }
+        guard let changes = home.state.map(decide), !changes.isEmpty else { return }
         let plan = GuildPlan(changes: changes, reply: .nothing)
         try await commit(home.statements(for: plan))
         home.apply(plan)

@@ -3,6 +3,7 @@ import asyncio
 import io
 import json
 import signal
+import time
 from concurrent.futures import ThreadPoolExecutor
 
 import discord
@@ -11,6 +12,7 @@ import pytest
 from client import Client, until
 from discord_export import author, channel, message, snowflake, write
 from machine import sql
+from operating import admin
 from test_moving import PNG, bring, flux
 from test_threads import SEND_IN_THREADS, ids, listen
 
@@ -215,8 +217,23 @@ def test_an_archived_post_is_loaded_for_its_use(help_, cluster):
     owner.put(f"/guilds/{help_.guild}/bans/{member.id}", {"delete_message_seconds": 3600})
     page = owner.get(f"{help_.threads}/search?sort_by=creation_time")
     assert (ids(page), page["first_messages"]) == ([reopened], [])
+    assert page["threads"][0]["name"] == "[deleted]"
     owner.delete(f"/channels/{help_.forum}")
     assert owner.refusal("GET", f"/channels/{reopened}") == (404, 10003)
+
+
+def test_cleaning_a_person_s_messages_removes_their_titles(cluster, help_):
+    owner, member = help_.owner, help_.member
+    active, archived, other = post(member, help_.forum, "Walrus"), post(member, help_.forum, "Walrus"), post(owner, help_.forum)
+    member.send(other, "Mine too")
+    owner.patch(f"/channels/{archived}", {"archived": True, "locked": True})
+    gateway, _ = listen(owner, help_.guild)
+    time.sleep(1.1)
+    admin(cluster.nodes[0], "message", "clean", "--user", member.id, "--older-than", "1s", "--yes")
+    assert gateway.expect("THREAD_UPDATE", id=active)["name"] == "[deleted]"
+    names = {one["id"]: one["name"] for one in owner.get(f"{help_.threads}/search")["threads"]}
+    assert names == {active: "[deleted]", archived: "[deleted]", other: "No sound"}
+    assert "Walrus" not in str(owner.get(f"/guilds/{help_.guild}/audit-logs"))
 
 
 def test_authors_manage_their_posts_where_nobody_may_reply(help_):

@@ -100,7 +100,13 @@ extension GuildState {
         return GuildPlan(changes: [.threadUpdated(post)], reply: .nothing)
     }
 
-    /// Deletes the authors' posts that a purge has emptied, since their titles would stay. It has loaded them.
+    func removalOfTitle(of id: ChannelID) -> [GuildChange] {
+        guard var post = threads[id] else { return [] }
+        post.name = "[deleted]"
+        return post == threads[id] ? [] : [.threadUpdated(post)]
+    }
+
+    /// Deletes the authors' posts that a purge has emptied. It has loaded them.
     func deletions(after purge: MessagePurge) -> [GuildChange] {
         threads.posts.sorted().filter { id in
             guard let post = threads[id], post.thread?.messageCount == 0, let authorID = post.ownerID else {
