@@ -84,6 +84,9 @@ extension RealtimeServices {
         if author.id == recipientID { return answer(true) }
         // The conversation itself knows of a block between its two recipients.
         if isForOwner, try await hasBlock(between: recipientID, and: author.id) { return answer(false) }
+        if isForOwner, try await !makeSkippedRequest(channelID, from: senderID, as: author.id, to: recipientID) {
+            return answer(false)
+        }
         guard settings.restrictsDirectMessages || !paused.isEmpty else { return answer(true) }
         if try await relationships.find(of: recipientID, with: author.id)?.kind == .friend { return answer(true) }
         let mutual = try await memberships.mutualGuilds(recipientID, author.id).map(\.guildID)

@@ -42,8 +42,7 @@ extension UserActor {
             if let known = try await services.directMessages.find(userID, peerID) {
                 channelID = known
             } else {
-                channelID = try await services.directMessages.channel(
-                    of: userID, and: peerID, proposed: try await proposeDirectMessage(to: peer))
+                channelID = try await makeDirectMessage(with: peer)
             }
         } catch is StoreError { throw APIError.notCommitted }
         services.channels.learn(channelID, ChannelLocation(guildID: nil))

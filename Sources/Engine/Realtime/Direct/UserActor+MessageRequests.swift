@@ -5,30 +5,20 @@ import FluxStore
 
 /// The actor's part in message requests. `MessageRequests.swift` decides.
 extension UserActor {
-    /// The id for the user's new DM with somebody. Their actor learns of it before the channel exists, so no message can come first.
-    func proposeDirectMessage(to peer: User) async throws -> ChannelID {
-        let proposed = try services.identifiers.next()
-        guard !peer.isBot, !peer.isDeleted else { return proposed }
-        guard let author = try await services.author(userID, writingTo: peer.id) else {
-            throw APIError.cannotMessageUser
+    /// Makes the user's DM with somebody. Their actor learns of it before the channel exists, so no message can come first.
+    func makeDirectMessage(with peer: User) async throws -> ChannelID {
+        var (proposed, skipsRequest) = (try services.identifiers.next(), false)
+        if !peer.isBot, !peer.isDeleted {
+            guard let author = try await services.author(userID, writingTo: peer.id) else {
+                throw APIError.cannotMessageUser
+            }
+            skipsRequest = !author.kind.isSubject(to: .messageRequest)
+            if !skipsRequest {
+                proposed = try await services.request(proposed, from: userID, as: author.id, to: peer.id)
+            }
         }
-        guard author.kind.isSubject(to: .messageRequest), author.id != peer.id else { return proposed }
-        // The other one's actor knows only the bot, and not whose it is.
-        if author.id != userID, try await services.relationships.find(of: peer.id, with: author.id)?.kind == .friend {
-            return proposed
-        }
-        let command = UserCommand(
-            caller: Caller(userID: peer.id, isBot: false),
-            operation: .expectDirectMessage(proposed: proposed, from: userID))
-        do {
-            return try JSON.parse(await services.user(peer.id).perform(command).body).snowflakeValue ?? proposed
-        } catch CallError.unknownTarget {
-            // An older node knows no requests.
-            return proposed
-        } catch {
-            // Any other error would seem to be about this user's own actor or login.
-            throw error as? APIError == .cannotMessageUser ? APIError.cannotMessageUser : APIError.notCommitted
-        }
+        return try await services.directMessages.channel(
+            of: userID, and: peer.id, proposed: proposed, skipsRequest: skipsRequest)
     }
 
     /// Accepts a request because of something else that the user has done. If that fails, the request stays.
@@ -38,18 +28,21 @@ extension UserActor {
             UserCommand(caller: Caller(userID: userID, isBot: false), operation: .acceptMessageRequest(channelID)))
     }
 
-    /// The CHANNEL_UPDATE of each listed request that these changes accept.
-    func acceptances(in changes: [UserChange]) async throws(APIError) -> [UserEvent] {
-        let senders = state.requests(endedBy: changes)
+    /// The CHANNEL_UPDATE of each listed request that these changes begin or accept.
+    func requestUpdates(in changes: [UserChange]) async throws(APIError) -> [UserEvent] {
+        let senders = state.requests(changedBy: changes).filter { openDirects.contains($0.key) }
         guard !senders.isEmpty else { return [] }
         let people: [UserID: User]
         do { people = try await services.users.users(Set(senders.values)) } catch { throw .notCommitted }
-        return senders.filter { openDirects.contains($0.key) }.map { id, senderID in
+        return senders.map { id, senderID in
             var channel = directs[id] ?? Channel(id: id, kind: .directMessage)
             conversations.bringUp(&channel)
             let object = JSON.written { channel.write(to: &$0, recipients: people[senderID].map { [$0] } ?? []) }
+            let begins = !state.isMessageRequest(id)
+            let time: JSON = begins ? .string(id.timestamp.iso8601) : .null
             return UserEvent(.channelUpdate) {
-                $0.json(object.overlaid(with: ["is_message_request": false, "is_message_request_timestamp": .null]))
+                $0.json(
+                    object.overlaid(with: ["is_message_request": .bool(begins), "is_message_request_timestamp": time]))
             }
         }
     }
@@ -63,5 +56,48 @@ extension UserActor {
             writer.raw(state.markingRequest(one.bytes, of: channel.id))
         }
         writer.endArray()
+    }
+}
+
+extension RealtimeServices {
+    /// Lets the recipient's actor decide whether a DM is a request, and returns the id for it.
+    /// - Parameter authorID: the sender, or the owner of an outside bot.
+    fileprivate func request(_ proposed: ChannelID, from senderID: UserID, as authorID: UserID, to recipientID: UserID)
+        async throws -> ChannelID
+    {
+        guard authorID != recipientID else { return proposed }
+        // The recipient's actor knows only the bot, and not whose it is.
+        if authorID != senderID, try await relationships.find(of: recipientID, with: authorID)?.kind == .friend {
+            return proposed
+        }
+        let command = UserCommand(
+            caller: Caller(userID: recipientID, isBot: false),
+            operation: .expectDirectMessage(proposed: proposed, from: senderID))
+        do {
+            return try JSON.parse(await user(recipientID).perform(command).body).snowflakeValue ?? proposed
+        } catch CallError.unknownTarget {
+            // An older node knows no requests.
+            return proposed
+        } catch {
+            // Any other error would seem to be about the sender's own actor or login.
+            throw error as? APIError == .cannotMessageUser ? APIError.cannotMessageUser : APIError.notCommitted
+        }
+    }
+
+    /// Turns an unanswered DM into a request, once, if its bot began it while it shared a guild with the recipient.
+    /// - Returns: false if the recipient has no room for another request.
+    func makeSkippedRequest(_ channelID: ChannelID, from botID: UserID, as ownerID: UserID, to recipientID: UserID)
+        async throws -> Bool
+    {
+        guard try await directMessages.hasSkippedRequest(botID, recipientID) else { return true }
+        if try await !DirectMessagePauses(database).hasWritten(recipientID, in: channelID) {
+            do {
+                _ = try await request(channelID, from: botID, as: ownerID, to: recipientID)
+            } catch let error as APIError where error == .cannotMessageUser {
+                return false
+            }
+        }
+        try await directMessages.clearSkippedRequest(botID, recipientID)
+        return true
     }
 }

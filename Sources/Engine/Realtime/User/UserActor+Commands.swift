@@ -57,7 +57,7 @@ extension UserActor {
         var plan = plan
         plan.changes += state.acceptingFriends(in: plan.changes)
         let writes = state.writes(for: plan.changes, at: .now())
-        let accepted = try await acceptances(in: plan.changes)
+        let updates = try await requestUpdates(in: plan.changes)
         // The language that is set is the account's.
         var speaking = user
         speaking.locale = plan.locale ?? user.locale
@@ -65,7 +65,7 @@ extension UserActor {
         if !statements.isEmpty { try await commit(statements, record) }
         for counter in writes.counters { commit(counter, pending) }
         var outcome = state.apply(plan.changes)
-        outcome.events += accepted
+        outcome.events += updates
         if speaking != user { showProfile(speaking, shown: .part) }
         await settle(plan, outcome)
     }

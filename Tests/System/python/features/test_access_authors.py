@@ -3,6 +3,7 @@
 Every case of `AuthorKind` needs an entry in IN_GUILDS or IN_DMS.
 """
 import re
+from concurrent.futures import ThreadPoolExecutor
 from types import SimpleNamespace
 
 import pytest
@@ -168,6 +169,24 @@ def test_an_outside_bot_has_its_owner_s_friends_and_lock(cluster, person):
     assert requests(friend) == []
     admin(cluster.nodes[0], "user", "lock", owner.id)
     assert refused(author, channel, "locked") == author.refusal("POST", "/users/@me/channels", {"recipient_id": other.id}) == (403, 50007)
+
+
+def test_a_kicked_bot_s_unanswered_dm_becomes_a_request_once(club, person):
+    author, silent, talker = club.owner.make_bot(club.guild, 0), club.member, person()
+    club.owner.invite(talker, club.channel)
+    events = silent.connect()
+    channel, answered = write(author, silent)["id"], write(author, talker)["id"]
+    talker.send(answered, "Thanks")
+    events.expect("CHANNEL_CREATE", id=channel)
+    club.owner.delete(f"/guilds/{club.guild}/members/{author.id}")
+    with ThreadPoolExecutor(4) as pool:
+        assert all(sent.is_success for sent in pool.map(sends(author, channel), "abcd"))
+    events.expect("CHANNEL_UPDATE", id=channel, is_message_request=True)
+    author.send(answered, "Still here")
+    assert (requests(silent), requests(talker)) == ([channel], [])
+    silent.put(f"/channels/{channel}/recipients/@me", {})
+    author.send(channel, "Accepted")
+    assert requests(silent) == []
 
 
 def test_an_outside_sticker_is_its_sender_s_picture_and_words(club):

@@ -49,11 +49,11 @@ extension UserState {
         }
     }
 
-    /// The requests that these changes end, with their senders.
-    func requests(endedBy changes: [UserChange]) -> [ChannelID: UserID] {
+    /// The requests that these changes begin or end, with their senders.
+    func requests(changedBy changes: [UserChange]) -> [ChannelID: UserID] {
         var senders: [ChannelID: UserID] = [:]
-        for case .entry(.messageRequests, let id, nil) in changes {
-            senders[id] = self[.messageRequests][id].flatMap { UserID(String(decoding: $0, as: UTF8.self)) }
+        for case .entry(.messageRequests, let id, let new) in changes {
+            senders[id] = (new ?? self[.messageRequests][id]).flatMap { UserID(String(decoding: $0, as: UTF8.self)) }
         }
         return senders
     }

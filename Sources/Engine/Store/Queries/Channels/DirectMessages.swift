@@ -28,12 +28,29 @@ public struct DirectMessages: Sendable {
     public func channel(
         of userID: UserID, and peerID: UserID, proposed: ChannelID
     ) async throws(StoreError) -> ChannelID {
+        try await channel(of: userID, and: peerID, proposed: proposed, skipsRequest: false)
+    }
+
+    /// - Parameter skipsRequest: whether only a shared guild keeps it from being a message request.
+    package func channel(
+        of userID: UserID, and peerID: UserID, proposed: ChannelID, skipsRequest: Bool
+    ) async throws(StoreError) -> ChannelID {
         let (low, high) = userID < peerID ? (userID, peerID) : (peerID, userID)
         if let known = try await existing(low, high) { return known }
         _ = try await database.run(
-            Statement(Queries.makePair, [.id(low), .id(high), .id(proposed), .int(ChannelKind.directMessage.rawValue)]))
+            Statement(
+                Queries.makePair,
+                [.id(low), .id(high), .id(proposed), .int(ChannelKind.directMessage.rawValue), .bool(skipsRequest)]))
         guard let made = try await existing(low, high) else { throw .corrupt("a pair without its channel") }
         return made
+    }
+
+    package func hasSkippedRequest(_ userID: UserID, _ peerID: UserID) async throws(StoreError) -> Bool {
+        try await !database.run(Statement(Queries.skippedRequest, [.id(userID), .id(peerID)])).isEmpty
+    }
+
+    package func clearSkippedRequest(_ userID: UserID, _ peerID: UserID) async throws(StoreError) {
+        try await database.run(Statement(Queries.clearSkippedRequest, [.id(userID), .id(peerID)]))
     }
 
     /// The DM of two people, if they ever had one.
@@ -145,11 +162,20 @@ public struct DirectMessages: Sendable {
             "directMessages.makePair",
             """
             WITH made AS (
-                INSERT INTO dm_pairs (low_user_id, high_user_id, channel_id) VALUES ($1, $2, $3)
+                INSERT INTO dm_pairs (low_user_id, high_user_id, channel_id, skipped_request) VALUES ($1, $2, $3, $5)
                 ON CONFLICT (low_user_id, high_user_id) DO NOTHING RETURNING channel_id
             )
             INSERT INTO channels (id, kind, recipients) SELECT channel_id, $4, ARRAY[$1, $2] FROM made
-            """, [.int8, .int8, .int8, .int2], repeatable: true)
+            """, [.int8, .int8, .int8, .int2, .bool], repeatable: true)
+
+        private static let ofPair = "low_user_id = least($1, $2) AND high_user_id = greatest($1, $2)"
+
+        static let skippedRequest = PreparedQuery(
+            "directMessages.skippedRequest", "SELECT FROM dm_pairs WHERE \(ofPair) AND skipped_request", [.int8, .int8])
+
+        static let clearSkippedRequest = PreparedQuery(
+            "directMessages.clearSkippedRequest", "UPDATE dm_pairs SET skipped_request = false WHERE \(ofPair)",
+            [.int8, .int8])
 
         static let touch = PreparedQuery(
             "directMessages.touch", "UPDATE dm_members SET active_at = now() WHERE user_id = $1 AND channel_id = $2",
