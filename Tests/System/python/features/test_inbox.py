@@ -40,6 +40,18 @@ def test_mentions_are_filtered_and_dismissed(club):
     assert mentions(member) == []
 
 
+def test_hidden_mentions_take_no_place(club):
+    owner, member = club.owner, club.member
+    wanted = [owner.send(club.channel, "@everyone")["id"] for _ in range(2)]
+    hidden = [owner.post(f"/channels/{club.channel}/threads", {"name": "ticket", "type": 12})["id"]]
+    for permission in 1 << 10, 1 << 16:
+        denial = {"id": club.guild, "type": 0, "allow": "0", "deny": str(permission)}
+        hidden.append(owner.post(f"/guilds/{club.guild}/channels", {"name": "staff", "permission_overwrites": [denial]})["id"])
+    for channel in hidden * 4:
+        owner.send(channel, "@everyone")
+    assert mentions(member, limit=2) == wanted[::-1]
+
+
 def test_bookmarks_are_paged_and_reach_other_devices(club):
     member, other_device = club.member, club.member.connect()
     direct = member.post("/users/@me/channels", {"recipient_id": club.owner.id})["id"]

@@ -91,6 +91,29 @@ def test_entries_of_an_older_build_are_renewed(cluster, club, count):
     until(lambda: total("paddle") == count)
 
 
+def test_archived_threads_are_found_through_their_parents(cluster, club):
+    place, first = f"/guilds/{club.guild}", int(club.channel) - (1 << 40)
+    club.owner.send(club.channel, "otter now")
+    club.owner.send(club.channel, "otter again")
+    # More than a search names, as an import leaves them. The first two are private, and the member has joined the second.
+    sql(cluster, f"""CREATE TEMPORARY TABLE made AS SELECT {first} + n AS id, n FROM generate_series(1, 120) n;
+        INSERT INTO channels (id, guild_id, parent_id, owner_id, kind, name, is_unloaded)
+        SELECT id, {club.guild}, {club.channel}, {club.owner.id}, CASE WHEN n < 3 THEN 12 ELSE 11 END, 'topic ' || n + 1000, true FROM made;
+        INSERT INTO threads (id, created_at, changed_at, archived) SELECT id, now(), now(), true FROM made;
+        INSERT INTO thread_members (thread_id, user_id, joined_at) VALUES ({first + 2}, {club.member.id}, now());
+        INSERT INTO messages (channel_id, id, seq, epoch, author_id, flags, kind, tts, mention_everyone, content, pinned_at)
+        SELECT id, id + 500, 1, 1, {club.owner.id}, 0, 0, false, false, 'otter ' || n, CASE WHEN n IN (1, 9) THEN now() END FROM made""")
+    assert found(club.member, place, "topic 1077") == ["otter 77"]
+    for who, total, oldest in (club.member, 121, "otter 2"), (club.owner, 122, "otter 1"):
+        assert search(who, place, "otter", limit=1)["total_results"] == total
+        assert search(who, place, "otter", limit=1, sort_order="asc", exact_total=False)["messages"][0][0]["content"] == oldest
+    page = search(club.member, place, "otter", limit=3, exact_total=False)["messages"]
+    assert [hit["content"] for hit, in page] == ["otter again", "otter now", "otter 120"]
+    assert found(club.member, place, pinned=True) == ["otter 9"]
+    assert found(club.member, place, "otter", channel_id=[first + 1, first + 2]) == ["otter 2"]
+    assert found(club.member, place, "topic 1001") == []
+
+
 def test_filters_pages_and_order(club):
     owner, member, place = club.owner, club.member, f"/guilds/{club.guild}"
     other = owner.post(f"{place}/channels", {"name": "other"})["id"]

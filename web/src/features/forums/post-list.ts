@@ -19,6 +19,8 @@ interface Loaded {
   /** The posts that a search has found, best first. */
   readonly hits: readonly Id[];
   readonly hasMore: boolean;
+  /** The search may have missed posts. */
+  readonly isIndexing: boolean;
 }
 
 /**
@@ -148,7 +150,8 @@ export class PostList {
   #append(earlier: readonly Id[], page: Page): void {
     const hits = this.filter.text ? [...earlier, ...page.threads.map(({ id }) => id)] : [];
     const hasMore = page.has_more && hits.length <= maxOffset;
-    this.loaded.set({ hits, hasMore, boundary: hasMore ? this.#keysOf(page).at(-1) : undefined });
+    const isIndexing = page.doing_deep_historical_index === true;
+    this.loaded.set({ hits, hasMore, isIndexing, boundary: hasMore ? this.#keysOf(page).at(-1) : undefined });
   }
 
   /** The sort keys of a page as the server saw them. */

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from "react";
 import { forumStrings } from "strings/forum";
+import { searchStrings } from "strings/search";
 import { isActiveChannel } from "../../core/active-channel";
 import { subscribe } from "../../core/event-bus";
 import { errorMessage } from "../../core/i18n/error-messages";
@@ -31,6 +32,7 @@ interface PostsProps {
 /** The cards of a list, and what stands in their place while it loads, is empty or has failed. */
 export function Posts({ forum, visit, list, open, mayPost }: PostsProps) {
   const t = useStrings(forumStrings);
+  const search = useStrings(searchStrings);
   const ids = useValue(() => list.posts.get(), [list]);
   const waiting = useValue(() => list.waiting.get(), [list]);
   const loaded = useValue(() => list.loaded.get(), [list]);
@@ -71,6 +73,7 @@ export function Posts({ forum, visit, list, open, mayPost }: PostsProps) {
         }}
         onNearEnd={() => list.loadMore()}
       >
+        {loaded?.isIndexing && <p className="forum-note">{search.behind}</p>}
         {error ? (
           <div className="forum-note" role="alert">
             <p>{`${t.notLoaded}: ${errorMessage(error)}`}</p>

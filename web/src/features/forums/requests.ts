@@ -14,6 +14,7 @@ export interface Page {
   readonly first_messages: readonly Message[];
   readonly has_more: boolean;
   readonly total_results?: number;
+  readonly doing_deep_historical_index?: boolean;
 }
 
 /** Fetches posts of a forum into the store. What events have said of a post meanwhile is newer, and stays. */

@@ -129,7 +129,8 @@ public struct DirectMessages: Sendable {
     enum Queries {
         /// Whether a person's list shows the conversation of `dm_members d`: it was never closed, or there is a later message.
         static let isOpen = """
-            (d.is_open OR EXISTS (SELECT FROM messages WHERE channel_id = d.channel_id AND id > d.closed_after))
+            (d.is_open OR EXISTS (SELECT FROM messages WHERE channel_id = d.channel_id AND id > d.closed_after
+                AND \(MessageSpans.bound(in: "d.channel_id"))))
             """
 
         static let pair = PreparedQuery(

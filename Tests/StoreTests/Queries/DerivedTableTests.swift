@@ -1,0 +1,153 @@
+import FluxCore
+import Testing
+
+@testable import FluxStore
+
+/// Reads through the derived tables agree with the messages and reactions: before, during and after a backfill.
+struct DerivedTableTests {
+    private let (ada, bob) = (Fixture.id(1), Fixture.id(2))
+    private let (guild, role) = (Fixture.id(600), Fixture.id(601))
+    private let channels = [Fixture.id(610), Fixture.id(611), Fixture.id(612)]
+
+    @Test func mentionsAndHeadsAreRightAtEveryStep() async throws {
+        try await withDatabase { database in
+            var standing = try await fill(database)
+            try await forgetDerivedRows(database)
+            var number: UInt64 = 100
+            repeat {
+                for backfill in Backfill.allCases { try await backfill.step(in: database, rows: 4) }
+                number += 1
+                let gone = standing.remove(at: Int(number) * 7 % standing.count)
+                standing.append(message(number))
+                try await database.insert([message(number)])
+                try await database.run(
+                    LaneStatements.deleteMessages([
+                        MessageDeletion(channelID: gone.channelID, messageID: gone.id, seq: 999)
+                    ]))
+
+                let named = standing.filter {
+                    $0.mentionEveryone || $0.mentions.contains(ada) || $0.mentionRoles == [role]
+                }
+                let question = UnopenedChannels(
+                    userID: ada, channels: Dictionary(uniqueKeysWithValues: channels.map { ($0, MessageID(0)) }))
+                let counts = try await ReadStates(database).unopened([question])[ada]
+                #expect(counts == Dictionary(grouping: named, by: \.channelID).mapValues(\.count))
+                let inbox = try await Mentions(database).list(of: ada, Mentions.Filter(), limit: 10, at: Fixture.moment)
+                #expect(inbox.map(\.messageID) == Array(named.map(\.id).reversed().prefix(10)))
+                for channel in channels {
+                    let page = try await Messages(database).history(.newest, in: channel, guildID: guild, limit: 100)
+                    #expect(page.map(\.id).reversed() == standing.filter { $0.channelID == channel }.map(\.id))
+                }
+                #expect(try await Channels(database).find(message(number).channelID)?.lastSeq == Int64(number))
+            } while try await !Backfill.pending(in: database).isEmpty
+            #expect(number > 105)
+            try await run("DELETE FROM messages", database)
+            #expect(try await run("SELECT 1 FROM mentions", database).isEmpty)
+        }
+    }
+
+    @Test func reactionCountsAreRightAtEveryStep() async throws {
+        try await withDatabase { database in
+            func key(_ number: UInt64) -> ReactionFold.Key {
+                ReactionFold.Key(
+                    channelID: channels[Int(number % 3)], messageID: Fixture.id(number % 2),
+                    userID: Fixture.id(number % 7),
+                    emoji: number % 5 < 2 ? "👍" : "🎉")
+            }
+            func add(_ number: UInt64) -> Statement {
+                LaneStatements.addReactions([.init(key: key(number), animated: false, seq: Int64(number))])
+            }
+            try await database.transaction((1...50).map(add))
+            try await forgetDerivedRows(database)
+            let reactions = MessageReactions(database)
+            for number: UInt64 in 51...90 {
+                try await database.apply(add(number), LaneStatements.removeReactions([key(number * 11)]))
+                if number % 3 == 0 { try await Backfill.reactionCounts.step(in: database, rows: 3) }
+                for place in (0..<6).map(key) {
+                    let counts = try await reactions.counts(of: [place.messageID], in: place.channelID, viewer: ada)
+                    let expected = try await reactions.all(of: place.messageID, in: place.channelID)
+                        .map { ReactionCount(emoji: $0.emoji, count: $0.userIDs.count, me: $0.userIDs.contains(ada)) }
+                    #expect(counts[place.messageID] ?? [] == expected, "after \(number)")
+                }
+            }
+            #expect(try await Backfill.pending(in: database)[.reactionCounts] == nil)
+            try await run("DELETE FROM reactions", database)
+            #expect(try await run("SELECT 1 FROM reaction_counts", database).isEmpty)
+        }
+    }
+
+    @Test func readyKeepsActiveChannelsAndOmitsOldThreads() async throws {
+        try await withDatabase { database in
+            _ = try await fill(database)
+            try await run(
+                "INSERT INTO channels (id, guild_id, kind) VALUES (29, \(guild), 11), (31, \(guild), 11)", database)
+            try await run(
+                """
+                INSERT INTO threads (id, created_at, changed_at, archived)
+                SELECT id, now(), now() - id * interval '1 day', true FROM channels WHERE kind = 11
+                """, database)
+            try await run("INSERT INTO read_states SELECT \(ada), id, 1, 0, 1 FROM channels", database)
+            #expect(try await ReadStates(database).list(of: ada).map(\.state.channelID) == [ChannelID(29)] + channels)
+            try await database.insert([message(1_000)])
+            let one = try await database.lookUp(Statement(ReadStates.Queries.list, [.ids([ada]), .int(1)]))
+            #expect(try one.map { try $0.id(0) } == [message(1_000).channelID])
+        }
+    }
+
+    @Test func anAuthorIsFoundInIndexedPartitions() async throws {
+        try await withDatabase { database in
+            let own = try await fill(database)
+            try await run(
+                """
+                INSERT INTO messages (channel_id, id, seq, epoch, author_id, flags, kind, tts, mention_everyone, content)
+                SELECT 7, n, n, 1, 7, 0, 0, false, false, repeat('x', 1000) FROM generate_series(1, 400) n
+                """, database)
+            // The first partition counts as past two days after its end.
+            try await run(
+                "CREATE OR REPLACE FUNCTION message_span_target() RETURNS bigint LANGUAGE sql AS 'SELECT 1::bigint << 62'",
+                database)
+            let indexes = AuthorIndexes(database)
+            #expect(try await indexes.buildNext() == "messages_past")
+            #expect(try await indexes.buildNext() == nil)
+            var authored = AuthoredMessages(database, authorID: bob)
+            #expect(try await authored.next()?.map(\.id).sorted() == own.map(\.id))
+            #expect(try await authored.next() == nil)
+            var old = OldMessages(before: .maximum, database)
+            old.author = bob
+            let first = try await old.page(after: nil, limit: 20)
+            #expect(try await (first + old.page(after: first.last, limit: 20)).map(\.message) == own.map(\.id))
+            #expect(try await old.count().all == own.count)
+        }
+    }
+
+    private func message(_ number: UInt64) -> Message {
+        var message = Fixture.message(number, channelID: channels[Int(number % 3)], author: bob, seq: Int64(number))
+        message.mentions = number % 2 == 0 ? [ada, bob] : [bob]
+        message.mentionRoles = number % 5 == 0 ? [role] : []
+        message.mentionEveryone = number % 7 == 0
+        return message
+    }
+
+    /// Writes the messages before their channels, as an import does.
+    private func fill(_ database: Database) async throws -> [Message] {
+        let messages = (1...30).map(message)
+        try await database.insert(messages)
+        try await database.apply(
+            .insertGuild(Fixture.guild(600, owner: bob)),
+            .insertMember(Fixture.member(1, guildID: guild, roles: [role])))
+        try await database.transaction((610...612).map { .insertChannel(Fixture.channel($0, guildID: guild)) })
+        return messages
+    }
+
+    /// Leaves what the migration leaves on a server that has a history.
+    private func forgetDerivedRows(_ database: Database) async throws {
+        try await run("TRUNCATE mentions, reaction_counts, message_spans", database)
+        try await run("UPDATE message_span_limit SET complete_below = 0, target = 0", database)
+        try await run("INSERT INTO backfills (name) VALUES ('mentions'), ('reaction_counts')", database)
+    }
+
+    @discardableResult
+    private func run(_ sql: String, _ database: Database) async throws -> Rows {
+        try await database.run(Statement(PreparedQuery("derived.\(sql.hashValue)", sql)))
+    }
+}
