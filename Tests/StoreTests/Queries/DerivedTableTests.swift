@@ -5,8 +5,10 @@ import Testing
 
 /// Reads through the derived tables agree with the messages and reactions: before, during and after a backfill.
 struct DerivedTableTests {
-    private let (ada, bob) = (Fixture.id(1), Fixture.id(2))
-    private let (guild, role) = (Fixture.id(600), Fixture.id(601))
+    private let ada = Fixture.id(1)
+    private let bob = Fixture.id(2)
+    private let guild = Fixture.id(600)
+    private let role = Fixture.id(601)
     private let channels = [Fixture.id(610), Fixture.id(611), Fixture.id(612)]
 
     @Test func mentionsAndHeadsAreRightAtEveryStep() async throws {

@@ -33,7 +33,8 @@ struct PlanTests {
                 let plan = try await plan(of: query, in: database)
                 // Partitions for the coming weeks are empty, and there are more of them as the calendar goes on. They cost nothing to read.
                 let empty = /_future |_p\d+ .*cost=0\.00\.\.0\.0\d\b/
-                let scans = plan.filter { $0.contains("Seq Scan") && !$0.contains(empty) }
+                let fewRows = /on (message_span_limit|backfills)\b/
+                let scans = plan.filter { $0.contains("Seq Scan") && !$0.contains(empty) && !$0.contains(fewRows) }
                 #expect(scans.isEmpty, "\(query.name):\n\(plan.joined(separator: "\n"))")
             }
         }
@@ -116,6 +117,7 @@ struct PlanTests {
             SELECT n % 500 + 1, (n % 4 - 2 + 87)::bigint << 54 | n, n, 1, false, 'x' FROM generate_series(1, 50000) n
             """,
             "INSERT INTO performed_commands SELECT n % 500, n, now(), 200, '' FROM generate_series(1, 20000) n",
+            "INSERT INTO threads (id, created_at, changed_at) SELECT n, now(), now() FROM generate_series(1, 2000) n",
             "INSERT INTO channel_floors SELECT n, 1, 1, 1 FROM generate_series(1, 10000) n",
             """
             INSERT INTO read_states (user_id, channel_id, last_message_id) SELECT n % 1000 + 1, n, 1

@@ -18,7 +18,7 @@ enum ChannelRow {
             ORDER BY id DESC LIMIT 1) newest ON true
         LEFT JOIN LATERAL (SELECT seq, epoch FROM channel_log WHERE channel_id = c.id ORDER BY seq DESC LIMIT 1) logged
             ON true
-        LEFT JOIN channel_floors f ON f.channel_id = c.id
+        LEFT JOIN LATERAL (SELECT * FROM channel_floors WHERE channel_id = c.id LIMIT 1) f ON true
         """
 
     /// A channel without its overwrites.

@@ -133,6 +133,9 @@ public struct DirectMessages: Sendable {
                 AND \(MessageSpans.bound(in: "d.channel_id"))))
             """
 
+        /// The same where `ChannelRow.heads` is joined. Each scan of `messages` in a query has a price, even if it never runs.
+        private static let isOpenByHead = "(d.is_open OR newest.id > d.closed_after) IS TRUE"
+
         static let pair = PreparedQuery(
             "directMessages.pair",
             "SELECT channel_id FROM dm_pairs WHERE low_user_id = $1 AND high_user_id = $2", [.int8, .int8])
@@ -188,22 +191,21 @@ public struct DirectMessages: Sendable {
 
         static let list = PreparedQuery.forEach(
             "directMessages.list", order: 1, [.bool, .int4],
-            listing("ORDER BY d.is_open DESC, d.active_at DESC, d.channel_id DESC"))
+            listing(where: "true", order: "d.is_open DESC, d.active_at DESC, d.channel_id DESC"))
 
         static let page = PreparedQuery.forEach(
             "directMessages.page", order: 1, [.bool, .int4, .int8],
-            listing("AND d.channel_id > $4 ORDER BY d.channel_id"))
+            listing(where: "d.channel_id > $4", order: "d.channel_id"))
 
         // OFFSET 0 keeps Postgres from beginning with all channels where it has no statistics.
-        private static func listing(_ order: String) -> String {
+        private static func listing(where condition: String, order: String) -> String {
             """
-            SELECT \(ChannelRow.columns), c.is_open FROM (
-                SELECT c.*, \(isOpen) AS is_open FROM dm_members d
-                    CROSS JOIN LATERAL (SELECT * FROM channels WHERE id = d.channel_id OFFSET 0) c
-                WHERE d.user_id = wanted.id AND ($2 OR \(isOpen)) AND c.deleted_at IS NULL
-                    AND (c.kind <> \(ChannelKind.groupDirectMessage.rawValue) OR wanted.id = ANY (c.recipients))
-                \(order) LIMIT $3
-            ) c \(ChannelRow.heads)
+            SELECT \(ChannelRow.columns), \(isOpenByHead) AS is_open FROM (
+                SELECT * FROM dm_members d WHERE user_id = wanted.id AND \(condition) ORDER BY \(order) OFFSET 0) d
+            CROSS JOIN LATERAL (SELECT * FROM channels WHERE id = d.channel_id OFFSET 0) c \(ChannelRow.heads)
+            WHERE ($2 OR \(isOpenByHead)) AND c.deleted_at IS NULL
+                AND (c.kind <> \(ChannelKind.groupDirectMessage.rawValue) OR wanted.id = ANY (c.recipients))
+            ORDER BY \(order) LIMIT $3
             """
         }
 

@@ -49,6 +49,8 @@ package enum Backfill: String, Sendable, CaseIterable {
                         Statement(Queries.advance, [name, .int(try last.int(0)), .int(try last.int(1)), limit]))
                 } else {
                     try transaction.run(Statement(Queries.finish, [name]))
+                    try transaction.run(
+                        Statement(PreparedQuery("backfill.analyze.\(rawValue)", "ANALYZE (SKIP_LOCKED) \(rawValue)")))
                 }
             }
         } catch {

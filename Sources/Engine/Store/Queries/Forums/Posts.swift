@@ -8,7 +8,7 @@ package struct Posts: Sendable {
 
     /// The first messages of posts, without those that are deleted.
     package func firstMessages(of ids: [ChannelID], guildID: GuildID?) async throws(StoreError) -> [Message] {
-        let rows = try await database.run(Statement(Queries.firstMessages, [.ids(ids)]))
+        let rows = try await database.lookUp(Statement(Queries.firstMessages, [.ids(ids)]))
         return try await MessageColumns.decodeAll(rows, guildID: guildID).map(\.message)
     }
 

@@ -32,7 +32,7 @@ public struct MessageReactions: Sendable {
         let asked = Set(messageIDs.prefix(Self.pageLimit))
         let rows = try await database.lookUp(
             Statement(
-                Queries.counts, [.id(channelID), .id(viewer), .ids(Array(asked))] + MessageSpans.range(of: asked)))
+                Queries.counts, [.ids(Array(asked)), .id(viewer), .id(channelID)] + MessageSpans.range(of: asked)))
         return try counts(rows)
     }
 
@@ -115,30 +115,27 @@ public struct MessageReactions: Sendable {
     }
 
     enum Queries {
-        /// The counts of the messages of a channel that meet both conditions. The viewer is $2.
-        private static func counts(in channel: String, where isAsked: String, within range: String) -> String {
+        /// The counts of the message `wanted.id`. The viewer is $2.
+        private static func counts(in channel: String, within range: String) -> String {
             """
             SELECT message_id, emoji, emoji_animated, count, EXISTS (
                 SELECT FROM reactions WHERE channel_id = c.channel_id AND message_id = c.message_id AND emoji = c.emoji
                     AND user_id = $2 AND \(range) OFFSET 0), seq
             FROM reaction_counts c
-            WHERE channel_id = \(channel) AND \(isAsked) AND count > 0 AND \(Backfill.reactionCounts.hasPassed(channel))
+            WHERE channel_id = \(channel) AND message_id = wanted.id AND count > 0 AND \(Backfill.reactionCounts.hasPassed(channel))
             UNION ALL
             SELECT message_id, emoji, bool_or(emoji_animated), count(*), bool_or(user_id = $2), min(seq) FROM reactions
-            WHERE channel_id = \(channel) AND \(isAsked) AND \(range) AND \(channel) >= \(Backfill.reactionCounts.position)
-            GROUP BY message_id, emoji
+            WHERE channel_id = \(channel) AND message_id = wanted.id AND \(range) AND \(channel) >= \(Backfill.reactionCounts.position)
+            GROUP BY message_id, emoji OFFSET 0
             """
         }
 
-        static let counts = PreparedQuery(
-            "reactions.counts",
-            counts(in: "$1", where: "message_id = ANY ($3)", within: "message_id BETWEEN $4 AND $5")
-                + " ORDER BY 1, 6 LIMIT 10000",
-            [.int8, .int8, .int8Array, .int8, .int8])
+        static let counts = PreparedQuery.forEach(
+            "reactions.counts", order: 6, [.int8, .int8, .int8, .int8],
+            counts(in: "$3", within: "message_id BETWEEN $4 AND $5"))
 
         static let countsOfPosts = PreparedQuery.forEach(
-            "reactions.countsOfPosts", order: 6, [.int8],
-            counts(in: "wanted.id", where: "message_id = wanted.id", within: "true") + " OFFSET 0")
+            "reactions.countsOfPosts", order: 6, [.int8], counts(in: "wanted.id", within: "true"))
 
         static let users = PreparedQuery(
             "reactions.users",
