@@ -111,6 +111,16 @@ def test_only_wanted_messages_are_pushed(club, person, device):
     assert claims["aud"] == device.origin and time.time() < claims["exp"] < time.time() + 86_400
 
 
+def test_a_push_leaves_out_age_restricted_texts(club, device):
+    ada, ben = club.owner, club.member
+    ben.put(PATH, device.subscription)
+    ada.patch(f"/channels/{club.channel}", {"nsfw": True})
+    for channel in club.channel, ada.post(f"/channels/{club.channel}/threads", {"name": "explicit", "type": 11})["id"]:
+        ada.send(channel, f"<@{ben.id}> explicit")
+        push = device.receive()
+        assert (push["channel_id"], push["channel_name"], push["text"]) == (channel, "talk", "🔞")
+
+
 def test_bad_and_gone_subscriptions(person, device):
     ada, ben, good = person(), person(), device.subscription
     off_curve = {**good["keys"], "p256dh": encode(b"\4" + b"\1" * 64)}

@@ -16,6 +16,11 @@ enum PushPayload {
         return .object(JSONObject(fields.map { .init(key: $0, value: $1 ?? .null) }))
     }
 
+    /// The payload without its text and a thread's name, because a lock screen cannot ask first.
+    static func ageRestricted(_ payload: JSON, by channel: JSON) -> JSON {
+        payload.overlaid(with: ["text": "🔞", "channel_name": cut(channel["name"]?.stringValue ?? "", to: 100)])
+    }
+
     /// A message in plain words.
     static func text(of message: JSON) -> String {
         var text = message["content"]?.stringValue ?? ""

@@ -90,7 +90,10 @@ actor PushSender {
         let receiver = Caller(userID: push.user, isBot: false)
         let message = try MessageReply(await services.read(.message(push.message), in: push.channel, as: receiver))
         let channel = try ChannelReply(await services.read(.get, in: push.channel, as: receiver))
-        let payload = PushPayload.of(message.json, in: channel.json)
+        var parent = channel
+        if let id = channel.parentID { parent = try ChannelReply(await services.read(.get, in: id, as: receiver)) }
+        var payload = PushPayload.of(message.json, in: channel.json)
+        if parent.isNSFW { payload = PushPayload.ageRestricted(payload, by: parent.json) }
         return try await client.send(payload, topic: "\(push.channel)", to: device, of: push.login)
     }
 
