@@ -26,6 +26,12 @@ import Testing
             .GET, "/api/v10/guilds/\(club)/channels", headers: [("Authorization", token)]
         ).body.arrayValue
         #expect(channels?.filter { $0["type"] == 2 }.map { $0["name"] } == ["Lounge"])
+        let sounds = try await door.send(
+            .GET, "/api/v10/guilds/\(club)/soundboard-sounds", headers: [("Authorization", token)])
+        let stickers = try await door.send(
+            .GET, "/api/v10/guilds/\(club)/stickers", headers: [("Authorization", token)])
+        #expect(sounds.body["items"]?.arrayValue?.count == 3)
+        #expect(stickers.body.arrayValue?.count == 3)
         #expect(try await node.stop() == .exit(0))
 
         // Whoever lives there is left alone.

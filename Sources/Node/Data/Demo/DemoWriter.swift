@@ -118,14 +118,8 @@ struct DemoWriter {
                     Member(
                         userID: try id(of: name), guildID: guildID, roles: roles, joinedAt: arrivals[name] ?? founded)))
         }
-        for scene in guild.emojis {
-            let emoji = GuildEmoji(
-                id: identifiers.next(at: founded), guildID: guildID, name: scene.rawValue, creatorID: row.ownerID)
-            let picture = "data:image/png;base64," + Data(scene.png()).base64EncodedString()
-            _ = try await images.keepEmoji(.string(picture), as: emoji.id)
-            statements.append(.putEmoji(emoji))
-            scribe.emojis[emoji.name] = emoji.id
-        }
+        scribe.emojis = try await writeExpressions(guild.emojis, in: row)
+        if guild.owner == DemoCommunity.visitor { try await writeSounds(in: row) }
         try await writeChannels(of: guild, scribe, founded: founded)
         for event in DemoEvent.all where event.guild == guild.name {
             statements += try await event.statements(id: identifiers.next(at: now), scribe, images: images, at: now)

@@ -63,7 +63,7 @@ public struct ImageStore: Sendable {
     }
 
     /// Keeps the checked file of an emoji, a sticker or a sound under its id.
-    func keep(_ bytes: [UInt8], ofType contentType: String, ofExpression id: Snowflake) async throws {
+    package func keep(_ bytes: [UInt8], ofType contentType: String, ofExpression id: Snowflake) async throws {
         guard let key = Self.emojiKey(id) else { throw APIError.internalFailure }
         try await beginUpload(of: "\(id)", at: key)
         try await storage.put(UploadedContent(ByteBuffer(bytes: bytes)), at: key, contentType: contentType)
