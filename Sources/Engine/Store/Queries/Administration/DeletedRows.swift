@@ -84,8 +84,13 @@ struct DeletedRows: Sendable {
     private static func run(_ query: PreparedQuery, _ ids: [Snowflake], limit: Int, _ database: Database)
         async throws(StoreError) -> Int
     {
-        try await database.lookUp(Statement(query, [.ids(ids), .int(limit)])).first?.integer(0) ?? 0
+        let piece = Statement(query, [.ids(ids), .int(limit)])
+        return try await database.lookUp([Statement(replanning), piece])[1].first?.integer(0) ?? 0
     }
+
+    // A plan that was made while a partition was empty reads the whole channel for each of its rows.
+    private static let replanning = PreparedQuery(
+        "deleted.replanning", "SELECT set_config('plan_cache_mode', 'force_custom_plan', true)")
 
     /// The next distinct values of an indexed column.
     private static func owners(in table: String, _ column: String) -> PreparedQuery {

@@ -1,0 +1,83 @@
+"""Nothing piles up: rows of deleted channels and guilds, expired logins and emptied partitions."""
+import signal
+import subprocess
+
+import pytest
+from client import Client, until
+from machine import sql
+
+pytestmark = pytest.mark.standalone
+
+
+def tables_naming(database, ids):
+    columns = sql(database, """SELECT table_name, column_name FROM information_schema.columns
+        WHERE table_schema = 'public' AND data_type = 'bigint' AND column_name ~ '^(channel_|guild_|thread_|parent_)?id$'""").split()
+    return sql(database, " UNION ".join(f"SELECT '{table}' FROM {table} WHERE {column} IN ({','.join(ids)})"
+                                        for table, column in (pair.split("|") for pair in columns))).split()
+
+
+def test_what_is_deleted_or_expired_leaves_no_row(own_cluster):
+    cluster = own_cluster(1)
+    node, database = cluster.nodes[0], cluster.database
+    ada, away = Client(node.url).register(), Client(node.url).register()
+
+    def used_channel(guild):
+        channel = ada.post(f"/guilds/{guild}/channels", {"name": "talk"})["id"]
+        thread = ada.post(f"/channels/{channel}/threads", {"name": "aside", "type": 11})["id"]
+        for place in channel, thread:
+            message = f"/channels/{place}/messages/{ada.send(place, 'Hello @everyone')['id']}"
+            ada.put(f"{message}/reactions/👍/@me")
+            ada.post(f"{message}/ack", {})
+        return [channel, thread]
+
+    kept, doomed = (ada.post("/guilds", {"name": name})["id"] for name in ("Kept", "Doomed"))
+    staying, deleted, along = used_channel(kept), used_channel(kept), used_channel(doomed)
+    for guild in "@me", kept, doomed:
+        ada.patch(f"/users/@me/guilds/{guild}/settings", {"muted": True})
+    until(lambda: sql(database, "SELECT count(*) FROM read_states") == "6")
+    # More than two pieces of each.
+    sql(database, f"""INSERT INTO bans (guild_id, user_id, created_at) SELECT {doomed}, n, now() FROM generate_series(1, 11000) n;
+        INSERT INTO read_states SELECT n, {deleted[0]}, 1 FROM generate_series(1, 11000) n""")
+    ada.delete(f"/channels/{deleted[0]}")
+    ada.delete(f"/guilds/{doomed}")
+    gone = [doomed, *deleted, *along]
+    until(lambda: not tables_naming(database, gone))
+    assert [entry["guild_id"] for entry in ada.connect().ready["user_guild_settings"]["entries"]] == [None, kept]
+
+    # The hourly and daily jobs run at a start.
+    node.end(signal.SIGTERM)
+    sql(database, f"""INSERT INTO read_states VALUES (1, {deleted[0]}, 1); INSERT INTO user_guild_settings VALUES (1, {doomed}, '');
+        UPDATE logins SET last_used_at = now() - interval '1 day' * CASE user_id WHEN {away.id} THEN 31 ELSE 29 END""")
+    node.start()
+    until(lambda: not tables_naming(database, gone))
+    assert until(lambda: sql(database, "SELECT user_id FROM logins WHERE ended_at IS NOT NULL")) == away.id
+    assert sql(database, "SELECT guild_id FROM user_guild_settings ORDER BY 1").split() == ["0", kept]
+    assert sql(database, "SELECT channel_id FROM read_states ORDER BY 1").split() == staying
+
+
+def test_empty_partitions_are_merged_but_not_during_a_backup(own_cluster):
+    cluster = own_cluster(1)
+    database = cluster.database
+    cluster.nodes[0].end(signal.SIGKILL)
+    first = int(sql(database, "SELECT min(substring(relid::text FROM '[0-9]+$')::int) FROM pg_partition_tree('messages')"))
+    merge = f"SELECT merge_empty_partitions({first + 5 << 54})"
+
+    def write(partition, count=1):
+        sql(database, f"""INSERT INTO messages (channel_id, id, seq, epoch, author_id, flags, kind, tts, mention_everyone, content)
+            SELECT {partition}, {first + partition << 54} + n, n, 1, 1, 0, 0, false, false, 'hello' FROM generate_series(1, {count}) n""")
+
+    sql(database, f"SELECT extend_message_partitions({first + 5 << 54})")
+    write(2), write(3, 20_000), write(4)
+    sql(database, "DELETE FROM messages WHERE channel_id = 3")
+    with subprocess.Popen(["psql", database, "-XAtq"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as backup:
+        print("BEGIN; LOCK messages, reactions IN ACCESS SHARE MODE; SELECT 1;", file=backup.stdin, flush=True)
+        backup.stdout.readline()
+        assert sql(database, merge) == "0"
+
+    until(lambda: sql(database, merge) == "0" and int(sql(database, f"SELECT pg_total_relation_size('messages_p{first + 3}')")) < 100_000)
+    for family in "messages", "reactions":
+        names = sql(database, f"SELECT relid FROM pg_partition_tree('{family}') WHERE isleaf").split()
+        assert {name.split("_")[1] for name in names} == {"past", "future", *(f"p{first + n}" for n in range(2, 7))}
+    # An import still finds a place for every id.
+    write(-1), write(0), write(1), write(3)
+    assert sql(database, "SELECT count(*) FROM messages") == "6"
