@@ -1,6 +1,7 @@
 """Measures how long one request or frame holds an event loop. `scripts/measure-stalls` runs it."""
 import argparse
 import contextlib
+import itertools
 import re
 import signal
 import sys
@@ -15,6 +16,7 @@ from client import TIMEOUT, Client
 from costly import OPCODES, Opcode, Route
 from costly_routes import BODIES, World
 from discord_mock import Discord
+from large_demo import Workshop, large_demo
 from nodes import Cluster
 from websockets.sync.client import connect
 
@@ -136,23 +138,39 @@ def measure_target(meter, name, target):
         meter.measure(f"{name}: {one.name}", lambda node: target.prepare(one.body("costly"), node), [nodes[turn % len(nodes)]])
 
 
+def measure_large(meter, workshop):
+    """Each action builds on those before it. The second after it counts too, because events and cleanup follow the response."""
+    for name, action in itertools.chain(workshop.everyday(), workshop.removals()):
+        with meter.attempt(name):
+            meter.results.append((meter.once(lambda: (action(), time.sleep(1))), name))
+
+
 def main():
     parser = argparse.ArgumentParser(prog="scripts/measure-stalls", description=__doc__)
     parser.add_argument("flux", help="the path of the binary")
-    parser.add_argument("--only", default="", metavar="REGEX", help="routes, opcodes or kinds, such as 'largest|POST /guilds$'")
+    inputs = parser.add_mutually_exclusive_group()
+    inputs.add_argument("--large", nargs="?", const="full", choices=["full", "tenth"], help="everyday actions on `flux demo --large` instead")
+    inputs.add_argument("--only", default="", metavar="REGEX", help="routes, opcodes or kinds, such as 'largest|POST /guilds$'")
     parser.add_argument("--show", type=int, default=15, metavar="COUNT", help="how many of the longest to print")
     arguments = parser.parse_args()
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    discord = Discord()
-    # Of two nodes one does not own the actor, so the body and the reply also cross a link.
-    cluster = Cluster(2, ["--rate-limits", "off", "--set", "loops=1", *discord.options], program=arguments.flux)
-    try:
+    with contextlib.ExitStack() as stack:
+        # Of two nodes one does not own the actor, so the body and the reply also cross a link.
+        if arguments.large:
+            flags = ["--tenth"] if arguments.large == "tenth" else []
+            cluster = stack.enter_context(large_demo(arguments.flux, *flags, count=2, options=["--set", "loops=1"]))
+        else:
+            discord = Discord()
+            stack.callback(discord.stop)
+            cluster = Cluster(2, ["--rate-limits", "off", "--set", "loops=1", *discord.options], program=arguments.flux)
+            stack.callback(cluster.stop)
+        # The probes fail when their nodes stop.
+        stack.callback(setattr, threading, "excepthook", lambda _: None)
         meter = Meter(cluster.nodes)
-        measure_all(meter, re.compile(arguments.only).search)
-    finally:
-        threading.excepthook = lambda _: None
-        cluster.stop()
-        discord.stop()
+        if arguments.large:
+            measure_large(meter, Workshop(cluster))
+        else:
+            measure_all(meter, re.compile(arguments.only).search)
     results = sorted(meter.results, reverse=True)
     for held, name in results[:arguments.show]:
         print(f"{held * 1000:6.1f} ms  {name}")

@@ -1,0 +1,97 @@
+"""Nodes on the server of `flux demo --large`, and what people do there."""
+import contextlib
+import signal
+
+from client import Client
+from machine import run, sql
+from nodes import Cluster, Node, wait_for
+
+PASSWORD = "correct horse"
+VIEW, SEND = 1 << 10, 1 << 11
+
+
+@contextlib.contextmanager
+def large_demo(program, *flags, count=1, options=()):
+    """A cluster whose Postgres keeps `pg_stat_statements`."""
+    cluster = Cluster(0, ["--rate-limits", "off", *options], program=program)
+    try:
+        cluster.nodes.append(Node(cluster, 1))
+        run(program, "demo", "--large", *flags, "--password", PASSWORD, "--name", "node1", *cluster.nodes[0].options)
+        sql(cluster.database, "ALTER SYSTEM SET shared_preload_libraries = 'pg_stat_statements'")
+        former = cluster.kill_postgres(signal.SIGINT)
+        wait_for("Postgres to restart", lambda: cluster.postmaster() not in (None, former))
+        sql(cluster.database, "CREATE EXTENSION pg_stat_statements")
+        cluster.nodes += [Node(cluster, number) for number in range(2, count + 1)]
+        for node in cluster.nodes:
+            node.start()
+        cluster.wait_until_whole()
+        yield cluster
+    finally:
+        cluster.stop()
+
+
+class Workshop:
+    """The main guild. Its ids come from Postgres, so that nothing is loaded before the first action."""
+
+    def __init__(self, cluster):
+        self.cluster = cluster
+        self.owner, self.moderator, self.member, self.regular, self.returning = map(self.log_in, ["nia", "jonas", "bea", "ravi", "maren"])
+        self.id, = self.column("SELECT min(id) FROM guilds")
+        self.path = f"/guilds/{self.id}"
+        self.channels = dict(row.split("|") for row in self.column(f"SELECT name, id FROM channels WHERE guild_id = {self.id} AND kind <> 11"))
+        self.roles = dict(row.split("|") for row in self.column(f"SELECT name, id FROM roles WHERE guild_id = {self.id}"))
+
+    def column(self, query):
+        return sql(self.cluster.database, query).splitlines()
+
+    def log_in(self, name):
+        client = Client(self.cluster.nodes[0].url)
+        session = client.post("/auth/login", {"login": name, "password": PASSWORD, "return_token": True})
+        client.token, client.id = session["token"], session["user"]["id"]
+        return client
+
+    def everyday(self):
+        """Yields the name of each action and a function that does it, in an order in which they work."""
+        guild, general, member, moderator = self.path, self.channels["general"], self.member, self.moderator
+        room = f"/channels/{general}"
+        thread, = self.column(f"SELECT min(id) FROM channels WHERE parent_id = {general}")
+        old, = self.column(f"SELECT id FROM messages WHERE channel_id = {general} AND seq = 1000")
+        yield "load the guild", lambda: moderator.get(guild)
+        for name, person in ("a member", member), ("a member of every guild", self.regular), ("a member who was away", self.returning):
+            yield f"READY of {name}", lambda: person.connect(lazy_members=True, watch=[general])
+        for name, path in {
+            "open a channel": f"{room}/messages",
+            "scroll back": f"{room}/messages?before={old}",
+            "open a channel with many reactions": f"/channels/{self.channels['notices']}/messages",
+            "open an old thread": f"/channels/{thread}/messages",
+            "list archived threads": f"{room}/threads/archived/public?limit=10",
+            "list archived posts": f"/channels/{self.channels['help']}/threads/archived/public?limit=25",
+            "list pins": f"{room}/pins",
+            "open the inbox": "/users/@me/mentions?limit=25",
+            "search for a common word": f"{guild}/messages/search?content=plywood&exact_total=false",
+            "search for a missing word": f"{guild}/messages/search?content=zeppelin&exact_total=false",
+            "find a member": f"{guild}/members/search?query=zoe&limit=10",
+            "list bans": f"{guild}/bans?limit=25",
+            "read the audit log": f"{guild}/audit-logs",
+        }.items():
+            yield name, lambda: moderator.get(path)
+        sent = []
+        yield "send", lambda: sent.append(member.send(general, f"Hello <@{moderator.id}>"))
+        message = f"{room}/messages/{sent[0]['id']}"
+        yield "edit", lambda: member.patch(message, {"content": "Good morning"})
+        yield "react", lambda: moderator.put(f"{message}/reactions/👍/@me")
+        yield "delete a message", lambda: member.delete(message)
+        yield "create an invite", lambda: member.post(f"{room}/invites", {"unique": True})
+        yield "leave", lambda: member.delete(f"/users/@me{guild}")
+        yield "join", lambda: member.post("/invites/workshop", {})
+        yield "create a channel", lambda: self.owner.post(f"{guild}/channels", {"name": "new"})
+        yield "hide a channel", lambda: self.owner.put(f"/channels/{self.channels['meetups']}/permissions/{self.id}", {"type": 0, "deny": str(VIEW)})
+        yield "edit a common role", lambda: self.owner.patch(f"{guild}/roles/{self.roles['Verified']}", {"permissions": str(SEND)})
+        yield "ban, with a week's messages", lambda: moderator.put(f"{guild}/bans/{member.id}", {"delete_message_seconds": 604_800})
+
+    def removals(self):
+        """The same for actions whose effect grows with the guild."""
+        yield "prune", lambda: self.owner.post(f"{self.path}/prune", {"days": 30})
+        yield "delete a common role", lambda: self.owner.delete(f"{self.path}/roles/{self.roles['Verified']}")
+        yield "delete the busiest channel", lambda: self.owner.delete(f"/channels/{self.channels['general']}")
+        yield "delete the guild", lambda: self.owner.delete(self.path)

@@ -1,0 +1,77 @@
+"""An everyday action reads about as many of Postgres's buffers after five years as after half a year."""
+import json
+import os
+import re
+import time
+from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+from large_demo import Workshop, large_demo
+from machine import sql
+from nodes import wait_for
+
+pytestmark = pytest.mark.standalone
+# For deeper indexes, and for small jobs that run meanwhile. The history is ten times as long.
+FACTOR, SLACK = 2, 400
+# A guild holds all its members, and has 4,500 more of them.
+ALLOWANCES = {"load the guild": 3 * 4500}
+
+
+def buffers_of(cluster, action, ignored="pg_stat_statements"):
+    """The buffers of each query that runs meanwhile."""
+    sql(cluster.database, "SELECT pg_stat_statements_reset()")
+    action()
+    rows = json.loads(sql(cluster.database, """SELECT coalesce(json_object_agg(query, buffers), '{}') FROM (
+        SELECT query, sum(shared_blks_hit + shared_blks_read) AS buffers FROM pg_stat_statements GROUP BY 1) counted"""))
+    return Counter({query: count for query, count in rows.items() if not re.search(ignored, query)})
+
+
+def cost_of(cluster, name, action):
+    """The indexer works every few seconds, with queries that a search uses too."""
+    if name.startswith("search"):
+        return min((buffers_of(cluster, action) for _ in range(4)), key=Counter.total)
+    return buffers_of(cluster, action, ignored="search_")
+
+
+def measure(flags):
+    with large_demo(os.environ["FLUX"], "--tenth", *flags, options=["--set", "database.lanes=1"]) as cluster:
+        workshop = Workshop(cluster)
+        # All jobs run when a node starts.
+        wait_for("the jobs to rest", lambda: cost_of(cluster, "idle", lambda: time.sleep(1)).total() < SLACK / 2
+                 and not workshop.column("SELECT pid FROM pg_stat_progress_create_index"), 300)
+        return {name: cost_of(cluster, name, action) for name, action in workshop.everyday()}
+
+
+def test_no_everyday_action_grows_with_the_history():
+    with ThreadPoolExecutor() as pool:
+        young, old = pool.map(measure, (["--young"], []))
+    grown = []
+    for name in young:
+        before, after = young[name].total(), old[name].total()
+        print(f"{before:7} {after:7}  {name}")
+        if after > FACTOR * before + SLACK + ALLOWANCES.get(name, 0):
+            grown.append(f"{name}: from {before} to {after} buffers, most of them in\n{old[name].most_common(1)[0][0]}")
+    assert old["open a channel"].total() > 0
+    assert not grown, "\n".join(grown)
+
+
+@pytest.mark.long
+def test_the_large_demo_follows_its_seed_and_has_the_index_that_a_node_builds():
+    digest = """SELECT md5(string_agg(line, '' ORDER BY line)) FROM messages JOIN users u ON u.id = author_id,
+        concat(seq, username, regexp_replace(content, '<@&?[0-9]+>', '@')) AS line"""
+    digests = []
+    for seed in "7", "7", "8":
+        with large_demo(os.environ["FLUX"], "--tenth", "--young", "--seed", seed) as cluster:
+            digests.append(sql(cluster.database, digest))
+            if seed == "8":
+                compare_indexes(cluster.database)
+    assert digests[0] == digests[1] != digests[2]
+
+
+def compare_indexes(database):
+    """The demo stems `@everyone` in English only."""
+    sql(database, "CREATE TABLE generated AS TABLE search_entries; TRUNCATE search_entries, search_cursors")
+    wait_for("the index", lambda: time.sleep(1) or sql(database, "SELECT count(*) FROM search_queue") == "0", 600)
+    assert sql(database, """SELECT g.terms, e.terms FROM generated g FULL JOIN search_entries e USING (channel_id, message_id)
+        WHERE g.terms IS DISTINCT FROM e.terms AND (g.terms @@ '+everyone'::tsquery) IS NOT TRUE LIMIT 3""") == ""
