@@ -1,10 +1,12 @@
 """What a GIF picker shows: a guild's own GIFs, and those of a provider on loopback."""
 import json
+import signal
 
 import httpx
 import pytest
 from client import Client
 from klipy import Klipy, gif
+from machine import sql
 
 VIEW_CHANNEL, READ_HISTORY = 1 << 10, 1 << 16
 
@@ -46,6 +48,25 @@ def test_a_guilds_gifs_come_in_pages(club):
         upload(club.member, club.channel, f"{number}.gif")
     assert club.member.get(f"/guilds/{club.guild}/gifs")["has_more"]
     assert titles(club.member, club.guild) + titles(club.member, club.guild, page=2) == [str(n) for n in range(24, -1, -1)]
+
+
+@pytest.mark.long
+def test_gifs_of_unloaded_threads_are_found_by_their_readers(own_cluster):
+    cluster = own_cluster(1)
+    [node] = cluster.nodes
+    owner, member = Client(node.url).register(), Client(node.url).register()
+    guild = owner.post("/guilds", {"name": "Club"})["id"]
+    channel = owner.post(f"/guilds/{guild}/channels", {"name": "talk"})["id"]
+    owner.invite(member, channel)
+    for name, kind in ("public", 11), ("private", 12):
+        thread = owner.post(f"/channels/{channel}/threads", {"name": name, "type": kind})["id"]
+        upload(owner, thread, f"{name}.gif")
+        owner.patch(f"/channels/{thread}", {"archived": True})
+    node.end(signal.SIGTERM)
+    sql(cluster.database, f"UPDATE channels SET is_unloaded = true WHERE parent_id = {channel}")
+    node.start()
+    assert titles(member, guild) == ["public"]
+    assert titles(owner, guild) == ["private", "public"]
 
 
 @pytest.fixture

@@ -17,10 +17,10 @@ public struct UploadedGIFs: Sendable {
 
     /// A page of those whose names contain all the words, newest first. Of files with the same name and size only the newest
     /// counts, because the picker sends a copy.
-    public func find(_ words: [String], in channels: [ChannelID], offset: Int, limit: Int) async throws(StoreError)
+    public func find(_ words: [String], in channels: ReadableChannels, offset: Int, limit: Int) async throws(StoreError)
         -> [Place]
     {
-        let parameters: [SQLValue] = [.ids(channels), .textArray(words), .int(offset), .int(limit)]
+        let parameters: [SQLValue] = channels.parameters + [.textArray(words), .int(offset), .int(limit)]
         var places: [Place] = []
         for row in try await database.run(Statement(Self.query, parameters)) {
             places.append(Place(channelID: try row.id(0), messageID: try row.id(1), fileID: try row.id(2)))
@@ -29,17 +29,21 @@ public struct UploadedGIFs: Sendable {
     }
 
     // The conditions on the name repeat those of the index `uploads_gifs`.
+    private static let isGIF = "lower(right(filename, 4)) = '.gif' AND left(filename, 8) <> 'SPOILER_'"
+
     private static let query = PreparedQuery(
         "uploadedGIFs.find",
         """
         SELECT channel_id, message_id, id FROM (
-            SELECT DISTINCT ON (filename, bytes) gif.* FROM unnest($1) AS readable (id) CROSS JOIN LATERAL (
-                SELECT * FROM uploads WHERE channel_id = readable.id
-                    AND lower(right(filename, 4)) = '.gif' AND left(filename, 8) <> 'SPOILER_'
+            SELECT DISTINCT ON (filename, bytes) gif.* FROM (
+                SELECT unnest($1) UNION SELECT id FROM channels thread
+                WHERE \(ReadableChannels.hasThread) AND id IN (SELECT channel_id FROM uploads WHERE \(isGIF))
+            ) AS readable (id) CROSS JOIN LATERAL (
+                SELECT * FROM uploads WHERE channel_id = readable.id AND \(isGIF)
                 ORDER BY message_id DESC LIMIT \(perChannel)) gif
-            WHERE NOT EXISTS (SELECT FROM unnest($2) AS word WHERE strpos(lower(filename), lower(word)) = 0)
+            WHERE NOT EXISTS (SELECT FROM unnest($5) AS word WHERE strpos(lower(filename), lower(word)) = 0)
                 AND NOT EXISTS (SELECT FROM quarantined_files q WHERE q.id = gif.id)
             ORDER BY filename, bytes, message_id DESC) AS newest
-        ORDER BY message_id DESC, id OFFSET $3 LIMIT $4
-        """, [.int8Array, .textArray, .int4, .int4])
+        ORDER BY message_id DESC, id OFFSET $6 LIMIT $7
+        """, ReadableChannels.types + [.textArray, .int4, .int4])
 }

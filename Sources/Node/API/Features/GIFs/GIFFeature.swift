@@ -40,11 +40,12 @@ public struct GIFFeature: Feature {
     }
 
     private func uploaded(in guild: GuildID, _ request: APIRequest) async throws -> GIFPage {
-        let readable = try await services.access(of: request.caller.userID, in: guild, channels: .all).channels
-            .filter { $0.value.contains(.readMessageHistory) }
+        let caller = try request.caller.userID
+        var readable = ReadableChannels()
+        readable.add(try await services.access(of: caller, in: guild, channels: .all).channels, of: caller)
         let query = try GIFPage.Query(request.query)
         let places = try await uploads.find(
-            query.text.split(separator: " ").map(String.init), in: Array(readable.keys),
+            query.text.split(separator: " ").map(String.init), in: readable,
             offset: (query.page - 1) * GIFPage.size, limit: GIFPage.size + 1)
         let gifs = try await boundedMap(Array(places.prefix(GIFPage.size)), concurrency: 8) {
             try await gif(at: $0, request)
