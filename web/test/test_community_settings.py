@@ -12,6 +12,7 @@ from playwright.sync_api import expect
 from support.people import Person
 from support.pictures import png
 from support.talk import ask
+from test_member_list import MEMBERS
 from test_rooms import go, join, make_guild
 
 VIEW, SEND = str(1 << 10), str(1 << 11)
@@ -104,7 +105,9 @@ def test_a_raid_is_over_in_ten_clicks(server, people, screen):
     count = 260
     ada, guild, channel = owner(server, people, **screen)
     code = ada.call("POST", f"/channels/{channel}/invites", {})["code"]
-    tokens = [json.loads(one)["access_token"] for one in Path(server.provision(count, 1, 1)).read_text().splitlines()]
+    # A server is provisioned once, so this asks for the same crowd as the member list's tests.
+    crowd = Path(server.provision(MEMBERS, 1, MEMBERS)).read_text().splitlines()
+    tokens = [json.loads(one)["access_token"] for one in crowd[:count]]
     with closing(HTTPConnection("127.0.0.1", server.nodes[0].client)) as line:
         for token in tokens:
             ask(line, token, f"/invites/{code}", {})

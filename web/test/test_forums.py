@@ -118,8 +118,8 @@ def test_a_forum_is_created_and_set_up(club):
     ada.get_by_label("Default layout").select_option("Gallery")
     ada.get_by_label("Sort order").select_option("Date posted")
     look(club.ada, "forum-settings")
-    ada.get_by_role("button", name="Save").click()
-    expect(ada.get_by_role("button", name="Save")).to_have_count(0)
+    ada.get_by_role("button", name="Save", exact=True).click()
+    expect(ada.get_by_role("button", name="Save", exact=True)).to_have_count(0)
 
     in_sidebar(ben, "photos").click()
     expect(ben.get_by_role("group", name="Filter by tag").get_by_role("button")).to_have_text(["🌻Summer", "Winter", "Best of"])

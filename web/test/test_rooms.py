@@ -249,7 +249,7 @@ def test_running_a_community(server, people):
     page.get_by_role("button", name="Green").click()
     page.get_by_role("switch", name="Show separately").check()
     expect(page.get_by_text("3 unsaved changes")).to_be_visible()
-    page.get_by_role("button", name="Save").click()
+    page.get_by_role("button", name="Save", exact=True).click()
     expect(page.get_by_text("unsaved change")).to_have_count(0)
 
     go(page, f"/channels/{guild}/settings/members")
@@ -264,7 +264,7 @@ def test_running_a_community(server, people):
     page.get_by_label("Add members or roles").fill("gui")
     page.get_by_role("button", name="Guides").click()
     expect(other.get_by_role("link", name="hut keys")).to_have_count(0)
-    page.get_by_role("button", name="Save").click()
+    page.get_by_role("button", name="Save", exact=True).click()
     expect(other.get_by_role("link", name="hut keys")).to_be_visible()
 
     # By keyboard a channel goes up, for everybody.
