@@ -44,7 +44,7 @@ struct PlanTests {
         try await withDatabase { database in
             try await fill(database)
             for query in [Messages.Queries.before, Messages.Queries.from, Channels.Queries.tail] {
-                let plan = try await plan(of: query, in: database)
+                let plan = try await plan(of: query, in: database, asLookUp: true)
                 #expect(!plan.contains { $0.contains("Sort") }, "\(query.name):\n\(plan.joined(separator: "\n"))")
             }
         }
@@ -67,7 +67,7 @@ struct PlanTests {
     }
 
     /// The plan that is made without knowing the parameters, as a connection keeps it.
-    private func plan(of query: PreparedQuery, in database: Database) async throws -> [String] {
+    private func plan(of query: PreparedQuery, in database: Database, asLookUp: Bool = false) async throws -> [String] {
         let types = query.parameterTypes.map { type -> String in
             let name = "\(type)"
             return name.hasSuffix("Array") ? "\(name.dropLast(5))[]" : name
@@ -76,6 +76,7 @@ struct PlanTests {
         let nulls = types.isEmpty ? "" : "(\(types.map { _ in "NULL" }.joined(separator: ", ")))"
         let lines = try await database.transaction { transaction throws(StoreError) in
             try transaction.run(Statement(PreparedQuery("plan.mode", "SET LOCAL plan_cache_mode = force_generic_plan")))
+            if asLookUp { try transaction.run(Statement(Database.lookUpSettings)) }
             try transaction.run(
                 Statement(PreparedQuery("plan.prepare.\(query.name)", "PREPARE asked\(declaration) AS \(query.sql)")))
             let lines = try transaction.run(

@@ -10,7 +10,9 @@ extension UserActor {
     func readyParts(isBot: Bool) async throws(APIError) -> ReadyParts {
         do throws(StoreError) {
             if var fresh = takeFreshParts() {
-                if !isBot { fresh.readStates = try await services.readStateLists.value(of: userID) ?? [] }
+                if !isBot, !state.readMarks.isEmpty || !directs.isEmpty {
+                    fresh.readStates = try await services.readStateLists.value(of: userID) ?? []
+                }
                 return fresh
             }
             await settleOpenings()

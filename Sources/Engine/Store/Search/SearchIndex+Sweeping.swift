@@ -19,8 +19,8 @@ extension SearchIndex {
     }
 
     /// The next page of the channels that exist or have a cursor.
-    public func channels(after last: ChannelID) async throws(StoreError) -> [ChannelID] {
-        try await database.run(Statement(Self.channelsQuery, [.id(last)])).first?.ids(0) ?? []
+    public func channels(after last: ChannelID, limit: Int) async throws(StoreError) -> [ChannelID] {
+        try await database.run(Statement(Self.channelsQuery, [.id(last), .int(limit)])).first?.ids(0) ?? []
     }
 
     /// The next page of the queue.
@@ -47,10 +47,10 @@ extension SearchIndex {
     private static let channelsQuery = PreparedQuery(
         "search.channels",
         """
-        SELECT ARRAY((SELECT id FROM channels WHERE id > $1 ORDER BY id LIMIT \(pageSize))
-            UNION (SELECT channel_id FROM search_cursors WHERE channel_id > $1 ORDER BY channel_id LIMIT \(pageSize))
-            ORDER BY 1 LIMIT \(pageSize))
-        """, [.int8])
+        SELECT ARRAY((SELECT id FROM channels WHERE id > $1 ORDER BY id LIMIT $2)
+            UNION (SELECT channel_id FROM search_cursors WHERE channel_id > $1 ORDER BY channel_id LIMIT $2)
+            ORDER BY 1 LIMIT $2)
+        """, [.int8, .int4])
 
     private static let queuedQuery = PreparedQuery(
         "search.queued", "SELECT id, channel_id FROM search_queue WHERE id > $1 ORDER BY id LIMIT \(pageSize)", [.int8])

@@ -148,12 +148,14 @@ public struct SearchIndex: Sendable {
             SELECT c.id, coalesce(s.is_built, newest.id IS NULL), c.guild_id, coalesce(s.message_id, 0),
                 coalesce(s.log_seq, greatest(logged.seq, f.seq, 0)), coalesce(s.version, 0),
                 CASE WHEN f.seq > s.log_seq THEN greatest(logged.seq, f.seq) END, own.outdated, own.title
-            FROM channels c \(ChannelRow.heads) LEFT JOIN search_cursors s ON s.channel_id = c.id
+            FROM channels c \(ChannelRow.heads)
+            LEFT JOIN LATERAL (SELECT * FROM search_cursors WHERE channel_id = c.id LIMIT 1) s ON true
             CROSS JOIN LATERAL (SELECT CASE WHEN c.kind IN (10, 11, 12) THEN c.name END AS title,
                 coalesce(CASE WHEN s.forms_version = s.version AND s.tags_version = s.version
                     THEN s.outdated_up_to ELSE s.message_id END, 0) AS outdated) own
             CROSS JOIN LATERAL (SELECT (newest.id > coalesce(s.message_id, 0) OR greatest(logged.seq, f.seq) > s.log_seq
-                OR own.title IS DISTINCT FROM s.title OR EXISTS (SELECT FROM search_stale WHERE channel_id = c.id)) IS TRUE AS is_changed) news
+                OR own.title IS DISTINCT FROM s.title OR EXISTS (SELECT FROM search_stale WHERE channel_id = c.id OFFSET 0))
+                IS TRUE AS is_changed) news
             WHERE c.id = ANY ($1) AND c.deleted_at IS NULL AND (news.is_changed OR own.outdated > 0)
             ORDER BY news.is_changed DESC
             """, [.int8Array])

@@ -16,6 +16,11 @@ enum ChannelRow {
         LEFT JOIN LATERAL (
             SELECT id, seq, epoch FROM messages WHERE channel_id = c.id AND \(MessageSpans.bound(in: "c.id"))
             ORDER BY id DESC LIMIT 1) newest ON true
+        \(logHeads)
+        """
+
+    /// The same without the newest message.
+    static let logHeads = """
         LEFT JOIN LATERAL (SELECT seq, epoch FROM channel_log WHERE channel_id = c.id ORDER BY seq DESC LIMIT 1) logged
             ON true
         LEFT JOIN LATERAL (SELECT * FROM channel_floors WHERE channel_id = c.id LIMIT 1) f ON true

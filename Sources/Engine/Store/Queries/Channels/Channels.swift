@@ -96,18 +96,25 @@ public struct Channels: Sendable {
     ///
     /// - Parameter noncesSince: `Snowflake.lowest` of ten minutes ago.
     public func activation(of id: ChannelID, noncesSince: MessageID) async throws(StoreError) -> ChannelActivation? {
+        // The tail gives the newest message. It is read first, so that one which is purged meanwhile shows in the floor.
         let answers = try await database.lookUp([
-            Statement(Queries.find, [.id(id)]),
             Statement(Queries.tail, [.id(id), .int(Self.tailLimit)]),
+            Statement(Queries.findWithoutMessages, [.id(id)]),
             nonces(of: id, from: noncesSince),
         ])
-        guard let row = answers[0].first else { return nil }
-        let channel = try ChannelRow.read(row)
+        guard let row = answers[1].first else { return nil }
+        var channel = try ChannelRow.read(row)
+        let tail = try await MessageColumns.decodeAll(answers[0], guildID: channel.guildID)
+        if let newest = tail.first?.message {
+            channel.lastMessageID = max(newest.id, channel.lastMessageID ?? newest.id)
+            if newest.seq > 0, newest.seq >= channel.lastSeq {
+                (channel.lastSeq, channel.epoch) = (newest.seq, newest.epoch)
+            }
+        }
         return ChannelActivation(
             channel: channel,
             head: LogHead(seq: channel.lastSeq, epoch: channel.epoch, lastMessageID: channel.lastMessageID),
-            tail: try await MessageColumns.decodeAll(answers[1], guildID: channel.guildID), nonces: try page(answers[2])
-        )
+            tail: tail, nonces: try page(answers[2]))
     }
 
     /// The nonces of a channel from `first` on, which is where the page before ended.
@@ -172,6 +179,14 @@ public struct Channels: Sendable {
 
         static let find = PreparedQuery(
             "channels.find", "SELECT \(ChannelRow.columns) FROM channels c \(ChannelRow.heads) WHERE \(alive)", [.int8])
+
+        static let findWithoutMessages = PreparedQuery(
+            "channels.findWithoutMessages",
+            """
+            SELECT \(ChannelRow.columns) FROM channels c
+            CROSS JOIN (VALUES (NULL::bigint, NULL::bigint, NULL::bigint)) AS newest (id, seq, epoch) \(ChannelRow.logHeads)
+            WHERE \(alive)
+            """, [.int8])
 
         static let batch = PreparedQuery(
             "channels.batch",

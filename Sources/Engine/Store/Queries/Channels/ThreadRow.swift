@@ -13,7 +13,7 @@ enum ThreadRow {
         LEFT JOIN LATERAL (SELECT * FROM posts WHERE id = c.id OFFSET 0) p ON true \(ChannelRow.heads)
         CROSS JOIN LATERAL (
             SELECT count(*) AS sent, count(*) - count(deleted_seq) AS standing FROM messages
-            WHERE newest.id > t.counted_up_to AND channel_id = c.id AND id > t.counted_up_to) later
+            WHERE channel_id = c.id AND id > t.counted_up_to AND id <= newest.id) later
         WHERE c.deleted_at IS NULL AND c.kind BETWEEN 10 AND 12
         """
 

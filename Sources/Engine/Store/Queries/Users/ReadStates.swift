@@ -151,7 +151,7 @@ public struct ReadStates: Sendable {
                 UNION ALL
                 SELECT d.channel_id, 0, 0, 0, d.is_open, d.closed_after FROM dm_members d
                 WHERE d.user_id = wanted.id
-                    AND NOT EXISTS (SELECT FROM read_states r WHERE r.user_id = wanted.id AND r.channel_id = d.channel_id)
+                    AND NOT EXISTS (SELECT FROM read_states r WHERE r.user_id = wanted.id AND r.channel_id = d.channel_id OFFSET 0)
             )
             SELECT k.channel_id, k.last_message_id, k.mention_count, k.version,
                 CASE WHEN (newest.id > k.last_message_id) IS NOT TRUE THEN 0

@@ -8,8 +8,10 @@ import Metrics
 actor SearchSweep {
     /// Steps for one page of channels before the next has its turn.
     private static let stepLimit = 50
-    /// The time between two pages of the check of all channels.
-    private static let checkInterval = Duration.seconds(5)
+    /// The channels that one round adds to the check of all.
+    private static let checkedPerRound = 100
+    /// The time from the end of one such check to the next.
+    private static let checkPause = Duration.seconds(5)
     /// The longest rest, as a multiple of the work before it.
     private static let fullRest = 19.0
     /// Batches a second, of all lanes together, that earn the longest rest.
@@ -36,10 +38,14 @@ actor SearchSweep {
         let start = ContinuousClock.now
         changed.formUnion(lanes.takeChangedChannels())
         let isLeading = try await index.isLed(by: node)
-        if isLeading, start - checked.at > Self.checkInterval {
-            let page = try await index.channels(after: checked.upTo)
+        if isLeading, start - checked.at > Self.checkPause {
+            let page = try await index.channels(after: checked.upTo, limit: Self.checkedPerRound)
             changed.formUnion(page)
-            checked = (start, (page.count == SearchIndex.pageSize ? page.last : nil) ?? ChannelID(0))
+            if page.count == Self.checkedPerRound, let last = page.last {
+                checked.upTo = last
+            } else {
+                checked = (start, ChannelID(0))
+            }
         }
         let channels = Array(changed)
         for first in stride(from: 0, to: channels.count, by: SearchIndex.pageSize) {
