@@ -37,7 +37,9 @@ public final class Database: Sendable {
     @discardableResult
     public func transaction(_ statements: [Statement], timeout: Duration? = nil) async throws(StoreError) -> [Rows] {
         let repeatable = statements.allSatisfy(\.query.isRepeatable)
-        return try await perform(repeatable: repeatable, timeout: timeout) { connection, deadline throws(StoreError) in
+        let reusesPlans = statements.first?.query.name == Self.lookUpSettings.name
+        return try await perform(repeatable: repeatable, reusesPlans: reusesPlans, timeout: timeout) {
+            connection, deadline throws(StoreError) in
             let result = try connection.run([.begin] + statements + [.commit], until: deadline)
             guard let failure = result.failure else { return Array(result.rows.dropFirst().dropLast()) }
             try connection.rollBack(until: deadline)
@@ -75,7 +77,7 @@ public final class Database: Sendable {
     }
 
     private func perform<Value: Sendable>(
-        repeatable: Bool, timeout: Duration?,
+        repeatable: Bool, reusesPlans: Bool = false, timeout: Duration?,
         _ body: @escaping @Sendable (Connection, ContinuousClock.Instant) throws(StoreError) -> Value
     ) async throws(StoreError) -> Value {
         calls.wrappingAdd(1, ordering: .relaxed)
@@ -86,12 +88,12 @@ public final class Database: Sendable {
         await withCheckedContinuation { continuation in
             pool.submit(
                 PoolJob(
-                    deadline: deadline, isRepeatable: repeatable,
+                    deadline: deadline, isRepeatable: repeatable, reusesPlans: reusesPlans,
                     run: { connection, deadline throws(StoreError) in
                         let value = try body(connection, deadline)
                         answer.withLockedValue { $0 = .success(value) }
-                        continuation.resume()
                     },
+                    succeed: { continuation.resume() },
                     fail: { error in
                         answer.withLockedValue { $0 = .failure(error) }
                         continuation.resume()

@@ -49,7 +49,8 @@ final class Pool: Sendable {
     /// Takes a call in, or refuses it at once.
     func submit(_ job: PoolJob) {
         handle(
-            shared.withLock { $0.state.submit(job, deadline: job.deadline - origin) }, of: job)
+            shared.withLock { $0.state.submit(job, deadline: job.deadline - origin, reusesPlans: job.reusesPlans) },
+            of: job)
     }
 
     /// Refuses new calls and lets the threads end.
@@ -78,8 +79,12 @@ final class Pool: Sendable {
 
     private func work(as worker: Int) {
         var connection: Connection?
+        var done: PoolJob?
         loop: while true {
-            switch shared.withLock({ $0.state.step(worker: worker, at: now) }) {
+            let step = shared.withLock { $0.state.step(worker: worker, at: now) }
+            // Only now, so that the caller's next call finds this worker idle.
+            done.take()?.succeed()
+            switch step {
             case .connect:
                 connection = connect(worker)
             case .run(let job):
@@ -88,7 +93,7 @@ final class Pool: Sendable {
                     handle(shared.withLock { $0.state.resubmit(job, deadline: job.deadline - origin) }, of: job)
                     continue
                 }
-                run(job, on: live)
+                if run(job, on: live) { done = job }
                 if !live.isUsable { lose(&connection, worker: worker, reason: "the connection broke under a call") }
             case .idle:
                 wakeups[worker].wait(orReadable: connection?.socket, for: nil)
@@ -137,16 +142,20 @@ final class Pool: Sendable {
         logger.log(level: isFirst ? .warning : .debug, "\(reason)")
     }
 
-    private func run(_ job: PoolJob, on connection: Connection) {
-        guard job.deadline > .now else { return job.fail(.timedOut) }
-        do {
+    /// Returns whether the job has its result. Otherwise it has failed, or waits again.
+    private func run(_ job: PoolJob, on connection: Connection) -> Bool {
+        do throws(StoreError) {
+            guard job.deadline > .now else { throw .timedOut }
             try job.run(connection, job.deadline)
+            return true
         } catch {
             // A server that takes no writes has done nothing; the next connection leads to one that does.
-            let mayRepeat =
-                error.isFromReadOnlyServer || error.isUnavailable && job.isRepeatable && !connection.isUsable
-            guard mayRepeat else { return job.fail(error) }
-            handle(shared.withLock { $0.state.resubmit(job, deadline: job.deadline - origin) }, of: job)
+            if error.isFromReadOnlyServer || error.isUnavailable && job.isRepeatable && !connection.isUsable {
+                handle(shared.withLock { $0.state.resubmit(job, deadline: job.deadline - origin) }, of: job)
+            } else {
+                job.fail(error)
+            }
+            return false
         }
     }
 

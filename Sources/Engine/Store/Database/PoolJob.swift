@@ -4,8 +4,12 @@ struct PoolJob: Sendable {
     var deadline: ContinuousClock.Instant
     /// Whether it may be run again when its connection died under it.
     var isRepeatable: Bool
-    /// Does the work on the connection's thread and hands the result to the caller; throws instead when it has not.
+    /// Whether its plans are dear to make, so that it should meet the connection that has them.
+    var reusesPlans: Bool
+    /// Does the work on the connection's thread, and keeps the result.
     var run: @Sendable (Connection, ContinuousClock.Instant) throws(StoreError) -> Void
+    /// Hands the result to the caller.
+    var succeed: @Sendable () -> Void
     /// Tells the caller that there will be no result.
     var fail: @Sendable (StoreError) -> Void
 }

@@ -71,12 +71,13 @@ struct PoolState<Job> {
     /// The first moment at which a waiting call runs out of time.
     var nextDeadline: Duration? { waiting.lazy.map(\.deadline).min() }
 
-    /// A call has come.
-    mutating func submit(_ job: Job, deadline: Duration) -> Submission {
+    /// A call has come. Those that reuse plans take workers from the end, so that others seldom push them to a connection without plans.
+    mutating func submit(_ job: Job, deadline: Duration, reusesPlans: Bool) -> Submission {
         if isClosed { return .refused(.closed) }
         guard waiting.count < waitingLimit else { return .refused(.overloaded) }
         waiting.append(Waiting(job: job, deadline: deadline))
-        guard let worker = workers.firstIndex(of: .idle) else { return .queued }
+        let idle = reusesPlans ? workers.lastIndex(of: .idle) : workers.firstIndex(of: .idle)
+        guard let worker = idle else { return .queued }
         workers[worker] = .called
         return .wake(worker)
     }
