@@ -128,10 +128,16 @@ public struct ReadStates: Sendable {
         /// The targets in `mentions` that stand for `members member`.
         static let targets = "(member.roles || ARRAY[member.user_id, member.guild_id, 0])"
 
-        /// Those that were ever mentioned. Most roles never are, and each target costs a lookup in every channel.
-        private static let mentionedTargets = """
-            ARRAY(SELECT target FROM unnest(\(targets)) AS target
-                WHERE \(Backfill.mentions.position) IS NOT NULL OR (SELECT true FROM mentions WHERE target_id = target LIMIT 1))
+        /// Each of `asked.channels` with the targets that may be mentioned there. Most targets have so few mentions that reading them
+        /// all is cheaper than a lookup in every channel.
+        private static let targetsByChannel = """
+            SELECT place.id, array_agg(target) AS targets FROM members member CROSS JOIN LATERAL unnest(\(targets)) AS target
+            CROSS JOIN LATERAL (
+                SELECT count(*) < \(countLimit) AND \(Backfill.mentions.position) IS NULL AS is_all,
+                    array_agg(DISTINCT channel_id) FILTER (WHERE message_id > asked.after_id AND channel_id = ANY (asked.channels)) AS channels
+                FROM (SELECT channel_id, message_id FROM mentions WHERE target_id = target ORDER BY channel_id LIMIT \(countLimit)) m) seen
+            CROSS JOIN LATERAL unnest(CASE WHEN seen.is_all THEN seen.channels ELSE asked.channels END) AS place (id)
+            WHERE member.guild_id = asked.guild_id AND member.user_id = asked.user_id GROUP BY place.id
             """
 
         static let marks = PreparedQuery.forEach(
@@ -182,11 +188,8 @@ public struct ReadStates: Sendable {
             SELECT asked.user_id, c.id, found.count FROM (
                 SELECT user_id, (SELECT guild_id FROM channels WHERE id = channel_id), after_id, array_agg(channel_id) AS channels
                 FROM unnest($1, $2, $3) AS given (user_id, channel_id, after_id) GROUP BY 1, 2, 3) asked
-            CROSS JOIN LATERAL (
-                SELECT \(mentionedTargets) AS targets FROM members member
-                WHERE guild_id = asked.guild_id AND user_id = asked.user_id OFFSET 0) own
-            CROSS JOIN LATERAL unnest(CASE WHEN own.targets <> '{}' THEN asked.channels END) AS c (id)
-            CROSS JOIN LATERAL \(mentionCount(of: "asked.user_id", targets: "own.targets", in: "c.id", after: "asked.after_id"))
+            CROSS JOIN LATERAL (\(targetsByChannel)) c
+            CROSS JOIN LATERAL \(mentionCount(of: "asked.user_id", targets: "c.targets", in: "c.id", after: "asked.after_id"))
                 AS found (count)
             WHERE found.count > 0
             """, [.int8Array, .int8Array, .int8Array])
