@@ -49,7 +49,10 @@ extension UserState {
 
     /// The user sent a message: everything up to it counts as read, and nobody is told.
     func plan(sent messageID: MessageID, in channelID: ChannelID) -> UserPlan {
-        guard !isBot, let mark = mark(messageID, in: channelID, markedCount: 0, isManual: false, isSilent: true) else {
+        guard !isBot,
+            let mark = mark(
+                messageID, in: channelID, markedCount: 0, isManual: false, isSilent: true, at: messageID.timestamp)
+        else {
             return UserPlan()
         }
         return UserPlan(changes: [.read(mark)])
@@ -89,21 +92,22 @@ extension UserState {
         guard
             let mark = mark(
                 planning.written(messageID, in: channelID), in: channelID, markedCount: markedCount,
-                isManual: isManual, isSilent: false)
+                isManual: isManual, isSilent: false, at: planning.now)
         else { return [] }
         return [.read(mark)] + [receipt(for: mark, planning)].compactMap(\.self)
     }
 
     /// The new mark; nil where it would not change anything.
     private func mark(
-        _ messageID: MessageID, in channelID: ChannelID, markedCount: Int, isManual: Bool, isSilent: Bool
+        _ messageID: MessageID, in channelID: ChannelID, markedCount: Int, isManual: Bool, isSilent: Bool,
+        at now: Timestamp
     ) -> ReadMark? {
         let former = readMarks[channelID]
         let isForward = messageID > former?.lastMessageID ?? Snowflake(0)
         let clears = messageID == former?.lastMessageID && (former?.markedCount ?? 0) > 0
         guard isManual || isForward || clears else { return nil }
-        // At the limit, a stored mark may not have been loaded. The message's time in milliseconds is above its version.
-        let unknownVersion = readMarks.count < ReadStates.pageLimit ? 0 : messageID.timestamp.milliseconds
+        // At the limit, a stored mark may not have been loaded. The time in milliseconds is above its version.
+        let unknownVersion = readMarks.count < ReadStates.pageLimit ? 0 : now.milliseconds
         return ReadMark(
             channelID: channelID, lastMessageID: messageID, markedCount: markedCount,
             version: (former?.version ?? unknownVersion) + 1, isSilent: isSilent, isManual: isManual)
