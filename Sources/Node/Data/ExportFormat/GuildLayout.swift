@@ -2,9 +2,9 @@ import FluxCore
 
 /// A guild without its messages and people. Pictures are still addresses in the export.
 struct GuildLayout {
-    /// The bounds that a guild's actor keeps.
+    /// The bounds that a guild's actor keeps, and for archived threads and posts those of an import's memory.
     static let limits = (
-        channels: 500, threads: 50_000, activeThreads: 1_000, posts: 500_000, activePosts: 2_750, roles: 250,
+        channels: 500, threads: 500_000, activeThreads: 1_000, posts: 500_000, activePosts: 2_750, roles: 250,
         emojis: 500
     )
 

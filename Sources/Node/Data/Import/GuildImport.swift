@@ -165,6 +165,9 @@ final class GuildImport {
             rows += channel.overwrites.map { .putOverwrite($0, channelID: channel.id, guildID: guildID) }
         }
         rows += Statement.importPosts(all.channels.filter { $0.post != nil })
+        // The nodes unload the others once all are upgraded. An older node could not load more than these.
+        let archived = all.channels.filter { $0.post == nil && $0.thread?.isArchived == true }
+        rows += Statement.unloadInPieces(archived.dropLast(50_000))
         rows +=
             all.emojis.map(Statement.putEmoji) + all.stickers.map(Statement.putSticker)
             + all.rules.map(Statement.putRule)

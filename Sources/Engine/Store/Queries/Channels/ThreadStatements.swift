@@ -40,6 +40,10 @@ extension Statement {
         Statement(Queries.unload, [.ids(threads.map(\.id)), .ids(threads.map { $0.lastMessageID ?? $0.id })])
     }
 
+    package static func unloadInPieces(_ threads: [Channel]) -> [Statement] {
+        stride(from: 0, to: threads.count, by: 500).map { unloadThreads(Array(threads[$0...].prefix(500))) }
+    }
+
     /// An archived thread is loaded with its guild again.
     package static func loadThread(_ id: ChannelID) -> Statement { Statement(Queries.load, [.id(id)]) }
 

@@ -18,7 +18,7 @@ extension Statement {
         let archived = posts.filter { $0.thread?.isArchived == true }
         let newest = Dictionary(posts.map { ($0.parentID ?? $0.id, $0.id) }, uniquingKeysWith: max)
         return posts.map(putPost) + newest.map { setNewestPost($0.value, in: $0.key) }
-            + stride(from: 0, to: archived.count, by: 500).map { unloadThreads(Array(archived[$0...].prefix(500))) }
+            + unloadInPieces(archived)
     }
 
     /// Its messages are removed little by little, as those of any channel.
