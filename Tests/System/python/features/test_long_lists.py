@@ -1,4 +1,5 @@
 """Lists at their limits keep what is newest, and the rest can be paged."""
+from client import until
 from machine import sql
 
 
@@ -37,3 +38,17 @@ def test_a_channel_has_250_pins(club):
         pages.append(owner.get(pins, params={"before": pages[-1]["items"][-1]["pinned_at"]}))
     assert [item["message"]["id"] for page in pages for item in page["items"]] == ids[::-1]
     assert [one["id"] for one in owner.get(f"/channels/{club.channel}/pins")] == ids[:-51:-1]
+
+
+def test_no_page_ends_among_threads_that_were_archived_together(club, cluster):
+    owner, room = club.owner, f"/channels/{club.channel}"
+    ids = [owner.post(f"{room}/threads", {"name": "old", "type": 11})["id"] for _ in range(5)]
+    for id in ids:
+        owner.patch(f"/channels/{id}", {"archived": True})
+    until(lambda: sql(cluster.database, f"SELECT count(*) FROM channels WHERE parent_id = {club.channel} AND is_unloaded") == "5")
+    sql(cluster.database, f"UPDATE threads SET changed_at = (SELECT changed_at FROM threads WHERE id = {ids[1]}) WHERE id IN ({ids[2]}, {ids[3]})")
+    pages = [owner.get(f"{room}/threads/archived/public?limit=2")]
+    while pages[-1]["has_more"]:
+        before = pages[-1]["threads"][-1]["thread_metadata"]["archive_timestamp"]
+        pages.append(owner.get(f"{room}/threads/archived/public", params={"limit": 2, "before": before}))
+    assert [[one["id"] for one in page["threads"]] for page in pages] == [ids[4:], ids[3:0:-1], ids[:1]]

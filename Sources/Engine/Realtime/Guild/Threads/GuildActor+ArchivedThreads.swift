@@ -17,16 +17,16 @@ extension GuildActor {
             ? .joined(by: userID, before: reader.integer("before", in: 0...Int.max).value.map { ChannelID(UInt64($0)) })
             : .all(arePrivate: list == .listPrivate, before: reader.timestamp("before").value)
         try reader.finish()
-        let stored: [Channel]
-        do { stored = try await Threads(services.database).archived(page, in: parentID, limit: limit + 1) } catch {
+        let stored: (threads: [Channel], hasMore: Bool)
+        do { stored = try await Threads(services.database).archived(page, in: parentID, limit: limit) } catch {
             throw .notCommitted
         }
         // The reader may have lost the channel meanwhile (I7).
         try checkAccess(to: list, in: parentID, of: userID)
-        let threads = stored.prefix(limit).map { home.channel($0.id) ?? $0 }.filter {
+        let threads = stored.threads.map { home.channel($0.id) ?? $0 }.filter {
             $0.thread?.isArchived == true && (list != .listJoined || $0.thread?.members[userID] != nil)
         }
-        return GuildState.list(threads, hasMore: stored.count > limit, for: userID)
+        return GuildState.list(threads, hasMore: stored.hasMore, for: userID)
     }
 
     private func checkAccess(to list: ThreadOperation, in parentID: ChannelID, of userID: UserID) throws(APIError) {

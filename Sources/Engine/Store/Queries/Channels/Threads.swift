@@ -11,6 +11,8 @@ package struct Threads: Sendable {
     }
 
     private static let pieceSize = 500
+    /// As many as can be active at once.
+    private static let archivedTogetherLimit = 1_000
 
     private let database: Database
 
@@ -36,12 +38,29 @@ package struct Threads: Sendable {
         try await batch(ids(Queries.all, [.id(parent)]))
     }
 
-    package func archived(_ page: Page, in parent: ChannelID, limit: Int) async throws(StoreError) -> [Channel] {
+    /// The next page begins before the time of this one's last thread, so a page never ends among threads that were archived together.
+    /// It is shorter than the limit then, or longer if they alone exceed it.
+    package func archived(_ page: Page, in parent: ChannelID, limit: Int) async throws(StoreError)
+        -> (threads: [Channel], hasMore: Bool)
+    {
+        var threads = try await batch(ids(of: page, in: parent, limit: limit + 1))
+        guard threads.count > limit else { return (threads, false) }
+        guard case .all = page else { return (threads.dropLast(), true) }
+        let edge = threads[limit].thread?.changedAt
+        guard threads[0].thread?.changedAt == edge else {
+            return (threads.filter { $0.thread?.changedAt != edge }, true)
+        }
+        threads = try await batch(ids(of: page, in: parent, limit: Self.archivedTogetherLimit + 1))
+        let together = threads.prefix(Self.archivedTogetherLimit).filter { $0.thread?.changedAt == edge }
+        return (together, together.count < threads.count)
+    }
+
+    private func ids(of page: Page, in parent: ChannelID, limit: Int) async throws(StoreError) -> [ChannelID] {
         switch page {
         case .all(let arePrivate, let before):
-            try await batch(ids(Queries.archived, [.id(parent), .bool(arePrivate), .timestamp(before), .int(limit)]))
+            try await ids(Queries.archived, [.id(parent), .bool(arePrivate), .timestamp(before), .int(limit)])
         case .joined(let user, let before):
-            try await batch(ids(Queries.joined, [.id(parent), .id(user), .id(before), .int(limit)]))
+            try await ids(Queries.joined, [.id(parent), .id(user), .id(before), .int(limit)])
         }
     }
 
