@@ -1,4 +1,5 @@
 import FluxCore
+import FluxStore
 import Testing
 
 @testable import FluxRealtime
@@ -66,7 +67,12 @@ import Testing
             // The channel is unloaded, as when it is idle.
             node.system.release(ChannelLocation(guildID: guild.id).address(of: room))
             #expect(await node.refusal(of: ["content": "again"], in: room, as: member)?.status == 429)
-            let bot = try await node.member("bot", of: guild, by: owner, isBot: true)
+            var account = User(id: try node.realtime.mintID(), username: "bot")
+            account.isBot = true
+            try await Provision(node.database).insert(users: [account])
+            _ = try await node.realtime.perform(
+                GuildCommand(caller: owner, operation: .addBot(account.id, permissions: [])), on: guild.id)
+            let bot = Caller(userID: account.id, isBot: true)
             for text in ["one", "two"] { try await node.say(text, in: room, as: bot) }
         }
     }

@@ -346,7 +346,7 @@ def test_a_full_disk_refuses_files_and_keeps_chat(own_cluster):
 
 def test_a_page_cannot_read_the_admin_port_under_its_own_domain(cluster):
     port, browser = cluster.nodes[0].admin_url, {"Accept-Language": "en"}
-    for path in "/", "/metrics", "/admin/v1/status":
+    for path in "/", "/metrics", "/admin/v1/cluster/status":
         def status(host, headers):
             return httpx.Client(transport=TRANSPORT).get(port + path, headers={"Host": host, "X-Flux-Admin": "1", **headers}).status_code
 
