@@ -142,19 +142,28 @@ public struct SearchIndex: Sendable {
             """, ReadableChannels.types)
 
         // A channel without a cursor starts at the head of its log: its messages are read as they stand.
+        // Every search runs this for each channel, so it reads a span only for an old cursor, and stale entries only if there are any.
         static let behind = PreparedQuery(
             "search.behind",
             """
             SELECT c.id, coalesce(s.is_built, newest.id IS NULL), c.guild_id, coalesce(s.message_id, 0),
                 coalesce(s.log_seq, greatest(logged.seq, f.seq, 0)), coalesce(s.version, 0),
                 CASE WHEN f.seq > s.log_seq THEN greatest(logged.seq, f.seq) END, own.outdated, own.title
-            FROM channels c \(ChannelRow.heads)
-            LEFT JOIN LATERAL (SELECT * FROM search_cursors WHERE channel_id = c.id LIMIT 1) s ON true
+            FROM channels c LEFT JOIN LATERAL (SELECT * FROM search_cursors WHERE channel_id = c.id LIMIT 1) s ON true
+            LEFT JOIN LATERAL (
+                SELECT * FROM message_spans WHERE channel_id = c.id
+                    AND coalesce(s.message_id, 0) < (SELECT l.complete_below FROM message_span_limit l WHERE l.id) LIMIT 1) span ON true
+            LEFT JOIN LATERAL (
+                SELECT id FROM messages WHERE channel_id = c.id AND id > coalesce(s.message_id, 0)
+                    AND (id >= (SELECT l.complete_below FROM message_span_limit l WHERE l.id) OR id BETWEEN span.first_id AND span.last_id)
+                ORDER BY id DESC LIMIT 1) newest ON true
+            \(ChannelRow.logHeads)
             CROSS JOIN LATERAL (SELECT CASE WHEN c.kind IN (10, 11, 12) THEN c.name END AS title,
                 coalesce(CASE WHEN s.forms_version = s.version AND s.tags_version = s.version
                     THEN s.outdated_up_to ELSE s.message_id END, 0) AS outdated) own
-            CROSS JOIN LATERAL (SELECT (newest.id > coalesce(s.message_id, 0) OR greatest(logged.seq, f.seq) > s.log_seq
-                OR own.title IS DISTINCT FROM s.title OR EXISTS (SELECT FROM search_stale WHERE channel_id = c.id OFFSET 0))
+            CROSS JOIN LATERAL (SELECT (newest.id IS NOT NULL OR greatest(logged.seq, f.seq) > s.log_seq
+                OR own.title IS DISTINCT FROM s.title
+                OR (SELECT min(channel_id) FROM search_stale) IS NOT NULL AND EXISTS (SELECT FROM search_stale WHERE channel_id = c.id OFFSET 0))
                 IS TRUE AS is_changed) news
             WHERE c.id = ANY ($1) AND c.deleted_at IS NULL AND (news.is_changed OR own.outdated > 0)
             ORDER BY news.is_changed DESC
