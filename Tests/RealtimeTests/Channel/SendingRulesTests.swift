@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 import FluxStore
 import Testing
