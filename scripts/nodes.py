@@ -1,6 +1,6 @@
 """Real nodes on this machine, for the Python tests and for scripts that measure. Everything is started on free ports of the loopback
 in a directory of its own, and ends with `Cluster.stop`."""
-import json, os, random, shutil, signal, socket, subprocess, sys, tempfile, time
+import json, os, random, re, shutil, signal, socket, subprocess, sys, tempfile, time
 import urllib.request
 from collections.abc import Callable, Sequence
 from contextlib import suppress
@@ -53,6 +53,19 @@ def processor_seconds(processes: Sequence[int]) -> float:
         return rows[process][1] + sum(ticks(child) for child, (parent, _) in rows.items() if parent == process)
 
     return sum(map(ticks, processes)) / os.sysconf("SC_CLK_TCK")
+
+
+def megabytes(process: int) -> float:
+    """The PSS of a process and its descendants."""
+    total = 0.0
+    # A process may end meanwhile.
+    with suppress(OSError):
+        total += sum(map(int, re.findall(r"^Pss: +(\d+)", Path(f"/proc/{process}/smaps_rollup").read_text(), re.M))) * 1024 / 1e6
+    for path in Path("/proc").glob("[0-9]*/stat"):
+        with suppress(OSError):
+            if int(path.read_text().rpartition(")")[2].split()[1]) == process:
+                total += megabytes(int(path.parent.name))
+    return total
 
 
 class Node:

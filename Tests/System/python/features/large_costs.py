@@ -1,0 +1,106 @@
+"""Measures what the large demo costs. `scripts/measure-large` runs it."""
+import argparse
+import json
+import statistics
+import subprocess
+import sys
+import time
+from contextlib import suppress
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).parents[4] / "scripts"))
+
+from client import Client
+from large_demo import Workshop, large_demo
+from large_guild import audit, cpu, latency
+from machine import sql
+from nodes import megabytes, wait_for
+
+
+def thread_times(cluster):
+    """The milliseconds that each thread of the node and of Postgres has run. A process's own count has steps of 10 ms."""
+    times = {}
+    for process in cluster.nodes[0].process.pid, *sql(cluster.database, "SELECT pid FROM pg_stat_activity WHERE pid <> pg_backend_pid()").split():
+        with suppress(OSError):
+            times |= {path: int(path.read_text().split()[0]) / 1e6 for path in Path(f"/proc/{process}/task").glob("*/schedstat")}
+    return times
+
+
+def cost_of(cluster, action, *arguments):
+    before = thread_times(cluster)
+    action(*arguments)
+    return sum(spent - before.get(thread, 0) for thread, spent in thread_times(cluster).items())
+
+
+def sign_in_members(workshop):
+    """Tokens for a tenth of the members, those with the most read states first. Provisioning finds people by their names."""
+    count, = workshop.column(f"""WITH chosen AS (
+            SELECT user_id, row_number() OVER (ORDER BY (SELECT count(*) FROM read_states WHERE user_id = m.user_id) DESC) - 1 AS n
+            FROM members m WHERE guild_id = {workshop.id} AND roles <> '{{}}' AND {workshop.roles["Muted"]} <> ALL (roles)
+                AND user_id NOT IN (SELECT user_id FROM passwords)),
+        renamed AS (UPDATE users SET username = 'user' || n FROM chosen
+            WHERE id = user_id AND n < (SELECT count(*) / 10 FROM members WHERE guild_id = {workshop.id}) RETURNING 1)
+        SELECT count(*) FROM renamed""")
+    return [json.loads(line) for line in Path(workshop.cluster.provision(int(count), 0, 1)).read_text().splitlines()]
+
+
+def measure_actions(workshop, people):
+    cluster, guild, moderator, general = workshop.cluster, workshop.path, workshop.moderator, workshop.channels["general"]
+    members = [Client(cluster.nodes[0].url, one["access_token"]) for one in people[:21]]
+
+    def report(name, action, arguments):
+        costs = [cost_of(cluster, action, one) for one in arguments]
+        print(f"{statistics.median(costs):7.1f} ms  {name} ({len(costs)} times; the first {costs[0]:.0f} ms)", flush=True)
+
+    def ready(person):
+        person.connect(lazy_members=True, watch=[general]).socket.close()
+
+    report("first load of the guild", moderator.get, [guild])
+    report("READY of an ordinary member", ready, members)
+    report("READY in every guild, after a year away", ready, [workshop.returning] * 5)
+    for kind, word in ("common", "plywood"), ("rare", "harmonium"):
+        report(f"search for a {kind} word", moderator.get, [f"{guild}/messages/search?content={word}&exact_total=false"] * 5)
+    workshop.member.send(general, "spam")
+    report("ban with a week's messages", lambda id: moderator.put(f"{guild}/bans/{id}", {"delete_message_seconds": 604_800}), [workshop.member.id])
+
+
+def measure_evening(workshop, people):
+    """A tenth of those online look, and each of them writes every 20 s. They use new channels, whose badges the audit can know."""
+    cluster, rate = workshop.cluster, len(people) / 10 / 20
+    processes = cluster.nodes[0].process.pid, cluster.postmaster()
+    channels = [workshop.owner.post(f"{workshop.path}/channels", {"name": f"evening-{number}"})["id"] for number in range(20)]
+    file, samples = cluster.home / "members.jsonl", []
+    file.write_text("".join(json.dumps(one | {"guild_ids": [workshop.id], "channel_ids": channels}) + "\n" for one in people))
+    with (cluster.home / "report").open("w+") as output, subprocess.Popen(
+            [f"{cluster.program}-bench", "community", "--people", file, "--url", cluster.nodes[0].url, "--member-list", "--rate", str(rate),
+             *(word for process, name in zip(processes, ("flux", "postgres")) for word in ("--pid", f"{process}:{name}")), "--children",
+             "--duration", "20", "--connect-rate", "100", "--json"], stdout=output) as load:
+        while load.poll() is None:
+            samples.append(sum(map(megabytes, processes)))
+            time.sleep(2)
+        if load.returncode not in (0, 2):
+            return load.returncode
+        output.seek(0)
+        report = json.load(output)
+    step = report["steps"][0]
+    print(f"{len(people)} online, {rate:g} messages a second: at most {max(samples):.0f} MB; {cpu(step) / step['seconds']:.2f} cores; {latency(step)}")
+    return audit([report])
+
+
+def main():
+    parser = argparse.ArgumentParser(prog="scripts/measure-large", description=__doc__)
+    parser.add_argument("flux", help="the path of the binary")
+    parser.add_argument("--tenth", action="store_true", help="a tenth of the size")
+    arguments, begun = parser.parse_args(), time.monotonic()
+    with large_demo(arguments.flux, *["--tenth"] * arguments.tenth) as cluster:
+        workshop = Workshop(cluster)
+        size, = workshop.column("SELECT pg_database_size(current_database()) / 1000000")
+        print(f"made and started in {time.monotonic() - begun:.0f} s; {size} MB in Postgres", flush=True)
+        people = sign_in_members(workshop)
+        wait_for("the jobs of a starting node to end", lambda: cost_of(cluster, time.sleep, 2) < 200, 300)
+        measure_actions(workshop, people)
+        return measure_evening(workshop, people)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
