@@ -376,4 +376,4 @@ def test_the_settings_move_with_an_export(cluster, own_cluster, club, tmp_path):
     bring(fresh, tmp_path / "out", heir)
     for part in "member-verification", "onboarding", "welcome-screen":
         assert heir.get(f"{guild}/{part}") == owner.get(f"{guild}/{part}")
-    assert sorted(heir.get(guild)["features"]) == sorted(owner.get(guild)["features"])
+    assert sorted(heir.get(guild)["features"]) == sorted([*owner.get(guild)["features"], "IMPORTED"])
