@@ -11,6 +11,7 @@ extension WireVersion {
     package static let v8 = WireVersion(rawValue: 8)
     package static let v9 = WireVersion(rawValue: 9)
     package static let v10 = WireVersion(rawValue: 10)
+    package static let v11 = WireVersion(rawValue: 11)
 
     package static let voice = v4
     /// Streams know who lacks READ_MESSAGE_HISTORY.
