@@ -74,7 +74,7 @@ class Quiet(SimpleHTTPRequestHandler):
 
 def build(folder: Path) -> None:
     subprocess.run(
-        ["esbuild", "test/bench_list.tsx", "--bundle", "--minify", "--format=esm", "--jsx=automatic", "--target=es2022"]
+        ["node_modules/.bin/esbuild", "test/bench_list.tsx", "--bundle", "--minify", "--format=esm", "--jsx=automatic", "--target=es2022"]
         + ['--define:process.env.NODE_ENV="production"', "--loader:.woff2=file", f"--outdir={folder}", "--log-level=warning"],
         cwd=WEB,
         check=True,

@@ -13,7 +13,7 @@ export function deleteChannel(channel: Channel): Promise<void> {
     const back: GatewayEvent = [one === channel ? "CHANNEL_CREATE" : "THREAD_CREATE", whole];
     return read ? [back, ["MESSAGE_ACK", { ...read, channel_id: id, message_id: read.last_message_id }]] : [back];
   });
-  return optimistic([["CHANNEL_DELETE", channel]], undo, () => remove(`/channels/${channel.id}`));
+  return optimistic([["CHANNEL_DELETE", channel]], undo, () => remove(client.api.delete(`/channels/${channel.id}`)));
 }
 
 /** Deletes a role and shows it at once. A refusal gives it back to its members. */
@@ -25,14 +25,14 @@ export function deleteRole(guild_id: Id, role: Role): Promise<void> {
       ["GUILD_ROLE_CREATE", { guild_id, role }],
       ...holders.map((member): GatewayEvent => ["GUILD_MEMBER_UPDATE", { ...member, guild_id }]),
     ],
-    () => remove(`/guilds/${guild_id}/roles/${role.id}`),
+    () => remove(client.api.delete(`/guilds/${guild_id}/roles/${role.id}`)),
   );
 }
 
 /** Something that another person deleted first must not come back. */
-async function remove(path: string): Promise<void> {
+async function remove(request: Promise<unknown>): Promise<void> {
   try {
-    await client.api.delete(path);
+    await request;
   } catch (error) {
     if (!(error instanceof ApiError && error.status === 404)) throw error;
   }

@@ -1,13 +1,12 @@
-/** Handlers by the name of a gateway event. Each declares the type of its own data. */
-export type Handlers = Readonly<Record<string, (d: never) => unknown>>;
+import type { Events } from "./event-map";
+
+export type Handlers = { readonly [Name in keyof Events]?: (d: Events[Name]) => unknown };
 
 const listeners = new Set<Handlers>();
 
 /**
  * Calls the handlers for each later event, after the store has applied it. Returns the unsubscribe function. READY means that events may
- * have been missed. The client emits these of its own: LOGGED_OUT, CHANNEL_PRESSED (a channel), MENTION_PRESSED (a user id), SHORTCUT (an
- * action), JUMP_PRESSED (the `channel_id` and `id` of a message in an open channel), CHANNEL_WATCHED (the id of a channel whose earlier
- * events were missed) and WATCH_RESUMED (nothing was watched until now).
+ * have been missed.
  */
 export function subscribe(handlers: Handlers): () => void {
   listeners.add(handlers);
@@ -15,7 +14,7 @@ export function subscribe(handlers: Handlers): () => void {
 }
 
 /** Calls all listeners. One that throws stops neither the others nor the gateway. */
-export function emit(t: string, d?: unknown): void {
+export function emit<Name extends keyof Events>(t: Name, d?: Events[Name]): void {
   for (const handlers of listeners) {
     try {
       handlers[t]?.(d as never);

@@ -304,7 +304,7 @@ export class FluxClient implements Client {
 
   /** The limits are configurable, so each READY fetches them again. */
   async #fetchLimits(): Promise<void> {
-    const { limits } = await this.api.get<GatewayInfo>("/gateway").catch((): GatewayInfo => ({}));
+    const { limits } = await this.api.get("/gateway").catch((): GatewayInfo => ({}));
     // The response has also told the server's time.
     now.set(serverNow());
     if (!limits) return;
@@ -335,7 +335,7 @@ export class FluxClient implements Client {
     if (t === "READY") this.isSynced.set(true);
     this.watch.handleEvent(t, d);
     this.histories.handleEvent(t, d);
-    emit(t, d);
+    emit(t as never, d as never);
     // State that changes all the time is not worth a save of everything.
     if (!/^(MESSAGE|TYPING|PRESENCE|READ_|VOICE|WATCH|MENTIONS|MEMBER_LIST|GUILD_MEMBERS|CHANNEL_UNREAD)/.test(t)) {
       this.#saveTimer ??= setTimeout(

@@ -6,7 +6,7 @@ import { client } from "./start";
 export const applicationPath = (guild: Id) => `/member-verification/${guild}`;
 
 async function hasApplied(guild: Id): Promise<boolean> {
-  return (await client.api.get<{ id: Id }[]>("/users/@me/join-request-guilds")).some(({ id }) => id === guild);
+  return (await client.api.get("/users/@me/join-request-guilds")).some(({ id }) => id === guild);
 }
 
 /** Uses an invite, unless the person is a member. Returns the path to open: its channel, or the guild's application form. */
@@ -16,7 +16,7 @@ export async function acceptInvite({ code, guild, channel }: Invite): Promise<st
     if (guild.features?.includes("MEMBER_VERIFICATION_MANUAL_APPROVAL") && (await hasApplied(guild.id))) {
       return applicationPath(guild.id);
     }
-    const used = await client.api.post<{ show_verification_form?: boolean }>(`/invites/${code}`, {});
+    const used = await client.api.post(`/invites/${code}`, {});
     if (used.show_verification_form) {
       client.queries.invalidate("join-requests/@me");
       return applicationPath(guild.id);

@@ -1,5 +1,5 @@
 import { optimistic } from "./actions";
-import { type Channel, ChannelType, type Id, type Relationship, RelationshipType, type User } from "./model/types";
+import { ChannelType, type Id, type Relationship, RelationshipType, type User } from "./model/types";
 import { client } from "./start";
 
 /** Returns the direct channel with a user, creating it if needed. */
@@ -8,7 +8,7 @@ export async function openDirectChannel(user: Id): Promise<Id> {
     .directChannels()
     .find(({ type, recipients }) => type === ChannelType.direct && recipients?.[0]?.id === user);
   if (known) return known.id;
-  const channel = await client.api.post<Channel>("/users/@me/channels", { recipient_id: user });
+  const channel = await client.api.post("/users/@me/channels", { recipient_id: user });
   client.applyOptimistic("CHANNEL_CREATE", channel);
   return channel.id;
 }

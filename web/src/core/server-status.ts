@@ -28,11 +28,7 @@ const staleAfterMs = 600_000;
 
 /** Whether the user is an administrator, with the announcement and their notices. */
 export const serverStatus = () =>
-  client.queries.get(
-    "admin standing",
-    (signal) => client.api.get<ServerStatus>("/users/@me/server", {}, signal),
-    staleAfterMs,
-  );
+  client.queries.get("admin standing", (signal) => client.api.get("/users/@me/server", {}, signal), staleAfterMs);
 
 /** Undefined while it loads. If that fails, the server decides when it is asked. */
 export function canCreateGuilds(): boolean | undefined {

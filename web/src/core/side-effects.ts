@@ -1,5 +1,5 @@
 import type { Api } from "./api/api";
-import type { Id, Message, Receipt } from "./model/types";
+import type { Id, Message } from "./model/types";
 import { isByWebhook } from "./model/types";
 import { batch } from "./reactive";
 import { putReceipt, putUser, stopTyping } from "./store/events";
@@ -49,7 +49,7 @@ export class SideEffects {
   async loadReceipts(channel: Id): Promise<void> {
     const place = this.#store.channels.peek(channel);
     if (!place || place.guild_id) return;
-    const receipts = await this.#api.get<Receipt[]>(`/channels/${channel}/receipts`).catch(() => []);
+    const receipts = await this.#api.get(`/channels/${channel}/receipts`).catch(() => []);
     batch(() => {
       for (const receipt of receipts) putReceipt(this.#store, channel, receipt);
     });
@@ -59,7 +59,7 @@ export class SideEffects {
   async refreshLastMessage(channel: Id, deleted: readonly Id[]): Promise<void> {
     const head = this.#store.heads.peek(channel);
     if (!head?.last || !deleted.includes(head.last) || !this.#store.unread({ channel }).unread) return;
-    const page = await this.#api.get<Message[]>(`/channels/${channel}/messages`, { limit: 1 }).catch(() => undefined);
+    const page = await this.#api.get(`/channels/${channel}/messages`, { limit: 1 }).catch(() => undefined);
     if (!page) return;
     const last = page[0]?.id ?? null;
     this.#store.heads.update(channel, (now) => (now.last === head.last ? { ...now, last } : undefined));

@@ -12,5 +12,6 @@ export function useQuery<T>(
   fetch: (signal: AbortSignal) => Promise<T>,
   staleAfter?: number,
 ): QueryResult<T> {
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for the request
   return useValue(() => queries.get(key, fetch, staleAfter), [key]);
 }

@@ -1,7 +1,9 @@
 """The OpenAPI document describes exactly the routes that a node has."""
 import json
 import re
+import runpy
 from collections import Counter
+from pathlib import Path
 
 import pytest
 from client import Client
@@ -27,3 +29,8 @@ def test_names_are_unique_and_references_resolve(document, operations):
     assert [name for name, count in Counter(one["operationId"] for one in operations.values()).items() if count > 1] == []
     referenced = set(re.findall(r'"#/components/schemas/(\w+)"', json.dumps(document)))
     assert referenced == set(document["components"]["schemas"])
+
+
+def test_the_web_clients_types_are_those_of_the_document(document):
+    routes = runpy.run_path(str(Path(__file__).parents[4] / "web/tools/routes.py"))
+    assert routes["TARGET"].read_text().splitlines() == routes["typescript"](document).splitlines(), "run web/tools/routes.py PATH_OF_FLUX"

@@ -17,4 +17,4 @@ export interface SecondStep {
   passkey?: boolean;
 }
 
-export const fetchAuthMethods = () => client.api.getPublic<AuthMethods>("/auth/methods");
+export const fetchAuthMethods = () => client.api.getPublic("/auth/methods") as Promise<AuthMethods>;

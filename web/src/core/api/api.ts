@@ -1,3 +1,5 @@
+import type { BodyOf, Method, PathOf, QueryOf, ResponseOf } from "./route-types";
+
 /** Why the server refused, or that it could not be asked. */
 export class ApiError extends Error {
   /** HTTP's status; 0 when no answer came. */
@@ -28,18 +30,25 @@ export class ApiError extends Error {
 /** The code of a client-side error: a file to upload cannot be read. */
 export const unreadableFileCode = 1;
 
-/** The REST API below `/api/v10`. Paths begin with a slash. A 204 answers undefined. */
+type Read = <P extends string>(
+  path: PathOf<"GET", P>,
+  query?: NoInfer<QueryOf<P>>,
+  signal?: AbortSignal,
+) => Promise<ResponseOf<"GET", P>>;
+/** `reason` goes into a guild's audit log. */
+type Write<M extends Method> = <P extends string>(
+  path: PathOf<M, P>,
+  body?: NoInfer<BodyOf<M, P>>,
+  reason?: string,
+) => Promise<ResponseOf<M, P>>;
+
+/** The REST API below `/api/v10`. The path decides the types of query, body and response. A 204 answers undefined. */
 export interface Api {
-  get<T>(path: string, query?: Record<string, string | number | boolean | undefined>, signal?: AbortSignal): Promise<T>;
+  get: Read;
   /** A GET without authentication, for public data such as an invite. */
-  getPublic<T>(
-    path: string,
-    query?: Record<string, string | number | boolean | undefined>,
-    signal?: AbortSignal,
-  ): Promise<T>;
-  post<T>(path: string, body?: unknown, reason?: string): Promise<T>;
-  /** `reason` goes into a guild's audit log. */
-  put<T>(path: string, body?: unknown, reason?: string): Promise<T>;
-  patch<T>(path: string, body?: unknown, reason?: string): Promise<T>;
-  delete<T>(path: string, body?: unknown, reason?: string): Promise<T>;
+  getPublic: Read;
+  post: Write<"POST">;
+  put: Write<"PUT">;
+  patch: Write<"PATCH">;
+  delete: Write<"DELETE">;
 }

@@ -9,10 +9,8 @@ export interface Auth {
   invalidate(): void;
 }
 
-type Query = Record<string, string | number | boolean | undefined>;
-
-function queryString(query: Query): string {
-  const given = Object.entries(query).flatMap(([key, value]) => (value === undefined ? [] : [[key, String(value)]]));
+function queryString(query: unknown): string {
+  const given = Object.entries(query ?? {}).flatMap(([key, value]) => (value == null ? [] : [[key, String(value)]]));
   return given.length > 0 ? `?${new URLSearchParams(given)}` : "";
 }
 
@@ -29,11 +27,11 @@ export class HttpApi implements Api {
     this.#fetch = send;
   }
 
-  get<T>(path: string, query: Query = {}, signal?: AbortSignal): Promise<T> {
+  get<T>(path: string, query?: unknown, signal?: AbortSignal): Promise<T> {
     return this.#request(path + queryString(query), { ...(signal && { signal }) });
   }
 
-  getPublic<T>(path: string, query: Query = {}, signal?: AbortSignal): Promise<T> {
+  getPublic<T>(path: string, query?: unknown, signal?: AbortSignal): Promise<T> {
     return fetchJson<T>(this.#fetch, path + queryString(query), { ...(signal && { signal }) });
   }
 

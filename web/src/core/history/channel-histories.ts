@@ -420,7 +420,7 @@ export class ChannelHistories implements Histories {
   }
 
   async #fetchPage(channel: Id, page: Page, limit = pageSize): Promise<Message[]> {
-    const messages = await this.#deps.api.get<Message[]>(`/channels/${channel}/messages`, { ...page, limit });
+    const messages = await this.#deps.api.get(`/channels/${channel}/messages`, { ...page, limit });
     this.#onLoaded(channel, messages.reverse());
     return messages;
   }
@@ -438,7 +438,7 @@ export class ChannelHistories implements Histories {
   async #reloadMessage(channel: Id, history: ChannelHistory, id: Id): Promise<void> {
     history.beginRequest();
     try {
-      const message = await this.#deps.api.get<Message>(`/channels/${channel}/messages/${id}`);
+      const message = await this.#deps.api.get(`/channels/${channel}/messages/${id}`);
       history.markLoaded([message]);
       history.replace(id, message);
     } catch (error) {
@@ -466,7 +466,7 @@ export class ChannelHistories implements Histories {
       history.setBehind(true, subscription && !this.#isCurrent(id, history) ? error : null);
     try {
       const cursors = requested.map(({ id, place }) => ({ id, after_seq: place.seq, epoch: place.epoch }));
-      const response = await this.#deps.api.post<LogResponses>("/channels/events", { channels: cursors });
+      const response = (await this.#deps.api.post("/channels/events", { channels: cursors })) as LogResponses;
       for (const one of requested) {
         const log = response.channels.find(({ id }) => id === one.id);
         if (one.generation !== one.history.generation) continue;

@@ -7,7 +7,8 @@ export interface LogPosition {
 }
 
 /** A page of a channel's log (docs/api/protocol.md, "Dense sequence numbers"). */
-export interface LogResponse extends LogPosition {
+export interface LogResponse {
+  readonly epoch: number;
   readonly events: readonly LogEvent[];
   readonly last_seq: number;
   /** The log begins later than asked. */

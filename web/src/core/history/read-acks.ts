@@ -37,7 +37,7 @@ export class ReadAcks {
     try {
       const [first] = marks;
       if (first && marks.length === 1) {
-        await this.#api.post(`/channels/${first[0]}/messages/${first[1]}/ack`, { token: null });
+        await this.#api.post(`/channels/${first[0]}/messages/${first[1]}/ack`, {});
         return;
       }
       const states = marks.map(([channel_id, message_id]) => ({ channel_id, message_id, read_state_type: 0 }));

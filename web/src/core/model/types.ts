@@ -404,6 +404,7 @@ export interface Invite {
   approximate_presence_count?: number;
   uses?: number;
   max_uses?: number;
+  show_verification_form?: boolean;
   created_at?: string;
 }
 

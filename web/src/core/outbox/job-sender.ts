@@ -35,7 +35,7 @@ export class JobSender {
     signal: AbortSignal,
   ): Promise<JobResult> {
     const { api } = this.#deps;
-    const path = `/channels/${job.channel}/messages`;
+    const path = `/channels/${job.channel}/messages` as const;
     switch (job.deed) {
       case "send":
         return { t: "MESSAGE_CREATE", d: await this.#send(job, files, onProgress, signal) };
@@ -45,7 +45,7 @@ export class JobSender {
         await api.delete(`${path}/${job.message}`);
         return { t: "MESSAGE_DELETE", d: { id: job.message, channel_id: job.channel } };
       case "react": {
-        const target = `${path}/${job.message}/reactions/${encodeURIComponent(nameOf(job.emoji))}/@me`;
+        const target = `${path}/${job.message}/reactions/${encodeURIComponent(nameOf(job.emoji))}/@me` as const;
         await (job.add ? api.put(target) : api.delete(target));
         const d = { message_id: job.message, channel_id: job.channel, emoji: job.emoji, user_id: this.#deps.me()?.id };
         return { t: job.add ? "MESSAGE_REACTION_ADD" : "MESSAGE_REACTION_REMOVE", d };
@@ -57,10 +57,10 @@ export class JobSender {
   async findInLog(job: Job): Promise<Message | undefined> {
     let after = job.place.seq;
     for (;;) {
-      const page = await this.#deps.api.get<LogResponse>(`/channels/${job.channel}/events`, {
+      const page = (await this.#deps.api.get(`/channels/${job.channel}/events`, {
         after_seq: after,
         limit: logPageSize,
-      });
+      })) as LogResponse;
       for (const { t, d } of page.events) {
         const message = d as unknown as Message;
         const isOwn = t === "MESSAGE_CREATE" && message.author.id === this.#deps.me()?.id;
@@ -83,7 +83,7 @@ export class JobSender {
       const { id, channel_id } = job.forward;
       const message_reference = { type: 1, message_id: id, channel_id };
       const body = { nonce: job.key, enforce_nonce: true, message_reference };
-      return this.#deps.api.post<Message>(`/channels/${job.channel}/messages`, body);
+      return this.#deps.api.post(`/channels/${job.channel}/messages`, body);
     }
     const reply = job.reply && {
       message_reference: { message_id: job.reply.message.id, fail_if_not_exists: false },

@@ -1,6 +1,6 @@
 import { type Api, ApiError } from "../api/api";
 import { isAfter } from "../model/ids";
-import type { Id, Message } from "../model/types";
+import type { Id } from "../model/types";
 import type { MemoryStore } from "../store/memory-store";
 
 /**
@@ -11,9 +11,9 @@ export async function ackIfNothingIsLeft(api: Api, store: MemoryStore, channel: 
   const last = store.heads.peek(channel)?.last;
   const { unread, mentions } = store.unread({ channel });
   if (!last || !unread || mentions > 0) return;
-  const [newest] = await api.get<Message[]>(`/channels/${channel}/messages`, { limit: 1 });
+  const [newest] = await api.get(`/channels/${channel}/messages`, { limit: 1 });
   if (isAfter(newest?.id, store.readUpTo(channel))) return;
-  await api.post(`/channels/${channel}/messages/${last}/ack`, { token: null });
+  await api.post(`/channels/${channel}/messages/${last}/ack`, {});
 }
 
 /** Whether the server says that a message does not exist. */

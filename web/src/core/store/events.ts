@@ -1,3 +1,4 @@
+import type { GatewayEvents } from "../event-map";
 import { isEphemeral } from "../history/ephemeral";
 import { asLogEvent, isLater, type LogPosition } from "../history/log";
 import { isAfter } from "../model/ids";
@@ -33,7 +34,7 @@ import type { GuildCreate, MemberListUpdate, MentionsUpdate, Ready, WirePresence
 type OfGuild<T> = T & { guild_id: Id };
 
 /** The store update for each event. An event that is not listed changes nothing in the store. */
-const reducers: Record<string, (store: MemoryStore, d: never) => void> = {
+const reducers: { [Name in keyof GatewayEvents]?: (store: MemoryStore, d: GatewayEvents[Name]) => void } = {
   READY(store, d: Ready) {
     store.clear();
     store.me.set(d.user);
@@ -249,11 +250,11 @@ const reducers: Record<string, (store: MemoryStore, d: never) => void> = {
 };
 
 export function applyEvent(store: MemoryStore, t: string, d: unknown): void {
-  const change = reducers[t] as ((store: MemoryStore, d: unknown) => void) | undefined;
+  const change = reducers[t as keyof GatewayEvents] as ((store: MemoryStore, d: unknown) => void) | undefined;
   const event = asLogEvent(t, d);
   batch(() => {
     change?.(store, d);
-    for (const [, table] of liveTablesOf(store)) table.on[t]?.(table, d as never);
+    for (const [, table] of liveTablesOf(store)) table.on[t as keyof GatewayEvents]?.(table, d as never);
     if (!event) return;
     const channel = event.d.channel_id;
     if (t.startsWith("MESSAGE_DELETE")) {

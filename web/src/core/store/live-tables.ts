@@ -1,10 +1,11 @@
+import type { GatewayEvents } from "../event-map";
 import type { GuildSettings, Id } from "../model/types";
 import { Table } from "./table";
 import type { Ready } from "./wire";
 
 /** A table with its handlers, by the name of a gateway event. */
 class LiveTable<V> extends Table<V> {
-  readonly on: Readonly<Record<string, (table: Table<V>, d: never) => void>>;
+  readonly on: { readonly [Name in keyof GatewayEvents]?: (table: Table<V>, d: GatewayEvents[Name]) => void };
 
   constructor(on: LiveTable<V>["on"]) {
     super();

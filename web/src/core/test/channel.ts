@@ -28,8 +28,8 @@ export class FakeChannel {
   #next = 1000;
 
   readonly api: Api = {
-    get: (path, query = {}) => this.#respond(path, query),
-    getPublic: (path, query = {}) => this.#respond(path, query),
+    get: (path, query) => this.#respond(path, query ?? {}),
+    getPublic: (path, query) => this.#respond(path, query ?? {}),
     post: (path, body) => this.#respond(path, body),
     put: (path, body) => this.#respond(path, body),
     patch: (path, body) => this.#respond(path, body),

@@ -33,7 +33,7 @@ interface Details extends Profile {
 export function AccountPage({ id }: { id: string }) {
   const t = useStrings(adminStrings);
   const isOwn = useValue(() => client.store.me.get()?.id === id, [id]);
-  const path = `/admin/users/${id}`;
+  const path = `/admin/users/${id}` as const;
   return (
     <Query<Details> path={path}>
       {(account) => (
@@ -126,7 +126,7 @@ export function AccountPage({ id }: { id: string }) {
   );
 }
 
-function Actions({ account, path }: { account: Profile; path: string }) {
+function Actions({ account, path }: { account: Profile; path: `/admin/users/${string}` }) {
   const t = useStrings(adminStrings);
   const name = account.username;
   return (
@@ -186,7 +186,7 @@ function Actions({ account, path }: { account: Profile; path: string }) {
   );
 }
 
-function NewPassword({ name, path, onClose }: { name: string; path: string; onClose(): void }) {
+function NewPassword({ name, path, onClose }: { name: string; path: `/admin/users/${string}`; onClose(): void }) {
   const t = useStrings(adminStrings);
   const [removesTotp, setRemovesTotp] = useState(false);
   return (

@@ -36,8 +36,11 @@ export function factsOf(account: Account) {
 }
 
 /** Makes a request for which the server generates a password, and shows it. */
-export async function generatePassword(path: string, body: object): Promise<void> {
-  const { username, password } = await client.api.post<Account & { password: string }>(path, body);
+export async function generatePassword(
+  path: "/admin/users" | `/admin/users/${string}/password`,
+  body: object,
+): Promise<void> {
+  const { username, password = "" } = await client.api.post(path, body);
   const t = getStrings(adminStrings);
   openDialog((close) => (
     <Dialog title={t.passwordOf(username)} ignoreBackdrop onClose={close}>

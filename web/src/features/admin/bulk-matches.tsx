@@ -59,7 +59,7 @@ export function Matches({ found }: { found: Match[] }) {
     await mutate(async () => {
       for (let start = 0; start < chosen.length && !signal.aborted; start += batchSize) {
         const ids = chosen.slice(start, start + batchSize);
-        const outcome = await client.api.post<Outcome>("/admin/bulk/users", { action, user_ids: ids });
+        const outcome = await client.api.post("/admin/bulk/users", { action, user_ids: ids });
         done += outcome.done;
         setProgress({ done, all: chosen.length });
         setUsers((all) => all.flatMap((user) => (ids.includes(user.id) ? after(action, user, outcome) : [user])));

@@ -29,7 +29,7 @@ export function BulkPage() {
     if (!filter.since && !filter.address && !filter.invite) return setError(t.noCondition);
     void attempt(async () => {
       const query = { ...filter, since: instant(filter.since), until: instant(filter.until) };
-      setPreview(await client.api.get<Preview>(withQuery("/admin/bulk/users", query)));
+      setPreview(await client.api.get(withQuery("/admin/bulk/users", query)));
     });
   };
   const field = (key: keyof typeof filter, type: "text" | "datetime-local") => (

@@ -126,11 +126,11 @@ function CleanUp({ initialUser }: { initialUser: string }) {
   );
 }
 
-function Remove({ label, subject, path }: { label: string; subject: string; path: string }) {
+function Remove({ label, subject, path }: { label: string; subject: string; path: `/admin/files?${string}` }) {
   const t = useStrings(adminStrings);
   // One request removes a hundred files.
   const remove = async (before = Number.POSITIVE_INFINITY): Promise<void> => {
-    const { remaining } = await client.api.delete<{ remaining: number }>(path);
+    const { remaining } = await client.api.delete(path);
     if (remaining > 0 && remaining < before) await remove(remaining);
   };
   return (

@@ -51,7 +51,7 @@ export function GuildsPage() {
 /** One guild with its members. */
 export function GuildPage({ id }: { id: string }) {
   const t = useStrings(adminStrings);
-  const path = `/admin/guilds/${id}`;
+  const path = `/admin/guilds/${id}` as const;
   return (
     <Query<Guild> path={path}>
       {(guild) => (

@@ -17,13 +17,13 @@ interface Counted {
 
 /** Deletes the messages of a path batch by batch, until they are gone, it is stopped or the page is left. */
 function useDeletion() {
-  const [path, setPath] = useState<string | null>(null);
+  const [path, setPath] = useState<`/admin/messages?${string}` | null>(null);
   const [deleted, setDeleted] = useState(0);
   useEffect(() => {
     if (!path) return;
     let isActive = true;
-    const from = async (next: string): Promise<void> => {
-      const step = await client.api.delete<{ deleted: number; cursor: string | null }>(next);
+    const from = async (next: typeof path): Promise<void> => {
+      const step = await client.api.delete(next);
       setDeleted((count) => count + step.deleted);
       if (step.cursor && isActive) await from(`${path}&cursor=${step.cursor}`);
     };

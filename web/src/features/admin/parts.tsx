@@ -8,12 +8,13 @@ import { openDialog } from "../../ui/dialog-host";
 import { Field, Select } from "../../ui/field";
 import { useStrings } from "../../ui/strings";
 import { formatBytes } from "../files/size";
+import type { AdminPath, AdminQuery } from "./requests";
 import { megabyte, mutate, parseAmount, useAdminQuery, withQuery } from "./requests";
 
 export const formatTimestamp = (time: string) => formatDateTime(Date.parse(time));
 
 /** Fetches a path, and renders its data or its error. */
-export function Query<T>({ path, children }: { path: string; children(data: T): ReactNode }) {
+export function Query<T>({ path, children }: { path: AdminQuery; children(data: T): ReactNode }) {
   const t = useStrings(adminStrings);
   const { data, error } = useAdminQuery<T>(path);
   if (error) return <p role="alert">{`${t.notLoaded}: ${errorMessage(error)}`}</p>;
@@ -65,7 +66,7 @@ export function Paged<T extends { id: string }>({
   query = {},
   children,
 }: {
-  path: string;
+  path: AdminPath;
   list?: string;
   query?: Record<string, string>;
   children(row: T): ReactNode;

@@ -13,7 +13,7 @@ export interface StoredFile {
 }
 
 /** Takes an id, or a link, which ends in the file's id and name. */
-const pathOf = (file: string) => `/admin/quarantine/${encodeURIComponent(file.split("/").at(-2) ?? file)}`;
+const pathOf = (file: string) => `/admin/quarantine/${encodeURIComponent(file.split("/").at(-2) ?? file)}` as const;
 
 /** Puts a file into quarantine, or releases one that is there. */
 export function QuarantineButton({ file, isThere }: { file: StoredFile; isThere: boolean }) {

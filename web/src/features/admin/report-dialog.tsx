@@ -12,14 +12,22 @@ const categories = ["spam", "harassment", "illegal", "other"] as const;
 export type Category = (typeof categories)[number];
 
 /** Reports the message or the person whose path in the API is `about`. */
-export function ReportDialog({ about, guild, onClose }: { about: string; guild: string | undefined; onClose(): void }) {
+export function ReportDialog({
+  about,
+  guild,
+  onClose,
+}: {
+  about: `/users/${string}` | `/channels/${string}/messages/${string}`;
+  guild: string | undefined;
+  onClose(): void;
+}) {
   const t = useStrings(adminStrings);
   const [category, setCategory] = useState<Category>("spam");
   const [comment, setComment] = useState("");
   const [isForServer, setForServer] = useState(false);
   const send = async () => {
-    const body = { category, comment, guild_id: guild, queue: isForServer ? "server" : "guild" };
-    const { queue } = await client.api.post<{ queue: string }>(`${about}/reports`, body);
+    const body = { category, comment, guild_id: guild, queue: isForServer ? "server" : "guild" } as const;
+    const { queue } = await client.api.post(`${about}/reports`, body);
     onClose();
     toast(queue === "guild" ? t.sentToGuild : t.sentToServer);
   };

@@ -8,11 +8,10 @@ const staleAfterMs = 600_000;
 export const canModerate = (guild: Id) => Boolean(client.store.permissions({ guild }) & Permission.manageMessages);
 
 /** The path of a guild's reports, or of the server's. */
-export const queuePath = (guild?: Id) => (guild ? `/guilds/${guild}/reports` : "/admin/reports");
+export const queuePath = (guild?: Id) => (guild ? (`/guilds/${guild}/reports` as const) : "/admin/reports");
 
 /** The open reports of a queue, counted up to two. */
 export function openReports(guild?: Id): number {
-  const request = (signal: AbortSignal) =>
-    client.api.get<{ reports: unknown[] }>(queuePath(guild), { limit: 2 }, signal);
+  const request = (signal: AbortSignal) => client.api.get(queuePath(guild), { limit: 2 }, signal);
   return client.queries.get(`admin waiting ${guild}`, request, staleAfterMs).data?.reports.length ?? 0;
 }

@@ -1,6 +1,7 @@
 import { useEffect, useState } from "react";
 import { adminStrings } from "strings/admin";
 import { ApiError } from "../../core/api/api";
+import type { PathsLike } from "../../core/api/route-types";
 import { errorMessage } from "../../core/i18n/error-messages";
 import { getStrings } from "../../core/i18n/strings";
 import { client } from "../../core/start";
@@ -10,13 +11,16 @@ import { toast } from "../../ui/toast";
 /** The code of errors whose message is shown as it is. */
 const selfExplainingCode = 910006;
 
+export type AdminPath = PathsLike<`/admin/${string}` | "/guilds/{}/reports">;
+export type AdminQuery = AdminPath | `${AdminPath}?${string}`;
+
 /** A path with those parameters that are not empty. */
-export function withQuery(path: string, query: Record<string, string>): string {
+export function withQuery<P extends string>(path: P, query: Record<string, string>): `${P}?${string}` {
   return `${path}?${new URLSearchParams(Object.entries(query).filter(([, value]) => value))}`;
 }
 
-export function useAdminQuery<T>(path: string) {
-  return useQuery(`admin ${path}`, (signal) => client.api.get<T>(path, undefined, signal), 2000);
+export function useAdminQuery<T>(path: AdminQuery) {
+  return useQuery(`admin ${path}`, (signal) => client.api.get(path, undefined, signal) as Promise<T>, 2000);
 }
 
 /** Runs a request, shows a toast if it fails, and invalidates the admin queries. Returns whether it succeeded. */
@@ -33,7 +37,7 @@ export async function mutate(run: () => Promise<unknown>): Promise<boolean> {
   }
 }
 
-export function useDebounced(text: string): string {
+export function useDebounced<T extends string>(text: T): T {
   const [debounced, setDebounced] = useState(text);
   useEffect(() => {
     const timer = setTimeout(() => setDebounced(text), 250);

@@ -1,4 +1,5 @@
 import { adminStrings } from "strings/admin";
+import type { BodyOf } from "../../core/api/route-types";
 import type { ExpiringText } from "../../core/server-status";
 import { client } from "../../core/start";
 import { RadioGroup, Select, Switch } from "../../ui/field";
@@ -86,7 +87,11 @@ function LogLevel() {
             label={t.logLevel}
             hint={order?.expires_at ? t.until(formatTimestamp(order.expires_at)) : t.logLevelHint}
             value={order?.text ?? ""}
-            onChange={(text) => mutate(() => (text ? client.api.put(path, { text }) : client.api.delete(path)))}
+            onChange={(text) =>
+              mutate(() =>
+                text ? client.api.put(path, { text } as BodyOf<"PUT", typeof path>) : client.api.delete(path),
+              )
+            }
             options={[{ value: "", label: t.configured }, ...levels.map((value) => ({ value, label: value }))]}
           />
         </div>

@@ -16,7 +16,7 @@ export interface Application {
 
 const key = "applications";
 
-const load = (signal: AbortSignal) => client.api.get<Application[]>("/applications", {}, signal);
+const load = (signal: AbortSignal) => client.api.get("/applications", {}, signal);
 
 export function useApplications() {
   return useQuery(key, load);
@@ -34,7 +34,7 @@ export function refreshApplications(changed?: Application): void {
 
 /** A new token; the former one is void. */
 export async function newToken(application: Id): Promise<string> {
-  const { token } = await client.api.post<{ token: string }>(`/applications/${application}/bot`, {});
+  const { token } = await client.api.post(`/applications/${application}/bot`, {});
   return token;
 }
 

@@ -3,6 +3,7 @@ import { botStrings } from "strings/bot";
 import { oauthStrings } from "strings/oauth";
 import { permissionStrings } from "strings/permission";
 import { ApiError } from "../../core/api/api";
+import type { ResponseOf } from "../../core/api/route-types";
 import { errorMessage } from "../../core/i18n/error-messages";
 import { permissionGroups } from "../../core/model/permission-groups";
 import { Permission } from "../../core/model/permissions";
@@ -19,13 +20,12 @@ import { useStrings } from "../../ui/strings";
 import { useTitle } from "../../ui/title";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import type { Application } from "./applications";
 import { GuildSelect, useManagedGuilds } from "./guild-select";
 import { ApplicationAvatar, type Scope, ScopeList } from "./scopes";
 
 /** An application's request, as the server has checked it. */
 interface Request {
-  application: Application;
+  application: ResponseOf<"GET", "/oauth2/authorize">["application"];
   user: User;
   scopes: Scope[];
   /** An earlier answer covers it. */
@@ -44,7 +44,7 @@ interface Answer {
 
 /** Only the server's response says where the browser goes, never the query. */
 async function send(query: string, request: Request, answer: Answer): Promise<void> {
-  const response = await client.api.post<{ location: string }>(`/oauth2/authorize?${query}`, answer);
+  const response = await client.api.post(`/oauth2/authorize?${query}`, answer);
   if (request.redirect_host) location.replace(response.location);
   else navigate(answer.guild_id ? routePath({ at: "channel", guild: answer.guild_id }) : "/", true);
 }
@@ -53,8 +53,9 @@ async function send(query: string, request: Request, answer: Answer): Promise<vo
 export function Authorize({ query }: { query: string }) {
   const t = useStrings(oauthStrings);
   const me = useValue(() => client.store.me.get()?.id, []);
-  const { data, error } = useQuery(`authorize/${me}/${query}`, (signal) =>
-    client.api.get<Request>(`/oauth2/authorize?${query}`, {}, signal),
+  const { data, error } = useQuery(
+    `authorize/${me}/${query}`,
+    (signal) => client.api.get(`/oauth2/authorize?${query}`, {}, signal) as Promise<Request>,
   );
   const [mustAsk, setMustAsk] = useState(new URLSearchParams(query).get("prompt") !== "none");
   const isSilent = data?.authorized && !mustAsk;

@@ -24,7 +24,10 @@ const key = "authorized-apps";
 export function AuthorizedApps() {
   const t = useStrings(oauthStrings);
   const { loadFailed } = useStrings(botStrings);
-  const { data, error, loading } = useQuery(key, (signal) => client.api.get<Grant[]>("/oauth2/tokens", {}, signal));
+  const { data, error, loading } = useQuery(
+    key,
+    (signal) => client.api.get("/oauth2/tokens", {}, signal) as Promise<Grant[]>,
+  );
   return (
     <div className="sheet" aria-busy={!data && loading}>
       <p>{t.appsText}</p>

@@ -78,7 +78,7 @@ function NewBot({ onClose }: { onClose(): void }) {
     }
     setBusy(true);
     try {
-      const application = await client.api.post<Application>("/applications", { name: name.trim() });
+      const application = await client.api.post("/applications", { name: name.trim() });
       const token = await newToken(application.id);
       refreshApplications();
       onClose();

@@ -22,7 +22,7 @@ export function Endpoint({ application }: { application: Application }) {
     setError(undefined);
     try {
       const body = { interactions_endpoint_url: url.trim() };
-      refreshApplications(await client.api.patch<Application>(`/applications/${application.id}`, body));
+      refreshApplications(await client.api.patch(`/applications/${application.id}`, body));
       edit.markSaved();
       toast(t.endpointSaved);
     } catch (problem) {

@@ -20,7 +20,7 @@ export function OAuthSettings({ application }: { application: Application }) {
   const [busy, setBusy] = useState(false);
   useUnsavedChanges(url !== "", () => setUrl(""));
   const change = async (fields: Partial<Application>) => {
-    refreshApplications(await client.api.patch<Application>(`/applications/${id}`, fields));
+    refreshApplications(await client.api.patch(`/applications/${id}`, fields));
   };
   const add = async (event: FormEvent) => {
     event.preventDefault();
@@ -38,7 +38,7 @@ export function OAuthSettings({ application }: { application: Application }) {
     tryOrToast(t.notSaved, () => change({ redirect_uris: redirects.filter((one) => one !== redirect) }));
   const reset = () =>
     tryOrToast(t.secretNotMade, async () => {
-      const { secret } = await client.api.post<{ secret: string }>(`/applications/${id}/secret`, {});
+      const { secret } = await client.api.post(`/applications/${id}/secret`, {});
       showSecret(secret, { title: t.secret, warning: t.secretOnce, copied: t.secretCopied });
     });
   return (

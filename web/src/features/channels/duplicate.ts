@@ -8,7 +8,6 @@ import { navigate } from "../../ui/router";
 import { tryOrToast } from "../../ui/toast";
 
 const copied = [
-  "name",
   "type",
   "topic",
   "parent_id",
@@ -30,8 +29,9 @@ const copied = [
 export function duplicateItem(channel: Channel): MenuItem {
   const t = getStrings(sidebarStrings);
   const duplicate = async () => {
-    const copy = await client.api.post<Channel>(`/guilds/${channel.guild_id}/channels`, {
+    const copy = await client.api.post(`/guilds/${channel.guild_id}/channels`, {
       ...Object.fromEntries(copied.map((key) => [key, channel[key]])),
+      name: channel.name ?? "",
       available_tags: channel.available_tags?.map(({ id: _, ...tag }) => tag),
     });
     client.applyOptimistic("CHANNEL_CREATE", copy);

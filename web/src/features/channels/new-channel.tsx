@@ -2,7 +2,7 @@ import { useState } from "react";
 import { channelStrings } from "strings/channel";
 import { errorMessage } from "../../core/i18n/error-messages";
 import { Permission } from "../../core/model/permissions";
-import { type Channel, ChannelType, type Id } from "../../core/model/types";
+import { ChannelType, type Id } from "../../core/model/types";
 import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
@@ -42,7 +42,7 @@ export function NewChannel({ guild, parent, kind, onClose }: NewChannelProps) {
       ...(me ? [{ id: me.id, type: 1, allow: view, deny: "0" }] : []),
     ];
     try {
-      const channel = await client.api.post<Channel>(`/guilds/${guild}/channels`, {
+      const channel = await client.api.post(`/guilds/${guild}/channels`, {
         name: name.trim(),
         type: isCategory ? ChannelType.category : ChannelType[type],
         ...(parent ? { parent_id: parent } : {}),

@@ -26,8 +26,9 @@ export interface InteractionResult {
 
 /** The commands that the person may use in a channel. Read it inside `useValue`. */
 export function commandsIn(channel: Id) {
-  return client.queries.get(`commands/${channel}`, (signal) =>
-    client.api.get<Index>(`/channels/${channel}/application-command-index`, {}, signal),
+  return client.queries.get(
+    `commands/${channel}`,
+    (signal) => client.api.get(`/channels/${channel}/application-command-index`, {}, signal) as Promise<Index>,
   );
 }
 

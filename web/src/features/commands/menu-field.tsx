@@ -52,24 +52,24 @@ function choicesOf(
 export function MenuField({ input, place, value, error, onChange }: InputProps) {
   const t = useStrings(commandStrings);
   const { guild } = place;
-  const { choices = [], sources = [], max_values: most = 1 } = input;
+  const { sources = [], max_values: most = 1 } = input;
   const [query, setQuery] = useState<string>();
   const [hasFocus, setFocus] = useState(false);
   const labels = useValue(
-    () => value.map((id) => choices.find((one) => one.value === id)?.label ?? labelOf(String(id), guild)),
+    () => value.map((id) => input.choices?.find((one) => one.value === id)?.label ?? labelOf(String(id), guild)),
     [value, input, guild],
   );
   const found = useValue(() => {
     if (!hasFocus) return [];
     const wanted = query?.toLowerCase() ?? "";
-    return [...choices, ...sources.flatMap((source) => choicesOf(source, input, place))]
+    return [...(input.choices ?? []), ...(input.sources ?? []).flatMap((source) => choicesOf(source, input, place))]
       .filter(
         (one) =>
           (most === 1 || !value.includes(one.value)) &&
           `${one.label} ${one.description ?? ""}`.toLowerCase().includes(wanted),
       )
       .slice(0, 25);
-  }, [hasFocus, query, value, input, place]);
+  }, [hasFocus, query, value, input, place, most]);
   const memberQuery = (sources.includes("users") && query) || "";
   useEffect(() => searchMembers(guild, memberQuery, 150), [guild, memberQuery]);
   return (

@@ -13,20 +13,15 @@ import { confirmDiscard } from "../../ui/unsaved-changes";
 import { useValue } from "../../ui/value";
 import { nameOf } from "./entries";
 import { labelOf, MenuField } from "./menu-field";
-import { CommandType, type Index } from "./types";
+import { CommandType } from "./types";
 
 const RuleType = { role: 1, user: 2, channel: 3 } as const;
-
-interface RuleSet {
-  id: Id;
-  permissions: { id: Id; type: number; permission: boolean }[];
-}
 
 /** A guild's rules about who may use which command, and where. */
 export function RulesPage({ guild }: { guild: Id }) {
   const t = useStrings(commandStrings);
   const { data, error } = useQuery(`commands/guild/${guild}`, (signal) =>
-    client.api.get<Index>(`/guilds/${guild}/application-command-index`, {}, signal),
+    client.api.get(`/guilds/${guild}/application-command-index`, {}, signal),
   );
   const [chosen, setChosen] = useState<Id>();
   if (!data) return <Waiting error={error} />;
@@ -64,14 +59,14 @@ function Waiting({ error }: { error: Error | undefined }) {
 
 function Rules({ guild, application, id }: { guild: Id; application: Id; id: Id }) {
   const t = useStrings(commandStrings);
-  const path = `/applications/${application}/guilds/${guild}/commands`;
-  const { data, error } = useQuery(path, (signal) => client.api.get<RuleSet[]>(`${path}/permissions`, {}, signal));
+  const path = `/applications/${application}/guilds/${guild}/commands` as const;
+  const { data, error } = useQuery(path, (signal) => client.api.get(`${path}/permissions`, {}, signal));
   const edit = useFormEdits(`${path}/${id}`, { permissions: data?.find((one) => one.id === id)?.permissions ?? [] });
   const rules = edit.value.permissions;
   const allChannels = String(BigInt(guild) - 1n);
   const labels = useValue(
     () => rules.map((rule) => (rule.id === allChannels ? t.allChannels : labelOf(rule.id, guild))),
-    [rules, guild, t],
+    [rules, guild, allChannels, t],
   );
   if (!data) return <Waiting error={error} />;
 
@@ -83,7 +78,7 @@ function Rules({ guild, application, id }: { guild: Id; application: Id; id: Id 
   };
   const save = () =>
     tryOrToast(t.notSaved, async () => {
-      const saved = await client.api.put<RuleSet>(`${path}/${id}/permissions`, edit.value);
+      const saved = await client.api.put(`${path}/${id}/permissions`, edit.value);
       client.queries.set(path, [...data.filter((one) => one.id !== id), saved]);
     });
   // Threads follow their parents, and categories have no commands.

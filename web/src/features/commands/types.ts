@@ -143,3 +143,10 @@ declare module "../../core/model/types" {
     components?: Component[];
   }
 }
+
+declare module "../../core/event-map" {
+  interface GatewayEvents {
+    APPLICATION_COMMAND_AUTOCOMPLETE_RESPONSE: { nonce: string; choices: NamedValue[] };
+    INTERACTION_MODAL_CREATE: Modal & { nonce: string };
+  }
+}

@@ -22,7 +22,7 @@ export function ChooseFriends({ group, onClose }: { group?: Channel; onClose(): 
   const friends = useValue(
     () =>
       [...client.store.relationships.values()]
-        .filter(({ id, type }) => type === RelationshipType.friend && !present.some((one) => one.id === id))
+        .filter(({ id, type }) => type === RelationshipType.friend && !group?.recipients?.some((one) => one.id === id))
         .map(({ user }) => ({ user, name: client.store.nameOf(user.id) }))
         .sort((a, b) => a.name.localeCompare(b.name)),
     [group],

@@ -11,7 +11,7 @@ export const maxRecipients = 10;
 
 /** Adds a friend to a group, or removes somebody, and shows it at once. Answers whether it worked. */
 export function setRecipient(channel_id: Id, user: User, isIn: boolean): Promise<boolean> {
-  const path = `/channels/${channel_id}/recipients/${user.id}`;
+  const path = `/channels/${channel_id}/recipients/${user.id}` as const;
   const added = ["CHANNEL_RECIPIENT_ADD", { channel_id, user }] as const;
   const removed = ["CHANNEL_RECIPIENT_REMOVE", { channel_id, user }] as const;
   return tryOrToast(getStrings(groupStrings).notChanged, () =>
@@ -37,7 +37,7 @@ export function changeGroup(
 /** Starts a group with these friends, and goes there. */
 export function startGroup(friends: readonly User[]): Promise<boolean> {
   return tryOrToast(getStrings(groupStrings).notMade, async () => {
-    const group = await client.api.post<Channel>("/users/@me/channels", { recipients: friends.map(({ id }) => id) });
+    const group = await client.api.post("/users/@me/channels", { recipients: friends.map(({ id }) => id) });
     if (!client.store.channels.peek(group.id)) client.applyOptimistic("CHANNEL_CREATE", group);
     navigate(channelPath(group));
   });

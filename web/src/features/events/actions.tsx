@@ -10,12 +10,13 @@ import { closeDialogs, openDialog } from "../../ui/dialog-host";
 import type { MenuItems } from "../../ui/menu";
 import { navigate } from "../../ui/router";
 import { tryOrToast } from "../../ui/toast";
+import type { ApiPath } from "./event";
 import { apiPath, type GuildEvent, mayManage, refresh, Status } from "./event";
 import { OccurrenceForm } from "./form";
 import { openForm } from "./open";
 
 /** Makes a request about an event, and returns whether it worked. */
-export function change(event: GuildEvent, request: (path: string) => Promise<unknown>): Promise<boolean> {
+export function change(event: GuildEvent, request: (path: ApiPath) => Promise<unknown>): Promise<boolean> {
   return tryOrToast(getStrings(eventStrings).notChanged, async () => {
     await request(apiPath(event));
     refresh(event.guild_id);
@@ -63,9 +64,9 @@ export function menuOf(event: GuildEvent): MenuItems {
   const t = getStrings(eventStrings);
   const may = mayChange(event);
   const isAhead = may && event.status === Status.scheduled;
-  const original_scheduled_start_time = event.original_scheduled_start_time;
-  const repeats = isAhead && original_scheduled_start_time !== undefined;
-  const skip = (path: string) =>
+  const original_scheduled_start_time = event.original_scheduled_start_time ?? event.scheduled_start_time;
+  const repeats = isAhead && event.original_scheduled_start_time !== undefined;
+  const skip = (path: ApiPath) =>
     client.api.post(`${path}/exceptions`, { original_scheduled_start_time, is_canceled: true });
   const link = location.origin + eventPath(event.guild_id, event.id);
   return [

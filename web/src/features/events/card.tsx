@@ -13,6 +13,7 @@ import { useValue } from "../../ui/value";
 import { Markdown } from "../markdown/markdown";
 import type { Slots } from "../slots/slots";
 import { change, confirm, join, mayChange, menuOf, setStatus } from "./actions";
+import type { ApiPath } from "./event";
 import { coverUrl, type EventIds, type GuildEvent, icons, Kind, Status, useEvent } from "./event";
 import { describeRule } from "./form-values";
 import { linkedEvents } from "./links";
@@ -43,7 +44,8 @@ export function EventBody({ event, children }: { event: GuildEvent; children?: R
   const may = useValue(() => mayChange(event), [event]);
   const isActive = event.status === Status.active;
   const isInterested = Boolean(event.user_rsvp);
-  const toggle = (path: string) => client.api[isInterested ? "delete" : "put"](`${path}/users/@me`);
+  const toggle = (path: ApiPath) =>
+    isInterested ? client.api.delete(`${path}/users/@me`) : client.api.put(`${path}/users/@me`);
   const start = () =>
     confirm(
       t.start,

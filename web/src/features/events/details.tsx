@@ -14,6 +14,7 @@ import { useValue } from "../../ui/value";
 import { Markdown } from "../markdown/markdown";
 import { change, mayChange } from "./actions";
 import { EventBody, isGone } from "./card";
+import type { ApiPath } from "./event";
 import { apiPath, type EventIds, type GuildEvent, useEvent } from "./event";
 
 const pageSize = 100;
@@ -72,7 +73,7 @@ function Exceptions({ event }: { event: GuildEvent }) {
     const start = one.scheduled_start_time ? Date.parse(one.scheduled_start_time) : original;
     if (start < moment) return null;
     const from = formatFullDate(original);
-    const restore = (path: string) => client.api.delete(`${path}/exceptions/${one.event_exception_id}`);
+    const restore = (path: ApiPath) => client.api.delete(`${path}/exceptions/${one.event_exception_id}`);
     return (
       <div key={one.event_exception_id} className="event-actions">
         <small>{one.is_canceled ? t.skipped(from) : t.moved({ from, to: formatFullDate(start) })}</small>
@@ -90,12 +91,12 @@ function Exceptions({ event }: { event: GuildEvent }) {
 function People({ ids, after }: { ids: EventIds; after?: Id }) {
   const t = useStrings(eventStrings);
   const [showsMore, setShowsMore] = useState(false);
-  const { data, error } = useQuery(`events/${ids.guild_id}/${ids.id}/users/${after}`, (signal) =>
-    client.api.get<{ user: User; member: { nick: string | null } }[]>(
-      `${apiPath(ids)}/users`,
-      { with_member: true, limit: pageSize, after },
-      signal,
-    ),
+  const { data, error } = useQuery(
+    `events/${ids.guild_id}/${ids.id}/users/${after}`,
+    (signal) =>
+      client.api.get(`${apiPath(ids)}/users`, { with_member: true, limit: pageSize, after }, signal) as Promise<
+        { user: User; member: { nick: string | null } }[]
+      >,
   );
   if (!data) return error && <p role="alert">{`${t.notLoaded}: ${errorMessage(error)}`}</p>;
   if (data.length === 0) return !after && <p>{t.nobody}</p>;

@@ -45,21 +45,25 @@ export interface GuildEvent {
 
 export type EventIds = Pick<GuildEvent, "id" | "guild_id">;
 
-export const apiPath = ({ guild_id, id }: EventIds) => `/guilds/${guild_id}/scheduled-events/${id}`;
+export const apiPath = ({ guild_id, id }: EventIds) => `/guilds/${guild_id}/scheduled-events/${id}` as const;
+export type ApiPath = ReturnType<typeof apiPath>;
 export const coverUrl = ({ id, image }: GuildEvent) => `/guild-events/${id}/${image}.webp?size=1024`;
 
 /** Asks again for what is on screen of a guild's events, or of all guilds'. */
 export const refresh = (guild: Id | "") => client.queries.invalidate(`events/${guild}`);
 
 export function useEvents(guild: Id) {
-  return useQuery(`events/${guild}/list`, (signal) =>
-    client.api.get<GuildEvent[]>(`/guilds/${guild}/scheduled-events`, { with_user_count: true }, signal),
+  return useQuery(
+    `events/${guild}/list`,
+    (signal) =>
+      client.api.get(`/guilds/${guild}/scheduled-events`, { with_user_count: true }, signal) as Promise<GuildEvent[]>,
   );
 }
 
 export function useEvent(ids: EventIds) {
-  return useQuery(`events/${ids.guild_id}/${ids.id}/event`, (signal) =>
-    client.api.get<GuildEvent>(apiPath(ids), { with_user_count: true }, signal),
+  return useQuery(
+    `events/${ids.guild_id}/${ids.id}/event`,
+    (signal) => client.api.get(apiPath(ids), { with_user_count: true }, signal) as Promise<GuildEvent>,
   );
 }
 

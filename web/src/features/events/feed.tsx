@@ -19,7 +19,7 @@ export function FeedSettings() {
   const t = useStrings(eventStrings);
   const [url, setUrl] = useState("");
   const [onlyInterested, setOnlyInterested] = useState(false);
-  const { data, error } = useQuery(path, (signal) => client.api.get<{ created_at: string | null }>(path, {}, signal));
+  const { data, error } = useQuery(path, (signal) => client.api.get(path, {}, signal));
   if (!data) return error ? <p role="alert">{`${t.notLoaded}: ${errorMessage(error)}`}</p> : null;
   const set = (request: () => Promise<{ url: string; created_at: string } | undefined>) =>
     tryOrToast(t.feedFailed, async () => {

@@ -148,7 +148,12 @@ export function EventForm({ guild, event, onClose }: { guild: Id; event: GuildEv
       ...((isMoved || repeat !== first.repeat) &&
         repeat !== "custom" && { recurrence_rule: ruleOf(repeat, new Date(times.start), zone()) }),
     };
-    return event ? client.api.patch(apiPath(event), body) : client.api.post(`/guilds/${guild}/scheduled-events`, body);
+    return event
+      ? client.api.patch(apiPath(event), body)
+      : client.api.post(`/guilds/${guild}/scheduled-events`, {
+          ...body,
+          scheduled_start_time: fromField(times.start) ?? "",
+        });
   };
   const choices: readonly Repeat[] = first.repeat === "custom" ? [...repeats, "custom"] : repeats;
   return (
@@ -223,7 +228,7 @@ export function OccurrenceForm({ event, onClose }: { event: GuildEvent; onClose(
   const { save, errorOf, isBusy } = useSaving(event.guild_id, useTimeProblems(times, undefined, false), onClose);
   const send = () =>
     client.api.post(`${apiPath(event)}/exceptions`, {
-      original_scheduled_start_time: event.original_scheduled_start_time,
+      original_scheduled_start_time: event.original_scheduled_start_time ?? event.scheduled_start_time,
       scheduled_start_time: fromField(times.start),
       scheduled_end_time: fromField(times.end),
     });

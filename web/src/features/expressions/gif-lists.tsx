@@ -8,7 +8,7 @@ import { Button, IconButton } from "../../ui/button";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { favorites, isFavorite, toggleFavorite } from "./favorites";
-import { aspectOf, fromListed, type Gif, inColumns, type ListedGif } from "./gif";
+import { aspectOf, fromListed, type Gif, inColumns } from "./gif";
 import { matches } from "./matches";
 
 /** A search waits this long for the next letter, because each one counts against a rate limit. */
@@ -26,7 +26,12 @@ export function FavoriteGifs({ query, may, onPick }: ListProps & { may(gif: Gif)
 }
 
 /** The pages of a route that lists GIFs. `empty`: what stands there if it has none at all. */
-export function FoundGifs({ path, query, empty, onPick }: ListProps & { path: string; empty: string }) {
+export function FoundGifs({
+  path,
+  query,
+  empty,
+  onPick,
+}: ListProps & { path: "/gifs/search" | `/guilds/${string}/gifs`; empty: string }) {
   const t = useStrings(expressionPickerStrings);
   const [{ q, pages }, setAsked] = useState({ q: query.trim(), pages: 1 });
   useEffect(() => {
@@ -37,9 +42,7 @@ export function FoundGifs({ path, query, empty, onPick }: ListProps & { path: st
   const results = useValue(
     () =>
       Array.from({ length: pages }, (_, index) =>
-        queries.get(`gifs${path}/${index}/${q}`, (signal) =>
-          client.api.get<{ gifs: ListedGif[]; has_more: boolean }>(path, { q, page: index + 1 }, signal),
-        ),
+        queries.get(`gifs${path}/${index}/${q}`, (signal) => client.api.get(path, { q, page: index + 1 }, signal)),
       ),
     [path, q, pages],
   );
@@ -80,7 +83,7 @@ function Columns({ gifs, onPick }: { gifs: readonly Gif[]; onPick(gif: Gif): voi
 
 function Tile({ gif, onPick }: { gif: Gif; onPick(gif: Gif): void }) {
   const t = useStrings(expressionPickerStrings);
-  const isStarred = useValue(() => isFavorite(gif), [gif.url]);
+  const isStarred = useValue(() => isFavorite(gif), [gif]);
   const title = gif.title || "GIF";
   return (
     <div className="gif-tile" style={{ aspectRatio: aspectOf(gif) }}>

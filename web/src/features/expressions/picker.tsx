@@ -24,9 +24,7 @@ export function GifTab({ channel, guild, onSent, onPicked }: PickerTabProps) {
   const isAdministrator = useValue(() => serverStatus().data?.administrator, []);
   const mayUpload = Boolean(permissions & Permission.attachFiles);
   const mayEmbed = Boolean(permissions & Permission.embedLinks);
-  const provider = useQuery("gifs/provider", (signal) =>
-    client.api.get<{ name: string | null }>("/gifs/provider", {}, signal),
-  );
+  const provider = useQuery("gifs/provider", (signal) => client.api.get("/gifs/provider", {}, signal));
   const providerName = mayEmbed ? provider.data?.name : undefined;
   const sources = Object.entries({
     provider: providerName,

@@ -156,7 +156,7 @@ function TopReaction({ post, message, visit }: { post: Channel; message: Message
     : reactions.toSorted((a, b) => b.count - a.count)[0];
   if (!reaction) return null;
   const { emoji, count, me } = reaction;
-  const path = `/channels/${post.id}/messages/${post.id}/reactions/${encodeURIComponent(keyOf(emoji))}/@me`;
+  const path = `/channels/${post.id}/messages/${post.id}/reactions/${encodeURIComponent(keyOf(emoji))}/@me` as const;
   const toggle = async () => {
     visit.firstMessages.setOwnReaction(post.id, emoji, !me);
     const isDone = await tryOrToast(notReacted, () => (me ? client.api.delete(path) : client.api.put(path)));

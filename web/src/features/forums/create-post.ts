@@ -18,7 +18,11 @@ export async function createPost(
   const nonce = written.post?.nonce ?? newKey();
   const draft = { ...written, post: { title: name, tags, nonce } };
   client.drafts.set(forum, draft);
-  const attachments = draft.files.map(({ file, description }, id) => ({ id, filename: file.name, description }));
+  const attachments = draft.files.map(({ file, description }, id) => ({
+    id: `${id}`,
+    filename: file.name,
+    description,
+  }));
   const body = { name, applied_tags: tags, message: { content, attachments, nonce, enforce_nonce: true } };
   const form = new FormData();
   form.append("payload_json", JSON.stringify(body));
@@ -26,10 +30,10 @@ export async function createPost(
   const size = draft.files.reduce((sum, { file }) => sum + file.size, 0);
 
   type Created = Channel & { message?: Message };
-  const path = `/channels/${forum}/threads`;
+  const path = `/channels/${forum}/threads` as const;
   const { message, ...post } = await (size > 0
     ? client.upload<Created>(path, form, (bytes) => onProgress(Math.min(1, bytes / size)), signal)
-    : client.api.post<Created>(path, body));
+    : client.api.post(path, body));
   cacheThread(post);
   // One's own post is no news.
   client.histories.markRead(forum, post.id);

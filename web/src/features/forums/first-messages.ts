@@ -53,11 +53,10 @@ export class FirstMessages {
   /** Follows a post until the returned function is called. It is fetched if something has happened in it unseen. */
   watch(post: Id): () => void {
     const catchUp = () => client.store.lastSeq(post) > (this.#fetchedAt.get(post) ?? -1) && this.#request(post);
-    const onDelete = ({ id, ids = [id] }: { id: Id; ids?: Id[] }) => ids.includes(post) && this.#request(post);
     const handlers: Handlers = {
       ...Object.fromEntries(events.map((t) => [t, (d: LogEvent["d"]) => this.#apply(post, { t, d })])),
-      MESSAGE_DELETE: onDelete,
-      MESSAGE_DELETE_BULK: onDelete,
+      MESSAGE_DELETE: ({ id }) => id === post && this.#request(post),
+      MESSAGE_DELETE_BULK: ({ ids }) => ids.includes(post) && this.#request(post),
       CHANNEL_WATCHED: (channel: Id) => channel === post && catchUp(),
     };
     const stops = [subscribe(handlers), client.watch.add(post), () => this.#wanted.delete(post)];

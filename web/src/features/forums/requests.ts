@@ -26,11 +26,11 @@ export async function fetchPosts(
   const { store } = client;
   const [changed, deleted] = [new Set<Id>(), new Set<Id>()];
   const unsubscribe = subscribe({
-    THREAD_UPDATE: ({ id }: Channel) => changed.add(id),
-    THREAD_MEMBERS_UPDATE: ({ id }: Channel) => changed.add(id),
-    THREAD_DELETE: ({ id }: Channel) => deleted.add(id),
+    THREAD_UPDATE: ({ id }) => changed.add(id),
+    THREAD_MEMBERS_UPDATE: ({ id }) => changed.add(id),
+    THREAD_DELETE: ({ id }) => deleted.add(id),
   });
-  const page = await client.api.get<Page>(`/channels/${forum}/threads/search`, query, signal).finally(unsubscribe);
+  const page = await client.api.get(`/channels/${forum}/threads/search`, query, signal).finally(unsubscribe);
   batch(() => {
     for (const { message_count, ...post } of store.channels.peek(forum) ? page.threads : []) {
       const { id, last_message_id } = post;
@@ -67,7 +67,7 @@ export function changePost(post: Channel, change: Change): Promise<boolean> {
 
 /** Marks a message as a post's answer, or with null none. */
 export function setAnswer(post: Channel, message: Id | null): Promise<boolean> {
-  const path = `/channels/${post.id}/answer`;
+  const path = `/channels/${post.id}/answer` as const;
   return update(post, { answer_id: message }, () =>
     message ? client.api.put(path, { message_id: message }) : client.api.delete(path),
   );

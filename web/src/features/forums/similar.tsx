@@ -6,7 +6,6 @@ import { Link } from "../../ui/link";
 import { LiveRegion } from "../../ui/live-region";
 import { useStrings } from "../../ui/strings";
 import { threadPath } from "../threads/actions";
-import type { Page } from "./requests";
 import { AnsweredLabel } from "./tags";
 import { typingPauseMs } from "./toolbar";
 
@@ -21,7 +20,7 @@ export function SimilarPosts({ forum, title }: { forum: Id; title: string }) {
     if (name.length < minLength) return setPosts([]);
     const abort = new AbortController();
     const ask = () =>
-      client.api.get<Page>(`/channels/${forum}/threads/similar`, { name }, abort.signal).then(
+      client.api.get(`/channels/${forum}/threads/similar`, { name }, abort.signal).then(
         ({ threads }) => setPosts(threads),
         () => {},
       );

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { guildProfileStrings } from "strings/guildProfile";
 import { Permission } from "../../core/model/permissions";
-import type { Id, Member } from "../../core/model/types";
+import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Avatar } from "../../ui/avatar";
 import { Button } from "../../ui/button";
@@ -24,7 +24,7 @@ export function ProfileDialog({ guild, onClose }: { guild: Id; onClose(): void }
   const { nick, avatar } = { ...member, ...changes };
   const save = () =>
     tryOrToast(t.notSaved, async () => {
-      const saved = await client.api.patch<Member>(`/guilds/${guild}/members/@me`, changes);
+      const saved = await client.api.patch(`/guilds/${guild}/members/@me`, changes);
       client.applyOptimistic("GUILD_MEMBER_UPDATE", { ...saved, guild_id: guild });
       onClose();
     });

@@ -29,7 +29,7 @@ async function loadBans(guild: Id, signal: AbortSignal): Promise<Ban[]> {
   const all: Ban[] = [];
   for (;;) {
     const query = { limit, after: all.at(-1)?.user.id };
-    const page = await retryRateLimited(() => client.api.get<Ban[]>(`/guilds/${guild}/bans`, query, signal), signal);
+    const page = await retryRateLimited(() => client.api.get(`/guilds/${guild}/bans`, query, signal), signal);
     all.push(...page);
     if (page.length < limit) return all.reverse();
   }

@@ -20,8 +20,8 @@ const maxNamed = 5;
 /** Bans up to `batchSize` people, and returns those whom the server refused. */
 async function banBatch(guild: Id, user_ids: Id[], body: object, reason: string): Promise<Id[]> {
   try {
-    const path = `/guilds/${guild}/bulk-ban`;
-    return (await client.api.post<{ failed_users: Id[] }>(path, { ...body, user_ids }, reason)).failed_users;
+    const path = `/guilds/${guild}/bulk-ban` as const;
+    return (await client.api.post(path, { ...body, user_ids }, reason)).failed_users;
   } catch (error) {
     if (error instanceof ApiError && error.code === allFailed) return user_ids;
     throw error;

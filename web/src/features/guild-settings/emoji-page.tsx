@@ -17,7 +17,7 @@ import { useRoles } from "./roles-page";
 export function EmojiPage({ guild }: { guild: Guild }) {
   const t = useStrings(guildSettingsStrings);
   const editable = useEditable(guild.id, "emojis", guild.emojis);
-  const path = `/guilds/${guild.id}/emojis`;
+  const path = `/guilds/${guild.id}/emojis` as const;
   const event = (emojis: readonly GuildEmoji[]) => ["GUILD_EMOJIS_UPDATE", { guild_id: guild.id, emojis }] as const;
   const change = (next: GuildEmoji[], ask: () => Promise<unknown>) => optimistic([event(next)], [event(now())], ask);
   const now = () => client.store.guilds.peek(guild.id)?.emojis ?? [];

@@ -59,7 +59,7 @@ export function EmojiUpload({ guild }: { guild: Id }) {
     for (const file of files) {
       try {
         const body = { image: await emojiImage(file), name: freeName(file, present()) };
-        const emoji = await retryRateLimited(() => client.api.post<GuildEmoji>(`/guilds/${guild}/emojis`, body));
+        const emoji = await retryRateLimited(() => client.api.post(`/guilds/${guild}/emojis`, body));
         const emojis = [...present().filter(({ id }) => id !== emoji.id), emoji];
         client.applyOptimistic("GUILD_EMOJIS_UPDATE", { guild_id: guild, emojis });
       } catch (error) {

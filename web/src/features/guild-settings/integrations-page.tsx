@@ -1,6 +1,6 @@
 import { guildSettingsStrings } from "strings/guildSettings";
 import { errorMessage } from "../../core/i18n/error-messages";
-import type { Id, User } from "../../core/model/types";
+import type { Id } from "../../core/model/types";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Avatar } from "../../ui/avatar";
@@ -10,17 +10,11 @@ import { useQuery } from "../../ui/query";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 
-interface Integration {
-  id: Id;
-  name: string;
-  application: { description: string; bot: User };
-}
-
 /** The community's bots. */
 export function IntegrationsPage({ guild }: { guild: Id }) {
   const t = useStrings(guildSettingsStrings);
-  const path = `/guilds/${guild}/integrations`;
-  const { data, error } = useQuery(path, (signal) => client.api.get<Integration[]>(path, {}, signal), 0);
+  const path = `/guilds/${guild}/integrations` as const;
+  const { data, error } = useQuery(path, (signal) => client.api.get(path, {}, signal), 0);
   const remove = (id: Id) =>
     tryOrToast(t.notDeleted, async () => {
       await client.api.delete(`${path}/${id}`);

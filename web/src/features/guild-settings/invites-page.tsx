@@ -15,11 +15,7 @@ import { tryOrToast } from "../../ui/toast";
 export function InvitesPage({ guild }: { guild: Guild }) {
   const t = useStrings(guildSettingsStrings);
   const key = `guild-invites/${guild.id}`;
-  const { data, error } = useQuery(
-    key,
-    (signal) => client.api.get<Invite[]>(`/guilds/${guild.id}/invites`, {}, signal),
-    2000,
-  );
+  const { data, error } = useQuery(key, (signal) => client.api.get(`/guilds/${guild.id}/invites`, {}, signal), 2000);
   const revoke = (invite: Invite) =>
     tryOrToast(t.notTakenBack, async () => {
       await client.api.delete(`/invites/${invite.code}`);

@@ -130,6 +130,7 @@ function useSelection(guild: Guild, listed: readonly Member[]) {
   const anchor = useRef<Id>("");
   const roles = client.store.roles(guild.id);
   const allows = (member: Member) => rankOf(member, guild, (id) => roles.get(id)) < rank;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `allows` follows from the guild and the rank
   const allowed = useValue(() => listed.filter(allows), [listed, guild, rank]);
   const has = ({ user }: Member) => ids.has(user.id);
   const members = allowed.filter(has);

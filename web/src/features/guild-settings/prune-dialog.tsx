@@ -21,20 +21,20 @@ export function PruneDialog({ guild, onClose }: { guild: Guild; onClose(): void 
   const [days, setDays] = useState("30");
   const [included, setIncluded] = useState<Id[]>([]);
   const [isPruning, setPruning] = useState(false);
-  const path = `/guilds/${guild.id}/prune`;
+  const path = `/guilds/${guild.id}/prune` as const;
   const { data, error } = useQuery(
     `${path}/${days}/${included}`,
-    (signal) => client.api.get<{ pruned: number }>(path, { days, include_roles: included.join() }, signal),
+    (signal) => client.api.get(path, { days: Number(days), include_roles: included.join() }, signal),
     0,
   );
   const prune = async () => {
     setPruning(true);
     await tryOrToast(t.failed, async () => {
-      const { pruned } = await client.api.post<{ pruned: number }>(path, {
+      const { pruned } = await client.api.post(path, {
         days: Number(days),
         include_roles: included,
       });
-      toast(t.done(pruned));
+      toast(t.done(pruned ?? 0));
       onClose();
       client.queries.invalidate(path);
     });

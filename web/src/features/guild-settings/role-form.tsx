@@ -45,7 +45,7 @@ export function RoleForm({ guild, role, tab: chosen, onTab }: RoleFormProps) {
   const isLocked = !(mine & Permission.manageRoles) || (!isEveryone && role.position >= rank);
 
   const submit = () => {
-    const path = `/guilds/${guild.id}/roles/${role.id}`;
+    const path = `/guilds/${guild.id}/roles/${role.id}` as const;
     return save(t.notSaved, path, role, edit.changes, (next) => [
       "GUILD_ROLE_UPDATE",
       { guild_id: guild.id, role: next },

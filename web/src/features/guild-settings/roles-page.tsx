@@ -103,7 +103,7 @@ function RoleList({ guild }: { guild: Guild }) {
   const make = () =>
     tryOrToast(t.notMade, async () => {
       // Nothing that the person could not give, and nothing that everybody may anyway.
-      const role = await client.api.post<Role>(`/guilds/${guild.id}/roles`, {
+      const role = await client.api.post(`/guilds/${guild.id}/roles`, {
         name: t.newRoleName,
         permissions: "0",
       });
@@ -164,11 +164,11 @@ function RoleList({ guild }: { guild: Guild }) {
 
 /** How many members have each role. The client knows all members only of a small community. */
 function useCounts(guild: Guild): Readonly<Record<Id, number>> | undefined {
-  const path = `/guilds/${guild.id}/roles/member-counts`;
+  const path = `/guilds/${guild.id}/roles/member-counts` as const;
   const known = useValue(() => (guild.large ? undefined : countsOf(guild)), [guild]);
   const { data } = useQuery(
     `${path}/${guild.large}`,
-    async (signal) => (guild.large ? client.api.get<Record<Id, number>>(path, {}, signal) : {}),
+    async (signal) => (guild.large ? client.api.get(path, {}, signal) : {}),
     0,
   );
   return known ?? data;

@@ -7,7 +7,7 @@ import { toast } from "../../ui/toast";
 /** Saves a form and shows its changes at once. Answers whether it worked; if not, they are taken back and a toast says why. */
 export async function save(
   failed: string,
-  path: string,
+  path: `/guilds/${string}` | `/guilds/${string}/roles/${string}` | `/channels/${string}`,
   saved: object,
   changes: object,
   event: (value: object) => readonly [string, unknown],
@@ -16,7 +16,7 @@ export async function save(
   const shown = Object.fromEntries(Object.entries(changes).filter(([key]) => key !== "icon" && key !== "banner"));
   try {
     await optimistic([event({ ...saved, ...shown })], [event(saved)], async () =>
-      client.applyOptimistic(...event(await client.api.patch<object>(path, changes))),
+      client.applyOptimistic(...event(await client.api.patch(path, changes))),
     );
     return true;
   } catch (error) {

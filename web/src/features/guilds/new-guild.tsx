@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
 import { guildStrings } from "strings/guild";
 import { errorMessage } from "../../core/i18n/error-messages";
-import { ChannelType, type Guild } from "../../core/model/types";
+import { ChannelType } from "../../core/model/types";
 import { routePath } from "../../core/routes";
 import { canCreateGuilds, refreshServerStatus } from "../../core/server-status";
 import { client } from "../../core/start";
@@ -64,7 +64,7 @@ function CreateGuild({ onClose, onBack }: StepProps) {
     }
     setBusy(true);
     try {
-      const guild = await client.api.post<Guild>("/guilds", {
+      const guild = await client.api.post("/guilds", {
         name: name.trim(),
         // As on Discord, the API alone creates no voice channel.
         channels: [{ name: "general" }, { name: t.voiceChannel, type: ChannelType.voice }],

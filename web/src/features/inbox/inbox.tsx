@@ -174,7 +174,7 @@ function Row({ message, removeLabel, onRemove }: RowProps) {
   const t = useStrings(inboxStrings);
   const channel = useChannel(message.channel_id);
   const guild = channel?.guild_id;
-  const name = useValue(() => channel && (guild ? "#" : "") + client.store.titleOf(channel), [channel]);
+  const name = useValue(() => channel && (guild ? "#" : "") + client.store.titleOf(channel), [channel, guild]);
   const guildName = useValue(() => guild && client.store.guilds.get(guild)?.name, [guild]);
   return (
     <li>

@@ -73,7 +73,7 @@ function Row({ reminder, isDue, onRemove }: { reminder: Reminder; isDue: boolean
   const time = Date.parse(due_at);
   const remove = () => {
     onRemove();
-    const path = type === "message" ? `saved-messages/${channel_id}/${id}` : `reminders/${id}`;
+    const path = type === "message" ? (`saved-messages/${channel_id}/${id}` as const) : (`reminders/${id}` as const);
     return tryOrToast(t.notRemoved, () => client.api.delete(`/users/@me/${path}`).then(refreshReminders));
   };
   const move = (channel: string) =>

@@ -9,9 +9,8 @@ import { toast } from "../../ui/toast";
 import { excerpt } from "../markdown/excerpt";
 import { namesIn } from "../markdown/names";
 
-const fetchDue = (signal?: AbortSignal) => client.api.get<Reminder[]>("/users/@me/reminders", {}, signal);
-const fetchUpcoming = (signal: AbortSignal) =>
-  client.api.get<Reminder[]>("/users/@me/reminders", { upcoming: true }, signal);
+const fetchDue = (signal?: AbortSignal) => client.api.get("/users/@me/reminders", {}, signal);
+const fetchUpcoming = (signal: AbortSignal) => client.api.get("/users/@me/reminders", { upcoming: true }, signal);
 
 /** Read these inside `useValue`. */
 export const dueReminders = () => client.queries.get("reminders/due", fetchDue);

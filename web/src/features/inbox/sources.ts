@@ -19,7 +19,7 @@ export interface MentionFilter {
 const limit = 25;
 
 /** After these the person may be able to read other messages. Only the server knows which. */
-export const accessEvents = [
+export const accessEvents: (keyof Handlers)[] = [
   "READY",
   "CHANNEL_UPDATE",
   "CHANNEL_DELETE",
@@ -46,7 +46,7 @@ export function mentions({ guild, everyone, roles }: MentionFilter): Source {
   return {
     async fetch(before, signal) {
       const query = { limit, before, guild_id: guild || undefined, everyone, roles };
-      const messages = await client.api.get<Message[]>("/users/@me/mentions", query, signal);
+      const messages = await client.api.get("/users/@me/mentions", query, signal);
       return { messages, next: messages[limit - 1]?.id };
     },
     handlers: (list) => ({
@@ -62,14 +62,9 @@ function mayMentionMe({ mention_everyone, mention_roles, mentions }: Message): b
   return mention_everyone || mention_roles.length > 0 || mentions.some(({ id }) => id === client.store.me.get()?.id);
 }
 
-interface BookmarkPage {
-  results: { message: Message; save_data: { saved_at: string } }[];
-  has_more: boolean;
-}
-
 export const bookmarks: Source = {
   async fetch(before, signal) {
-    const page = await client.api.get<BookmarkPage>("/users/@me/saved-messages", { limit, before }, signal);
+    const page = await client.api.get("/users/@me/saved-messages", { limit, before }, signal);
     return {
       messages: page.results.map(({ message }) => message),
       next: page.has_more ? page.results.at(-1)?.save_data.saved_at : undefined,

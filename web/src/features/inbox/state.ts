@@ -21,7 +21,7 @@ export const bookmarkIdsKey = "bookmark-ids";
 
 /** Read it inside `useValue`. False until the ids have arrived. */
 export function isBookmarked(message: Id): boolean {
-  const fetch = (signal: AbortSignal) => client.api.get<Id[]>("/users/@me/saved-messages/ids", {}, signal);
+  const fetch = (signal: AbortSignal) => client.api.get("/users/@me/saved-messages/ids", {}, signal);
   // Every message asks, and events keep it fresh.
   return client.queries.get(bookmarkIdsKey, fetch, Number.POSITIVE_INFINITY).data?.includes(message) ?? false;
 }
@@ -29,7 +29,7 @@ export function isBookmarked(message: Id): boolean {
 /** Answers whether it worked. */
 export function setBookmark({ id, channel_id }: Message, isOn: boolean): Promise<boolean> {
   const t = getStrings(inboxEntryStrings);
-  const path = `/users/@me/saved-messages/${channel_id}/${id}`;
+  const path = `/users/@me/saved-messages/${channel_id}/${id}` as const;
   return tryOrToast(isOn ? t.notBookmarked : t.notRemoved, async () => {
     await (isOn ? client.api.put(path) : client.api.delete(path));
     toast(isOn ? t.bookmarked : t.removed);

@@ -107,7 +107,7 @@ function Preview({ channel }: { channel: Channel }) {
   const after = useValue(() => client.store.readUpTo(id) ?? "0", [id]);
   const key = `unreads/${id}/${after}`;
   const { data, error } = useQuery(key, (signal) =>
-    client.api.get<Message[]>(`/channels/${id}/messages`, { after, limit: previewSize + 1 }, signal),
+    client.api.get(`/channels/${id}/messages`, { after, limit: previewSize + 1 }, signal),
   );
   const hasMore = (data?.length ?? 0) > previewSize;
   useEffect(() => {

@@ -3,7 +3,6 @@ import { inviteStrings } from "strings/invite";
 import { ApiError } from "../../core/api/api";
 import { errorMessage } from "../../core/i18n/error-messages";
 import { acceptInvite } from "../../core/invites";
-import type { Invite } from "../../core/model/types";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { GuildIcon } from "../../ui/avatar";
@@ -21,10 +20,8 @@ export function Invitation({ code, joins }: { code: string; joins?: boolean }) {
   const t = useStrings(inviteStrings);
   const me = useValue(() => client.store.me.get(), []);
   const key = `invites/${code}`;
-  const path = `/invites/${encodeURIComponent(code)}`;
-  const { data: invite, error } = useQuery(key, (signal) =>
-    client.api.getPublic<Invite>(path, { with_counts: true }, signal),
-  );
+  const path = `/invites/${encodeURIComponent(code)}` as const;
+  const { data: invite, error } = useQuery(key, (signal) => client.api.getPublic(path, { with_counts: true }, signal));
   const isMember = useValue(() => Boolean(invite && client.store.guilds.get(invite.guild.id)), [invite]);
   useTitle(invite?.guild.name);
 

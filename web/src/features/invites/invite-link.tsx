@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from "react";
 import { inviteLinkStrings } from "strings/inviteLink";
 import { errorMessage } from "../../core/i18n/error-messages";
 import { isPrivate } from "../../core/model/overwrites";
-import type { Id, Invite } from "../../core/model/types";
+import type { Id } from "../../core/model/types";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
@@ -43,7 +43,7 @@ export function InviteLink({ guild, channel, validity = defaultValidity, onCreat
     setError(undefined);
     const ask = async () => {
       try {
-        const invite = await client.api.post<Invite>(`/channels/${place}/invites`, { max_age, max_uses });
+        const invite = await client.api.post(`/channels/${place}/invites`, { max_age, max_uses });
         // Only those who manage the channel get an event.
         client.queries.invalidate(`guild-invites/${guild}`);
         if (!isCurrent) return;

@@ -66,7 +66,7 @@ function Friend({ friend, link }: { friend: User; link: string | undefined }) {
   const isSent = sent !== undefined && sent === link;
   const send = () =>
     tryOrToast(t.notSent, async () => {
-      const channel = await client.api.post<{ id: Id }>("/users/@me/channels", { recipient_id: friend.id });
+      const channel = await client.api.post("/users/@me/channels", { recipient_id: friend.id });
       if (!link) return;
       client.outbox.send(channel.id, { content: link, files: [] });
       setSent(link);

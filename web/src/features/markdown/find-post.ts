@@ -1,6 +1,6 @@
 import { ApiError } from "../../core/api/api";
 import { subscribe } from "../../core/event-bus";
-import { type Channel, type Id, isThread } from "../../core/model/types";
+import { type Id, isThread } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Throttle } from "../../core/throttle";
 
@@ -31,7 +31,7 @@ async function askNext(): Promise<void> {
   if (queue.length > 0) requests.request();
   asked.add(id);
   try {
-    const found = await client.api.get<Channel>(`/channels/${id}`);
+    const found = await client.api.get(`/channels/${id}`);
     if (isThread(found) && !client.store.channels.peek(id)) client.applyOptimistic("THREAD_CREATE", found);
   } catch (error) {
     // Only a refusal is final.

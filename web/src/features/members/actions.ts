@@ -31,7 +31,7 @@ export function allowedActions(guild: Id, user: Id) {
 export function changeRole(guild: Id, member: Member, role: Id, has: boolean): Promise<void> {
   const rest = member.roles.filter((id) => id !== role);
   const event = (roles: readonly Id[]) => ["GUILD_MEMBER_UPDATE", { ...member, roles, guild_id: guild }] as const;
-  const path = `/guilds/${guild}/members/${member.user.id}/roles/${role}`;
+  const path = `/guilds/${guild}/members/${member.user.id}/roles/${role}` as const;
   return optimistic([event(has ? [...rest, role] : rest)], [event(member.roles)], () =>
     has ? client.api.put(path) : client.api.delete(path),
   );

@@ -45,7 +45,7 @@ export function MessageCard({ message: whole, guild, title, bodyRef }: CardProps
   useWatch(message.channel_id);
   const face = useValue(
     () => (isByWebhook(message) ? author : client.store.displayUser(author, guild)),
-    [message, guild],
+    [message, author, guild],
   );
   const isBlocked = useValue(
     () => client.store.relationships.get(author.id)?.type === RelationshipType.blocked,
@@ -116,7 +116,7 @@ export function MessageCard({ message: whole, guild, title, bodyRef }: CardProps
 export function useChannel(id: Id | undefined): Channel | undefined {
   return useValue(() => {
     if (!id) return undefined;
-    const fetch = (signal: AbortSignal) => client.api.get<Channel>(`/channels/${id}`, {}, signal);
+    const fetch = (signal: AbortSignal) => client.api.get(`/channels/${id}`, {}, signal);
     return client.store.channels.get(id) ?? client.queries.get(`thread/${id}`, fetch).data;
   }, [id]);
 }

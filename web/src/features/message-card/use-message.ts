@@ -8,13 +8,13 @@ import { useWatch } from "./use-watch";
 export function useMessage(channel: Id, id: Id): Message | undefined {
   useWatch(channel);
   const { data, error } = useQuery(`message/${channel}/${id}`, (signal) =>
-    client.api.get<Message>(`/channels/${channel}/messages/${id}`, {}, signal),
+    client.api.get(`/channels/${channel}/messages/${id}`, {}, signal),
   );
   // The query keeps its last data after a refusal.
   return error ? undefined : data;
 }
 
-const refresh = ({ channel_id, id, ids = [id] }: { channel_id: Id; id: Id; ids?: Id[] }) => {
+const refresh = ({ channel_id, id, ids = [id] }: { channel_id: Id; id?: Id; ids?: (Id | undefined)[] }) => {
   for (const one of ids) client.queries.invalidate(`message/${channel_id}/${one}`);
 };
 subscribe({

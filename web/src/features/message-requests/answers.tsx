@@ -11,7 +11,7 @@ import { tryOrToast } from "../../ui/toast";
 /** Accept, Ignore and Block. `isOpen`: the request's conversation is on the screen. */
 export function Answers({ channel, isOpen }: { channel: Channel; isOpen: boolean }) {
   const t = useStrings(messageRequestStrings);
-  const path = `/channels/${channel.id}/recipients/@me`;
+  const path = `/channels/${channel.id}/recipients/@me` as const;
   const accept = async () => {
     await client.api.put(path, { consent_status: 2 });
     client.applyOptimistic("CHANNEL_UPDATE", { ...channel, is_message_request: false });

@@ -2,7 +2,7 @@ import { useState } from "react";
 import { directStrings } from "strings/direct";
 import { messageRequestStrings } from "strings/messageRequest";
 import { summaryOf } from "../../core/model/summary";
-import type { Channel, Message } from "../../core/model/types";
+import type { Channel } from "../../core/model/types";
 import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Avatar } from "../../ui/avatar";
@@ -70,7 +70,7 @@ function Request({ channel }: { channel: Channel }) {
   const name = useValue(() => client.store.titleOf(channel), [channel]);
   const seq = useValue(() => client.store.lastSeq(channel.id), [channel.id]);
   const { data } = useQuery(`request/${channel.id}/${seq}`, (signal) =>
-    client.api.get<Message[]>(`/channels/${channel.id}/messages`, { limit: 1 }, signal),
+    client.api.get(`/channels/${channel.id}/messages`, { limit: 1 }, signal),
   );
   const last = data?.[0];
   return (

@@ -190,13 +190,13 @@ function MessageMenu({
 function markUnread(message: Message, context: ChannelContextValue): void {
   context.markUnread(message.id);
   const before = String(BigInt(message.id) - 1n);
-  const path = `/channels/${message.channel_id}/messages/${before}/ack`;
+  const path = `/channels/${message.channel_id}/messages/${before}/ack` as const;
   const mark = (state: object) => client.applyOptimistic("MESSAGE_ACK", { channel_id: message.channel_id, ...state });
   tryOrToast(getStrings(messageMenuStrings).notMarked, async () => {
     const previous = client.store.readStates.peek(message.channel_id);
     mark({ message_id: before });
     try {
-      await client.api.post(path, { token: null, manual: true });
+      await client.api.post(path, { manual: true });
     } catch (error) {
       if (previous) mark({ message_id: previous.last_message_id, mention_count: previous.mention_count });
       throw error;

@@ -115,7 +115,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
   useEffect(
     () =>
       subscribe({
-        JUMP_PRESSED: ({ channel_id, id }: Message) => channel_id === channel && session.jumpTo(id),
+        JUMP_PRESSED: ({ channel_id, id }) => channel_id === channel && session.jumpTo(id),
         SHORTCUT: (action: string) => {
           if (!isActiveChannel(channel)) return;
           if (action === "escape" && client.drafts.get(channel).reply) setReply(channel, undefined);

@@ -7,7 +7,7 @@ import { tryOrToast } from "../../ui/toast";
 /** Pins or unpins a message, and shows it at once. */
 export function togglePin(message: Message): void {
   const t = getStrings(messageMenuStrings);
-  const path = `/channels/${message.channel_id}/messages/pins/${message.id}`;
+  const path = `/channels/${message.channel_id}/messages/pins/${message.id}` as const;
   tryOrToast(message.pinned ? t.notUnpinned : t.notPinned, async () => {
     client.histories.patch(message, { pinned: !message.pinned });
     try {

@@ -46,9 +46,9 @@ export function Reactions({ message }: { message: Message }) {
 /** Who has reacted so. The number is part of the question: when it changes, the answer does. */
 function reactors(message: Message, { emoji, count }: Reaction): readonly User[] | undefined {
   const key = keyOf(emoji);
-  const path = `/channels/${message.channel_id}/messages/${message.id}/reactions/${encodeURIComponent(key)}`;
+  const path = `/channels/${message.channel_id}/messages/${message.id}/reactions/${encodeURIComponent(key)}` as const;
   return client.queries.get(`reactions/${message.id}/${key}/${count}`, (signal) =>
-    client.api.get<User[]>(path, { limit: maxNames }, signal),
+    client.api.get(path, { limit: maxNames }, signal),
   ).data;
 }
 

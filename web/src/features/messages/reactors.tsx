@@ -3,7 +3,7 @@ import { messageStrings } from "strings/message";
 import { messageMenuStrings } from "strings/messageMenu";
 import { errorMessage } from "../../core/i18n/error-messages";
 import { getStrings } from "../../core/i18n/strings";
-import type { Id, Message, Reaction, User } from "../../core/model/types";
+import type { Id, Message, Reaction } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button, IconButton } from "../../ui/button";
 import { ConfirmDialog, Dialog } from "../../ui/dialog";
@@ -21,10 +21,9 @@ import { keyOf, nameOf } from "./reactions";
 const pageSize = 100;
 
 /** The route of a message's reactions, or of those with one emoji. It is also the prefix of their queries. */
-function reactionsPath({ channel_id, id }: Message, reaction?: Reaction): string {
-  const all = `/channels/${channel_id}/messages/${id}/reactions`;
-  return reaction ? `${all}/${encodeURIComponent(keyOf(reaction.emoji))}` : all;
-}
+const reactionsPath = ({ channel_id, id }: Message) => `/channels/${channel_id}/messages/${id}/reactions` as const;
+const reactionPath = (message: Message, { emoji }: Reaction) =>
+  `${reactionsPath(message)}/${encodeURIComponent(keyOf(emoji))}` as const;
 
 const textOf = ({ emoji }: Reaction) => (emoji.id ? `:${emoji.name}:` : emoji.name);
 
@@ -32,7 +31,10 @@ const textOf = ({ emoji }: Reaction) => (emoji.id ? `:${emoji.name}:` : emoji.na
 export function confirmClear(message: Message, reaction?: Reaction): void {
   const t = getStrings(messageMenuStrings);
   const title = reaction ? t.clearEmoji(textOf(reaction)) : t.clearReactions;
-  const clear = () => tryOrToast(t.notCleared, () => client.api.delete(reactionsPath(message, reaction)));
+  const clear = () =>
+    tryOrToast(t.notCleared, () =>
+      client.api.delete(reaction ? reactionPath(message, reaction) : reactionsPath(message)),
+    );
   openDialog((close) => (
     <ConfirmDialog title={title} confirmLabel={title} danger onConfirm={clear} onClose={close}>
       <p>{t.clearHint}</p>
@@ -59,14 +61,14 @@ export function Reactors({ message, guild, start, onClose }: ReactorsProps) {
   );
   const [chosen, setChosen] = useState(start);
   const open = reactions.find(({ emoji }) => keyOf(emoji) === chosen) ?? reactions[0];
-  const path = reactionsPath(message, open);
+  const path = open && reactionPath(message, open);
   useEffect(() => {
-    if (!open) return onClose();
+    if (!open || !path) return onClose();
     // Many reactions in a row cost one request.
     const timer = setTimeout(() => client.queries.invalidate(path), 500);
     return () => clearTimeout(timer);
   }, [open, path, onClose]);
-  if (!open) return null;
+  if (!open || !path) return null;
   const tabs = reactions.map(({ emoji, count }) => ({
     value: keyOf(emoji),
     label: (
@@ -94,12 +96,12 @@ export function Reactors({ message, guild, start, onClose }: ReactorsProps) {
 }
 
 /** One page of people, followed by the next one on request. */
-function Page(props: { path: string; guild: Id | undefined; mayRemove: boolean; after?: Id }) {
+function Page(props: { path: ReturnType<typeof reactionPath>; guild: Id | undefined; mayRemove: boolean; after?: Id }) {
   const { path, guild, mayRemove, after } = props;
   const t = useStrings(messageMenuStrings);
   const [showsNext, setShowsNext] = useState(false);
   const { data: users, error } = useQuery(`${path}?${after}`, (signal) =>
-    client.api.get<User[]>(path, { limit: pageSize, after }, signal),
+    client.api.get(path, { limit: pageSize, after }, signal),
   );
   if (!users) return <li aria-busy={!error}>{error ? errorMessage(error) : "…"}</li>;
   const last = users[pageSize - 1];

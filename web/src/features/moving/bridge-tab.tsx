@@ -28,12 +28,12 @@ interface Bridge {
 
 const maxChannels = 50;
 const keyOf = (guild: Id) => `moving/bridge/${guild}`;
-const pathOf = (guild: Id) => `/guilds/${guild}/bridge`;
+const pathOf = (guild: Id) => `/guilds/${guild}/bridge` as const;
 
 /** The bridge to Discord. Any administrator can end it; only an owner who administers the server can start or change it. */
 export function BridgeTab({ guild }: { guild: Id }) {
   const t = useStrings(bridgeStrings);
-  const result = useQuery(keyOf(guild), (signal) => client.api.get<Bridge>(pathOf(guild), {}, signal));
+  const result = useQuery(keyOf(guild), (signal) => client.api.get(pathOf(guild), {}, signal));
   usePolling(keyOf(guild), result, 5000);
   const mayChange = useValue(() => isOwner(guild) && serverStatus().data?.administrator, [guild]);
   const { data: bridge, error } = result;

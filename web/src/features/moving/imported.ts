@@ -28,7 +28,7 @@ export const isOwner = (guild: Id) => client.store.guilds.get(guild)?.owner_id =
 
 /** To be read in a view. */
 export function importQuery(guild: Id): QueryResult<ImportState> {
-  const request = (signal: AbortSignal) => client.api.get<ImportState>(`/guilds/${guild}/import`, {}, signal);
+  const request = (signal: AbortSignal) => client.api.get(`/guilds/${guild}/import`, {}, signal);
   return client.queries.get(importKey(guild), request, 60_000);
 }
 

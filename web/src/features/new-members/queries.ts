@@ -18,8 +18,11 @@ export function isOn(guild: Id, part: keyof typeof features): boolean {
 /** The prefix of the queries for a guild's settings. */
 export const settingsKey = (guild: Id) => `new-members/${guild}/`;
 
-function useSettings<T>(guild: Id, path: string) {
-  return useQuery(settingsKey(guild) + path, (signal) => client.api.get<T>(`/guilds/${guild}/${path}`, {}, signal));
+function useSettings<T>(guild: Id, path: "member-verification" | "onboarding" | "welcome-screen") {
+  return useQuery(
+    settingsKey(guild) + path,
+    (signal) => client.api.get(`/guilds/${guild}/${path}`, {}, signal) as Promise<T>,
+  );
 }
 
 export const useScreening = (guild: Id) => useSettings<Screening>(guild, "member-verification");
@@ -30,13 +33,21 @@ export const useWelcomeScreen = (guild: Id) => useSettings<WelcomeScreen>(guild,
 export function appliedGuilds() {
   return client.queries.get(
     "join-requests/@me",
-    (signal) => client.api.get<AppliedGuild[]>("/users/@me/join-request-guilds", {}, signal),
+    (signal) => client.api.get("/users/@me/join-request-guilds", {}, signal) as Promise<AppliedGuild[]>,
     Number.POSITIVE_INFINITY,
   );
 }
 
-export function useJoinRequests(guild: Id, query: { status: string; limit: number; before?: Id; after?: Id }) {
-  return useQuery(`join-requests/${guild}/${Object.values(query)}`, (signal) =>
-    client.api.get<{ total: number; guild_join_requests: JoinRequest[] }>(`/guilds/${guild}/requests`, query, signal),
+export function useJoinRequests(
+  guild: Id,
+  query: { status: "SUBMITTED" | "APPROVED" | "REJECTED"; limit: number; before?: Id; after?: Id },
+) {
+  return useQuery(
+    `join-requests/${guild}/${Object.values(query)}`,
+    (signal) =>
+      client.api.get(`/guilds/${guild}/requests`, query, signal) as Promise<{
+        total: number;
+        guild_join_requests: JoinRequest[];
+      }>,
   );
 }

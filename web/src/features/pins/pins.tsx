@@ -15,14 +15,9 @@ import { MessageCard } from "../message-card/card";
 import { useMessagePermissions } from "../messages/permissions";
 import { togglePin } from "../messages/pin";
 
-interface Page {
-  items: { pinned_at: string; message: Message }[];
-  has_more: boolean;
-}
-
 /** All pins of a channel, which fill five pages at most. */
 async function loadPins(channel: Id, signal: AbortSignal, before?: string): Promise<Message[]> {
-  const page = await client.api.get<Page>(`/channels/${channel}/messages/pins`, before ? { before } : {}, signal);
+  const page = await client.api.get(`/channels/${channel}/messages/pins`, before ? { before } : {}, signal);
   const older = page.has_more ? await loadPins(channel, signal, page.items.at(-1)?.pinned_at) : [];
   return [...page.items.map(({ message }) => message), ...older];
 }

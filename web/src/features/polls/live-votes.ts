@@ -1,16 +1,9 @@
 import { subscribe } from "../../core/event-bus";
+import type { Vote } from "../../core/event-map";
 import type { Id } from "../../core/model/types";
 import { Cell } from "../../core/reactive";
 import { client } from "../../core/start";
 import type { LiveVotes } from "./tally";
-
-interface Vote {
-  channel_id: Id;
-  message_id: Id;
-  user_id: Id;
-  answer_id: number;
-  count: number;
-}
 
 /** At this many polls all are forgotten, and those on the screen are fetched again. */
 const capacity = 200;

@@ -19,9 +19,9 @@ import { Voters } from "./voters";
 export function PollView({ message, guild }: { message: Message; guild: Id | undefined }) {
   const t = useStrings(pollStrings);
   const { id, poll, channel_id: channel } = message;
-  const path = `/channels/${channel}/polls/${id}`;
+  const path = `/channels/${channel}/polls/${id}` as const;
   const fetched = useQuery(`poll/${channel}/${id}`, (signal) =>
-    client.api.get<Message>(`/channels/${channel}/messages/${id}`, {}, signal),
+    client.api.get(`/channels/${channel}/messages/${id}`, {}, signal),
   );
   const events = useValue(() => liveVotes.get().get(`${channel}/${id}`), [channel, id]);
   const isAuthor = useValue(() => client.store.me.get()?.id === message.author.id, [message.author.id]);
@@ -93,7 +93,7 @@ export function PollView({ message, guild }: { message: Message; guild: Id | und
 }
 
 /** The person's choice, shown at once and until the server confirms it. Votes go one after another, so the last press counts. */
-function useChoice(path: string, confirmed: readonly number[]) {
+function useChoice(path: `/channels/${string}/polls/${string}`, confirmed: readonly number[]) {
   const t = useStrings(pollStrings);
   const [wanted, setWanted] = useState<{ answers: readonly number[]; isSent: boolean }>();
   const queue = useRef(Promise.resolve());

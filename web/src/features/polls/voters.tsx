@@ -12,7 +12,7 @@ import { useStrings } from "../../ui/strings";
 const limit = 25;
 
 interface Place {
-  path: string;
+  path: `/channels/${string}/polls/${string}`;
   guild: Id | undefined;
 }
 
@@ -34,7 +34,7 @@ export function Voters({
               <bdi>{text}</bdi> <small>{t.votes(count)}</small>
             </h3>
             <ul>
-              <VotersAfter path={`${path}/answers/${id}`} guild={guild} after="0" />
+              <VotersAfter path={path} answer={id} guild={guild} after="0" />
             </ul>
           </section>
         ))}
@@ -42,12 +42,12 @@ export function Voters({
   );
 }
 
-function VotersAfter({ path, guild, after }: Place & { after: Id }) {
+function VotersAfter({ path, answer, guild, after }: Place & { answer: number; after: Id }) {
   const t = useStrings(pollStrings);
   const [showsMore, setShowsMore] = useState(false);
   // A key of its own, so that each opening of the dialog asks anew.
   const { data, error } = useQuery(`voters/${useId()}`, (signal) =>
-    client.api.get<{ users: User[] }>(path, { after, limit }, signal),
+    client.api.get(`${path}/answers/${answer}`, { after, limit }, signal),
   );
   if (!data) return error && <li>{errorMessage(error)}</li>;
   const last = data.users[limit - 1];
@@ -61,7 +61,7 @@ function VotersAfter({ path, guild, after }: Place & { after: Id }) {
           <bdi>{name(user)}</bdi>
         </li>
       ))}
-      {last && showsMore && <VotersAfter path={path} guild={guild} after={last.id} />}
+      {last && showsMore && <VotersAfter path={path} answer={answer} guild={guild} after={last.id} />}
       {last && !showsMore && (
         <li>
           <Button kind="quiet" onClick={() => setShowsMore(true)}>

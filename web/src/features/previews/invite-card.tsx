@@ -2,7 +2,6 @@ import { inviteStrings } from "strings/invite";
 import { previewStrings } from "strings/preview";
 import { ApiError } from "../../core/api/api";
 import { acceptInvite } from "../../core/invites";
-import type { Invite } from "../../core/model/types";
 import { client } from "../../core/start";
 import { GuildIcon } from "../../ui/avatar";
 import { Button } from "../../ui/button";
@@ -15,9 +14,9 @@ import { useValue } from "../../ui/value";
 export function InviteCard({ code }: { code: string }) {
   const t = useStrings(inviteStrings);
   const words = useStrings(previewStrings);
-  const path = `/invites/${code}`;
+  const path = `/invites/${code}` as const;
   const { data: invite, error } = useQuery(`invites/${code}`, (signal) =>
-    client.api.getPublic<Invite>(path, { with_counts: true }, signal),
+    client.api.getPublic(path, { with_counts: true }, signal),
   );
   const isMember = useValue(() => Boolean(invite && client.store.guilds.get(invite.guild.id)), [invite]);
   if (error instanceof ApiError && error.status === 404) {

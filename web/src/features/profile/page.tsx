@@ -127,7 +127,7 @@ function Note({ user }: { user: Id }) {
   const t = useStrings(profileStrings);
   const key = `notes/${user}`;
   // Nobody has written one yet: the server says 404.
-  const load = () => client.api.get<{ note: string }>(`/users/@me/notes/${user}`).catch(() => ({ note: "" }));
+  const load = () => client.api.get(`/users/@me/notes/${user}`).catch(() => ({ note: "" }));
   const { data } = useQuery(key, load);
   const [text, setText] = useState<string>();
   const save = () => {

@@ -13,7 +13,7 @@ export interface Profile {
 
 export function useProfile(user: Id, guild?: Id) {
   return useQuery(`profiles/${user}/${guild ?? ""}`, (signal) =>
-    client.api.get<Profile>(
+    client.api.get(
       `/users/${user}/profile`,
       { with_mutual_guilds: true, with_mutual_friends: true, guild_id: guild },
       signal,

@@ -5,7 +5,7 @@ import { publishingReasonsStrings } from "strings/publishingReasons";
 import { ApiError } from "../../core/api/api";
 import { addErrorMessages } from "../../core/i18n/error-messages";
 import { Permission } from "../../core/model/permissions";
-import type { Channel, Id, Invite } from "../../core/model/types";
+import type { Channel, Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { copyToClipboard } from "../../ui/copy";
@@ -56,11 +56,7 @@ function PublicationForm({ id }: { id: Id }) {
   const t = useStrings(publishingStrings);
   const publication = useValue(() => client.store.channels.get(id)?.publication, [id]);
   const mayInvite = useValue(() => Boolean(client.store.permissions({ channel: id }) & Permission.createInvites), [id]);
-  const server = useQuery(
-    "public-pages",
-    (signal) => client.api.get<{ enabled: boolean }>("/public-pages", {}, signal),
-    0,
-  );
+  const server = useQuery("public-pages", (signal) => client.api.get("/public-pages", {}, signal), 0);
   const [choices, setChoices] = useState<Choices>({});
   const saved = {
     past: publication?.include_past ?? false,
@@ -69,7 +65,7 @@ function PublicationForm({ id }: { id: Id }) {
   const { past, join } = { ...saved, ...choices };
   useUnsavedChanges(past !== saved.past || join !== saved.join, () => setChoices({}));
   const isOff = server.data?.enabled === false;
-  const path = `/channels/${id}/publication`;
+  const path = `/channels/${id}/publication` as const;
   const address = new URL(publicPath(id), client.store.origin.get() || location.origin).href;
 
   const change = (failed: string, request: () => Promise<Channel>) =>
@@ -83,12 +79,12 @@ function PublicationForm({ id }: { id: Id }) {
   const invite = async () =>
     !mayInvite || (code && !(await isRevoked(code)))
       ? code
-      : (await client.api.post<Invite>(`/channels/${id}/invites`, { max_age: 0, unique: true })).code;
+      : (await client.api.post(`/channels/${id}/invites`, { max_age: 0, unique: true })).code;
   const publish = () =>
     change(t.notPublished, async () =>
-      client.api.put<Channel>(path, { include_past: past, invite_code: join ? await invite() : null }),
+      client.api.put(path, { include_past: past, invite_code: join ? await invite() : null }),
     );
-  const unpublish = () => change(t.notUnpublished, () => client.api.delete<Channel>(path));
+  const unpublish = () => change(t.notUnpublished, () => client.api.delete(path));
 
   return (
     <div className="publication">

@@ -1,3 +1,4 @@
+import type { BodyOf } from "../../core/api/route-types";
 import { client } from "../../core/start";
 
 const path = "/users/@me/push";
@@ -7,7 +8,7 @@ const optInKey = "flux.push";
 export const hasPush = "serviceWorker" in navigator && "PushManager" in globalThis;
 
 /** The server's key, and the endpoint that it knows for this login. */
-export const fetchPushState = () => client.api.get<{ public_key: string; endpoint: string | null }>(path);
+export const fetchPushState = () => client.api.get(path);
 
 const registration = () => navigator.serviceWorker.getRegistration();
 
@@ -18,7 +19,8 @@ export async function subscribeToPush(): Promise<void> {
   // A subscription that the server does not know is dead, or was made for another key.
   if (!known.endpoint) await (await pushManager.getSubscription())?.unsubscribe();
   const subscription = await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: known.public_key });
-  if (subscription.endpoint !== known.endpoint) await client.api.put(path, subscription.toJSON());
+  if (subscription.endpoint !== known.endpoint)
+    await client.api.put(path, subscription.toJSON() as BodyOf<"PUT", typeof path>);
   localStorage.setItem(optInKey, client.store.me.get()?.id ?? "");
 }
 

@@ -18,11 +18,11 @@ const forever: Retention = { message_seconds: null, file_seconds: null, keep_pin
 const ages = [1, 7, 14, 30, 90, 180, 365, 730, 1825].map((days) => days * 86_400);
 
 function preview(guild: Id, channel: Id | undefined, retention: Retention) {
-  return client.api.get<{ messages: number; files: number; exact: boolean }>(`/guilds/${guild}/retention/preview`, {
+  return client.api.get(`/guilds/${guild}/retention/preview`, {
     channel_id: channel,
     message_seconds: retention.message_seconds ?? undefined,
     file_seconds: retention.file_seconds ?? undefined,
-    keep_pinned: `${retention.keep_pinned}`,
+    keep_pinned: retention.keep_pinned,
   });
 }
 
@@ -40,8 +40,10 @@ export function RetentionForm({ guild, channel }: { guild: Id; channel?: Id }) {
 
   const save = () =>
     tryOrToast(t.notSaved, async () => {
-      const path = channel ? `/channels/${channel}/retention` : `/guilds/${guild}/retention`;
-      const saved = await (choice === "inherit" ? client.api.delete(path) : client.api.put(path, choice));
+      const path = channel ? (`/channels/${channel}/retention` as const) : (`/guilds/${guild}/retention` as const);
+      const saved = await (choice === "inherit"
+        ? client.api.delete(`/channels/${channel}/retention`)
+        : client.api.put(path, choice));
       client.applyOptimistic(channel ? "CHANNEL_UPDATE" : "GUILD_UPDATE", saved);
       setDraft(undefined);
       toast(t.saved);

@@ -45,9 +45,12 @@ function Row({ message, onGone }: { message: Scheduled; onGone(): void }) {
   const { channel_id, content, message_reference } = message.scheduled_message;
   const channel = useChannel(channel_id);
   const guild = channel?.guild_id;
-  const name = useValue(() => channel && (guild ? `#${channel.name}` : client.store.titleOf(channel)), [channel]);
+  const name = useValue(
+    () => channel && (guild ? `#${channel.name}` : client.store.titleOf(channel)),
+    [channel, guild],
+  );
   const guildName = useValue(() => guild && client.store.guilds.get(guild)?.name, [guild]);
-  const own = `${path}/${message.scheduled_message_id}`;
+  const own = `${path}/${message.scheduled_message_id}` as const;
   const sendNow = () => tryOrToast(t.notSent, () => client.api.post(`${own}/send`).then(onGone).finally(refresh));
   const remove = () =>
     openDialog((close) => (

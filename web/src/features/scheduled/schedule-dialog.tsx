@@ -1,6 +1,7 @@
 import { useState } from "react";
 import { scheduledStrings } from "strings/scheduled";
 import { scheduledEntryStrings } from "strings/scheduledEntry";
+import type { BodyOf } from "../../core/api/route-types";
 import { formatDateTime } from "../../core/i18n/times";
 import { type Id, silentFlag } from "../../core/model/types";
 import { expandBuiltIn } from "../../core/outbox/built-in";
@@ -27,12 +28,12 @@ async function outgoing(typed: string, channel: Id): Promise<{ content: string; 
 }
 
 /** The request's body: the message with the draft's reply and files. */
-function bodyOf(message: object, { reply, files }: Draft): object {
+function bodyOf(message: Exclude<BodyOf<"POST", typeof path>, FormData>, { reply, files }: Draft) {
   const body = {
     ...message,
     ...(reply && {
       message_reference: { message_id: reply.message.id, fail_if_not_exists: false },
-      allowed_mentions: { parse: ["users", "roles", "everyone"], replied_user: reply.mention },
+      allowed_mentions: { parse: ["users", "roles", "everyone"] as const, replied_user: reply.mention },
     }),
   };
   if (files.length === 0) return body;
@@ -52,7 +53,7 @@ export function ScheduleDialog({ channel, onClose }: { channel: Id; onClose(): v
   const typed = typedOf(draft.content, channel);
   const schedule = async (scheduled_timestamp: string) => {
     const message = { ...(await outgoing(typed, channel)), channel_id: channel, scheduled_timestamp, nonce };
-    const { send_at_timestamp } = await client.api.post<Scheduled>(path, bodyOf(message, draft));
+    const { send_at_timestamp } = await client.api.post(path, bodyOf(message, draft));
     // Its author may have closed the dialog during an upload, and written on.
     if (client.drafts.get(channel).content === draft.content) client.drafts.set(channel, { content: "", files: [] });
     refresh();

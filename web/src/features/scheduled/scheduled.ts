@@ -19,7 +19,8 @@ export const path = "/users/@me/scheduled-messages";
 const key = "scheduled-messages";
 
 /** Read both inside `useValue`. */
-export const allScheduled = () => client.queries.get(key, (signal) => client.api.get<Scheduled[]>(path, {}, signal));
+export const allScheduled = () =>
+  client.queries.get(key, (signal) => client.api.get(path, {}, signal) as Promise<Scheduled[]>);
 export const scheduledIn = (channel: Id) =>
   allScheduled().data?.filter(({ scheduled_message }) => scheduled_message.channel_id === channel) ?? [];
 

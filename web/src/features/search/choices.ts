@@ -41,11 +41,11 @@ async function candidates(filter: Filter | undefined, text: string, { guild, cha
   }
   if (filter !== "from" && filter !== "mentions") return [];
   if (!guild) {
-    const { recipients } = await api.get<{ recipients: User[] }>(`/channels/${channel}`);
+    const { recipients = [] } = await api.get(`/channels/${channel}`);
     return [...recipients, store.me.get()].flatMap((user) => (user ? person({ user }) : []));
   }
-  const lists = [text ? "members/search" : "members", "imported-authors"].map((path) =>
-    api.get<Listed[]>(`/guilds/${guild}/${path}`, { query: text, limit: 100 }),
+  const lists = ([text ? "members/search" : "members", "imported-authors"] as const).map(
+    (path) => api.get(`/guilds/${guild}/${path}`, { query: text, limit: 100 }) as Promise<Listed[]>,
   );
   return (await Promise.all(lists)).flat().map(person);
 }

@@ -55,7 +55,7 @@ export function Hit({ message, guild, text, onClose }: HitProps) {
 function useIsGone({ id, channel_id: channel }: Message, parent: Id | null | undefined): boolean {
   const [isGone, setGone] = useState(false);
   useEffect(() => {
-    const ifAmong = (own: readonly unknown[]) => (d: { id: Id; ids?: Id[] }) =>
+    const ifAmong = (own: readonly unknown[]) => (d: { id?: Id; ids?: Id[] }) =>
       (d.ids ?? [d.id]).some((one) => own.includes(one)) && setGone(true);
     const [onMessage, onChannel] = [ifAmong([id]), ifAmong([channel, parent])];
     return subscribe({

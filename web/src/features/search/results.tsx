@@ -26,7 +26,7 @@ type Order = keyof typeof orders;
 
 async function pathOf(text: string, scope: Scope) {
   const parameters = await parametersOf(text, (filter, name) => idsOf(filter, name, scope));
-  return `${scope.guild ? `/guilds/${scope.guild}` : `/channels/${scope.channel}`}/messages/search?${parameters}`;
+  return `${scope.guild ? (`/guilds/${scope.guild}` as const) : (`/channels/${scope.channel}` as const)}/messages/search?${parameters.toString()}` as const;
 }
 
 /** Counts all hits, once for all pages. If that fails, the pages still work. */
@@ -37,7 +37,7 @@ function useTotal(text: string, { guild, channel }: Scope, isNeeded: boolean) {
     if (!isNeeded) return;
     const stop = new AbortController();
     pathOf(text, { guild, channel })
-      .then((path) => client.api.get<Partial<Found>>(`${path}&limit=1`, {}, stop.signal))
+      .then((path) => client.api.get(`${path}&limit=1`, {}, stop.signal) as Promise<Partial<Found>>)
       .then((answer) => setTotal(answer.total_results))
       .catch(() => {});
     return () => stop.abort();
@@ -54,9 +54,10 @@ function useFound(text: string, { guild, channel }: Scope, order: Order, offset:
   useEffect(() => {
     const stop = new AbortController();
     const ask = async () => {
-      const path = `${await pathOf(text, { guild, channel })}&${orders[order]}&offset=${offset}&exact_total=false`;
+      const path =
+        `${await pathOf(text, { guild, channel })}&${orders[order]}&offset=${offset}&exact_total=false` as const;
       while (!stop.signal.aborted) {
-        const answer = await client.api.get<Found | { retry_after: number }>(path, {}, stop.signal);
+        const answer = await client.api.get(path, {}, stop.signal);
         if ("messages" in answer) return setState({ found: answer });
         setState({ isBuilding: true });
         await new Promise((resolve) => setTimeout(resolve, answer.retry_after * 1000));

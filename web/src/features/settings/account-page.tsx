@@ -2,7 +2,6 @@ import { useState } from "react";
 import { securityStrings } from "strings/security";
 import { settingsStrings } from "strings/settings";
 import { ApiError } from "../../core/api/api";
-import type { OwnUser } from "../../core/model/types";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
@@ -90,7 +89,7 @@ export function AccountPage() {
 }
 
 async function download(password: string): Promise<void> {
-  const { url } = await client.api.post<{ url: string }>("/users/@me/archive", { password });
+  const { url } = await client.api.post("/users/@me/archive", { password });
   Object.assign(document.createElement("a"), { href: url, download: "" }).click();
 }
 
@@ -105,7 +104,7 @@ function Confirm({ changes, onDone, onClose }: ConfirmProps) {
   const methods = useAuthMethods();
   const save = async (password: string, proof: Proof) => {
     const email = "email" in changes ? { email: changes.email?.trim() || null } : {};
-    const me = await client.api.patch<OwnUser>("/users/@me", { ...changes, ...email, password, ...proof });
+    const me = await client.api.patch("/users/@me", { ...changes, ...email, password, ...proof });
     client.applyOptimistic("USER_UPDATE", { ...client.store.me.get(), ...me });
     onDone();
     toast(t.saved);

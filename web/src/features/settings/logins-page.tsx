@@ -22,9 +22,7 @@ const key = "logins";
 /** The devices where the person is logged in, and how to end what should not be. */
 export function LoginsPage() {
   const t = useStrings(settingsStrings);
-  const { data, error } = useQuery(key, (signal) =>
-    client.api.get<{ user_sessions: Login[] }>("/auth/sessions", {}, signal),
-  );
+  const { data, error } = useQuery(key, (signal) => client.api.get("/auth/sessions", {}, signal));
   const logins = [...(data?.user_sessions ?? [])].sort(
     (a, b) => Date.parse(b.last_used_at) - Date.parse(a.last_used_at),
   );

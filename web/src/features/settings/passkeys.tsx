@@ -28,7 +28,7 @@ export function Passkeys({ security, onCodes }: { security: Security; onCodes(co
   const t = useStrings(passkeyStrings);
   const { loadFailed, lastUsed } = useStrings(settingsStrings);
   const methods = useAuthMethods();
-  const { data = [], error } = useQuery("security passkeys", (signal) => client.api.get<Passkey[]>(path, {}, signal));
+  const { data = [], error } = useQuery("security passkeys", (signal) => client.api.get(path, {}, signal));
   const [dialog, setDialog] = useState<{ add?: true; rename?: Passkey; remove?: Passkey }>({});
   const addButton = useRef<HTMLButtonElement>(null);
   const close = () => setDialog({});
@@ -105,12 +105,12 @@ function AddDialog({ onCodes, onClose }: { onCodes(codes: NewBackupCodes): void;
   const [confirmed, setConfirmed] = useState<CreationOptions>();
   const add = async (password: string, proof: Proof) => {
     const options =
-      confirmed ?? (await client.api.post<CreationOptions>("/users/@me/mfa/passkey/new", { password, ...proof }));
+      confirmed ?? ((await client.api.post("/users/@me/mfa/passkey/new", { password, ...proof })) as CreationOptions);
     const passkey = await createPasskey(options).catch((error) => {
       setConfirmed(options);
       throw error;
     });
-    const added = await client.api.post<NewBackupCodes>(path, { name, passkey }).catch((error) => {
+    const added = await client.api.post(path, { name, passkey }).catch((error) => {
       setConfirmed(undefined);
       throw error;
     });
@@ -140,7 +140,7 @@ function RenameDialog({ passkey, onClose }: { passkey: Passkey; onClose(): void 
       submitLabel={t.rename}
       withoutPassword
       validate={() => (name.trim() ? undefined : { fresh: t.nameMissing })}
-      run={() => client.api.patch(`${path}/${passkey.id}`, { name })}
+      run={() => client.api.patch(`${path}/${passkey.id}`, { name }).then(() => {})}
       onClose={onClose}
     >
       {(errors) => <NameField value={name} error={errors.fresh} onChange={setName} />}

@@ -80,7 +80,7 @@ export function PasswordDialog(props: PasswordDialogProps) {
   const hasApp = security?.totp_enabled !== false;
   const prove = async (): Promise<Proof> => {
     if (!asksPasskey) return asksCode ? { code } : {};
-    return { passkey: await signWithPasskey(await client.api.post<RequestOptions>("/users/@me/mfa/passkey")) };
+    return { passkey: await signWithPasskey((await client.api.post("/users/@me/mfa/passkey")) as RequestOptions) };
   };
   const submit = async () => {
     const found = validate?.();

@@ -1,7 +1,6 @@
 import { settingsStrings } from "strings/settings";
 import { optimistic } from "../../core/actions";
 import { errorMessage } from "../../core/i18n/error-messages";
-import type { OwnUser } from "../../core/model/types";
 import { showOverlay } from "../../core/overlays";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
@@ -38,7 +37,7 @@ export function ProfilePage() {
       // A new picture has no address before the server has it.
       const shown = { ...me, ...body, avatar: me.avatar, banner: me.banner };
       await optimistic([["USER_UPDATE", shown]], [["USER_UPDATE", me]], async () =>
-        client.applyOptimistic("USER_UPDATE", { ...me, ...(await client.api.patch<OwnUser>("/users/@me", body)) }),
+        client.applyOptimistic("USER_UPDATE", { ...me, ...(await client.api.patch("/users/@me", body)) }),
       );
       return true;
     } catch (error) {

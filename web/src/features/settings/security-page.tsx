@@ -50,7 +50,7 @@ function Provider({ name, security }: { name: string; security: Security }) {
   const label = isLinked ? t.unlink : t.link;
   const run = async (password: string) => {
     if (isLinked) await client.api.post("/users/@me/oidc/unlink", { password });
-    else location.assign((await client.api.post<{ url: string }>("/users/@me/oidc/link", { password })).url);
+    else location.assign((await client.api.post("/users/@me/oidc/link", { password })).url);
   };
   return (
     <section>

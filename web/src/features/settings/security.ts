@@ -21,8 +21,7 @@ export interface NewBackupCodes {
   backup_codes: { code: string }[];
 }
 
-export const useSecurity = () =>
-  useQuery("security", (signal) => client.api.get<Security>("/users/@me/security", {}, signal));
+export const useSecurity = () => useQuery("security", (signal) => client.api.get("/users/@me/security", {}, signal));
 
 export const useAuthMethods = () => useQuery("methods", fetchAuthMethods).data;
 

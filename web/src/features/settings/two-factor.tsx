@@ -102,7 +102,7 @@ function CodeDialog({
   const answer = { "totp/enable": t.turnOn, "totp/disable": t.turnOff, codes: t.newCodes }[action];
   const run = async (password: string, proof: Proof) => {
     const body = isNew ? { password, secret, code, passkey: proof.passkey, backup_code: proof.code } : proof;
-    onCodes(await client.api.post<NewBackupCodes | undefined>(`/users/@me/mfa/${action}`, body));
+    onCodes(await client.api.post(`/users/@me/mfa/${action}`, body));
   };
   return (
     <PasswordDialog

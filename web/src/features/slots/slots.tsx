@@ -88,6 +88,7 @@ function add(name: string, entries: (subject: never) => readonly unknown[]): voi
 
 function useEntries<T>(name: string, subject: object): T[] {
   const entries = () => (added.get(name) ?? []).flatMap((of) => of(subject as never)).filter(Boolean) as T[];
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the subject is new each time, so its values count
   return useValue(entries, [name, ...Object.values(subject)]);
 }
 

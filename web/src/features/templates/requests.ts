@@ -10,11 +10,11 @@ import type { Template, TemplateLink } from "./template";
 export type TemplateSource = TemplateLink | Pick<Template, "serialized_source_guild">;
 
 const pathOf = ({ code, source }: TemplateLink) =>
-  `/guilds/templates/${encodeURIComponent(code)}${source ? `?source=${source}` : ""}`;
+  `/guilds/templates/${encodeURIComponent(code)}${source ? (`?source=${source}` as const) : ""}` as const;
 
 /** Only Discord's templates need a log-in. */
 export const fetchTemplate = (link: TemplateLink) =>
-  link.source ? client.api.get<Template>(pathOf(link)) : client.api.getPublic<Template>(pathOf(link));
+  link.source ? client.api.get(pathOf(link)) : client.api.getPublic(pathOf(link));
 
 export function whyNotLoaded(error: unknown): string {
   const t = getStrings(templateStrings);
@@ -24,5 +24,5 @@ export function whyNotLoaded(error: unknown): string {
 export function createGuild(from: TemplateSource, name: string): Promise<Guild> {
   return "code" in from
     ? client.api.post(pathOf(from), { name })
-    : client.api.post("/guilds/templates", { name, ...from });
+    : client.api.post("/guilds/templates", { name, serialized_source_guild: from.serialized_source_guild as object });
 }

@@ -18,7 +18,7 @@ import { useUnsavedChanges } from "../../ui/unsaved-changes";
 import type { Template } from "./template";
 
 const keyOf = (guild: Id) => `templates/guild/${guild}`;
-const pathOf = (guild: Id, template?: Template) => `/guilds/${guild}/templates${template ? `/${template.code}` : ""}`;
+const pathOf = (guild: Id) => `/guilds/${guild}/templates` as const;
 
 function store(guild: Id, ...templates: Template[]): void {
   client.queries.set(keyOf(guild), templates);
@@ -28,7 +28,7 @@ function store(guild: Id, ...templates: Template[]): void {
 /** A guild's one template. */
 export function SettingsPage({ guild }: { guild: Id }) {
   const t = useStrings(templateStrings);
-  const { data, error } = useQuery(keyOf(guild), (signal) => client.api.get<Template[]>(pathOf(guild), {}, signal));
+  const { data, error } = useQuery(keyOf(guild), (signal) => client.api.get(pathOf(guild), {}, signal));
   // No event tells that it needs a sync.
   useEffect(() => client.queries.invalidate(keyOf(guild)), [guild]);
   if (!data) return error ? <ErrorText text={`${t.notLoaded}: ${errorMessage(error)}`} /> : <div aria-busy="true" />;
@@ -57,7 +57,12 @@ function Details({ guild, template }: { guild: Id; template: Template | undefine
     event.preventDefault();
     if (!body.name) return setError(t.nameMissing);
     void attempt(async () =>
-      store(guild, await client.api[template ? "patch" : "post"]<Template>(pathOf(guild, template), body)),
+      store(
+        guild,
+        await (template
+          ? client.api.patch(`${pathOf(guild)}/${template.code}`, body)
+          : client.api.post(pathOf(guild), body)),
+      ),
     );
   };
   return (
@@ -93,8 +98,8 @@ function download(template: Template): void {
 function Sharing({ guild, template }: { guild: Id; template: Template }) {
   const t = useStrings(templateStrings);
   const page = routePath({ at: "template", code: template.code });
-  const path = pathOf(guild, template);
-  const sync = () => tryOrToast(t.notSaved, async () => store(guild, await client.api.put<Template>(path)));
+  const path = `${pathOf(guild)}/${template.code}` as const;
+  const sync = () => tryOrToast(t.notSaved, async () => store(guild, await client.api.put(path)));
   const remove = () => tryOrToast(t.notDeleted, () => client.api.delete(path).then(() => store(guild)));
   return (
     <section>

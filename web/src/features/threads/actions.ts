@@ -72,7 +72,7 @@ export async function deleteThread(thread: Channel): Promise<void> {
 
 /** Adds somebody to a thread, or removes them. */
 export function setMember(id: Id, user: Id, isIn: boolean): Promise<boolean> {
-  const path = `/channels/${id}/thread-members/${user === client.store.me.get()?.id ? "@me" : user}`;
+  const path = `/channels/${id}/thread-members/${user === client.store.me.get()?.id ? "@me" : user}` as const;
   const added = ["THREAD_MEMBERS_UPDATE", { id, added_members: [{ user_id: user }] }] as const;
   const removed = ["THREAD_MEMBERS_UPDATE", { id, removed_member_ids: [user] }] as const;
   return tryOrToast(getStrings(threadStrings).notChanged, () =>

@@ -36,7 +36,7 @@ export function ThreadBelow({ message }: { message: Message }) {
     const known = client.store.channels.get(id);
     if (known) return known;
     const { data, error } = client.queries.get(`thread/${id}`, (signal) =>
-      client.api.get<Channel>(`/channels/${id}`, {}, signal),
+      client.api.get(`/channels/${id}`, {}, signal),
     );
     return error ? undefined : data;
   }, [id]);

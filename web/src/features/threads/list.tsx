@@ -34,12 +34,12 @@ export function ThreadList({ channel, onClose }: InChannel) {
       .filter((one) => !one.thread_metadata?.archived)
       .sort((a, b) => compareIds(last(b), last(a)));
   }, [channel]);
-  const [tab, setTab] = useState("active");
+  const [tab, setTab] = useState<"active" | "public" | "private">("active");
   const [isNew, setNew] = useState(false);
   if (isNew) return <NewThread channel={channel} onClose={onClose} />;
   return (
     <Dialog title={t.threads} className="thread-list" wide onClose={onClose}>
-      <Tabs
+      <Tabs<typeof tab>
         label={t.threads}
         value={tab}
         onChange={setTab}
@@ -79,13 +79,15 @@ function Links({ threads, onClose }: { threads: readonly Channel[]; onClose(): v
 }
 
 /** One page of archived threads, followed by the next on request. */
-function Archived(props: InChannel & { kind: string; onlyJoined: boolean; before?: string | undefined }) {
+function Archived(props: InChannel & { kind: "public" | "private"; onlyJoined: boolean; before?: string | undefined }) {
   const { channel, kind, onlyJoined, before, onClose } = props;
   const t = useStrings(threadStrings);
   const [showsMore, setShowsMore] = useState(false);
-  const path = `${channel}${onlyJoined ? "/users/@me" : ""}/threads/archived/${kind}`;
+  const path = onlyJoined
+    ? (`${channel}/users/@me/threads/archived/private` as const)
+    : (`${channel}/threads/archived/${kind}` as const);
   const { data, error } = useQuery(`archived-threads/${path}/${before}`, (signal) =>
-    client.api.get<{ threads: Channel[]; has_more: boolean }>(`/channels/${path}`, { before }, signal),
+    client.api.get(`/channels/${path}`, { before }, signal),
   );
   if (!data) return <p>{error ? `${t.notLoaded}: ${errorMessage(error)}` : t.loading}</p>;
   const last = data.threads.at(-1);
@@ -115,8 +117,8 @@ export function NewThread({ channel, message, onClose }: InChannel & { message?:
   const start = async () => {
     setBusy(true);
     await tryOrToast(t.notStarted, async () => {
-      const path = `/channels/${channel}${message ? `/messages/${message.id}` : ""}/threads`;
-      const thread = await client.api.post<Channel>(path, {
+      const path = `/channels/${channel}${message ? (`/messages/${message.id}` as const) : ""}/threads` as const;
+      const thread = await client.api.post(path, {
         name: name.trim(),
         type: isPrivate ? ChannelType.privateThread : ChannelType.thread,
       });

@@ -24,9 +24,7 @@ export function ThreadMembers({ thread, onClose }: { thread: Channel; onClose():
   const permissions = useValue(() => threadPermissions(id), [id]);
   const [query, setQuery] = useState("");
   const { data: joined, error } = useQuery(`thread-members/${id}`, async (signal) => {
-    const ids = (await client.api.get<{ user_id: Id }[]>(`/channels/${id}/thread-members`, {}, signal)).map(
-      (one) => one.user_id,
-    );
+    const ids = (await client.api.get(`/channels/${id}/thread-members`, {}, signal)).map((one) => one.user_id);
     const unknown = ids.filter((user) => !client.store.members(guild).peek(user));
     while (unknown.length > 0) await client.loadMembers(guild, { users: unknown.splice(0, batchSize) });
     return ids;

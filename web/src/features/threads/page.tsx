@@ -18,7 +18,7 @@ export function FindThread({ id, children }: { id: Id; children: ReactElement })
   useEffect(() => {
     if (connection !== "open") return;
     client.api
-      .get<Channel>(`/channels/${id}`)
+      .get(`/channels/${id}`)
       .then(cacheThread, () => {})
       .then(() => setAsked(true));
   }, [id, connection]);

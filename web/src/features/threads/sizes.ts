@@ -1,5 +1,5 @@
 import { isAfter } from "../../core/model/ids";
-import type { Channel, Id } from "../../core/model/types";
+import type { Id } from "../../core/model/types";
 import { batch } from "../../core/reactive";
 import { client } from "../../core/start";
 
@@ -23,7 +23,7 @@ export function fetchSizes(parent: Id): void {
 
 /** Returns false if an event has overtaken the response. */
 async function load(parent: Id, signal: AbortSignal): Promise<boolean> {
-  const { threads } = await client.api.get<{ threads: Channel[] }>(`/channels/${parent}/threads/active`, {}, signal);
+  const { threads } = await client.api.get(`/channels/${parent}/threads/active`, {}, signal);
   const changed = threads.filter(({ id, last_seq }) => !fetchedAt.has(id) || fetchedAt.get(id) !== last_seq);
   batch(() => {
     for (const { id, message_count, last_message_id, last_seq, epoch } of changed) {

@@ -23,6 +23,6 @@ export function changeSpeaker(
   return patch(`/guilds/${guild_id}/voice-states/${isMe ? "@me" : user_id}`, { channel_id, ...change });
 }
 
-function patch(path: string, body: object): Promise<boolean> {
+function patch(path: `/guilds/${string}/${"members" | "voice-states"}/${string}`, body: object): Promise<boolean> {
   return tryOrToast(getStrings(voiceStrings).notDone, () => client.api.patch(path, body));
 }

@@ -139,8 +139,8 @@ function useDeviceTest(constraints: MediaStreamConstraints) {
   const [isOn, setOn] = useState(false);
   useEffect(() => capture.setConstraints(isOn ? constraints : undefined));
   useEffect(() => () => capture.setConstraints(undefined), [capture]);
-  const track = useValue(() => capture.track.get(), []);
-  const trouble = useValue(() => capture.error.get(), []);
+  const track = useValue(() => capture.track.get(), [capture]);
+  const trouble = useValue(() => capture.error.get(), [capture]);
   return { isOn, track, trouble, toggle: () => setOn(!isOn) };
 }
 

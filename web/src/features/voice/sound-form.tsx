@@ -46,7 +46,7 @@ export function SoundForm({ guild, sound, onClose }: SoundFormProps) {
     if (!sound && !file) return setError({ file: t.unfit });
     if ([...name.trim()].length < 2) return setError({ name: t.nameMissing });
     setBusy(true);
-    const path = `/guilds/${guild}/soundboard-sounds`;
+    const path = `/guilds/${guild}/soundboard-sounds` as const;
     const body = { name, volume, ...emoji };
     try {
       if (sound) await client.api.patch(`${path}/${sound.sound_id}`, body);

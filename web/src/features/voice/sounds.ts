@@ -17,14 +17,6 @@ export interface SoundboardSound {
   readonly user?: User;
 }
 
-interface Effect {
-  readonly channel_id: Id;
-  readonly user_id: Id;
-  readonly sound_id?: Id;
-  readonly sound_volume?: number;
-  readonly emoji?: { id: Id | null; name: string | null } | null;
-}
-
 /** The server's limit. It reads only a file's headers, which may lie. */
 export const maxSoundSeconds = 5.2;
 const maxAtOnce = 8;
@@ -36,8 +28,8 @@ export const playedEmoji = new Table<string>();
 
 export function useSounds(guild: Id) {
   return useQuery(`sounds/${guild}`, async (signal) => {
-    const path = `/guilds/${guild}/soundboard-sounds`;
-    return (await client.api.get<{ items: SoundboardSound[] }>(path, {}, signal)).items;
+    const path = `/guilds/${guild}/soundboard-sounds` as const;
+    return (await client.api.get(path, {}, signal)).items;
   });
 }
 
@@ -80,7 +72,7 @@ subscribe({
   GUILD_SOUNDBOARD_SOUND_CREATE: refresh,
   GUILD_SOUNDBOARD_SOUND_UPDATE: refresh,
   GUILD_SOUNDBOARD_SOUND_DELETE: refresh,
-  VOICE_CHANNEL_EFFECT_SEND({ channel_id, user_id, sound_id, sound_volume = 1, emoji }: Effect) {
+  VOICE_CHANNEL_EFFECT_SEND({ channel_id, user_id, sound_id, sound_volume = 1, emoji }) {
     // Somebody who was turned down is as quiet on the soundboard.
     const volume = sound_volume * Math.min(1, volumes.get()[`${user_id} microphone`] ?? 1);
     if (sound_id && channel_id === voiceSession.get()?.channel && isListening())

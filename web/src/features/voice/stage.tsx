@@ -117,7 +117,7 @@ function TopicDialog({
   const t = useStrings(voiceStrings);
   const [typed, setTyped] = useState(previous ?? "");
   const [error, setError] = useState<string>();
-  const path = `/stage-instances/${channel}`;
+  const path = `/stage-instances/${channel}` as const;
   const run = async (ask: () => Promise<unknown>) => (await tryOrToast(t.notDone, ask)) && onClose();
   const save = () => {
     const topic = typed.trim();

@@ -68,11 +68,11 @@ function Tile({
     if (voiceSession.get()?.channel !== state.channel_id) return undefined;
     if (isOwn) return isScreen ? screen.get()?.getVideoTracks()[0] : camera.track.get();
     return received.get().get(id);
-  }, [id, state.channel_id]);
+  }, [id, isOwn, isScreen, state.channel_id]);
   const title = isScreen ? t.screenOf(name) : name;
-  const isWatched = useValue(() => isScreen && watched.get().includes(state.user_id), [id]);
+  const isWatched = useValue(() => isScreen && watched.get().includes(state.user_id), [isScreen, state.user_id]);
   const isClosed = isScreen && !isOwn && !isWatched;
-  const emoji = useValue(() => (isScreen ? undefined : playedEmoji.get(state.user_id)), [id]);
+  const emoji = useValue(() => (isScreen ? undefined : playedEmoji.get(state.user_id)), [isScreen, state.user_id]);
   return (
     <div className="voice-tile" data-speaking={isScreen ? undefined : isSpeaking}>
       <button

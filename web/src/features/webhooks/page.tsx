@@ -17,8 +17,9 @@ import { type Follower, type Webhook, webhookAuthor } from "./webhook";
 /** A community's webhooks. The list follows WEBHOOKS_UPDATE. */
 export function WebhooksPage({ guild }: { guild: Id }) {
   const t = useStrings(webhookStrings);
-  const { data, error } = useQuery(`webhooks/${guild}`, (signal) =>
-    client.api.get<(Webhook | Follower)[]>(`/guilds/${guild}/webhooks`, {}, signal),
+  const { data, error } = useQuery(
+    `webhooks/${guild}`,
+    (signal) => client.api.get(`/guilds/${guild}/webhooks`, {}, signal) as Promise<(Webhook | Follower)[]>,
   );
   const incoming = data?.filter((one): one is Webhook => "token" in one);
   const followers = data?.filter((one): one is Follower => !("token" in one)) ?? [];

@@ -66,11 +66,11 @@ function Entries({ guild, action, user, before }: { guild: Id; user: Id | undefi
   const { data, error } = useQuery(
     `audit/${guild}/${action}/${user}/${before}`,
     (signal) =>
-      client.api.get<{ audit_log_entries: AuditEntry[]; users: User[] }>(
+      client.api.get(
         `/guilds/${guild}/audit-logs`,
-        { limit, before, action_type: action, user_id: user },
+        { limit, before, action_type: action ? Number(action) : undefined, user_id: user },
         signal,
-      ),
+      ) as Promise<{ audit_log_entries: AuditEntry[]; users: User[] }>,
     0,
   );
   if (!data) return error && <p role="alert">{`${t.loadFailed}: ${errorMessage(error)}`}</p>;
@@ -108,7 +108,9 @@ function Row({ guild, entry, users }: { guild: Id; entry: AuditEntry; users: Use
     // The response lacks the member whom an override is for.
     if (entry.options?.type === "1" && entry.options.id) client.needMembers(guild, [entry.options.id]);
   }, [guild, entry]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `nameOf` follows from the users
   const sentence = useValue(() => sentenceOf(entry, nameOf), [entry, users]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `nameOf` follows from the users
   const facts = useValue(() => detailsOf(entry, nameOf), [entry, users]);
   const head = (
     <>

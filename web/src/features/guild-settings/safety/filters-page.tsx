@@ -14,8 +14,8 @@ import { RuleDialog } from "./rule-dialog";
 /** The community's filters for words, links, spam and mentions. */
 export function FiltersPage({ guild }: { guild: Id }) {
   const t = useStrings(safetyStrings);
-  const path = `/guilds/${guild}/auto-moderation/rules`;
-  const { data, error } = useQuery(path, (signal) => client.api.get<Rule[]>(path, {}, signal), 0);
+  const path = `/guilds/${guild}/auto-moderation/rules` as const;
+  const { data, error } = useQuery(path, (signal) => client.api.get(path, {}, signal) as Promise<Rule[]>, 0);
   const edit = (rule: Partial<Rule>) =>
     openDialog((close) => <RuleDialog guild={guild} path={path} rule={rule} onClose={close} />);
   const remove = (rule: Rule) =>

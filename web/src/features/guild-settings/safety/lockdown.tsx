@@ -22,10 +22,10 @@ export interface Safety {
 export const pauses = ["invites_disabled_until", "dms_disabled_until"] as const;
 
 /** Also the key of its query. */
-export const safetyPath = (guild: Id) => `/guilds/${guild}/safety`;
+export const safetyPath = (guild: Id) => `/guilds/${guild}/safety` as const;
 
 export function useSafety(guild: Id) {
-  return useQuery(safetyPath(guild), (signal) => client.api.get<Safety>(safetyPath(guild), {}, signal));
+  return useQuery(safetyPath(guild), (signal) => client.api.get(safetyPath(guild), {}, signal) as Promise<Safety>);
 }
 
 export function mayLockDown(guild: Id): boolean {

@@ -17,7 +17,7 @@ import { bodyOf, formOf, type List, lines, presets, type Rule, Trigger } from ".
 
 interface RuleProps {
   guild: Id;
-  path: string;
+  path: `/guilds/${string}/auto-moderation/rules`;
   rule: Partial<Rule>;
   onClose(): void;
 }
@@ -51,7 +51,7 @@ export function RuleDialog({ guild, path, rule, onClose }: RuleProps) {
     return key === "name" ? fields.name : lines(form.texts[list as List] ?? "")[Number(index)];
   };
   const save = async () => {
-    const body = { ...bodyOf(form), trigger_type: rule.trigger_type };
+    const body = { ...bodyOf(form), trigger_type: trigger };
     if (body.actions.length === 0) return setFault(t.noAction);
     setSaving(true);
     try {

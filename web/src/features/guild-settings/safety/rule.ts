@@ -82,6 +82,6 @@ export function bodyOf({
       blocks && { type: 1, metadata: { custom_message: explanation } },
       alert && { type: 2, metadata: { channel_id: alert } },
       timeOut && { type: 3, metadata: { duration_seconds: timeOut } },
-    ].filter(Boolean),
+    ].flatMap((action) => action || []),
   };
 }

@@ -40,7 +40,7 @@ export function SecurityActions({ guild, onClose }: { guild: Id; onClose(): void
     const end = new Date(running ? endOf(running) : serverNow() + shown * 1000).toISOString();
     const body = Object.fromEntries(pauses.filter((one) => !keepsEnd(one)).map((one) => [one, isOn(one) ? end : null]));
     return tryOrToast(safety.notSaved, async () => {
-      const path = `/guilds/${guild}/lockdown`;
+      const path = `/guilds/${guild}/lockdown` as const;
       if (locks !== undefined)
         client.queries.set(safetyPath(guild), await (locks ? client.api.put(path, {}) : client.api.delete(path)));
       if (seconds || Object.keys(changes).length > 0) await client.api.put(`/guilds/${guild}/incident-actions`, body);

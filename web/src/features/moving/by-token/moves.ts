@@ -34,7 +34,7 @@ export const movesKey = "moving/moves";
 
 /** The person's moves, until they dismiss them. To be read in a view. */
 export function ownMoves() {
-  return client.queries.get(movesKey, (signal) => client.api.get<Move[]>("/moves", {}, signal), 600_000);
+  return client.queries.get(movesKey, (signal) => client.api.get("/moves", {}, signal), 600_000);
 }
 
 function replaceMove(guild: Id, ...next: Move[]): void {
@@ -42,7 +42,7 @@ function replaceMove(guild: Id, ...next: Move[]): void {
 }
 
 export async function startMove(token: string, guild: Id, reactions: boolean): Promise<void> {
-  replaceMove(guild, await client.api.post<Move>("/moves", { token, guild_id: guild, reactions }));
+  replaceMove(guild, await client.api.post("/moves", { token, guild_id: guild, reactions }));
 }
 
 /** Cancels a running move, or dismisses one that is over. */

@@ -16,10 +16,10 @@ const developerPortal = "https://discord.com/developers/applications";
 
 /** Asks without the guild first: a bot that is not in it yet needs its invite link, not an error. */
 async function fetchPreview(token: string, guild: Id | undefined): Promise<Preview> {
-  const first = await client.api.post<Preview>("/moves/preview", { token });
+  const first = await client.api.post("/moves/preview", { token });
   if (!guild || first.guild?.id === guild) return first;
   if (!first.guilds.some(({ id }) => id === guild)) return { ...first, guild: null };
-  return client.api.post<Preview>("/moves/preview", { token, guild_id: guild });
+  return client.api.post("/moves/preview", { token, guild_id: guild });
 }
 
 interface MoveSetupProps {

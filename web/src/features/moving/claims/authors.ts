@@ -23,7 +23,7 @@ export interface Claim {
 
 export const nameOf = (author: Author) => author.user.global_name || author.name;
 
-export const authorPath = (guild: Id, author: Author) => `/guilds/${guild}/imported-authors/${author.user.id}`;
+export const authorPath = (guild: Id, author: Author) => `/guilds/${guild}/imported-authors/${author.user.id}` as const;
 
 /** No event tells of claims. */
 export function refreshClaims(): void {
@@ -34,7 +34,7 @@ export function refreshClaims(): void {
 /** The unclaimed authors with a text in their name. To be read in a view. */
 export function authorsOf(guild: Id, query: string) {
   return client.queries.get(`claims/${guild}/authors/${query}`, (signal) =>
-    client.api.get<Author[]>(`/guilds/${guild}/imported-authors`, { query, limit: 8 }, signal),
+    client.api.get(`/guilds/${guild}/imported-authors`, { query, limit: 8 }, signal),
   );
 }
 
@@ -42,18 +42,20 @@ export const maxClaimedShown = 25;
 
 /** The same of the claimed ones, newest first. For administrators. */
 export function claimedAuthorsOf(guild: Id, query: string) {
-  return client.queries.get(`claims/${guild}/claimed/${query}`, (signal) =>
-    client.api.get<ClaimedAuthor[]>(
-      `/guilds/${guild}/imported-authors`,
-      { claimed: true, query, limit: maxClaimedShown },
-      signal,
-    ),
+  return client.queries.get(
+    `claims/${guild}/claimed/${query}`,
+    (signal) =>
+      client.api.get(
+        `/guilds/${guild}/imported-authors`,
+        { claimed: true, query, limit: maxClaimedShown },
+        signal,
+      ) as Promise<ClaimedAuthor[]>,
   );
 }
 
 /** The person's own waiting claim; for an administrator, everybody's. To be read in a view. */
 export function claimsOf(guild: Id) {
   return client.queries.get(`claims/${guild}/waiting`, (signal) =>
-    client.api.get<Claim[]>(`/guilds/${guild}/author-claims`, {}, signal),
+    client.api.get(`/guilds/${guild}/author-claims`, {}, signal),
   );
 }

@@ -49,7 +49,7 @@ function Pending({ guild }: { guild: Id }) {
   const confirmAll = async () => {
     let confirmed = 0;
     const send = async (batch: ClaimIds[]) => {
-      const result = await client.api.post<{ confirmed: Id[] }>(`/guilds/${guild}/author-claims/confirm`, {
+      const result = await client.api.post(`/guilds/${guild}/author-claims/confirm`, {
         claims: batch,
       });
       confirmed += result.confirmed.length;

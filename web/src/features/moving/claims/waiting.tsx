@@ -28,7 +28,7 @@ function Waiting({ claim: { author, user }, guild }: { claim: Claim; guild: Id }
     () => author.roles.flatMap((id) => client.store.roles(guild).get(id)?.name ?? []).join(", "),
     [author, guild],
   );
-  const path = `${authorPath(guild, author)}/claims/${user.id}`;
+  const path = `${authorPath(guild, author)}/claims/${user.id}` as const;
   const confirm = () => tryOrToast(t.failed, () => client.api.post(`${path}/confirm`).then(refreshClaims));
   const drop = () => tryOrToast(t.failed, () => client.api.delete(path).then(refreshClaims));
   return (

@@ -2,7 +2,6 @@ import type { ReactNode } from "react";
 import { proofStrings } from "strings/proof";
 import { ApiError } from "../../../core/api/api";
 import { serverMessage } from "../../../core/i18n/server-message";
-import type { Id } from "../../../core/model/types";
 import { routePath } from "../../../core/routes";
 import { client } from "../../../core/start";
 import { ErrorText, useAttempt } from "../../../ui/attempt";
@@ -12,17 +11,15 @@ import { navigate } from "../../../ui/router";
 import { useStrings } from "../../../ui/strings";
 import { useValue } from "../../../ui/value";
 import { AuthorLine } from "../claims/author-line";
-import { type Author, refreshClaims } from "../claims/authors";
-import { Failure, type GuildCard, GuildHeading } from "./parts";
+import { refreshClaims } from "../claims/authors";
+import { Failure, GuildHeading } from "./parts";
 
 /** `/proof/CODE`: gives an account what a Discord account had. It always takes a click, because the link may be somebody else's. */
 export function ProofPage({ code, form }: { code: string; form: ReactNode }) {
   const t = useStrings(proofStrings);
   const me = useValue(() => client.store.me.get(), []);
-  const path = `/proofs/${encodeURIComponent(code)}`;
-  const proof = useQuery(`proof/code/${code}`, (signal) =>
-    client.api.getPublic<{ guild: GuildCard; author: Author }>(path, {}, signal),
-  );
+  const path = `/proofs/${encodeURIComponent(code)}` as const;
+  const proof = useQuery(`proof/code/${code}`, (signal) => client.api.getPublic(path, {}, signal));
   const { busy, error, attempt } = useAttempt(t.notClaimed);
   if (proof.error instanceof ApiError && proof.error.status === 404)
     return <Failure title={t.expired} text={t.expiredText} />;
@@ -32,7 +29,7 @@ export function ProofPage({ code, form }: { code: string; form: ReactNode }) {
   }
   const claim = () =>
     attempt(async () => {
-      const { guild_id: guild } = await client.api.post<{ guild_id: Id }>(path, {});
+      const { guild_id: guild } = await client.api.post(path, {});
       refreshClaims();
       navigate(routePath({ at: "channel", guild }), true);
     });

@@ -10,7 +10,7 @@ import { Link } from "../../../ui/link";
 import { useQuery } from "../../../ui/query";
 import { navigate } from "../../../ui/router";
 import { useStrings } from "../../../ui/strings";
-import { Failure, type GuildCard, GuildHeading } from "./parts";
+import { Failure, GuildHeading } from "./parts";
 import { takeCallback } from "./sign-in";
 import { SignInButton } from "./sign-in-button";
 
@@ -18,7 +18,7 @@ import { SignInButton } from "./sign-in-button";
 export function SignInPage({ guild }: { guild: Id }) {
   const t = useStrings(proofStrings);
   const { data, error } = useQuery(`proof/guild/${guild}`, (signal) =>
-    client.api.getPublic<{ guild: GuildCard; sign_in_url: string | null }>(`/guilds/${guild}/proof`, {}, signal),
+    client.api.getPublic(`/guilds/${guild}/proof`, {}, signal),
   );
   if (!data && !error) return <div className="proof-heading" aria-busy="true" />;
   if (!data?.sign_in_url) {

@@ -85,6 +85,7 @@ function Row({ guild, name, channels, choices, choose, children }: RowProps) {
   const t = useStrings(importReviewStrings);
   const access = commonAccess(channels, choices);
   const roles = access?.roles ?? [];
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the list is new each time, so its ids count
   const names = useValue(
     () => roles.flatMap((id) => client.store.roles(guild).get(id)?.name ?? []),
     [guild, String(roles)],

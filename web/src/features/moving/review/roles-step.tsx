@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { importReviewStrings } from "strings/importReview";
-import type { Id, Role } from "../../../core/model/types";
+import type { Id } from "../../../core/model/types";
 import { routePath } from "../../../core/routes";
 import { client } from "../../../core/start";
 import { IconButton } from "../../../ui/button";
@@ -26,7 +26,7 @@ export function RolesStep({ guild, blank, ...step }: StepProps & { guild: Id; bl
       return preset && preset !== presetOf(permissions) ? [{ id, permissions: String(presets[preset]) }] : [];
     });
     return saveAll(changes, async ({ id, permissions }) => {
-      const role = await client.api.patch<Role>(`/guilds/${guild}/roles/${id}`, { permissions });
+      const role = await client.api.patch(`/guilds/${guild}/roles/${id}`, { permissions });
       client.applyOptimistic("GUILD_ROLE_UPDATE", { guild_id: guild, role });
     });
   };

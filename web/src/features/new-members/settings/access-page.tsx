@@ -32,7 +32,7 @@ function Form({ guild, form }: { guild: Id; form: Screening }) {
   const newQuestion = (): FormField => ({ field_type: "PARAGRAPH", label: "", required: true });
   const submit = async () => {
     const path = "member-verification";
-    if (!applies && !hasRules) return save(guild, "patch", path, { enabled: false }, []);
+    if (!applies && !hasRules) return save(guild, path, { enabled: false }, []);
     if ((applies && questions.length === 0) || (hasRules && rules.length === 0)) {
       toast(t.emptyList);
       return false;
@@ -43,7 +43,7 @@ function Form({ guild, form }: { guild: Id; form: Screening }) {
       field_type === "MULTIPLE_CHOICE" ? [label, ...choices] : [label],
     );
     const body = { enabled: true, description, form_fields: fields };
-    return save(guild, "patch", path, body, hasRules ? [...rules, ...texts] : texts);
+    return save(guild, path, body, hasRules ? [...rules, ...texts] : texts);
   };
   return (
     <div className="sheet">

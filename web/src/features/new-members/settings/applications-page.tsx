@@ -68,7 +68,11 @@ function Page({ guild, status, from }: { guild: Id; status: Status; from?: Id })
   );
 }
 
-async function review({ guild_id, id }: JoinRequest, action: Status, rejection_reason?: string): Promise<void> {
+async function review(
+  { guild_id, id }: JoinRequest,
+  action: "APPROVED" | "REJECTED",
+  rejection_reason?: string,
+): Promise<void> {
   try {
     await client.api.patch(`/guilds/${guild_id}/requests/${id}`, { action, rejection_reason });
   } finally {

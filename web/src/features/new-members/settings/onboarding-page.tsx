@@ -59,7 +59,7 @@ function Form({ guild, saved: { enabled, prompts, default_channel_ids } }: { gui
       >
         {(prompt, change) => <PromptEditor guild={guild} prompt={prompt} onChange={change} />}
       </ListEditor>
-      <UnsavedBar edit={edit} onSave={() => save(guild, "put", "onboarding", edit.changes, texts)} />
+      <UnsavedBar edit={edit} onSave={() => save(guild, "onboarding", edit.changes, texts)} />
     </div>
   );
 }

@@ -9,8 +9,7 @@ import { settingsKey } from "../queries";
 /** Saves one of a guild's settings for new members, unless one of its `texts` is empty. Returns whether it worked. */
 export async function save(
   guild: Id,
-  method: "put" | "patch",
-  path: string,
+  path: "member-verification" | "onboarding" | "welcome-screen",
   body: object,
   texts: readonly string[],
 ): Promise<boolean> {
@@ -19,7 +18,9 @@ export async function save(
     return false;
   }
   return tryOrToast(getStrings(newMemberStrings).notSaved, async () => {
-    const saved = await client.api[method]<object>(`/guilds/${guild}/${path}`, body);
+    const saved = await (path === "onboarding"
+      ? client.api.put(`/guilds/${guild}/${path}`, body)
+      : client.api.patch(`/guilds/${guild}/${path}`, body));
     const key = settingsKey(guild) + path;
     // The reply shows at once, but it lacks the person's own answers.
     client.queries.set(key, { responses: [], ...saved });

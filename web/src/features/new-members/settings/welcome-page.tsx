@@ -72,7 +72,7 @@ function Form({ guild, saved }: { guild: Id; saved: WelcomeScreen }) {
           </>
         )}
       </ListEditor>
-      <UnsavedBar edit={edit} onSave={() => save(guild, "patch", "welcome-screen", edit.changes, texts)} />
+      <UnsavedBar edit={edit} onSave={() => save(guild, "welcome-screen", edit.changes, texts)} />
     </div>
   );
 }

@@ -1,13 +1,13 @@
-"""Turns locales/ into what the client imports and loads.
+"""Writes the modules that follow from locales/ and from the folders of src/features/.
 
 node_modules/strings/NAME has one section of the English catalogue with its types, so that a feature's texts load with its code.
 .cache/strings/ has each translation as one file, and strings/languages has their addresses.
+.cache/mounts.js and .cache/features.css import every feature, so that no list of them is kept by hand.
 """
 
 import hashlib
 import json
 import re
-import shutil
 from pathlib import Path
 
 Catalogue = dict[str, "str | Catalogue"]
@@ -15,6 +15,7 @@ Catalogue = dict[str, "str | Catalogue"]
 root = Path(__file__).parent.parent
 modules = root / "node_modules/strings"
 assets = root / ".cache/strings"
+files: dict[Path, str] = {}
 
 
 def compact(value: object) -> str:
@@ -42,18 +43,15 @@ def type_of(catalogue: Catalogue) -> str:
     return "{\n" + "\n".join(fields) + "\n}"
 
 
-def write_module(name: str, code: str, types: str) -> None:
-    (modules / f"{name}.js").write_text(code + "\n", encoding="utf-8")
-    (modules / f"{name}.d.ts").write_text(types + "\n", encoding="utf-8")
+def add_module(name: str, code: str, types: str) -> None:
+    files[modules / f"{name}.js"] = code + "\n"
+    files[modules / f"{name}.d.ts"] = types + "\n"
 
 
-for folder in (modules, assets):
-    shutil.rmtree(folder, ignore_errors=True)
-    folder.mkdir(parents=True)
 catalogues = {path.stem: json.loads(path.read_bytes()) for path in sorted(root.glob("locales/*.json"))}
 
 for name, section in catalogues.pop("en").items():
-    write_module(
+    add_module(
         name,
         f"export const {name}Strings = {compact({'name': name, 'en': section})};",
         f'export const {name}Strings: import("../../src/core/i18n/strings").StringTable<{type_of(section)}>;',
@@ -63,11 +61,24 @@ addresses = {}
 for language, catalogue in catalogues.items():
     data = compact(catalogue).encode()
     file = assets / f"{language}-{hashlib.sha256(data).hexdigest()[:8]}.json"
-    file.write_bytes(data)
+    files[file] = data.decode()
     addresses[language] = f"/assets/{file.name}"
-write_module(
+add_module(
     "languages",
     f"export const catalogues = {compact(addresses)};",
     f"export type Language = {' | '.join(map(compact, ['en', *addresses]))};\n"
     'export const catalogues: Readonly<Record<Exclude<Language, "en">, string>>;',
 )
+
+for name, pattern, keyword in (("mounts.js", "mount.ts*", "import"), ("features.css", "*.css", "@import")):
+    found = sorted(str(path.relative_to(root)) for path in root.glob(f"src/features/**/{pattern}"))
+    files[root / ".cache" / name] = "".join(f'{keyword} "../{path}";\n' for path in found)
+
+for folder in (modules, assets):
+    folder.mkdir(parents=True, exist_ok=True)
+    for stale in set(folder.iterdir()) - set(files):
+        stale.unlink()
+# Only what has changed is written, because `dev` watches these files.
+for file, text in files.items():
+    if not file.exists() or file.read_bytes() != text.encode():
+        file.write_bytes(text.encode())

@@ -1,0 +1,144 @@
+import type {
+  Channel,
+  Guild,
+  GuildEmoji,
+  GuildSettings,
+  Id,
+  Member,
+  Message,
+  OwnUser,
+  Receipt,
+  Relationship,
+  Role,
+  Settings,
+  StageInstance,
+  Sticker,
+  User,
+  VoiceState,
+} from "./model/types";
+import type { Reminder } from "./reminders";
+import type { ServerStatus } from "./server-status";
+import type { EventSummary } from "./store/live-tables";
+import type { GuildCreate, MemberListUpdate, MentionsUpdate, Ready, WirePresence } from "./store/wire";
+import type { WatchAck } from "./watch/watch-list";
+
+type OfGuild<T = unknown> = T & { guild_id: Id };
+type OfChannel<T = unknown> = T & { channel_id: Id };
+type Call = OfChannel<{ ringing: Id[]; voice_states?: VoiceState[] }>;
+export type Vote = OfChannel<{ message_id: Id; user_id: Id; answer_id: number; count: number }>;
+
+/** The gateway's events that the client handles, by name, with the fields that it reads. */
+export interface GatewayEvents {
+  ANNOUNCEMENT_UPDATE: Partial<ServerStatus>;
+  CALL_CREATE: Call;
+  CALL_DELETE: OfChannel;
+  CALL_UPDATE: Call;
+  CHANNEL_CREATE: Channel;
+  CHANNEL_DELETE: Channel;
+  CHANNEL_HISTORY_UPDATE: OfChannel<{ last_message_id: Id | null }>;
+  CHANNEL_PINS_UPDATE: OfChannel<{ last_pin_timestamp: string | null }>;
+  CHANNEL_RECIPIENT_ADD: OfChannel<{ user: User }>;
+  CHANNEL_RECIPIENT_REMOVE: OfChannel<{ user: User }>;
+  CHANNEL_UNREAD: OfChannel<{ last_message_id: Id }>;
+  CHANNEL_UPDATE: Channel;
+  GUILD_BAN_ADD: OfGuild<{ user: User }>;
+  GUILD_BAN_REMOVE: OfGuild<{ user: User }>;
+  GUILD_CREATE: GuildCreate;
+  GUILD_DELETE: { id: Id; unavailable?: boolean };
+  GUILD_EMOJIS_UPDATE: OfGuild<{ emojis: GuildEmoji[] }>;
+  GUILD_JOIN_REQUEST_CREATE: OfGuild;
+  GUILD_JOIN_REQUEST_DELETE: OfGuild;
+  GUILD_JOIN_REQUEST_UPDATE: OfGuild;
+  GUILD_MEMBER_ADD: OfGuild<Member>;
+  GUILD_MEMBER_REMOVE: OfGuild<{ user: User }>;
+  GUILD_MEMBER_UPDATE: OfGuild<Member>;
+  GUILD_MEMBERS_CHUNK: OfGuild<{
+    members: Member[];
+    presences?: WirePresence[];
+    not_found?: Id[];
+    chunk_index?: number;
+    member_count?: number;
+  }>;
+  GUILD_ROLE_CREATE: OfGuild<{ role: Role }>;
+  GUILD_ROLE_DELETE: OfGuild<{ role_id: Id }>;
+  GUILD_ROLE_UPDATE: OfGuild<{ role: Role }>;
+  GUILD_SCHEDULED_EVENT_CREATE: EventSummary;
+  GUILD_SCHEDULED_EVENT_DELETE: EventSummary;
+  GUILD_SCHEDULED_EVENT_UPDATE: EventSummary;
+  GUILD_SCHEDULED_EVENT_USER_ADD: OfGuild;
+  GUILD_SCHEDULED_EVENT_USER_REMOVE: OfGuild;
+  GUILD_SOUNDBOARD_SOUND_CREATE: OfGuild;
+  GUILD_SOUNDBOARD_SOUND_DELETE: OfGuild;
+  GUILD_SOUNDBOARD_SOUND_UPDATE: OfGuild;
+  GUILD_STICKERS_UPDATE: OfGuild<{ stickers: Sticker[] }>;
+  GUILD_UPDATE: Guild & { roles: Role[] };
+  INTERACTION_FAILURE: { nonce: string };
+  INTERACTION_SUCCESS: { nonce: string };
+  INVITE_CREATE: OfGuild;
+  INVITE_DELETE: OfGuild;
+  MEMBER_LIST_UPDATE: MemberListUpdate;
+  MENTIONS_UPDATE: MentionsUpdate;
+  MESSAGE_ACK: OfChannel<{ message_id: Id; mention_count?: number }>;
+  MESSAGE_CREATE: Message & { member?: Omit<Member, "user"> };
+  MESSAGE_DELETE: OfChannel<{ id: Id }>;
+  MESSAGE_DELETE_BULK: OfChannel<{ ids: Id[] }>;
+  MESSAGE_POLL_VOTE_ADD: Vote;
+  MESSAGE_POLL_VOTE_REMOVE: Vote;
+  MESSAGE_UPDATE: Message;
+  PRESENCE_UPDATE: WirePresence;
+  READ_RECEIPT: OfChannel<Receipt>;
+  READY: Ready;
+  RECENT_MENTION_DELETE: { message_id: Id };
+  RELATIONSHIP_ADD: Relationship;
+  RELATIONSHIP_REMOVE: Relationship;
+  RELATIONSHIP_UPDATE: Relationship;
+  REMINDER_CREATE: Reminder;
+  REMINDER_DELETE: { id: Id };
+  REPORT_UPDATE: unknown;
+  RESUMED: unknown;
+  SAVED_MESSAGE_CREATE: unknown;
+  SAVED_MESSAGE_DELETE: { message_id: Id };
+  SCHEDULED_MESSAGE_UPDATE: unknown;
+  STAGE_INSTANCE_CREATE: StageInstance;
+  STAGE_INSTANCE_DELETE: StageInstance;
+  STAGE_INSTANCE_UPDATE: StageInstance;
+  THREAD_CREATE: Channel & { newly_created?: boolean };
+  THREAD_DELETE: Channel;
+  THREAD_LIST_SYNC: OfGuild<{ channel_ids?: Id[]; threads: Channel[]; members: { id: Id }[] }>;
+  THREAD_MEMBER_UPDATE: { id: Id };
+  THREAD_MEMBERS_UPDATE: { id: Id; added_members?: { user_id: Id }[]; removed_member_ids?: Id[] };
+  THREAD_UPDATE: Channel;
+  TYPING_START: OfChannel<{ guild_id?: Id; user_id: Id; member?: Member }>;
+  USER_GUILD_SETTINGS_UPDATE: GuildSettings;
+  USER_SETTINGS_UPDATE: Settings;
+  USER_UPDATE: OwnUser;
+  VOICE_CHANNEL_EFFECT_SEND: OfChannel<{
+    user_id: Id;
+    sound_id?: Id;
+    sound_volume?: number;
+    emoji?: { id: Id | null; name: string | null } | null;
+  }>;
+  VOICE_REFUSAL: OfChannel<{ code: number; message: string }>;
+  VOICE_SERVER_UPDATE: OfChannel<{ token: string; guild_id?: Id | null }>;
+  VOICE_STATE_UPDATE: VoiceState & { member?: Member };
+  WATCH_ACK: WatchAck;
+  WEBHOOKS_UPDATE: OfGuild;
+}
+
+/** With the events that the client emits itself. */
+export interface Events extends GatewayEvents {
+  CHANNEL_PRESSED: Channel;
+  /** A channel whose earlier events were missed. */
+  CHANNEL_WATCHED: Id;
+  /** A message in an open channel. */
+  JUMP_PRESSED: OfChannel<{ id: Id }>;
+  LOGGED_OUT: undefined;
+  /** A user. */
+  MENTION_PRESSED: Id;
+  /** A tab of the picker. */
+  PICKER_PRESSED: string;
+  /** An action. */
+  SHORTCUT: string;
+  /** Nothing was watched until now. */
+  WATCH_RESUMED: undefined;
+}

@@ -1,0 +1,24 @@
+import type { Api } from "../api/api";
+import { subscribe } from "../event-bus";
+
+/** Never called. The type check fails if one of these mistakes compiles. */
+export async function mistakes(api: Api, id: string): Promise<void> {
+  // @ts-expect-error: no such event
+  subscribe({ MESAGE_CREAT: (d: number) => d });
+  // @ts-expect-error: not the event's data
+  subscribe({ MESSAGE_CREATE: (d: number) => d });
+  // @ts-expect-error: the caller does not choose the response
+  await api.post<{ nothing: 1 }>("/no/such/route", { nmae: 1 });
+  // @ts-expect-error: no such route
+  await api.get(`/guilds/${id}/rolls`);
+  // @ts-expect-error: no such method
+  await api.put(`/guilds/${id}/roles`);
+  // @ts-expect-error: an unknown path
+  await api.get(id);
+  // @ts-expect-error: no such field
+  await api.post(`/guilds/${id}/roles`, { nmae: "Staff" });
+  // @ts-expect-error: no such parameter
+  await api.get(`/guilds/${id}/bans`, { limt: 1 });
+  // @ts-expect-error: not in the response
+  (await api.get("/users/@me")).nothing;
+}
