@@ -152,6 +152,9 @@ struct WireSample {
                 position: position, visibility: ChannelVisibility([channel]), body: [1],
                 mentions: GuildMentions(since: MessageID(4), channels: [channel], recent: [head]), roles: [RoleID(5)],
                 readThreads: [ChannelID(6)]))
+        add(GuildOpeningRequests([.init(userID: user, node: node, largeThreshold: 50, wantsPresences: true)]))
+        let shared = GuildOpening(position: position, visibility: ChannelVisibility([channel]), body: [])
+        add(GuildOpeningBatch(bytes: [1, 2, 3], entries: [nil, .init(opening: shared, ranges: [0..<1, 2..<3])]))
         add(
             UserOpening(
                 position: position, ownUser: [1], guildIDs: [GuildID(9)], sections: [.init(name: "n", json: [2])],

@@ -238,6 +238,16 @@ import Testing
         #expect(world.refusal(.createChannel, ["name": "x"]) == 30013)
     }
 
+    @Test func aBatchGivesEachMemberWhatTheyWouldGetAloneAndHoldsItOnce() throws {
+        var world = GuildWorld()
+        let users = [GuildWorld.plain, GuildWorld.stranger, GuildWorld.owner, GuildWorld.bot, GuildWorld.plain]
+        let batch = try world.openings(for: users)
+        let alone = try users.map { try world.openings(for: [$0])[0]?.body }
+        #expect(users.indices.map { batch[$0]?.body } == alone)
+        #expect(batch[0]?.visibility != batch[2]?.visibility)
+        #expect(try batch.bytes.count < 2 * #require(alone[0]).count)
+    }
+
     @Test func theOpeningHoldsWhatTheMemberMaySee() throws {
         var world = GuildWorld()
         _ = world.state.apply(Presence(userID: GuildWorld.plain, status: .idle))
@@ -252,8 +262,7 @@ import Testing
             #expect(json[key] == [])
         }
         #expect(opening.visibility.channels == [GuildWorld.general, GuildWorld.category])
-        let none = world.state.opening(for: GuildWorld.stranger, largeThreshold: 50, wantsPresences: false)
-        #expect(none?.body == nil)
+        #expect(try world.openings(for: [GuildWorld.stranger])[0] == nil)
         let large = try world.opening(for: GuildWorld.bot, largeThreshold: 3, wantsPresences: false)
         let shown = try JSON.parse(large.body)
         #expect(shown["large"] == true)

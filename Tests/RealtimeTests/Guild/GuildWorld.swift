@@ -112,11 +112,19 @@ struct GuildWorld {
         return try #require(visibility)
     }
 
-    mutating func opening(
-        for userID: UserID, largeThreshold: Int, wantsPresences: Bool
-    ) throws -> (visibility: ChannelVisibility, body: [UInt8]) {
-        let opening = state.opening(for: userID, largeThreshold: largeThreshold, wantsPresences: wantsPresences)
-        return try #require(opening)
+    mutating func opening(for userID: UserID, largeThreshold: Int, wantsPresences: Bool) throws -> GuildOpening {
+        let batch = try openings(for: [userID], largeThreshold: largeThreshold, wantsPresences: wantsPresences)
+        return try #require(batch[0])
+    }
+
+    mutating func openings(for users: [UserID], largeThreshold: Int = 50, wantsPresences: Bool = true) throws
+        -> GuildOpeningBatch
+    {
+        let requests = users.map {
+            GuildOpeningRequest(
+                userID: $0, node: .init(rawValue: 1)!, largeThreshold: largeThreshold, wantsPresences: wantsPresences)
+        }
+        return try GuildOpeningBatch(decoding: state.openings(requests, at: .none).encoded())
     }
 
     /// Checks the invariants that must hold after any command.

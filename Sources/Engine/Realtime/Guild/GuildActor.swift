@@ -289,13 +289,25 @@ distributed actor GuildActor: KeyedActor {
 
     // MARK: Sessions
 
-    /// A member's session asks for the guild. Its events are wanted from here on; the answer says as of where it is.
-    distributed func open(_ request: GuildOpeningRequest) throws -> GuildOpening {
+    /// Members' sessions ask for the guild. Its events are wanted from here on; each answer says as of where it is.
+    func openBatch(_ requests: [GuildOpeningRequest]) -> GuildOpeningBatch {
         let position = home.publisher.position
-        guard var opening = home.state?.opening(request, at: position) else { throw APIError.unknownGuild }
-        opening.mentions.isOwnerNew = loop.now < home.presenceBacklog.beganAt + WatchOpening.freshness
-        home.watch(request.userID, on: request.node)
-        if request.wantsPresences, !opening.hasLazyMembers { home.presenceBacklog.isHeard = true }
+        guard var batch = home.state?.openings(requests, at: position) else {
+            return GuildOpeningBatch(bytes: [], entries: requests.map { _ in nil })
+        }
+        let isOwnerNew = loop.now < home.presenceBacklog.beganAt + WatchOpening.freshness
+        for (index, request) in zip(batch.entries.indices, requests) {
+            guard let isLazy = batch.entries[index]?.opening.hasLazyMembers else { continue }
+            batch.entries[index]?.opening.mentions.isOwnerNew = isOwnerNew
+            home.watch(request.userID, on: request.node)
+            if request.wantsPresences, !isLazy { home.presenceBacklog.isHeard = true }
+        }
+        return batch
+    }
+
+    /// The same for one session, on links of wire version 10 or less.
+    distributed func open(_ request: GuildOpeningRequest) throws -> GuildOpening {
+        guard let opening = openBatch([request])[0] else { throw APIError.unknownGuild }
         return opening
     }
 

@@ -16,6 +16,8 @@ enum GuildCalls {
     /// A loop wants a range of the member list.
     static let memberList = ActorCall<GuildActor, MemberListRequest, MemberListPage>(
         number: 16, isIdempotent: true, since: .v7)
+    /// A loop's opening sessions want the guild.
+    static let openBatch = ActorCall<GuildActor, GuildOpeningRequests, GuildOpeningBatch>(number: 17, since: .v11)
     /// A member's presence changed.
     static let presence = ActorCall<GuildActor, MemberPresence, Nothing>(number: 11, isIdempotent: true)
     /// Something waits in the outbox; answered when it has been looked at.
@@ -35,6 +37,7 @@ enum GuildCalls {
             respond(Nothing())
         }
         system.register(register) { guild, request, respond in guild.register(request, respond) }
+        system.register(openBatch) { guild, batch, respond in respond(guild.openBatch(batch.requests)) }
         system.register(members) { guild, question, respond in
             do throws(APIError) { respond(try guild.chunk(question)) } catch { respond.refuse(error) }
         }

@@ -2,18 +2,34 @@ import FluxCore
 
 /// The guild data that a member's session is shown when it opens (protocol 6.6, GUILD_CREATE).
 extension GuildState {
-    /// The answer to a session that opens; nil for those who are no members.
-    mutating func opening(_ request: GuildOpeningRequest, at position: StreamPosition, now: Timestamp = .now())
-        -> GuildOpening?
+    /// A batch takes no further session once it has this many bytes.
+    private static let batchBytes = 4 << 20
+
+    /// Answers the sessions that open: at least the first, and the others until the batch is full.
+    mutating func openings(_ requests: [GuildOpeningRequest], at position: StreamPosition, now: Timestamp = .now())
+        -> GuildOpeningBatch
     {
-        let isLazy = request.hasLazyMembers && members.count > request.largeThreshold
-        guard !isDeleted,
-            let (visibility, body) = opening(
-                for: request.userID, largeThreshold: request.largeThreshold,
-                wantsPresences: request.wantsPresences && !isLazy)
-        else { return nil }
+        var json = SharedJSON()
+        var entries: [GuildOpeningBatch.Entry?] = []
+        for request in requests where json.bytes.count < Self.batchBytes {
+            let opening = opening(request, at: position, now: now, writingTo: &json)
+            entries.append(opening.map { .init(opening: $0, ranges: json.finish()) })
+        }
+        return GuildOpeningBatch(bytes: json.bytes, entries: entries)
+    }
+
+    /// Nil for those who are no members.
+    private mutating func opening(
+        _ request: GuildOpeningRequest, at position: StreamPosition, now: Timestamp, writingTo json: inout SharedJSON
+    ) -> GuildOpening? {
+        guard !isDeleted, let visibility = visibility(of: request.userID) else { return nil }
+        let isLarge = members.count > request.largeThreshold
+        let isLazy = request.hasLazyMembers && isLarge
+        writeBody(
+            for: request.userID, in: visibility, isLarge: isLarge, wantsPresences: request.wantsPresences && !isLazy,
+            to: &json)
         var answer = GuildOpening(
-            position: position, visibility: visibility, body: body,
+            position: position, visibility: visibility, body: [],
             mentions: mentions(for: request.userID, in: visibility, at: now))
         answer.hasLazyMembers = isLazy
         answer.roles = members[request.userID]?.member.roles
@@ -23,50 +39,46 @@ extension GuildState {
         return answer
     }
 
-    /// The `d` of GUILD_CREATE without `unavailable`, and what the member may view; nil for those who are no members.
-    ///
-    /// Put together from parts that are encoded once for all sessions.
-    mutating func opening(
-        for userID: UserID, largeThreshold: Int, wantsPresences: Bool
-    ) -> (visibility: ChannelVisibility, body: [UInt8])? {
-        guard let member = members[userID]?.member, let visibility = visibility(of: userID) else { return nil }
-        let isLarge = members.count > largeThreshold
+    /// Writes the `d` of GUILD_CREATE without `unavailable`.
+    private mutating func writeBody(
+        for userID: UserID, in visibility: ChannelVisibility, isLarge: Bool, wantsPresences: Bool,
+        to json: inout SharedJSON
+    ) {
         var shown = isLarge ? largeGuildMembers(around: userID, wantsPresences: wantsPresences) : memberIDs
         if isLarge, !voiceStates.isEmpty { shown = Set(shown + voiceStates(in: visibility).map(\.userID)).sorted() }
-        var writer = JSONWriter(capacity: 2048 + visibility.channels.count * 420 + shown.count * 720)
-        writer.beginObject()
-        writer.rawMembers(guildBody())
-        writer.field("joined_at", member.joinedAt)
-        writer.field("member_count", members.count)
-        writer.field("large", isLarge)
-        writer.key("channels")
-        writer.beginArray()
+        json.begin("{")
+        json.add(.guild) { guildBody() }
+        json.add { writer in
+            writer.field("joined_at", members[userID]?.member.joinedAt)
+            writer.field("member_count", members.count)
+            writer.field("large", isLarge)
+        }
+        json.begin(#""channels":["#)
         for id in channelOrder() where visibility.contains(id) {
-            if let channel = channels[id] { writer.raw(bodies.channel(channel)) }
+            json.add(.channel(id)) { channels[id].map { bodies.channel($0) } }
         }
-        writer.endArray()
-        writer.key("members")
-        writer.beginArray()
-        for id in shown {
-            if let body = fullBody(of: id) { writer.raw(body) }
+        json.end("]")
+        json.begin(#""members":["#)
+        for id in shown { json.add(.member(id)) { fullBody(of: id) } }
+        json.end("]")
+        json.begin(#""presences":["#)
+        for id in wantsPresences ? shown : [] {
+            json.add(.presence(id)) { bodies.presence(of: id, among: presences, in: guild.id) }
         }
-        writer.endArray()
-        writer.key("presences")
-        writer.beginArray()
-        if wantsPresences {
-            for id in shown {
-                if let body = bodies.presence(of: id, among: presences, in: guild.id) { writer.raw(body) }
-            }
+        json.end("]")
+        writeActiveThreads(for: userID, in: visibility, to: &json)
+        json.add { writer in
+            writeVoice(in: visibility, to: &writer)
+            writer.key("guild_scheduled_events")
+            writeEvents(for: userID, in: visibility, withCount: true, to: &writer)
         }
-        writer.endArray()
-        writeActiveThreads(for: userID, to: &writer)
-        writeVoice(in: visibility, to: &writer)
-        writer.key("guild_scheduled_events")
-        writeEvents(for: userID, in: visibility, withCount: true, to: &writer)
-        writer.key("soundboard_sounds")
-        writeAll(SoundboardSound.self, to: &writer)
-        writer.endObject()
-        return (visibility, writer.bytes)
+        json.add(.sounds) {
+            var writer = JSONWriter()
+            writer.key("soundboard_sounds")
+            writeAll(SoundboardSound.self, to: &writer)
+            return writer.bytes
+        }
+        json.end("}")
     }
 
     /// The channels in view in which somebody was notified since the member came.

@@ -31,6 +31,7 @@ final class RealtimeLoop: @unchecked Sendable {
     private(set) lazy var users = SessionAnnouncer(loop: self)
     private(set) lazy var sends = SendRouter(loop: self)
     private(set) lazy var registrations = LoopRegistrations(loop: self)
+    private(set) lazy var guildOpenings = LoopGuildOpenings(loop: self)
     private(set) lazy var arrivals = LoopArrivals(host: self)
     private(set) lazy var departures = LoopDepartures(host: self)
     private(set) lazy var sentMarks = SentMarks(loop: self)

@@ -22,9 +22,6 @@ distributed actor SessionActor: KeyedActor {
 
     /// How long an owner is waited for, in milliseconds.
     private static let timeout: UInt64 = 30_000
-    /// How long a guild's snapshot is waited for. A session that gives up on a slow owner frees its place in `OpeningQueue` and retries.
-    /// With a relay's registration it stays below the 30 s for which the web client waits for READY.
-    private static let guildTimeout: TimeAmount = .seconds(10)
     /// How long a guild is left alone that could not be had, in milliseconds: at first, and after many times at most.
     private static let backoffs = (first: 250, longest: 4_000)
 
@@ -136,7 +133,7 @@ distributed actor SessionActor: KeyedActor {
             }
             mayAsk = false
             guard wants(id, subscription) else { return }
-            let answer = await Self.ask(id, request: guildRequest, on: loop)
+            let answer = await ask(id, request: guildRequest)
             guard wants(id, subscription) else {
                 // It has ended, or moved to another loop, where it asks for the guild itself.
                 if answer.opening != nil { loop.users.stopWatching(id, as: userID) }
@@ -197,37 +194,47 @@ distributed actor SessionActor: KeyedActor {
     }
 
     private func openGuilds(_ ids: [GuildID], readStates: [ReadStateSpan]) async -> [(id: GuildID, answer: Answer)] {
-        let (common, loop, read) = (guildRequest, loop, Dictionary(grouping: readStates, by: \.guildID))
+        let (common, read) = (guildRequest, Dictionary(grouping: readStates, by: \.guildID))
         let request = { @Sendable (id: GuildID) in
             var request = common
             request.readChannels = read[id]?.map(\.channelID) ?? []
             return request
         }
         // A task group would cost a trip through another thread.
-        if ids.count == 1 { return [(ids[0], await Self.ask(ids[0], request: request(ids[0]), on: loop))] }
+        if ids.count == 1 { return [(ids[0], await ask(ids[0], request: request(ids[0])))] }
         var answers: [GuildID: Answer] = [:]
         await withTaskGroup(of: (GuildID, Answer).self) { group in
             var remaining = ids.makeIterator()
             for _ in 0..<Self.concurrentGuilds {
                 guard let id = remaining.next() else { break }
-                group.addTask { (id, await Self.ask(id, request: request(id), on: loop)) }
+                group.addTask { (id, await self.ask(id, request: request(id))) }
             }
             for await (id, answer) in group {
                 answers[id] = answer
                 if session.phase == .opening, let next = remaining.next() {
-                    group.addTask { (next, await Self.ask(next, request: request(next), on: loop)) }
+                    group.addTask { (next, await self.ask(next, request: request(next))) }
                 }
             }
         }
         return ids.map { ($0, answers[$0] ?? .notNow) }
     }
 
-    nonisolated(nonsending) private static func ask(_ id: GuildID, request: GuildOpeningRequest, on loop: RealtimeLoop)
-        async -> Answer
-    {
+    private func ask(_ id: GuildID, request: GuildOpeningRequest) async -> Answer {
         guard await loop.isFollowed(.guild(id)) else { return .notNow }
+        let result = await withCheckedContinuation { continuation in
+            loop.guildOpenings.open(id, request) { continuation.resume(returning: $0) }
+        }
+        switch result {
+        case .success(let opening): return opening.map(Answer.opened) ?? .refused
+        case .failure(.unknownTarget): return await askOlderOwner(id, request: request)
+        case .failure: return .notNow
+        }
+    }
+
+    /// An owner of wire version 10 or less takes no batches.
+    private func askOlderOwner(_ id: GuildID, request: GuildOpeningRequest) async -> Answer {
         do {
-            return try await CallOptions.$current.withValue(CallOptions(deadline: guildTimeout)) {
+            return try await CallOptions.$current.withValue(CallOptions(deadline: LoopGuildOpenings.timeout)) {
                 .opened(try await loop.services.guild(id).open(request))
             }
         } catch let error as APIError where error.code == APIError.unknownGuild.code {

@@ -38,11 +38,17 @@ extension GuildState {
     }
 
     /// Writes the field `threads` of GUILD_CREATE.
-    mutating func writeActiveThreads(for reader: UserID, to writer: inout JSONWriter) {
-        writer.key("threads")
-        writer.beginArray()
-        for thread in activeThreads(seenBy: reader) { thread.write(to: &writer, reader: reader) }
-        writer.endArray()
+    mutating func writeActiveThreads(for reader: UserID, in visibility: ChannelVisibility, to json: inout SharedJSON) {
+        let joined = threads.joined[reader] ?? []
+        json.begin(#""threads":["#)
+        for thread in threads.activePlaces() where visibility.contains(thread.parentID) {
+            if joined.contains(thread.id) {
+                json.add { threads[thread.id]?.write(to: &$0, reader: reader) }
+            } else if !thread.isPrivate || sight(of: reader, under: thread.parentID) == .all {
+                json.add(.channel(thread.id)) { threads.body(of: thread.id) }
+            }
+        }
+        json.end("]")
     }
 
     mutating func showThreadMember(_ userID: UserID, of thread: Channel, _ request: GuildRequest) throws(APIError)

@@ -3,7 +3,7 @@ import FluxCore
 /// A guild's threads, with their indexes. Of the archived ones it has only those in use (`ThreadUses`).
 struct ThreadTable {
     private(set) var all: [ChannelID: Channel] = [:]
-    private(set) var active: Set<ChannelID> = []
+    private(set) var active: Set<ChannelID> = [] { didSet { places = nil } }
     private(set) var archived: Set<ChannelID> = []
     /// Those of `all` that are posts.
     private(set) var posts: Set<ChannelID> = []
@@ -15,17 +15,48 @@ struct ThreadTable {
     var viewers: [ChannelID: [UserID]] = [:]
     /// The holders of MANAGE_THREADS by channel, kept likewise.
     var moderators: [ChannelID: [UserID]] = [:]
+    /// Caches for the sessions that open.
+    private var places: [Place]?
+    private var bodies: [ChannelID: [UInt8]] = [:]
+
+    /// What decides who sees a thread. It never changes.
+    struct Place {
+        let id: ChannelID
+        let parentID: ChannelID
+        let isPrivate: Bool
+    }
 
     subscript(id: ChannelID) -> Channel? { all[id] }
 
     /// The active threads, newest first.
     var orderedActive: [Channel] { active.sorted(by: >).compactMap { all[$0] } }
 
+    /// The places of `orderedActive`.
+    mutating func activePlaces() -> [Place] {
+        if places == nil {
+            places = orderedActive.compactMap { thread in
+                thread.parentID.map { Place(id: thread.id, parentID: $0, isPrivate: thread.kind == .privateThread) }
+            }
+        }
+        return places ?? []
+    }
+
+    /// A thread's JSON for those who have not joined it.
+    mutating func body(of id: ChannelID) -> [UInt8]? {
+        if bodies[id] == nil, let thread = all[id] {
+            var writer = JSONWriter()
+            thread.write(to: &writer)
+            bodies[id] = writer.bytes.fitted
+        }
+        return bodies[id]
+    }
+
     var activePosts: [Channel] { posts.intersection(active).compactMap { all[$0] } }
 
     mutating func insert(_ channel: Channel) {
         guard let details = channel.thread else { return }
         all[channel.id] = channel
+        bodies[channel.id] = nil
         if details.isArchived { archived.insert(channel.id) } else { active.insert(channel.id) }
         if details.post != nil {
             posts.insert(channel.id)
@@ -55,6 +86,7 @@ struct ThreadTable {
         active.remove(id)
         archived.remove(id)
         viewers[id] = nil
+        bodies[id] = nil
         posts.remove(id)
     }
 
@@ -66,18 +98,19 @@ struct ThreadTable {
 
     mutating func join(_ id: ChannelID, _ userID: UserID, at moment: Timestamp) {
         guard joined[userID, default: []].insert(id).inserted else { return }
-        all[id]?.thread?.members[userID] = moment
+        modify(id) { $0.thread?.members[userID] = moment }
     }
 
     mutating func leave(_ id: ChannelID, _ userID: UserID) {
         guard joined[userID]?.remove(id) != nil else { return }
         if joined[userID]?.isEmpty == true { joined[userID] = nil }
-        all[id]?.thread?.members[userID] = nil
+        modify(id) { $0.thread?.members[userID] = nil }
     }
 
     /// Changes fields that no index depends on.
     mutating func modify(_ id: ChannelID, _ change: (inout Channel) -> Void) {
         if let index = all.index(forKey: id) { change(&all.values[index]) }
+        bodies[id] = nil
     }
 
     mutating func forgetViewers() { (viewers, moderators) = ([:], [:]) }

@@ -1,0 +1,45 @@
+import FluxCluster
+import FluxCore
+import NIOCore
+
+/// Fetches guilds for one loop's opening sessions. Those that come while a call is in flight share the next one, so a guild's owner
+/// gets one call at a time from each loop. A session waits here once for each guild. Confined to its loop.
+final class LoopGuildOpenings {
+    /// The guild, or nil for somebody who is no member.
+    typealias Completion = @Sendable (Result<GuildOpening?, CallError>) -> Void
+
+    /// A session that gives up on a slow owner frees its place in `OpeningQueue` and retries. Two calls and a relay's registration stay
+    /// below the 30 s for which the web client waits for READY.
+    static let timeout: TimeAmount = .seconds(10)
+    private static let batchSize = 64
+
+    private unowned let loop: RealtimeLoop
+    /// The first ones of each guild are in flight.
+    private var waiting: [GuildID: [(request: GuildOpeningRequest, completion: Completion)]] = [:]
+
+    init(loop: RealtimeLoop) { self.loop = loop }
+
+    func open(_ id: GuildID, _ request: GuildOpeningRequest, completion: @escaping Completion) {
+        waiting[id, default: []].append((request, completion))
+        if waiting[id]?.count == 1 { ask(id) }
+    }
+
+    private func ask(_ id: GuildID) {
+        guard let requests = waiting[id]?.prefix(Self.batchSize).map(\.request) else { return }
+        loop.services.system.invoke(
+            GuildCalls.openBatch, on: .guild(id), GuildOpeningRequests(requests), replyOn: loop.index,
+            deadline: Self.timeout
+        ) { RealtimeLoop.current?.guildOpenings.answered(id, $0) }
+    }
+
+    private func answered(_ id: GuildID, _ result: Result<GuildOpeningBatch, CallError>) {
+        guard let all = waiting.removeValue(forKey: id) else { return }
+        // After a failure, those behind the batch would only wait for the same owner again.
+        let count = (try? result.get().entries.count) ?? all.count
+        if count < all.count {
+            waiting[id] = Array(all[count...])
+            ask(id)
+        }
+        for (index, waiter) in all.prefix(count).enumerated() { waiter.completion(result.map { $0[index] }) }
+    }
+}
