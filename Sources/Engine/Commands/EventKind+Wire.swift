@@ -4,7 +4,7 @@ import FluxCore
 extension EventKind {
     /// The first wire version that knows this kind.
     package var since: WireVersion {
-        if rawValue > Self.channelHistoryUpdate.rawValue { return .v10 }
+        if rawValue > Self.channelHistoryUpdate.rawValue { return .v11 }
         if rawValue > Self.guildJoinRequestDelete.rawValue { return .v9 }
         if rawValue > Self.memberListUpdate.rawValue { return .v8 }
         if rawValue > Self.guildStickersUpdate.rawValue { return .v7 }

@@ -39,6 +39,7 @@ export interface GatewayEvents {
   CHANNEL_PINS_UPDATE: OfChannel<{ last_pin_timestamp: string | null }>;
   CHANNEL_RECIPIENT_ADD: OfChannel<{ user: User }>;
   CHANNEL_RECIPIENT_REMOVE: OfChannel<{ user: User }>;
+  CHANNEL_ROLLBACK: OfChannel<{ rolled_back_to: number }>;
   CHANNEL_UNREAD: OfChannel<{ last_message_id: Id }>;
   CHANNEL_UPDATE: Channel;
   GUILD_BAN_ADD: OfGuild<{ user: User }>;

@@ -135,6 +135,14 @@ struct ChannelView {
         return place.seq > ready.seq || place.epoch > ready.epoch
     }
 
+    /// CHANNEL_ROLLBACK: what came live after `seq` was never stored. - Returns: whether a catch-up begins.
+    mutating func doubt(after seq: Int) -> Bool {
+        waiting.removeAll { $0.place?.seq ?? 0 > seq }
+        guard !isCatchingUp else { return false }
+        beginCatchUp(at: Place(epoch: head.epoch, seq: seq))
+        return true
+    }
+
     /// Drops the events that the client saw after `seq`.
     mutating func rollBack(to seq: Int) {
         rolledBack += held.cut(above: seq)

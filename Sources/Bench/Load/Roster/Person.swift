@@ -24,6 +24,6 @@ extension Person {
     func identify(watching list: String?, isLazy: Bool = false) -> String {
         let extensions = (list.map { #","watch":\#($0)"# } ?? "") + (isLazy ? #","lazy_members":true"# : "")
         return
-            #"{"op":2,"d":{"token":"\#(token)","properties":{"os":"linux","browser":"flux-bench","device":""}\#(extensions)}}"#
+            #"{"op":2,"d":{"token":"\#(token)","rollbacks":true,"properties":{"os":"linux","browser":"flux-bench","device":""}\#(extensions)}}"#
     }
 }

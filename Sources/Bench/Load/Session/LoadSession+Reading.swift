@@ -124,12 +124,22 @@ extension LoadSession {
         case "READY": ready(body)
         case "RESUMED": resumed()
         case "GUILD_CREATE": guildCame(body)
+        case "CHANNEL_ROLLBACK": rolledBack(body)
         case "WATCH_ACK": watchAcknowledged(body)
         case "CHANNEL_UNREAD": channelUnread(body)
         case "MENTIONS_UPDATE": mentionsUpdated(body)
         case "MESSAGE_ACK": messageAcknowledged(body)
         default: if let event { deliver(event, at: now) }
         }
+    }
+
+    private func rolledBack(_ body: JSON) {
+        guard let id = body["channel_id"]?.snowflakeValue, let seq = body["rolled_back_to"]?.intValue,
+            let channel = loop.channels.number(of: id.rawValue), let slot = slots[channel], slot < views.count,
+            views[slot].doubt(after: seq)
+        else { return }
+        pendingLogs.append(slot)
+        askForLogs()
     }
 
     /// Takes in an event of a channel.

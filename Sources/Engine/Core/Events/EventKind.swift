@@ -104,6 +104,7 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case guildSoundboardSoundDelete = 101
     case voiceChannelEffectSend = 102
     case channelHistoryUpdate = 103
+    case channelRollback = 120
 
     /// The `t` of the dispatch, such as `MESSAGE_CREATE`.
     public var name: String {
@@ -224,6 +225,7 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
         case .guildSoundboardSoundDelete: "GUILD_SOUNDBOARD_SOUND_DELETE"
         case .voiceChannelEffectSend: "VOICE_CHANNEL_EFFECT_SEND"
         case .channelHistoryUpdate: "CHANNEL_HISTORY_UPDATE"
+        case .channelRollback: "CHANNEL_ROLLBACK"
         }
     }
 }

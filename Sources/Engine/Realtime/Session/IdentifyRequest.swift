@@ -14,6 +14,8 @@ public struct IdentifyRequest: Sendable {
     public var hasLazyMembers = false
     /// The channels that it watches at first; nil for a session that gets all events (protocol 10.7).
     public var watch: [ChannelID]?
+    /// Whether the client reloads a channel at CHANNEL_ROLLBACK (protocol 10.5).
+    public var takesRollbacks = false
 
     public init(intents: Intents, largeThreshold: Int, shard: (index: Int, count: Int)?, presence: JSON?) {
         self.intents = intents

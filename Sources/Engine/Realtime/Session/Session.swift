@@ -147,11 +147,14 @@ final class Session: StreamSubscriber, @unchecked Sendable {
 
     func receive(_ event: StreamEvent) {
         if event.kind.mayNameSession { return receiveIfOwn(event) }
-        if wants(event) { dispatch(event) }
+        guard wants(event) else { return }
+        // A client that does not know this event would keep what was never stored (I5).
+        if event.kind == .channelRollback, !request.takesRollbacks { return perform(.broken) }
+        dispatch(event)
     }
 
     func receive(_ run: EventRun) {
-        guard !identity.isBot && request.shard == nil || run.events.allSatisfy(wants) else {
+        guard !run.hasRollback, !identity.isBot && request.shard == nil || run.events.allSatisfy(wants) else {
             for event in run.events { receive(event) }
             return
         }

@@ -9,12 +9,15 @@ public final class EventRun: Sendable {
     public let cost: Int
     /// That of the most urgent one.
     public let urgency: Urgency
+    /// Whether one of them is a CHANNEL_ROLLBACK.
+    let hasRollback: Bool
     /// For each event, the cost of those before it. Empty for a single event.
     private let offsets: [Int]
 
     public init(_ events: [StreamEvent]) {
         self.events = events
         urgency = events.reduce(.background) { min($0, Urgency(of: $1.kind)) }
+        hasRollback = events.contains { $0.kind == .channelRollback }
         guard events.count > 1 else {
             (offsets, cost) = ([], events.first?.cost ?? 0)
             return

@@ -257,10 +257,12 @@ package struct Relay {
         return shown
     }
 
-    /// The events that undo what the relay showed of a channel beyond what stands, newest first.
+    /// The events that undo what the relay showed of a channel beyond what stands, newest first. The relay does not know how a message
+    /// was before an edit or a reaction, so for those one event makes clients reload the channel.
     private func retractions(in channel: ChannelCorrection) -> [StreamEvent]? {
         guard let shown = view.heads[channel.channelID]?.sequence, shown > channel.standsUpTo else { return [] }
         var retracted: [StreamEvent] = []
+        var changes: [StreamEvent] = []
         var missing = shown - channel.standsUpTo
         for event in ring.events.reversed() {
             guard missing > 0 else { break }
@@ -268,11 +270,18 @@ package struct Relay {
             else { continue }
             // Entries older than a rollback have smaller numbers; the newest of each number comes first from here.
             guard head.sequence == channel.standsUpTo + missing else { return nil }
-            guard kind == .messageCreate, let messageID else { return nil }
-            retracted.append(event.retracting(messageID, of: channel.channelID))
+            switch (kind, messageID) {
+            case (.messageCreate, let id?): retracted.append(event.retracting(id, of: channel.channelID))
+            case (.messageUpdate, _), (.messageReactionAdd, _), (.messageReactionRemove, _),
+                (.messageReactionRemoveAll, _), (.messageReactionRemoveEmoji, _):
+                changes.append(event)
+            default: return nil
+            }
             missing -= 1
         }
-        return missing == 0 ? retracted : nil
+        guard missing == 0 else { return nil }
+        guard let newest = changes.first else { return retracted }
+        return [newest.rollingBack(channel, for: changes.reduce([]) { $0.union($1.intents) })] + retracted
     }
 }
 
@@ -290,6 +299,17 @@ extension StreamEvent {
         return StreamEvent(
             kind: .messageDelete, body: Self.retraction(of: messageID, in: channelID, of: guildID), audience: audience,
             intents: intents, subject: subject, mentioned: mentioned)
+    }
+
+    /// The CHANNEL_ROLLBACK of this event's channel.
+    fileprivate func rollingBack(_ channel: ChannelCorrection, for intents: Intents) -> StreamEvent {
+        var writer = JSONWriter()
+        writer.beginObject()
+        writer.field("channel_id", channel.channelID)
+        writer.field("guild_id", json["guild_id"]?.snowflakeValue)
+        writer.field("rolled_back_to", channel.standsUpTo)
+        writer.endObject()
+        return StreamEvent(kind: .channelRollback, body: writer.bytes, audience: audience, intents: intents)
     }
 
     /// The body of the MESSAGE_DELETE that takes back a message which was shown and never committed. It is no entry of the log and

@@ -55,6 +55,10 @@ extension ChatClient {
                 }
             }
             waiting.removeFirst()
+            if event.kind == .channelRollback {
+                view.waiting = Array(waiting)
+                return ask(channel, view)
+            }
             apply(event, channel, view)
         }
         view.waiting = nil

@@ -257,7 +257,15 @@ final class ChatClient {
     /// An event of a channel.
     func received(_ event: StreamEvent, in channel: ChannelID) {
         guard let view = views[channel] else { return }
-        if view.waiting != nil { view.waiting?.append(event) } else { apply(event, channel, view) }
+        if view.waiting != nil {
+            view.waiting?.append(event)
+        } else if event.kind == .channelRollback {
+            view.waiting = []
+            // During a replay, RESUMED asks.
+            if isReady { ask(channel, view) }
+        } else {
+            apply(event, channel, view)
+        }
     }
 
     private var sessionName: String {

@@ -12,6 +12,7 @@ struct IdentifyPayload {
     var shard: (index: Int, count: Int)?
     var presence: JSON?
     var hasLazyMembers: Bool
+    var takesRollbacks: Bool
     var watch: [ChannelID]?
     /// The intents of a bot that names none, in a version that allows that.
     private var defaultIntents: Intents?
@@ -31,6 +32,7 @@ struct IdentifyPayload {
         shard = try Self.shard(fields["shard"])
         if let presence = fields["presence"], !presence.isNull { self.presence = presence }
         hasLazyMembers = fields["lazy_members"]?.boolValue ?? false
+        takesRollbacks = fields["rollbacks"]?.boolValue ?? false
         if let list = fields["watch"], !list.isNull {
             guard let channels = WatchRequest.channels(list) else { throw .close(.undecodable) }
             watch = channels
@@ -63,6 +65,7 @@ struct IdentifyPayload {
         // A bot has no read state, and chooses its events by intents.
         request.watch = identity.isBot ? nil : watch
         request.hasLazyMembers = hasLazyMembers || request.watch != nil
+        request.takesRollbacks = takesRollbacks
         return request
     }
 }

@@ -386,5 +386,6 @@ EXEMPT = {
         VOICE_REFUSAL op:101""",
     "It keeps the connection and carries no data of its own.": "op:0 op:1 op:7 op:9 op:10 op:11",
     "test_access.py opens and resumes a session after each loss.": "op:2 op:6 READY RESUMED",
+    "It needs a node's death. test_rollback.py tries it with a member who may not view the channel.": "CHANNEL_ROLLBACK",
     "Scene.watch sends it before and after each loss.": "op:14 op:102",
 }

@@ -179,7 +179,8 @@ export class Connection {
       return { type: "send", payload: { op: Op.resume, d } };
     }
     const properties = { os: "web", browser: "Flux", device: "" };
-    const d = { token: null, properties, large_threshold: 250, lazy_members: true, presence: this.#presence };
+    const extensions = { lazy_members: true, rollbacks: true };
+    const d = { token: null, properties, large_threshold: 250, ...extensions, presence: this.#presence };
     return { type: "send", payload: { op: Op.identify, d } };
   }
 

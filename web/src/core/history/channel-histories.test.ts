@@ -235,6 +235,13 @@ test("a retraction without a number removes its message", async () => {
   assert.deepEqual(shown(), ["a"]);
 });
 
+test("a rollback reloads the channel", async () => {
+  const { channel, histories, shown } = await afterDeath();
+  histories.handleEvent("CHANNEL_ROLLBACK", { channel_id: channel.id, rolled_back_to: 1 });
+  await flushPromises();
+  assert.deepEqual(shown(), ["a"]);
+});
+
 test("a new owner's events do not hide a rollback that could not be asked about", async () => {
   const { channel, histories, deliver, shown } = await afterDeath();
   channel.fail = 1;

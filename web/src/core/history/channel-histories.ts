@@ -200,9 +200,9 @@ export class ChannelHistories implements Histories {
       if (isImport(event) && (history.block || history.isBusy)) void this.#reloadAll(channel, history, true);
       else if (history.handleEvent(event, this.#me)) void this.#catchUp([channel]);
     }
-    if (event || t !== "MESSAGE_DELETE") return;
+    if (event || (t !== "MESSAGE_DELETE" && t !== "CHANNEL_ROLLBACK")) return;
     // After an owner's death, a retraction has no number.
-    const { id, channel_id } = d as Message;
+    const { id, channel_id } = d as { id?: Id; channel_id: Id };
     if (this.#histories.get(channel_id)?.retract(id, this.#me)) void this.#catchUp([channel_id]);
   }
 

@@ -15,7 +15,7 @@ import type { CachedHistory } from "./history-storage";
 import { comparePositions, isLater, type LogPosition, type LogResponse } from "./log";
 
 /** `isLog`: the log told it afterwards, which leaves out numbers that were never committed. */
-type Step = { event: LogEvent; isLog: boolean } | { place: LogPosition } | { retracted: Id };
+type Step = { event: LogEvent; isLog: boolean } | { place: LogPosition } | { retracted: Id | undefined };
 
 /** The data to fetch now that no request is in flight any more. */
 export interface Refetch {
@@ -168,8 +168,11 @@ export class ChannelHistory {
     return this.#applyOrBuffer({ event, isLog: false }, me);
   }
 
-  /** Removes a message that was shown and never stored. Returns true when the log has to say where the channel stands. */
-  retract(id: Id, me: Id): boolean {
+  /**
+   * Removes a message that was shown and never stored. Without an id it was an edit or a reaction. Returns true when the log has to say
+   * where the channel stands.
+   */
+  retract(id: Id | undefined, me: Id): boolean {
     return this.#applyOrBuffer({ retracted: id }, me);
   }
 
@@ -191,6 +194,7 @@ export class ChannelHistory {
       return false;
     }
     if ("retracted" in step) {
+      if (!step.retracted) return true;
       const previous = this.#block;
       this.replace(step.retracted, undefined);
       return this.#block !== previous;

@@ -34,6 +34,7 @@ package struct SessionDescription: WireCodable {
             if fields.version.rawValue >= 3 { fields.bool(request.hasLazyMembers) }
             // The list itself follows with the session's state.
             if fields.version >= .watch { fields.bool(request.watch != nil) }
+            if fields.version >= .v11 { fields.bool(request.takesRollbacks) }
         }
     }
 
@@ -56,6 +57,7 @@ package struct SessionDescription: WireCodable {
                 streams: try fields.list())
             if fields.version.rawValue >= 3 { description.request.hasLazyMembers = try fields.bool() }
             if fields.version >= .watch, try fields.bool() { description.request.watch = [] }
+            if fields.version >= .v11 { description.request.takesRollbacks = try fields.bool() }
             return description
         }
     }

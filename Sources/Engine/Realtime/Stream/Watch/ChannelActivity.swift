@@ -33,7 +33,7 @@ final class ChannelActivity {
         if event.kind == .messageDelete, event.mark == nil || event.mentioned?.author != nil { toldUpTo = 0 }
         if case .log(let head, _, _)? = event.mark {
             self.head = head
-        } else if event.kind == .messageDelete {
+        } else if event.kind == .messageDelete || event.kind == .channelRollback {
             head = nil
         }
     }

@@ -18,7 +18,7 @@ extension StreamEvent {
             return audience == .everyone ? .member : .other
         case .messageCreate, .messageUpdate, .messageDelete, .messageDeleteBulk, .messageReactionAdd,
             .messageReactionRemove, .messageReactionRemoveAll, .messageReactionRemoveEmoji, .messagePollVoteAdd,
-            .messagePollVoteRemove, .typingStart, .channelPinsUpdate, .channelHistoryUpdate:
+            .messagePollVoteRemove, .typingStart, .channelPinsUpdate, .channelHistoryUpdate, .channelRollback:
             guard let parent = audience.channel else { return .other }
             if case .log(let head, _, _)? = mark { return .channel(head.channelID) }
             // A thread's audience names only its parent.

@@ -17,7 +17,7 @@ extension WatchRouter {
             deliveries += UInt64(version.events.count)
             subscription.subscriber.receive(version)
         }
-        for event in run.events where event.mark != nil || event.kind == .messageDelete {
+        for event in run.events where event.mark != nil || event.kind == .messageDelete || run.hasRollback {
             let activity = index.activity(of: channel, audience: audience)
             activity.saw(event)
             switch event.kind {
