@@ -21,8 +21,6 @@ SESSIONS_OF_A_PROCESS = 17_000
 # How long hidden tabs are held at most. An access token lasts 900 s, and the tabs must open first.
 LONGEST_SECONDS = 540
 RECOVERY_SECONDS = 240
-# Between a watcher's switches in `failover`. Each reads the log of a busy channel, and at 30 s that alone takes a core of the owner.
-SWITCH_SECONDS = 600
 CONNECTING = ("--connect-rate", "100000", "--connecting", "128")
 
 
@@ -80,8 +78,9 @@ class Generator:
 class LargeGuild(ExitStack):
     """The first `watchers` people look, and the others have a hidden tab. Leaving the context ends all generators."""
 
-    def __init__(self, cluster: Cluster, people: str, watchers: int, options: Sequence[str]) -> None:
+    def __init__(self, cluster: Cluster, people: str, watchers: int, options: Sequence[str], generator: str | None = None) -> None:
         super().__init__()
+        self.generator = generator or binary("flux-bench")
         self.cluster, self.people, self.watchers, self.options = cluster, people, watchers, options
         self.lines = Path(people).read_text().splitlines(keepends=True)
         self.channels: list[str] = json.loads(self.lines[0])["channel_ids"]
@@ -97,7 +96,7 @@ class LargeGuild(ExitStack):
             nodes += ["--authority", str(self.cluster.certificate)]
         self.started += 1
         generator = Generator(
-            [binary("flux-bench"), load, "--people", people, *nodes, "--pid", f"{self.cluster.postgres.pid}:postgres", "--children",
+            [self.generator, load, "--people", people, *nodes, "--pid", f"{self.cluster.postgres.pid}:postgres", "--children",
              "--json", *CONNECTING, *options], self.cluster.home / f"generator{self.started}")
         self.callback(generator.process.kill)
         return generator
@@ -167,7 +166,7 @@ class LargeGuild(ExitStack):
         everyone = [self.request("POST", "messages", {"content": "@everyone"})["id"] for _ in range(2)]
         # The last channel stays empty, so that its unread marks must come from the next owner.
         load = self.start("community", self.people, "--sessions", str(self.watchers), "--looking", "1", "--rate", "20", "--mentions", "0.5",
-                          "--channels", str(len(self.channels) - 1), "--switch", str(SWITCH_SECONDS), "--member-list", "--marks",
+                          "--channels", str(len(self.channels) - 1), "--member-list", "--marks",
                           "--duration", "400", "--drain", "60")
         wait_for("the load", lambda: load.has_said("messages a second"), 120)
         time.sleep(8)
@@ -183,6 +182,8 @@ class LargeGuild(ExitStack):
         print(f"the kill: {sum(report['counters']['lost_sessions'] for report in during + hidden)} sessions began anew, the last after "
               f"{max(row['reopened_ms']['max'] or 0 for row in recoveries) / 1e3:.1f} s; the median channel had no acknowledgement for "
               f"{(recoveries[0]['silence_ms']['p50'] or math.nan) / 1e3:.1f} s; deliveries of that load: {latency(during[0]['steps'][0])}")
+        print(f"the new owner's first message came after {(recoveries[0]['take_over_ms'] or math.nan) / 1e3:.1f} s; from then on, deliveries "
+              f"took {recoveries[0]['delivery_after_take_over_p99_ms'] or math.nan:.0f} ms at p99")
         return status
 
     def steady(self, channel: str, when: str) -> Report:
@@ -201,7 +202,7 @@ class LargeGuild(ExitStack):
             return json.loads(response.read() or "null")
 
     def kill(self, node: Node, generators: Sequence[Generator]) -> None:
-        """Returns when all sessions are back, or says how many are."""
+        """Returns when all sessions are back, or says that they are not."""
         print(f"killing {node.name}, the guild's owner, with {metrics(node).get('flux_sessions', math.nan):.0f} sessions", flush=True)
         mark = f"kill {node.url}"
         for generator in generators:
@@ -209,13 +210,9 @@ class LargeGuild(ExitStack):
         wait_for("the mark", lambda: all(generator.has_said(f"mark: {mark}") for generator in generators))
         node.end(signal.SIGKILL)
         end = time.monotonic() + RECOVERY_SECONDS
-        back: dict[str, float] = {}
-        while sum(back.values()) < len(self.lines):
+        while not all(generator.has_said("all sessions are back") for generator in generators):
             if time.monotonic() > end:
-                return print(f"ONLY {sum(back.values()):.0f} SESSIONS ARE BACK after {RECOVERY_SECONDS} s", flush=True)
-            time.sleep(2)
-            for survivor in self.running:
-                if values := metrics(survivor):
-                    back[survivor.name] = values["flux_sessions"] - values["flux_sessions_detached"]
-        # A session counts from its IDENTIFY, and its READY follows.
+                return print(f"NOT ALL SESSIONS ARE BACK after {RECOVERY_SECONDS} s", flush=True)
+            time.sleep(0.5)
+        # The last ones catch up under the load too.
         time.sleep(3)

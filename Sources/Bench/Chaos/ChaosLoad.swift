@@ -35,6 +35,7 @@ struct ChaosLoad {
     private func follow(_ marks: Marks, until last: UInt64) async throws {
         var known = 0
         var minute = Clock.now
+        var nextCount: UInt64?
         while Clock.now < last, !marks.hasEnded {
             for mark in marks.all.dropFirst(known) {
                 known += 1
@@ -42,9 +43,14 @@ struct ChaosLoad {
                     try await run.renew(try Roster.read(options.people).people)
                 } else {
                     try await run.heard(mark)
+                    if mark.isDeed { nextCount = Clock.now }
                 }
                 // Who waits for this line may go on: from here on no client is surprised.
                 Notices.say("mark: \(mark.name)")
+            }
+            if let due = nextCount, Clock.now >= due {
+                nextCount = try await areAllBack() ? nil : Clock.now + 1_000_000_000
+                if nextCount == nil { Notices.say("all sessions are back") }
             }
             if Clock.elapsed(minute, Clock.now) > 60_000_000_000 {
                 minute = Clock.now
@@ -52,6 +58,17 @@ struct ChaosLoad {
             }
             try await Task.sleep(for: .milliseconds(10))
         }
+    }
+
+    /// Whether sessions have reconnected since the last mark, and all have their guilds now.
+    private func areAllBack() async throws -> Bool {
+        let loops = try await run.onEach { loop, _ in
+            (
+                hasReopened: loop.aftermaths.last?.reopenings.isEmpty == false,
+                isBack: loop.sessions.allSatisfy { $0.isLive && $0.absent.isEmpty }
+            )
+        }
+        return loops.contains { $0.hasReopened } && loops.allSatisfy { $0.isBack }
     }
 
     private func sayHowItStands() async throws {

@@ -20,6 +20,9 @@ struct Recovery: Sendable, Equatable {
     /// The times of all loops' `Aftermath`, growing.
     let reopenings: [UInt64]
     let bystanders: [UInt64]
+    /// Milliseconds until a new owner's first message came, and the p99 of the deliveries from then on.
+    let takeOver: Double?
+    let afterTakeOver: Double?
 
     /// - Parameters:
     ///   - acknowledgements: by channel, growing; channels without any before the mark are left out.
@@ -31,6 +34,8 @@ struct Recovery: Sendable, Equatable {
         self.mark = mark
         reopenings = aftermaths.flatMap(\.reopenings).sorted()
         bystanders = aftermaths.flatMap(\.bystanders).sorted()
+        takeOver = aftermaths.compactMap(\.takeOver).min().map { Double(Clock.elapsed(window.lowerBound, $0)) / 1e6 }
+        afterTakeOver = aftermaths.reduce(into: Latency()) { $0.add($1.afterTakeOver) }.milliseconds(99)
         at = Double(window.lowerBound - min(begin, window.lowerBound)) / 1e9
         var (gaps, silences, unrecovered): ([UInt64], [UInt64], Int) = ([], [], 0)
         for times in acknowledgements {
@@ -87,6 +92,7 @@ struct Recovery: Sendable, Equatable {
             "next_acknowledgement_ms": numbers(gaps), "silence_ms": numbers(silences), "unrecovered": JSON(unrecovered),
             "delivery_silence_ms": numbers(deliveries), "return_silence_ms": numbers(returns),
             "reopened_ms": numbers(reopenings), "bystander_delivery_ms": numbers(bystanders),
+            "take_over_ms": takeOver.json, "delivery_after_take_over_p99_ms": afterTakeOver.json,
         ]
     }
 }

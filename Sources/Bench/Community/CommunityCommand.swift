@@ -65,8 +65,8 @@ struct CommunityCommand: LoadSubcommand {
         var settings = try load.settings()
         settings.activity = activity
         settings.hasLazyMembers = true
-        // When a guild's stream breaks, all its sessions identify at once and wait for their turn.
-        settings.openingSeconds = 180
+        // As the web client.
+        (settings.openingSeconds, settings.returnsAtOnce) = (30, true)
         // Without `watch` the node falls behind, and requests wait with the deliveries.
         if !marks { settings.restSeconds = 120 }
         (settings.repeats, settings.expectsFaults, settings.expectsFaultsWhereMarked) = (marks, marks, marks)

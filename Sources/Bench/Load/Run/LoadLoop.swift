@@ -43,6 +43,8 @@ final class LoadLoop {
     /// One for each mark so far.
     var aftermaths: [Aftermath] = []
     var markCount: Int { aftermaths.count }
+    /// When each person of this loop last got READY or RESUMED.
+    var liveSince: [UInt64: UInt64] = [:]
     /// Nodes to which something is being done: their connections may end.
     private var troubled: Set<Target> = []
     /// Those who behave badly beside the sessions.
@@ -92,6 +94,7 @@ final class LoadLoop {
     /// Something is being done to the nodes; or a node is well again (`ready URL`).
     func heard(_ mark: Marks.Mark) {
         if mark.isDeed { aftermaths.append(Aftermath(start: mark.at)) }
+        if mark.isDeed, settings.returnsAtOnce { pacer.removeLimits() }
         for target in settings.targets where mark.name.hasSuffix(" \(target)") {
             if mark.isDeed { troubled.insert(target) } else { troubled.remove(target) }
         }

@@ -5,8 +5,8 @@ import DequeModule
 struct ConnectPacer<Waiter> {
     private static var slack: UInt64 { 10_000_000 }
 
-    private let interval: UInt64
-    private let concurrency: Int
+    private var interval: UInt64
+    private var concurrency: Int
     private var waiting: Deque<Waiter> = []
     private var inFlight = 0
     private var next: UInt64 = 0
@@ -20,6 +20,8 @@ struct ConnectPacer<Waiter> {
     }
 
     var hasWaiting: Bool { !waiting.isEmpty }
+
+    mutating func removeLimits() { (interval, concurrency) = (0, .max) }
 
     mutating func wait(_ waiter: Waiter) { waiting.append(waiter) }
 

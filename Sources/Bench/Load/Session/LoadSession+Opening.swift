@@ -62,6 +62,7 @@ extension LoadSession {
     /// GUILD_CREATE: a guild that READY called unavailable is there.
     func guildCame(_ body: JSON) {
         guard !absent.isEmpty else { return }
+        noteReopening()
         let heads = heads(in: ["guilds": [body]])
         for slot in absent.sorted() {
             guard let head = heads[channelNumbers[slot]] else { continue }

@@ -148,7 +148,7 @@ extension LoadSession {
         if event.identity.kind == .created {
             loop.counters.deliveries += 1
             delivered(at: now)
-            if loop.markCount > 0 { noteAsBystander(event, behind: views[slot].head, at: now) }
+            if loop.markCount > 0 { noteAftermath(of: event, behind: views[slot].head, at: now) }
             if let due = event.due { loop.measurement.delivered(due: due, at: now) }
             if slot < badges.count { badges[slot].receive(event, as: person.id) }
         }

@@ -270,14 +270,27 @@ final class LoadSession {
     func becameLive() {
         opened()
         disturbedAfter = loop.markCount
+        loop.liveSince[person.id] = Clock.now
+        noteReopening()
+    }
+
+    func noteReopening() {
         if loop.markCount > 0 { loop.aftermaths[loop.markCount - 1].reopened(at: Clock.now) }
     }
 
-    /// Only its own messages count, because it cannot know whether another sender was away.
-    func noteAsBystander(_ event: LoggedEvent, behind head: Place, at now: UInt64) {
+    /// A message came after a mark.
+    func noteAftermath(of event: LoggedEvent, behind head: Place, at now: UInt64) {
+        let last = loop.markCount - 1
+        if loop.aftermaths[last].takeOver == nil, head.seq > 0, event.place?.epoch ?? 0 > head.epoch {
+            loop.aftermaths[last].takeOver = now
+        }
+        if let due = event.due, let since = event.author.flatMap({ loop.liveSince[$0] }), since <= due {
+            loop.aftermaths[last].delivered(due: due, at: now)
+        }
+        // A bystander counts only its own messages.
         if event.place?.epoch != head.epoch { disturbedAfter = loop.markCount }
         guard disturbedAfter < loop.markCount, event.author == person.id, let due = event.due else { return }
-        loop.aftermaths[loop.markCount - 1].deliveredToBystander(due: due, at: now)
+        loop.aftermaths[last].deliveredToBystander(due: due, at: now)
     }
 
     /// It was told a message. A silence counts for the mark behind which it ends.

@@ -12,7 +12,7 @@ sys.path.insert(0, str(Path(__file__).parents[4] / "scripts"))
 
 from client import Client
 from large_demo import Workshop, large_demo
-from large_guild import audit, cpu, latency
+from large_guild import LargeGuild, audit, cpu, latency
 from machine import sql
 from nodes import megabytes, wait_for
 
@@ -64,13 +64,28 @@ def measure_actions(workshop, people):
     report("ban with a week's messages", lambda id: moderator.put(f"{guild}/bans/{id}", {"delete_message_seconds": 604_800}), [workshop.member.id])
 
 
+def write_roster(workshop, people, count):
+    """The file for flux-bench. It names `count` new channels, whose badges the audit can know."""
+    channels = [workshop.owner.post(f"{workshop.path}/channels", {"name": f"evening-{number}"})["id"] for number in range(count)]
+    file = workshop.cluster.home / "members.jsonl"
+    file.write_text("".join(json.dumps(one | {"guild_ids": [workshop.id], "channel_ids": channels}) + "\n" for one in people))
+    return file
+
+
+def measure_failover(workshop, people):
+    # The first person writes @everyone.
+    role = workshop.owner.post(f"{workshop.path}/roles", {"name": "Announcer", "permissions": str(1 << 17)})["id"]
+    workshop.owner.put(f"{workshop.path}/members/{people[0]['user_id']}/roles/{role}")
+    file = write_roster(workshop, people, 4)
+    with LargeGuild(workshop.cluster, str(file), len(people) // 10, [], f"{workshop.cluster.program}-bench") as runs:
+        return runs.failover()
+
+
 def measure_evening(workshop, people):
-    """A tenth of those online look, and each of them writes every 20 s. They use new channels, whose badges the audit can know."""
+    """A tenth of those online look, and each of them writes every 20 s."""
     cluster, rate = workshop.cluster, len(people) / 10 / 20
     processes = cluster.nodes[0].process.pid, cluster.postmaster()
-    channels = [workshop.owner.post(f"{workshop.path}/channels", {"name": f"evening-{number}"})["id"] for number in range(20)]
-    file, samples = cluster.home / "members.jsonl", []
-    file.write_text("".join(json.dumps(one | {"guild_ids": [workshop.id], "channel_ids": channels}) + "\n" for one in people))
+    file, samples = write_roster(workshop, people, 20), []
     with (cluster.home / "report").open("w+") as output, subprocess.Popen(
             [f"{cluster.program}-bench", "community", "--people", file, "--url", cluster.nodes[0].url, "--member-list", "--rate", str(rate),
              *(word for process, name in zip(processes, ("flux", "postgres")) for word in ("--pid", f"{process}:{name}")), "--children",
@@ -91,13 +106,16 @@ def main():
     parser = argparse.ArgumentParser(prog="scripts/measure-large", description=__doc__)
     parser.add_argument("flux", help="the path of the binary")
     parser.add_argument("--tenth", action="store_true", help="a tenth of the size")
+    parser.add_argument("--failover", action="store_true", help="kill the guild's owner among three nodes instead")
     arguments, begun = parser.parse_args(), time.monotonic()
-    with large_demo(arguments.flux, *["--tenth"] * arguments.tenth) as cluster:
+    with large_demo(arguments.flux, *["--tenth"] * arguments.tenth, count=3 if arguments.failover else 1) as cluster:
         workshop = Workshop(cluster)
         size, = workshop.column("SELECT pg_database_size(current_database()) / 1000000")
         print(f"made and started in {time.monotonic() - begun:.0f} s; {size} MB in Postgres", flush=True)
         people = sign_in_members(workshop)
         wait_for("the jobs of a starting node to end", lambda: cost_of(cluster, time.sleep, 2) < 200, 300)
+        if arguments.failover:
+            return measure_failover(workshop, people)
         measure_actions(workshop, people)
         return measure_evening(workshop, people)
 
