@@ -362,12 +362,14 @@ const unknownGuild: Omit<Guild, "id"> = {
 
 /** The guild without what has tables of its own. */
 function guildOnly(d: Guild & Partial<GuildCreate>): Guild {
-  const { roles, channels, threads, members, presences, voice_states, stage_instances, unavailable, ...guild } = d;
+  const { roles, channels, threads, members, presences, voice_states, stage_instances, unavailable, ...rest } = d;
+  const { guild_scheduled_events, soundboard_sounds, ...guild } = rest;
   return guild;
 }
 
 function dropGuild(store: MemoryStore, guild: Id): void {
   for (const id of store.channelIds.peek(guild) ?? []) dropChannel(store, id);
+  dropVoices(store, guild);
   store.channelIds.delete(guild);
   store.guilds.delete(guild);
   store.roles(guild).clear();
@@ -407,6 +409,7 @@ function putChannel(store: MemoryStore, channel: Channel): void {
 }
 
 function dropChannel(store: MemoryStore, id: Id): void {
+  store.stageTopics.delete(id);
   for (const thread of store.threads.peek(id) ?? []) dropChannel(store, thread);
   store.threads.update(store.channels.peek(id)?.parent_id ?? "", (ids) => ids.filter((one) => one !== id));
   for (const table of [

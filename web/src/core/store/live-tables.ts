@@ -24,13 +24,15 @@ export interface EventSummary {
 
 type Events = Table<readonly EventSummary[]>;
 
+const summary = ({ id, guild_id, name, status }: EventSummary): EventSummary => ({ id, guild_id, name, status });
+
 function putEvents(table: Events, d: { id: Id; guild_scheduled_events?: EventSummary[] }): void {
-  if (d.guild_scheduled_events) table.put(d.id, d.guild_scheduled_events);
+  if (d.guild_scheduled_events) table.put(d.id, d.guild_scheduled_events.map(summary));
 }
 
 function putEvent(table: Events, d: EventSummary, isOpen = d.status < 3): void {
   const others = (table.peek(d.guild_id) ?? []).filter(({ id }) => id !== d.id);
-  table.put(d.guild_id, isOpen ? [...others, d] : others);
+  table.put(d.guild_id, isOpen ? [...others, summary(d)] : others);
 }
 
 /**

@@ -14,6 +14,7 @@ import type {
   User,
   VoiceState,
 } from "../model/types";
+import type { EventSummary } from "./live-tables";
 
 /** The types that only events carry (docs/api/protocol.md, "READY and GUILD_CREATE"). */
 export interface WirePresence {
@@ -48,6 +49,8 @@ export interface GuildCreate extends Guild {
   presences: WirePresence[];
   voice_states: VoiceState[];
   stage_instances?: StageInstance[];
+  guild_scheduled_events?: EventSummary[];
+  soundboard_sounds?: unknown[];
 }
 
 export interface Ready {
