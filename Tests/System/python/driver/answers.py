@@ -1,0 +1,53 @@
+"""The answers of all GET routes, which must be the same once the actors were loaded again."""
+import re
+
+from compare import differences
+from exempt import UNSTABLE, matches
+from world import CHANNELS, Draw, Nothing
+
+SAMPLES = 2
+# The routes that are asked for every channel or person, and not for a sample.
+WHOLE = {"/channels/{channel}", "/channels/{channel}/messages"}
+QUERIES = {"members": "?limit=100", "search": "?query=p&content=hello", "events": "?after_seq=0", "similar": "?name=n"}
+# The kinds of things that a route is about, where the last parameter's name does not say it.
+KINDS = {"/invites/{code}": "invite", "/guilds/templates/": "template", "/polls/": "poll", "/thread-members": "thread post",
+         "/threads/s": "forum", "/threads/": "text forum", "/receipts": "dm group", "/stage-instances": "live", "/reactions/": "reaction",
+         "/bans/": "ban", "{token}/messages": "hooked"}
+IGNORED = {
+    # It counts a channel's owners.
+    "epoch",
+}
+
+
+def questions(world, routes, random):
+    """Pairs of a person and a path."""
+    found = []
+    for path in (route[4:] for route in routes if route.startswith("GET ") and not matches(route, UNSTABLE)):
+        names = [name for name in re.findall(r"{(\w+)}", path) if name not in ("user", "token")]
+        kinds = next((kinds for part, kinds in KINDS.items() if part in path), names[-1].replace("channel", CHANNELS) if names else "person")
+        things = world.all(kinds)
+        if path not in WHOLE and not path.startswith("/users/@me"):
+            things = random.sample(things, min(len(things), SAMPLES if names else 1))
+        for thing in things:
+            try:
+                draw = Draw(world, random, thing)
+                who = draw.administrator if path.startswith("/admin") else thing.get("person") or draw.owner
+                found.append((who, draw.fill(path) + QUERIES.get(path.rpartition("/")[2], "")))
+            except Nothing:
+                pass
+    return list(dict.fromkeys(found))
+
+
+def ask(world, questions):
+    def one(question):
+        who, path = question
+        answer = who.at(world.serving[len(path) % len(world.serving)]).request("GET", path)
+        is_json = "json" in answer.headers.get("Content-Type", "")
+        body = answer.json(object_hook=lambda row: {key: row[key] for key in row.keys() - IGNORED}) if is_json else answer.text
+        return {"status": answer.status_code, "body": body}
+
+    return dict(zip(questions, world.threads.map(one, questions)))
+
+
+def changed(world, before, questions):
+    return {one: lines for one, answer in ask(world, questions).items() if (lines := differences(before[one], answer, f" GET {one[1]} "))}

@@ -1,0 +1,108 @@
+"""A real discord.py client, and its cache as plain data."""
+import array
+import asyncio
+import logging
+import socket
+from datetime import datetime
+
+import aiohttp
+import discord
+import yarl
+from everyday_bots import LOOP, call
+from support.nodes import ORIGIN
+
+discord.http.Route.BASE = ORIGIN + "/api/v10"
+discord.gateway.DiscordWebSocket.DEFAULT_GATEWAY = yarl.URL(ORIGIN).with_scheme("ws").with_path("/")
+# It logs every broken connection.
+logging.getLogger("discord").setLevel(logging.CRITICAL)
+
+# Attributes that are not compared, as NAME or CLASS.NAME.
+IGNORED = {
+    # They lead back up.
+    "_state", "guild", "ThreadMember.parent",
+    # discord.py applies no event to them.
+    "_accent_colour", "User._banner", "Thread.message_count", "Thread.total_message_sent", "Thread.member_count", "ScheduledEvent.user_count",
+    # It keeps this after the bot has left the thread, and does not take it from THREAD_LIST_SYNC. The tabs compare their own.
+    "Thread.me",
+    # They hold whom events happened to name. GUILD_CREATE need not have them.
+    "Thread._members", "ScheduledEvent._users", "ScheduledEvent.creator", "SoundboardSound._user",
+}
+# Attributes that are read in another way.
+READ = {
+    discord.VoiceState: lambda state: {"channel": state.channel and state.channel.id},
+    # The library hides the ids of deleted roles.
+    discord.Member: lambda member: {"_roles": [role.id for role in member.roles]},
+    # It keeps an event that has ended, with that status.
+    discord.Guild: lambda guild: {"_scheduled_events": {one.id: one for one in guild.scheduled_events if one.status.value < 3}},
+}
+
+
+class Balancer(aiohttp.abc.AbstractResolver):
+    """Leads every connection to a node that serves, and holds it while there is none: the library's backoff would grow to minutes."""
+
+    def __init__(self, world, number):
+        self.world, self.number = world, number
+
+    async def resolve(self, host, port=0, family=0):
+        while not (nodes := list(self.world.serving)):
+            await asyncio.sleep(0.1)
+        port = nodes[self.number % len(nodes)].client
+        return [{"hostname": host, "host": "127.0.0.1", "port": port, "family": socket.AF_INET, "proto": 0, "flags": 0}]
+
+    async def close(self):
+        pass
+
+
+class Bot(discord.Client):
+    @classmethod
+    def open(cls, world, number):
+        return call(cls, world, number)
+
+    def __init__(self, world, number):
+        connector = aiohttp.TCPConnector(resolver=Balancer(world, number), use_dns_cache=False, force_close=True)
+        super().__init__(intents=discord.Intents.all(), connector=connector, guild_ready_timeout=0.05)
+        self.replaced, self.interactions = -1, []
+        self.task = LOOP.create_task(self.start(world.bot.token.removeprefix("Bot ")))
+
+    async def before_identify_hook(self, shard_id, *, initial=False):
+        """By default it waits 5 s."""
+
+    def dispatch(self, event, /, *values):
+        if event in ("connect", "guild_unavailable"):
+            self.replaced += 1
+        elif event == "interaction":
+            self.interactions.append(values[0])
+
+    def take_replaced(self):
+        count = max(0, self.replaced)
+        self.replaced -= count
+        return count
+
+    def is_settled(self):
+        assert not self.task.done(), f"discord.py has ended: {self.task.result()}"
+        return bool(self.is_ready() and self.ws and self.ws.open and not any(guild.unavailable for guild in self.guilds))
+
+    def view(self):
+        return call(lambda: {"isSettled": self.is_settled(), "user": plain(self.user), "guilds": {str(one.id): plain(one) for one in self.guilds}})
+
+    def stop(self):
+        call(self.close)
+        call(self.task.cancel)
+
+
+def plain(value):
+    """Walks through all slots, so that whatever the library caches is compared."""
+    if value is None or isinstance(value, (str, int, float)):
+        return value
+    if isinstance(value, (datetime, discord.Asset, discord.PartialEmoji)) or hasattr(value, "_actual_enum_cls_"):
+        return str(value)
+    if isinstance(value, discord.BaseActivity):
+        return value.to_dict()
+    if isinstance(value, dict):
+        return {str(key): plain(one) for key, one in value.items()}
+    if isinstance(value, (list, tuple, array.array)):
+        return [plain(one) for one in value]
+    kind = type(value)
+    names = {name for one in kind.__mro__ for name in getattr(one, "__slots__", ()) if not name.startswith(("__", "_cs_"))}
+    fields = {name: getattr(value, name, None) for name in names - IGNORED if f"{kind.__name__}.{name}" not in IGNORED}
+    return {name: plain(one) for name, one in (fields | (READ[kind](value) if kind in READ else {})).items()}

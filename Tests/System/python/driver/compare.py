@@ -1,0 +1,59 @@
+"""Compares the open clients with new ones."""
+import json
+import time
+
+from bot import Bot
+from nodes import wait_for
+from tabs import Tab
+
+
+def differences(old, new, path=""):
+    """Lines that name each value that differs. A missing key, null and an empty collection are the same."""
+    if old == new or all(one in (None, [], {}) for one in (old, new)):
+        return []
+    if isinstance(old, dict) and isinstance(new, dict):
+        return [line for key in sorted({*old, *new}) for line in differences(old.get(key), new.get(key), f"{path}.{key}")]
+    if isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
+        return [line for index, pair in enumerate(zip(old, new)) for line in differences(*pair, f"{path}.{index}")]
+    return [f"{path}: {json.dumps(old)[:300]}, but new {json.dumps(new)[:300]}"]
+
+
+def between(old, new):
+    if not (old["isSettled"] and new["isSettled"]):
+        return [f": connected and loaded: {old['isSettled']}, new {new['isSettled']}"]
+    histories = [one.get("history") or {} for one in (old, new)]
+    # They may have loaded different numbers of older messages.
+    first = max((int(one["messages"][0]["id"]) for one in histories if one.get("hasOlder") and one["messages"]), default=0)
+    old, new = ({**view, "history": {**one, "hasOlder": None, "messages": {
+        message["id"]: message for message in one.get("messages", []) if int(message["id"]) >= first}}}
+        for view, one in zip((old, new), histories))
+    return differences(old, new)
+
+
+def compare_once(world, host, users, turn):
+    """The differences of each user's client. New clients take the nodes in turn."""
+    people = [one for one in users if one is not world.bot]
+    bot = Bot.open(world, turn) if world.bot in users else None
+    places = host.run([[one.tab.id, "ask", "place"] for one in people])
+    tabs = [Tab(host, one, world.serving[(turn + index) % len(world.serving)]) for index, one in enumerate(people)]
+    new = host.run([[tab.id, "ask", "visit", place] for tab, place in zip(tabs, places)])
+    old = host.run([[one.tab.id, "ask", "view"] for one in people])
+    host.run([[tab.id, "close"] for tab in tabs])
+    found = {one: between(*map(json.loads, views)) for one, *views in zip(people, old, new)}
+    if bot:
+        wait_for("a new bot", bot.is_settled)
+        found[world.bot] = between(world.cache.view(), bot.view())
+        bot.stop()
+    return {one: lines for one, lines in found.items() if lines}
+
+
+def lasting(attempt, subjects, timeout):
+    """Nothing says that a cluster is quiet, so `attempt` is repeated for the subjects that differ. Returns what outlasts the timeout."""
+    end, pause = time.monotonic() + timeout, 0.3
+    while True:
+        is_last = time.monotonic() >= end
+        subjects = attempt(list(subjects))
+        if not subjects or is_last:
+            return subjects
+        time.sleep(max(0, min(pause, end - time.monotonic())))
+        pause = min(2 * pause, 5)

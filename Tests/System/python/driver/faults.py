@@ -1,0 +1,111 @@
+"""The faults. Each makes a round's operations, and leaves the cluster whole."""
+import re
+import signal
+import time
+from concurrent.futures import ThreadPoolExecutor
+
+import httpx
+from nodes import wait_for
+
+# Seconds after which the nodes drop an idle actor.
+PASSIVATION = 3
+
+
+def administer(node, path, body=None, method="POST"):
+    httpx.request(method, f"{node.admin_url}/admin/v1{path}", json=body, headers={"X-Flux-Admin": "1"}, trust_env=False, verify=False,
+                  timeout=120).raise_for_status()
+
+
+def metric(node, name):
+    return sum(map(float, re.findall(rf"^{name}(?:{{.*}})? (\S+)$", wait_for("metrics", lambda: node.get("/metrics")), re.M)))
+
+
+def wait_for_slots(nodes):
+    """Waits until these nodes share all slots."""
+    wait_for("the slots to be taken", lambda: sum(metric(node, "flux_slots_owned") for node in nodes) == 1024, 120)
+
+
+def recover(play):
+    for node in play.cluster.nodes:
+        node.wait_until_ready()
+    play.serve(play.cluster.nodes)
+    play.cluster.wait_until_whole()
+
+
+def others(play, node):
+    return [one for one in play.cluster.nodes if one is not node]
+
+
+def kill(play, node, count):
+    play.operate(count // 3, during_last=lambda: node.end(signal.SIGKILL))
+    play.serve(others(play, node))
+    play.operate(count // 3)
+    node.start()
+    play.operate(count // 3)
+    recover(play)
+
+
+def freeze(play, node, count):
+    """Its clients stay connected to it, unless they move by chance."""
+    play.operate(count // 3)
+    play.serve(others(play, node))
+    node.process.send_signal(signal.SIGSTOP)
+    play.operate(count // 3)
+    wait_for_slots(others(play, node))
+    node.process.send_signal(signal.SIGCONT)
+    play.operate(count // 3)
+    recover(play)
+
+
+def drain(play, node, count):
+    """While nothing else happens, it may end no session. The slots then return amid operations."""
+    play.serve(others(play, node))
+    administer(node, "/cluster/drain")
+    play.compare(is_strict=True)
+    with ThreadPoolExecutor(1) as thread:
+        undrained = thread.submit(administer, node, "/cluster/undrain")
+        play.operate(count)
+        undrained.result()
+    recover(play)
+
+
+def postgres(play, node, count):
+    former, how = play.cluster.postmaster(), play.random.choice([signal.SIGKILL, signal.SIGINT])
+    play.operate(count // 2, during_last=lambda: play.cluster.kill_postgres(how))
+    play.operate(count // 10)
+    wait_for("Postgres", lambda: play.cluster.postmaster() not in (None, former), 120)
+    recover(play)
+    play.operate(count // 2)
+
+
+def restart(play, node, count):
+    """Of all nodes at once, so that they know only what is stored."""
+    with play.same_answers():
+        play.serve([])
+        for one in play.cluster.nodes:
+            one.process.terminate()
+        for one in play.cluster.nodes:
+            assert one.process.wait(120) == 0, f"{one.name} ended with {one.process.returncode}"
+        for one in play.cluster.nodes:
+            one.launch()
+        recover(play)
+
+
+def idle(play, node, count):
+    """Everybody leaves, because a session keeps its user and its guilds loaded."""
+    def passivations():
+        return sum(metric(one, "flux_actor_passivations_total") for one in play.cluster.nodes)
+
+    def has_ended():
+        time.sleep(1.5 * PASSIVATION)
+        counts.append(passivations())
+        return counts[0] < counts[-2] == counts[-1]
+
+    with play.same_answers():
+        counts = [passivations()]
+        play.close_clients()
+        wait_for("passivation", has_ended, 180)
+        play.open_clients()
+
+
+FAULTS = {fault.__name__: fault for fault in (kill, freeze, drain, postgres, restart, idle)}

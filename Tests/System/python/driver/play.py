@@ -1,0 +1,153 @@
+"""One seed: rounds of operations, some with a fault, and a comparison after each."""
+import itertools
+import re
+import time
+from contextlib import contextmanager, suppress
+from random import Random
+
+import answers
+from bot import Bot
+from compare import compare_once, lasting
+from faults import FAULTS, metric
+from nodes import wait_for
+from operations import OPERATIONS
+from scene import populate
+from tabs import Tab
+from world import CHATS, Nothing, World
+
+
+def shuffled(random, items):
+    """Deals them for ever, so that even a short run meets each."""
+    while items:
+        yield from random.sample(items, len(items))
+
+
+class Play:
+    def __init__(self, seed, cluster, host, routes, options, tally):
+        self.seed, self.cluster, self.host, self.routes, self.options, self.tally = seed, cluster, host, routes, options, tally
+        self.world, self.random = World(cluster, host), Random(seed)
+        self.deck = enumerate(shuffled(Random(seed), [one for one in OPERATIONS for _ in range(one.weight)]))
+        self.count, self.fault, self.turns = 0, None, itertools.count()
+        # What only a fault excuses, since the last comparison.
+        self.disturbances, self.takeovers = [], self.count_takeovers()
+
+    def count_takeovers(self):
+        return [metric(node, "flux_slot_takeovers_total") for node in self.cluster.nodes]
+
+    def run(self, end):
+        populate(self.world, self.random)
+        self.open_clients()
+        faults = shuffled(self.random, self.options.faults)
+        for round in itertools.count(1):
+            self.fault = next(faults, None) if round % self.options.fault_every == 0 else None
+            if self.fault:
+                node = self.random.choice(self.cluster.nodes)
+                self.world.note(f"fault: {self.fault}, {node.name}")
+                self.tally.faults[self.fault] += 1
+                FAULTS[self.fault](self, node, self.options.round)
+            else:
+                self.operate(self.options.round)
+            self.compare(is_strict=not self.fault)
+            self.world.refresh()
+            if self.count >= self.options.operations or time.monotonic() > end:
+                break
+        self.close_clients()
+
+    def draw(self):
+        for number, operation in self.deck:
+            # A generator for each step, so that a race with another outcome does not alter all later steps.
+            with suppress(Nothing):
+                return operation.draw(self.world, Random(f"{self.seed} {number}"))
+
+    def operate(self, count, during_last=None):
+        end = self.count + max(1, count)
+        while self.count < end:
+            steps = [self.draw() for _ in range(min(self.options.parallel, end - self.count))]
+            self.count += len(steps)
+            for step in steps:
+                step.start()
+            if during_last and self.count == end:
+                during_last()
+            for step in steps:
+                if refusal := step.finish():
+                    self.tally.refused[step.route][refusal] += 1
+                    if step.is_error:
+                        self.disturbances.append(f"{step.route}: {refusal}")
+                else:
+                    self.tally.succeeded[step.route] += 1
+
+    def serve(self, nodes):
+        """Takes all other nodes out of the load balancer."""
+        self.world.serving = list(nodes)
+        self.world.note(f"serving: {[node.name for node in nodes]}")
+        for index, tab in enumerate(self.world.tabs() if nodes else []):
+            if tab.node not in nodes:
+                tab.lead(nodes[index % len(nodes)])
+
+    def open_clients(self):
+        world = self.world
+        for index, person in enumerate(world.regulars):
+            if not person.tab:
+                person.tab = Tab(self.host, person, world.serving[index % len(world.serving)])
+                person.tab.ask("show", Random(f"{self.seed} {self.count} {index}").choice(world.all(CHATS))["id"])
+        world.cache = world.cache or Bot.open(world, self.seed)
+        self.host.run([[tab.id, "ask", "settle"] for tab in world.tabs()])
+        wait_for("the bot", world.cache.is_settled)
+
+    def close_clients(self, users=None):
+        for user in users or [self.world.bot, *self.world.regulars]:
+            if user is self.world.bot:
+                self.world.cache = self.world.cache.stop()
+            elif user.tab:
+                user.close_tab()
+
+    def compare(self, is_strict):
+        world = self.world
+        for node in self.cluster.nodes:
+            assert node.process.poll() is None, f"{node.name} ended with {node.process.returncode}"
+        # Reconnect now, instead of after a backoff.
+        self.host.run([[tab.id, "ask", "wake"] for tab in world.tabs()])
+        # A new tab would end its person's idleness for the others.
+        users, turn = [world.bot, *(tab.person for tab in world.tabs() if not tab.is_idle)], next(self.turns)
+        found = lasting(lambda users: compare_once(world, self.host, users, turn), users, self.options.timeout)
+        world.note("compared")
+        self.tally.comparisons += len(users)
+        lines = [f"{user}{line}" for user, lines in found.items() for line in lines]
+        cause, former, self.takeovers = self.fault, self.takeovers, self.count_takeovers()
+        # On a crowded machine, a node may get so little time that the others take it for dead.
+        if is_strict and former != self.takeovers:
+            cause, is_strict = "unplanned take-over", False
+            self.tally.faults[cause] += 1
+        for user in world.bot, *world.regulars:
+            count = world.cache.take_replaced() if user is world.bot else user.take_replaced()
+            self.tally.replaced[cause] += count
+            self.disturbances += [f"{user}: the session was replaced"] * count
+        self.fail(lines + (self.disturbances if is_strict else []))
+        self.disturbances = []
+        if found:
+            self.close_clients(found)
+            self.open_clients()
+
+    @contextmanager
+    def same_answers(self):
+        world = self.world
+        # What ends with a session ends beforehand.
+        self.close_clients(world.regulars)
+        self.open_clients()
+        self.compare(is_strict=True)
+        questions = answers.questions(world, self.routes, Random(f"{self.seed} {self.count}"))
+        before = answers.ask(world, questions)
+        yield
+        found = lasting(lambda questions: answers.changed(world, before, questions), questions, self.options.timeout)
+        self.tally.answers += sum(one["status"] == 200 for one in before.values())
+        self.fail([f"{who}{line}" for (who, _), lines in found.items() for line in lines])
+
+    def fail(self, lines):
+        if not lines:
+            return
+        # The last id of a difference's path is its subject.
+        ids = {id for line in lines for id in re.findall(r"\d{15,}", line.partition(": ")[0])[-1:]}
+        steps = [step for step in self.world.steps if any(id in step for id in ids)][-20:]
+        text = "\n".join([f"Seed {self.seed}, after {self.count} operations, fault: {self.fault}", *(f"! {line}" for line in lines), *steps])
+        assert self.options.keep_going, text
+        self.tally.fail(text)

@@ -1,0 +1,106 @@
+// All that a tab holds, in a form that is equal for an open tab and a new one (I12). A new table of the store is compared by itself.
+import type { Channel, Id, Message } from "../../src/core/model/types";
+import { Cell } from "../../src/core/reactive";
+import { client } from "../../src/core/start";
+import type { MemoryStore } from "../../src/core/store/memory-store";
+import { Table } from "../../src/core/store/table";
+
+const store = client.store as MemoryStore;
+
+const rows = <V>(table: Table<V>, shape: (row: V, id: Id) => unknown = (row) => row) =>
+  Object.fromEntries([...table.entries()].map(([id, row]) => [id, shape(row, id)]));
+const without = (row: object, ...keys: string[]) =>
+  Object.fromEntries(Object.entries(row).filter(([key]) => !keys.includes(key)));
+const byId = <V extends { id: Id }>(list: readonly V[], shape: (row: V) => unknown = (row) => row) =>
+  Object.fromEntries(list.map((row) => [row.id, shape(row)]));
+const sorted = (ids: readonly Id[]) => [...ids].sort();
+
+export function view(open: Id | undefined): object {
+  const fields = Object.entries(store).flatMap(([name, field]) =>
+    field instanceof Table ? [[name, rows(field)]] : field instanceof Cell ? [[name, field.get()]] : [],
+  );
+  return {
+    ...without(
+      Object.fromEntries(fields),
+      // They belong to the tab.
+      ...["session", "permissionClock", "mentionIds"],
+      // Typing is in no READY, and ends by a timer.
+      "typists",
+      // They are only lower bounds while a channel is not watched (protocol 10.7). `badges` and `directOrder` have what follows from them.
+      ...["heads", "threadSizes"],
+      // No record and an empty one mean the same. `badges` has marks and counts.
+      "readStates",
+    ),
+    // Views take names and pictures from `users`, so the copies in other rows count as ids.
+    users: Object.fromEntries(knownUsers().map((id) => [id, store.users.peek(id)])),
+    relationships: rows(store.relationships, (one) => without(one, "user", "should_notify")),
+    members: rows(store.guilds, ({ id }) =>
+      rows(store.members(id), (one) => ({ ...one, user: one.user.id, roles: sorted(one.roles) })),
+    ),
+    roles: rows(store.guilds, ({ id }) => rows(store.roles(id))),
+    channels: rows(store.channels, channel),
+    // Those of a guild that one has left show nowhere.
+    guildSettings: rows(store.guildSettings, (row, id) => (!id || store.guilds.peek(id) ? row : undefined)),
+    // Views sort these.
+    channelIds: rows(store.channelIds, sorted),
+    threads: rows(store.threads, sorted),
+    events: rows(store.events, (events) => byId(events)),
+    permissions: rows(store.channels, ({ id }) => String(store.permissions({ channel: id }))),
+    badges: rows(store.channels, ({ id }) => ({ ...store.unread({ channel: id }), readUpTo: store.readUpTo(id) })),
+    directOrder: store.directChannels().map(({ id }) => id),
+    receipts: open && rows(store.receipts(open)),
+    history: open && history(open),
+  };
+}
+
+/** The people whose changes a session is told. `users` also keeps everybody whom it has ever seen. */
+function knownUsers(): Id[] {
+  return [
+    ...[...store.guilds.values()].flatMap(({ id }) => [...store.members(id).values()].map(({ user }) => user)),
+    ...[...store.channels.values()].flatMap(({ recipients = [] }) => recipients),
+    ...store.relationships.values(),
+  ].map(({ id }) => id);
+}
+
+function channel(row: Channel): object {
+  return {
+    ...without(
+      row,
+      // They change with each message, so the store keeps them in `heads` and `threadSizes`.
+      ...["last_message_id", "last_seq", "epoch", "message_count", "total_message_sent"],
+      // Only a thread's members are told who joins it, and no view shows their number.
+      "member_count",
+      // It describes the event.
+      "newly_created",
+      // Only watched channels are told (protocol 10.7).
+      row.guild_id ? "last_pin_timestamp" : "",
+    ),
+    is_message_request: Boolean(row.is_message_request),
+    member: row.member && without(row.member, "guild_id", "member"),
+    recipients: row.recipients?.map(({ id }) => id),
+  };
+}
+
+function history(id: Id): object {
+  const timeline = client.histories.get(id);
+  return {
+    channel: id,
+    error: timeline?.error?.message,
+    hasOlder: timeline?.hasOlder,
+    messages: timeline?.messages.map(message),
+  };
+}
+
+function message(row: Message): object {
+  return {
+    // Only events have these.
+    ...without(row, "guild_id", "member", "nonce", "seq", "epoch"),
+    author: row.webhook_id ? row.author : row.author.id,
+    mentions: row.mentions.map(({ id }) => id),
+    reactions: row.reactions?.map(({ emoji, count, me }) => ({ emoji, count, me })),
+    // Votes are in no log, so a poll's view keeps them by itself.
+    poll: "poll" in row && without(row.poll as object, "results"),
+    // A quote shows no more.
+    referenced_message: row.referenced_message && [row.referenced_message.id, row.referenced_message.content],
+  };
+}
