@@ -32,12 +32,12 @@ def test_the_marked_username_logs_in(server, people):
 def test_age_restricted_content_shows_nowhere_unasked(scene):  # noqa: F811
     ada, ben, place = scene()
     page, guild, other = ada.page, place["guild"], place["other"]
-    ada.call("PATCH", f"/channels/{other}", {"nsfw": True, "topic": "grisly topic"})
     me = ada.call("GET", "/users/@me")["id"]
     thread = ben.call("POST", f"/channels/{other}/threads", {"name": "grisly title", "type": 11})["id"]
     [sent] = say(ben, {"channel": thread}, f"<@{me}> grisly accident")
     say(ben, place, f"see <#{thread}> {page.evaluate('origin')}/channels/{guild}/{thread}/{sent}")
     ben.call("POST", f"/channels/{place['channel']}/messages", {"message_reference": {"type": 1, "channel_id": thread, "message_id": sent}})
+    ada.call("PATCH", f"/channels/{other}", {"nsfw": True, "topic": "grisly topic"})
 
     def hides(notice):
         expect(notice).to_contain_text("Age-restricted")

@@ -224,6 +224,7 @@ extension ChannelActor {
     }
 
     func remove(_ message: Message, in entry: ActiveMessage, by right: WriteRight?) async throws {
+        try await removeTitles(from: [message], by: right)
         guard !entry.isDeleted else { throw APIError.unknownMessage }
         try await record(
             .messageDelete, about: message.id, by: right,
@@ -294,7 +295,7 @@ extension ChannelActor {
         provided condition: () throws -> Void = {}
     ) async throws {
         let ids = messages.map(\.id)
-        if right == nil { try await removeTitle(with: ids) }
+        try await removeTitles(from: messages, by: right)
         try await record(
             .messageDeleteBulk, about: nil, by: right, provided: condition,
             makeBody: { self.body.messageDeleteBulk(ids, isExpiry: isExpiry, sequence: $0) },

@@ -12,6 +12,7 @@ extension ChannelActor {
         do {
             reply = try await services.channel(origin).perform(
                 ChannelCommand(caller: caller, operation: .message(wanted.messageID)))
+            if !isAgeRestricted, try await isAgeRestricted(origin, caller) { throw ReferenceRefusal.ageRestricted }
         } catch let error as APIError {
             guard error.status != 404 else { return .missing }
             throw error
@@ -24,6 +25,18 @@ extension ChannelActor {
             kind: .forward, channelID: origin, messageID: wanted.messageID,
             guildID: services.channels.known(origin)?.guildID)
         return .forwarded(stored(try Self.snapshot(of: message), among: []), reference)
+    }
+
+    private var isAgeRestricted: Bool {
+        let own = conversation.channel(channelID)
+        return (own?.kind.isThread == true ? own?.parentID.flatMap(conversation.channel) : own)?.nsfw == true
+    }
+
+    private func isAgeRestricted(_ id: ChannelID, _ caller: Caller) async throws -> Bool {
+        let reply = try await services.channel(id).perform(ChannelCommand(caller: caller, operation: .get))
+        let channel = try ChannelReply(reply)
+        guard let parentID = channel.parentID else { return channel.isNSFW }
+        return try await isAgeRestricted(parentID, caller)
     }
 
     /// Stickers and voice messages need the same permissions in a forward as in a new message.
@@ -55,6 +68,8 @@ enum ReferenceRefusal {
     static let unknownMessage = refusal("REPLIES_UNKNOWN_MESSAGE", "Unknown message")
     static let systemMessage = refusal("REPLIES_CANNOT_REPLY_TO_SYSTEM_MESSAGE", "Cannot reply to a system message")
     static let notForwardable = refusal("MESSAGE_CANNOT_BE_FORWARDED", "This message cannot be forwarded")
+    static let ageRestricted = refusal(
+        "MESSAGE_CANNOT_BE_FORWARDED", "A message of an age-restricted channel can only be forwarded to another one")
 
     private static func refusal(_ code: String, _ message: String) -> APIError {
         .form(["message_reference"], code: code, message: message)

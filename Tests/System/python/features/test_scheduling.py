@@ -109,19 +109,18 @@ def test_messages_are_sent_as_last_edited(cluster, club):
 
 def test_a_refused_message_is_kept_and_its_author_told(cluster, club, person):
     owner, member, guild = club.owner, club.member, f"/guilds/{club.guild}"
-    closed, hidden, slow, deleted = (owner.post(f"{guild}/channels", {"name": "room"})["id"] for _ in range(4))
+    closed, hidden, slow = (owner.post(f"{guild}/channels", {"name": "room"})["id"] for _ in range(3))
     timed_out, locked = person(), person()
     for one in timed_out, locked:
         owner.invite(one, club.channel)
         schedule(one, club.channel, "too late")
     direct = member.post("/users/@me/channels", {"recipient_id": owner.id})["id"]
-    codes = {closed: 50013, hidden: 50001, slow: 20016, deleted: 10003, direct: 50007, club.channel: 200000}
+    codes = {closed: 50013, hidden: 50001, slow: 20016, direct: 50007, club.channel: 200000}
     scheduled = {channel: schedule(member, channel, "casino" if channel == club.channel else "my words") for channel in codes}
     for channel, denied in (closed, SEND_MESSAGES), (hidden, VIEW_CHANNEL):
         owner.put(f"/channels/{channel}/permissions/{club.guild}", {"type": 0, "deny": str(denied)})
     owner.patch(f"/channels/{slow}", {"rate_limit_per_user": 3600})
     member.send(slow, "first")
-    owner.delete(f"/channels/{deleted}")
     owner.put(f"/users/@me/relationships/{member.id}", {"type": 2})
     owner.post(f"{guild}/auto-moderation/rules", {"name": "No", "event_type": 1, "trigger_type": 1, "enabled": True,
                                                   "actions": [{"type": 1}], "trigger_metadata": {"keyword_filter": ["casino"]}})
@@ -141,8 +140,8 @@ def test_a_refused_message_is_kept_and_its_author_told(cluster, club, person):
     member.post(path(scheduled[club.channel]) + "/send")
     assert texts(owner, club.channel) == ["cards"]
     assert member.patch(path(scheduled[slow]), {"scheduled_timestamp": later()})["error"] is None
-    member.delete(path(scheduled[deleted]))
-    assert {one["channel_id"] for one in member.get(REMINDERS)} == {closed, hidden, direct}
+    member.delete(path(scheduled[hidden]))
+    assert {one["channel_id"] for one in member.get(REMINDERS)} == {closed, direct}
 
 
 def test_bad_input_and_limits(club):

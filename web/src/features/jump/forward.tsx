@@ -27,7 +27,10 @@ export function Forward({ message, onClose }: { message: Message; onClose(): voi
   const [note, setNote] = useState("");
   const [now] = useState(Date.now);
   const [chosen, setChosen] = useState<readonly Target[]>([]);
-  const found = useValue(() => findTargets(typed.replace(/^[#@]/, ""), now, canSendTo), [typed, now]);
+  const found = useValue(
+    () => findTargets(typed.replace(/^[#@]/, ""), now, (target) => canForward(message, target)),
+    [typed, now, message],
+  );
   const longest = useValue(() => client.limits.get().text, []);
   const isChosen = ({ key }: Target) => chosen.some((other) => other.key === key);
   // The chosen targets stay in sight, whatever is searched for next.
@@ -122,7 +125,13 @@ function MessagePreview({ message }: { message: Message }) {
   );
 }
 
-function canSendTo(target: Target): boolean {
+function isAgeRestricted(id: Id): boolean {
+  const channel = client.store.channels.get(id);
+  return Boolean(channel?.thread_metadata ? isAgeRestricted(channel.parent_id ?? "") : channel?.nsfw);
+}
+
+function canForward(message: Message, target: Target): boolean {
+  if (isAgeRestricted(message.channel_id) && !isAgeRestricted(target.key)) return false;
   if (target.kind !== "channel") return target.kind === "person";
   if (isForum(target.channel)) return false;
   return (client.store.permissions({ channel: target.key }) & Permission.sendMessages) !== 0n;

@@ -139,14 +139,4 @@ extension ChannelActor {
         let thread = JSON.written { post.write(to: &$0, reader: caller.userID) }
         return CommandReply(status: 201, body: thread.overlaid(with: ["message": try JSON.parse(message)]).encoded())
     }
-
-    /// Removes a post's title if its first message is among these. Call it before their deletion, which a retry would not repeat.
-    func removeTitle(with ids: [MessageID]) async throws {
-        let id = channelID
-        guard ids.contains(id), home?.state?.threads[id]?.post != nil else { return }
-        guard let guild = home?.actor else { throw APIError.notCommitted }
-        try await guild.whenLocal { (guild: isolated GuildActor) in
-            try await guild.applyUnaudited { $0.removalOfTitle(of: id) }
-        }
-    }
 }

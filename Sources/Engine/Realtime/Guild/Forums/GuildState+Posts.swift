@@ -100,12 +100,6 @@ extension GuildState {
         return GuildPlan(changes: [.threadUpdated(post)], reply: .nothing)
     }
 
-    func removalOfTitle(of id: ChannelID) -> [GuildChange] {
-        guard var post = threads[id] else { return [] }
-        post.name = "[deleted]"
-        return post == threads[id] ? [] : [.threadUpdated(post)]
-    }
-
     /// Deletes the authors' posts that a purge has emptied. It has loaded them.
     func deletions(after purge: MessagePurge) -> [GuildChange] {
         threads.posts.sorted().filter { id in

@@ -74,6 +74,7 @@ public struct Maintenance: Sendable {
     /// Removes what was written for a channel or guild after its purge, or what an older build's purge has left. It pauses between pieces.
     public func sweepOrphans() async throws {
         for rows in [DeletedRows.ofChannels, .ofGuilds] { try await rows.sweep(in: database) }
+        try await OrphanedEntries(database).sweep()
     }
 
     /// Those of the guilds that have been deleted.

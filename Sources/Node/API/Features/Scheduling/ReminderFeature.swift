@@ -34,6 +34,7 @@ public struct ReminderFeature: Feature {
         [
             Job("reminders.fire", due: .reminders, in: database) { try await fire($0.keys[1], of: $0.keys[0]) },
             Job("reminders.push", due: .reminderPushes, in: database) { try await push($0) },
+            Job("orphaned_entries.remove", due: .orphanedEntries, in: database) { try await removeOrphan($0) },
         ]
     }
 
@@ -83,6 +84,24 @@ public struct ReminderFeature: Feature {
         } catch let error as APIError where error == .unauthorized || error == .onlyPeople {
             try await reminders.drop(reminder, of: user)
         }
+    }
+
+    /// Removes a bookmark or a scheduled message whose channel is gone, and its reminder, as their person would.
+    private func removeOrphan(_ item: DueTable.Item) async throws {
+        let (user, id) = (item.keys[0], item.keys[1])
+        let messages = ScheduledMessages(database)
+        if let removed = try await messages.remove(id, of: user) {
+            await ScheduledMessageSender(services: services, messages: messages).announce(removed)
+        }
+        do {
+            for operation: UserOperation in [.unsaveMessage(id), .reminder(.dismiss(id))] {
+                _ = try await services.owners.perform(
+                    UserCommand(caller: Caller(userID: user, isBot: false), operation: operation))
+            }
+        } catch let error as APIError where error == .unauthorized {
+            // The account's deletion removes them.
+        }
+        try await OrphanedEntries(database).finish(item)
     }
 
     /// A node that dies before it has noted a push leaves it to be sent again. Its topic makes that replace the first.

@@ -1,0 +1,41 @@
+import Distributed
+import FluxCore
+
+/// A title goes with the message that it came from. A thread has the id of that message.
+extension ChannelActor {
+    /// Call it before the messages' deletion, which a retry would not repeat.
+    func removeTitles(from messages: [Message], by right: WriteRight?) async throws {
+        guard let home else { return }
+        let starters = messages.filter {
+            $0.flags & ThreadDetails.starterFlag != 0 || home.state?.threads[$0.id] != nil
+        }
+        guard !starters.isEmpty else { return }
+        try await home.retain(starters.map(\.id))
+        defer { home.release(starters.map(\.id)) }
+        if let right { try check(right) }
+        guard let guild = home.actor else { throw APIError.notCommitted }
+        try await guild.whenLocal { (guild: isolated GuildActor) in
+            try await guild.applyUnaudited { state in starters.compactMap(state.removalOfTitle) }
+        }
+    }
+}
+
+extension GuildState {
+    fileprivate func removalOfTitle(from message: Message) -> GuildChange? {
+        guard var thread = threads[message.id], thread.post != nil || message.mayBeSource(ofTitle: thread.name)
+        else { return nil }
+        thread.name = "[deleted]"
+        return thread == threads[message.id] ? nil : .threadUpdated(thread)
+    }
+}
+
+extension Message {
+    /// Whether it has at least half of the title's words. Clients propose its beginning, cut anywhere, without markup and with names
+    /// for mentions. What an edited message once said is unknown.
+    fileprivate func mayBeSource(ofTitle title: String) -> Bool {
+        func words(_ text: String) -> [Substring] { text.lowercased().split { !$0.isLetter && !$0.isNumber } }
+        let (own, wanted) = (words(content), words(title))
+        let shared = wanted.count { word in own.contains { word == wanted.last ? $0.hasPrefix(word) : $0 == word } }
+        return editedAt != nil || 2 * shared >= wanted.count || (shared > 0 && title.contains("@"))
+    }
+}
