@@ -118,6 +118,7 @@ extension PlantedBug {
         case .sequenceRestarts, .deliveredTwiceAfterResume, .sendsOvertake, .sendsOutliveOwner: "I2"
         case .acknowledgedBeforeCommit: "I3"
         case .nonceForgotten: "I4"
+        case .outdatedFillCached: "I5"
         case .noRetraction, .conversationNotRetracted, .reactionVoidsForgotten, .recountBeforeCommit: "I5"
         case .snapshotBeforeRegistering, .frozenTooEarly, .conversationGapIgnored, .staleUserViewKept,
             .readWithoutLease, .watchListLostInMove, .acksBypassRouter:
@@ -134,6 +135,7 @@ extension PlantedBug {
             .accessTakenBeforeConfirmation, .outboxForgotten:
             1
         case .watchListLostInMove, .acksBypassRouter: 1
+        case .outdatedFillCached: 1
         case .conversationGapIgnored: 2
         case .noFencing, .frozenTooEarly: 3
         case .sendsOvertake, .snapshotBeforeRegistering: 4

@@ -7,6 +7,9 @@ public final class RealtimeMeasurements: Sendable {
     private let messages = Atomic<UInt64>(0)
     private let events = Atomic<UInt64>(0)
     private let encodes = Atomic<UInt64>(0)
+    private let reads = HistoryRead.allCases.map {
+        Counter(label: "flux_history_reads_total", dimensions: [("cache", "\($0)")])
+    }
     private let liveToFinal = Timer(label: "flux_live_to_final_seconds")
 
     /// Messages that were accepted.
@@ -21,6 +24,9 @@ public final class RealtimeMeasurements: Sendable {
         liveToFinal.recordMilliseconds(max(0, now - id.timestampMilliseconds))
     }
 
+    enum HistoryRead: Int, CaseIterable { case hit, fill, miss }
+
+    func historyRead(_ read: HistoryRead) { reads[read.rawValue].increment() }
     func messageAccepted() { messages.wrappingAdd(1, ordering: .relaxed) }
     func published() { events.wrappingAdd(1, ordering: .relaxed) }
     func bodyEncoded() { encodes.wrappingAdd(1, ordering: .relaxed) }

@@ -22,28 +22,6 @@ import Testing
         return try JSON.parse(try await node.realtime.perform(command, on: channel).body)
     }
 
-    @Test func memoryAnswersOnlyForFinalMessagesWithNothingBetween() {
-        let stored = [message(1, epoch: 1), message(3, epoch: 1), message(4, epoch: 2), message(5, epoch: 2)]
-        var state = ChannelState(
-            id: Snowflake(1), guildID: nil, epoch: 2, lastSequence: 5, lastMessageID: Snowflake(5),
-            tail: MessageTail(messages: stored, reacted: [], hasOlder: false), nonces: NonceTable(), lastPinAt: nil)
-        func page(after: SequenceNumber, seenIn epoch: Epoch) -> [SequenceNumber]? {
-            state.page(after: after, seenIn: epoch, limit: 10)?.events.map(\.seq)
-        }
-        #expect(page(after: 3, seenIn: 1) == [4, 5])
-        #expect(page(after: 5, seenIn: 2) == [])
-        // Number 2 is no message, and the first owner's number 4 was never stored.
-        for (after, epoch): (SequenceNumber, Epoch) in [(0, 1), (1, 1), (2, 1), (4, 1), (6, 2), (.max, 2)] {
-            #expect(page(after: after, seenIn: epoch) == nil)
-        }
-        state.created(message(state.takeSequence(), epoch: 2), nonce: nil)
-        #expect(page(after: 4, seenIn: 2) == [5])
-        _ = state.settled(6)
-        #expect(page(after: 4, seenIn: 2) == [5, 6])
-        state.edited(stored[3], from: stored[3], by: state.takeSequence())
-        #expect(page(after: 4, seenIn: 2) == nil)
-    }
-
     @Test func memoryAndPostgresGiveTheSamePages() async throws {
         try await TestNode.run { node in
             let owner = try await node.person("owner")

@@ -12,7 +12,7 @@ struct PlanTests {
         Messages.Queries.sizes, Messages.Queries.stored, ChannelEvents.Queries.after, Channels.Queries.batch,
         Channels.Queries.place, Channels.Queries.find, Channels.Queries.tail, Channels.Queries.nonces,
         MessageReactions.Queries.counts, MessageReactions.Queries.users, MessageReactions.Queries.all,
-        MessageReactions.Queries.standing,
+        MessageReactions.Queries.standing, MessageReactions.Queries.userIDs,
         Channels.VoidQueries.sinceFirst, GuildPart.voids.query, Pins.Queries.list, ReadStates.Queries.list,
         ReadStates.Queries.count, Users.Queries.batch,
         Users.Queries.named, Users.Queries.search,

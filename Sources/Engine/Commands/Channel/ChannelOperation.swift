@@ -3,7 +3,7 @@ import FluxCore
 /// An operation on a channel: the messages, reactions and pins of protocol 5.5 and 5.6, and its events (10.5).
 public enum ChannelOperation: Sendable, Equatable {
     /// Where a page of history lies.
-    public enum Page: Sendable, Equatable {
+    public enum Page: Sendable, Hashable {
         case newest
         case before(Snowflake)
         case after(Snowflake)

@@ -111,6 +111,8 @@ extension ChannelActor {
         try await commitLastPin(
             last, after: pinned ? .pin(id, channelID: channelID, at: now) : .unpin(id, channelID: channelID),
             audit: audit)
+        // It may have been read from Postgres between its event and its row.
+        state.cache.forget([id])
         announce(audit)
         tellPins()
     }

@@ -35,28 +35,45 @@ extension ChannelActor {
         try await settleForReading()
         // While Postgres is away, the newest page still comes from memory.
         if services.database.connectedCount > 0, (try? await holdsLease()) == false { throw SlotLoss.notBegun }
+        forgetChangedNames()
+        if case .newest = page, let cached = try await cachedPage(limit: limit, for: command.caller.userID) {
+            try checkMayStillRead(command.caller)
+            return CommandReply(status: 200, body: cached.body)
+        }
         let acceptsIDs = command.body == MessageOutline.accepted
-        let listing: Messages.Listing
-        if case .newest = page, mayReadTail, let newest = state.tail.newest(limit) {
-            listing = Messages.Listing(ids: newest.map(\.id), messages: newest)
-        } else {
-            do {
-                listing = try await services.messages.listing(
-                    Messages.Page(page), in: channelID, guildID: state.guildID, limit: limit,
-                    bytes: acceptsIDs ? Messages.pageBytes : .max)
-            } catch { throw APIError.notCommitted }
+        let bytes = acceptsIDs ? Messages.pageBytes : .max
+        let listing = try await shared(.page(page, limit: limit, bytes: bytes, version: state.cache.version)) {
+            try await $0.listing(page, limit: limit, bytes: bytes)
         }
         guard let messages = listing.messages, acceptsIDs ? try await services.renderer.fits(messages) : true else {
             return MessageOutline(listing.ids).reply
         }
-        try checkMayStillRead(command.caller, storedUpTo: messages.lazy.map(\.epoch).max() ?? 0)
-        let plain = Set(messages.map(\.id).filter { state.tail[$0] != nil && !state.tail.hasReactions($0) })
-        let bodies = try await services.renderer.render(messages, for: command.caller.userID, withoutReactions: plain)
+        try checkMayStillRead(command.caller)
+        let bodies = try await services.renderer.render(
+            messages, for: command.caller.userID, withoutReactions: withoutReactions(messages))
         return .ok { writer in
             writer.beginArray()
             for body in bodies { writer.raw(body) }
             writer.endArray()
         }
+    }
+
+    func listing(_ page: ChannelOperation.Page, limit: Int, bytes: Int) async throws -> Messages.Listing {
+        if case .newest = page, let newest = state.finalTail.newest(limit) {
+            return Messages.Listing(ids: newest.map(\.id), messages: newest)
+        }
+        let listing: Messages.Listing
+        do {
+            listing = try await services.messages.listing(
+                Messages.Page(page), in: channelID, guildID: state.guildID, limit: limit, bytes: bytes)
+        } catch { throw APIError.notCommitted }
+        guard listing.messages?.contains(where: { $0.epoch > state.epoch }) != true else { throw SlotLoss.notBegun }
+        return listing
+    }
+
+    /// Those of the messages that are known to have no reactions.
+    func withoutReactions(_ messages: [Message]) -> Set<MessageID> {
+        Set(messages.map(\.id).filter { state.tail[$0] != nil && !state.tail.hasReactions($0) })
     }
 
     func message(_ id: MessageID, _ command: ChannelCommand) async throws -> CommandReply {
@@ -70,7 +87,7 @@ extension ChannelActor {
     func settledMessage(_ id: MessageID) async throws -> Message {
         try await settleForReading()
         let found: Message?
-        if mayReadTail, let message = state.tail[id] {
+        if let message = state.finalTail[id] {
             found = message
         } else {
             do { found = try await services.messages.find(id, in: channelID, guildID: state.guildID) } catch {
@@ -86,48 +103,44 @@ extension ChannelActor {
         after: SequenceNumber, limit: Int, epoch: Epoch?, _ command: ChannelCommand
     ) async throws -> CommandReply {
         try requireHistory(of: command.caller)
-        let settled = state.lastSequence
         try await settleForReading(log: true)
         guard try await holdsLease() else { throw SlotLoss.notBegun }
-        let read =
-            if let epoch, let held = state.page(after: after, seenIn: epoch, limit: limit) {
-                held
-            } else {
-                try await self.page(after: after, epoch: epoch, limit: limit, bytes: Messages.pageBytes)
+        forgetChangedNames()
+        let reply: LogReply
+        if let count = command.body["or_newest"]?.intValue, (1...Messages.pageLimit).contains(count),
+            after < state.cache.head - 2 * Int64(count),
+            let page = try await cachedPage(limit: count, for: command.caller.userID)
+        {
+            reply = LogReply(events: [], lastSequence: page.head, hasMore: true, messages: page.body)
+        } else if let epoch, let (events, head) = try await cachedEvents(after: after, seenIn: epoch, limit: limit) {
+            reply = LogReply(events: events, lastSequence: head, hasMore: events.last?.seq ?? head < head)
+        } else {
+            reply = try await shared(.log(after: after, epoch: epoch, limit: limit, version: state.cache.version)) {
+                try await $0.storedEvents(after: after, limit: limit, epoch: epoch)
             }
-        let page = try await services.renderer.fitting(read, of: channelID)
-        var isFull = page.isCut || page.events.count >= limit
-        var bodies = try await render(page)
-        var last = page.events.last
+        }
+        try checkMayStillRead(command.caller)
+        return CommandReply(status: 200, body: reply.encoded(epoch: state.epoch))
+    }
+
+    private func storedEvents(after: SequenceNumber, limit: Int, epoch: Epoch?) async throws -> LogReply {
+        let settled = state.cache.head
+        let first = try await page(after: after, epoch: epoch, limit: limit, bytes: Messages.pageBytes)
+        guard first.head.epoch <= state.epoch else { throw SlotLoss.notBegun }
+        var page = first
         // A client goes on from the last event that it was given, so a page of nothing but voids would hold it for ever.
-        while bodies.isEmpty, let void = last {
-            let next = try await services.renderer.fitting(
-                self.page(after: void.seq, epoch: nil, limit: limit, bytes: Messages.pageBytes), of: channelID)
-            isFull = next.isCut || next.events.count >= limit
-            bodies = try await render(next)
-            last = next.events.last
+        while let void = page.events.last, page.events.allSatisfy({ $0.body == .void }) {
+            page = try await self.page(after: void.seq, epoch: nil, limit: limit, bytes: Messages.pageBytes)
         }
-        try checkMayStillRead(command.caller, storedUpTo: page.head.epoch)
+        page = try await services.renderer.fitting(page, of: channelID)
+        let loaded = try await LoadedLog(page, of: channelID, guildID: state.guildID, services.renderer)
+        let last = page.events.last?.seq ?? 0
         // Events that came during the read are not in the page. A client that was told their number would pass over them.
-        let (lastSequence, currentEpoch) = (max(settled, page.head.seq, last?.seq ?? 0), state.epoch)
-        return .ok { writer in
-            writer.beginObject()
-            writer.key("events")
-            writer.beginArray()
-            for event in bodies {
-                writer.beginObject()
-                writer.field("t", event.kind.name)
-                writer.field("d", raw: event.body)
-                writer.endObject()
-            }
-            writer.endArray()
-            writer.field("last_seq", lastSequence)
-            writer.field("epoch", currentEpoch)
-            writer.field("truncated", page.isTruncated)
-            writer.field("has_more", isFull && (last?.seq ?? 0) < lastSequence)
-            if let point = page.rolledBackTo { writer.field("rolled_back_to", point) }
-            writer.endObject()
-        }
+        let lastSequence = max(settled, first.head.seq, last)
+        return LogReply(
+            events: loaded.encoded(in: conversation), lastSequence: lastSequence,
+            hasMore: (page.isCut || page.events.count >= limit) && last < lastSequence, isTruncated: first.isTruncated,
+            rolledBackTo: first.rolledBackTo)
     }
 
     /// Whether no later owner exists. One that does may have published events which neither this one's memory nor Postgres holds yet,
@@ -150,8 +163,7 @@ extension ChannelActor {
     }
 
     func render(_ message: Message, for viewer: UserID) async throws -> [UInt8] {
-        let plain: Set<MessageID> =
-            state.tail[message.id] != nil && !state.tail.hasReactions(message.id) ? [message.id] : []
+        let plain = withoutReactions([message])
         guard let body = try await services.renderer.render([message], for: viewer, withoutReactions: plain).first
         else {
             throw APIError.notCommitted
@@ -162,7 +174,7 @@ extension ChannelActor {
 
     /// A read has waited for what it answers. The reader may have lost the channel meanwhile; and an owner that has lost the slot,
     /// as something shows that was stored since, cannot know of it (I7).
-    private func checkMayStillRead(_ caller: Caller, storedUpTo epoch: Epoch) throws {
+    private func checkMayStillRead(_ caller: Caller, storedUpTo epoch: Epoch = 0) throws {
         guard !isOver, epoch <= state.epoch else { throw SlotLoss.notBegun }
         try requireHistory(of: caller)
     }

@@ -24,11 +24,6 @@ extension ChannelActor {
         }
     }
 
-    /// False if the tail holds a change that came while the reader waited, and that a full disk is likely to refuse.
-    var mayReadTail: Bool {
-        !(state.hasUnsettled && services.lanes.isDiskFull && state.settlement.hasOpenChange(upTo: state.lastSequence))
-    }
-
     private func areMessagesFinal(upTo sequence: SequenceNumber) -> Bool {
         guard !state.settlement.hasOpenChange(upTo: sequence) else { return false }
         // A client would apply a reaction's late correction to a count that is right. Only a full disk is worth that.

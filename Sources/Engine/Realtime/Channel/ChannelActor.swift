@@ -33,6 +33,7 @@ distributed actor ChannelActor: KeyedActor {
     var slowmode: SlowmodeClock
     /// The last final seq when a read found that nothing commits.
     var stalledAt: SequenceNumber?
+    var reads = SharedReads()
     /// How many times a DM began to read whether its people block one another.
     private var blockingReads: UInt64 = 0
 

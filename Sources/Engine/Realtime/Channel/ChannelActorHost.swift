@@ -62,12 +62,14 @@ final class ChannelActorHost: ChannelHost {
         actor?.assumeIsolated { $0.read(id, completion) }
     }
 
+    func member(_ id: UserID) -> [UInt8]? { conversation.participant(id)?.memberWithUser }
+
     func deleteBody(_ id: MessageID, sequence: SequenceNumber) -> [UInt8] { body.messageDelete(id, sequence: sequence) }
 
     func reactionBody(_ change: ReactionChange, authorID: UserID?, sequence: SequenceNumber) -> [UInt8] {
         body.reaction(
             change.emoji, of: change.userID, on: change.messageID, authorID: change.isAdded ? authorID : nil,
-            member: change.isAdded ? conversation.participant(change.userID)?.memberWithUser : nil, sequence: sequence)
+            member: change.isAdded ? member(change.userID) : nil, sequence: sequence)
     }
 
     func loadUpdateBody(of message: Message, _ completion: @escaping (MakeBody?) -> Void) {

@@ -29,6 +29,8 @@ package protocol ChannelHost {
     /// Reads a stored message, deleted or not; nil if it cannot be read.
     func read(_ id: MessageID, _ completion: @escaping (Message?) -> Void)
 
+    /// The encoded member that a reaction's event shows now; nil if it shows none.
+    func member(_ id: UserID) -> [UInt8]?
     /// The body of a MESSAGE_DELETE.
     func deleteBody(_ id: MessageID, sequence: SequenceNumber) -> [UInt8]
     /// The body of a MESSAGE_REACTION_ADD or MESSAGE_REACTION_REMOVE. - Parameter authorID: of the message, if it is in memory.

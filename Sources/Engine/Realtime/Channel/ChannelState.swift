@@ -22,6 +22,7 @@ package struct ChannelState {
     /// held plus those an earlier owner left: the subjects of the voids among `Channels.voidHorizon` numbers.
     package private(set) var queuedCorrections: Deque<PendingChanges.Correction> = []
     package var lastPinAt: Timestamp?
+    package var cache: ReadCache
 
     /// - Parameters:
     ///   - lastSequence: the last seq that is committed.
@@ -39,26 +40,28 @@ package struct ChannelState {
         self.nonces = nonces
         self.lastPinAt = lastPinAt
         settlement = SettlementQueue(finalSequence: lastSequence)
+        cache = ReadCache(head: lastSequence)
     }
 
     /// Whether anything decided here may still fail.
     package var hasUnsettled: Bool { !settlement.isEmpty }
 
-    /// The final events after one that a client saw, if nothing but new messages has happened since and the tail holds them all.
-    package func page(after sequence: SequenceNumber, seenIn epoch: Epoch, limit: Int) -> ChannelEventPage? {
-        guard sequence >= 1, sequence <= settlement.finalSequence,
-            let messages = tail.messages(filling: sequence...lastSequence)?.filter({
-                $0.seq <= settlement.finalSequence
-            }),
-            // With a later epoch, the number was given again, and the client saw something else under it.
-            let seen = messages.first, seen.epoch <= epoch, let newest = messages.last
-        else { return nil }
-        return ChannelEventPage(
-            events: messages.dropFirst().prefix(limit).map {
-                ChannelEvent(seq: $0.seq, epoch: $0.epoch, body: .created($0))
-            },
-            head: LogHead(seq: newest.seq, epoch: newest.epoch, lastMessageID: newest.id), isTruncated: false,
-            rolledBackTo: nil)
+    /// The tail without the changes that may still fail (I5).
+    package var finalTail: MessageTail {
+        var final = tail
+        let durable = pending.durable
+        for (id, message) in durable where message == nil { final.remove(id) }
+        for case (_, let message?) in durable { final.restore(message) }
+        return final
+    }
+
+    /// Of these entries of the log, the new messages that the tail holds, and the seqs of all others.
+    package func creates(among sequences: [SequenceNumber]) -> (events: [ChannelEvent], others: Set<SequenceNumber>) {
+        var others = Set(sequences)
+        let events = finalTail.messages.filter { others.remove($0.seq) != nil }.map {
+            ChannelEvent(seq: $0.seq, epoch: $0.epoch, body: .created($0))
+        }
+        return (events, others)
     }
 
     /// Takes the number of the next change. Its fate must be told to `settled`.
@@ -185,7 +188,11 @@ package struct ChannelState {
     }
 
     /// A change's fate is known. - Returns: what waited for it.
-    mutating func settled(_ sequence: SequenceNumber) -> [() -> Void] { settlement.settled(sequence) }
+    mutating func settled(_ sequence: SequenceNumber, isDurable: Bool = true) -> [() -> Void] {
+        let ready = settlement.settled(sequence)
+        cache.settled(sequence, isDurable: isDurable, head: settlement.finalSequence)
+        return ready
+    }
 
     package mutating func whenSettled(_ resume: @escaping () -> Void) { settlement.whenSettled(resume) }
 
@@ -194,11 +201,15 @@ package struct ChannelState {
 
 extension ChannelState {
     /// An imported author was claimed.
-    mutating func replaceAuthor(_ former: UserID, with author: UserID) { tail.replaceAuthor(former, with: author) }
+    mutating func replaceAuthor(_ former: UserID, with author: UserID) {
+        tail.replaceAuthor(former, with: author)
+        cache.clear()
+    }
 
     /// Messages up to this id are written past the actor. They are read from Postgres, and new ones get greater ids.
     mutating func yieldHistory(upTo id: MessageID) {
         tail.forget(upTo: id)
+        cache.clear()
         lastMessageID = max(lastMessageID ?? id, id)
     }
 }

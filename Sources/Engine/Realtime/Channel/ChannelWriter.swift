@@ -133,6 +133,11 @@ package final class ChannelWriter<Host: ChannelHost> {
             }
         }
         for change in reactions { state.reacted(change, by: sequence) }
+        if kind != .messageUpdate {
+            let member = reactions.first(where: \.isAdded).map { (id: $0.userID, body: host.member($0.userID)) }
+            state.cache.published(
+                CachedEvent(seq: sequence, epoch: entry.epoch, kind: kind, body: entry.payload, member: member))
+        }
         shown()
         publish(
             kind, entry.payload, sequence, about: messageID,
@@ -142,6 +147,8 @@ package final class ChannelWriter<Host: ChannelHost> {
     private func settle(
         _ messages: [MessageTransition], _ reactions: [ReactionChange], by sequence: SequenceNumber, isDurable: Bool
     ) {
+        state.cache.forget(Set(messages.map(\.former.id)))
+        for id in Set(reactions.map(\.messageID)) { state.cache.forgetReactions(of: id) }
         for change in messages {
             if state.changeSettled(change.former.id, by: sequence, as: change.message, isDurable: isDurable) {
                 retract()
@@ -177,7 +184,7 @@ package final class ChannelWriter<Host: ChannelHost> {
             try host.commit(change, epoch: state.epoch) { [weak self] result in
                 guard let self else { return }
                 if result == .lost { isOver = true }
-                let ready = state.settled(sequence)
+                let ready = state.settled(sequence, isDurable: result == .committed)
                 finished(self, result)
                 for resume in ready { resume() }
             }

@@ -36,8 +36,8 @@ struct LoadedLog: Sendable {
             standing = try await renderer.standing(updatedIDs, in: channelID, guildID: guildID)
             shown += standing
             people = try await renderer.users.users(shown.accounts.union(stored.values.compactMap(Self.userID)))
+            referenced = try await renderer.quotes(in: shown)
         } catch { throw .notCommitted }
-        referenced = await renderer.referenced(by: shown)
         updated = Dictionary(standing.map { ($0.id, $0) }) { first, _ in first }
         entries = page.events
         mediaBase = renderer.mediaBase
@@ -53,14 +53,31 @@ struct LoadedLog: Sendable {
 
     /// The events, oldest first, each with its entry. Voids have nothing to show.
     func events(in conversation: any Conversation) -> [(event: ChannelEvent, kind: EventKind, body: [UInt8])] {
-        entries.compactMap { entry in
+        zip(entries, encoded(in: conversation)).compactMap { entry, event in event.kind.map { (entry, $0, event.body) }
+        }
+    }
+
+    /// Every entry, with what it shows.
+    func encoded(in conversation: any Conversation) -> [CachedEvent] {
+        entries.map { entry in
+            func event(_ kind: EventKind?, _ body: [UInt8], _ message: Message? = nil, by id: UserID? = nil)
+                -> CachedEvent
+            {
+                CachedEvent(
+                    seq: entry.seq, epoch: entry.epoch, kind: kind, body: body, showing: message,
+                    member: id.map { ($0, conversation.participant($0)?.memberWithUser) })
+            }
+            let userID = stored[entry.seq].flatMap(Self.userID)
             switch entry.body {
-            case .created(let message): return (entry, .messageCreate, body(of: message, member: nil))
+            case .created(let message): return event(.messageCreate, body(of: message, member: nil), message)
             case .logged(.messageUpdate, let id?, _):
-                return (entry, .messageUpdate, update(entry, of: id, conversation))
-            case .logged(.messageReactionAdd, _, _): return (entry, .messageReactionAdd, reaction(entry, conversation))
-            case .logged(let kind, _, let payload): return (entry, kind, payload)
-            case .void: return nil
+                let message = updated[id]
+                return event(
+                    .messageUpdate, update(entry, of: id, conversation), message, by: message?.authorID ?? userID)
+            case .logged(.messageReactionAdd, _, _):
+                return event(.messageReactionAdd, reaction(entry, conversation), by: userID)
+            case .logged(let kind, _, let payload): return event(kind, payload)
+            case .void: return event(nil, [])
             }
         }
     }

@@ -38,13 +38,39 @@ struct MessageRenderer: Sendable {
         } catch { throw .notCommitted }
     }
 
-    /// Returns the message that each reply on the page refers to. Messages that are not replies are left out.
+    /// The messages as the cache keeps them for all readers.
+    func encode(_ page: [Message], withoutReactions: Set<MessageID>) async throws(APIError) -> [CachedMessage] {
+        guard let channelID = page.first?.channelID else { return [] }
+        do {
+            let quoted = try await quotes(in: page)
+            let people = try await users.users(page.accounts)
+            let asked = page.map(\.id).filter { !withoutReactions.contains($0) }
+            let counts = try await reactions.counts(of: asked, in: channelID, viewer: Snowflake(0))
+            let reactors = try await reactions.userIDs(
+                of: counts.filter { CachedMessage.keepsPeople(of: $0.value) }.map(\.key), in: channelID)
+            return page.map { message in
+                CachedMessage(
+                    message,
+                    body: message.encoded(
+                        with: people, referenced: quoted[message.id] ?? .absent, mediaBase: mediaBase),
+                    reactions: (counts[message.id] ?? []).map { ($0, reactors[message.id]?[$0.emoji.key] ?? []) })
+            }
+        } catch { throw .notCommitted }
+    }
+
+    /// As `quotes`, but those that cannot be read count as deleted.
     func referenced(by page: [Message]) async -> [MessageID: Message.Referenced] {
+        if let quoted = try? await quotes(in: page) { return quoted }
+        return page.reduce(into: [:]) { if $1.reference != nil, $1.kind == .reply { $0[$1.id] = .deleted } }
+    }
+
+    /// Returns the message that each reply on the page refers to. Messages that are not replies are left out.
+    func quotes(in page: [Message]) async throws(StoreError) -> [MessageID: Message.Referenced] {
         let replies = page.filter { $0.reference != nil && $0.kind == .reply }
         guard let first = replies.first else { return [:] }
         let targets = Set(replies.compactMap(\.reference?.messageID))
-        let found = (try? await standing(targets, in: first.channelID, guildID: first.guildID)) ?? []
-        let people = (try? await users.users(found.accounts)) ?? [:]
+        let found = try await standing(targets, in: first.channelID, guildID: first.guildID)
+        let people = try await users.users(found.accounts)
         var bodies: [MessageID: [UInt8]] = [:]
         for message in found { bodies[message.id] = message.encoded(with: people, mediaBase: mediaBase) }
         var referenced: [MessageID: Message.Referenced] = [:]

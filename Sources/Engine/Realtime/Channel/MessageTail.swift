@@ -5,7 +5,7 @@ import FluxCore
 package struct MessageTail {
     package static let capacity = 100
 
-    private var messages: Deque<Message> = []
+    private(set) var messages: Deque<Message> = []
     /// Whether messages older than the tail may exist.
     package private(set) var hasOlder: Bool
     /// Messages of the tail that have, or had, a reaction: their counts are in Postgres.
@@ -26,13 +26,6 @@ package struct MessageTail {
     package func newest(_ limit: Int) -> [Message]? {
         guard !hasOlder || messages.count >= limit else { return nil }
         return messages.suffix(limit).reversed()
-    }
-
-    /// The messages of these seqs, oldest first; nil unless they are the newest, and every one of the seqs is a message that stands.
-    func messages(filling sequences: ClosedRange<SequenceNumber>) -> [Message]? {
-        guard sequences.upperBound - sequences.lowerBound < messages.count else { return nil }
-        let newest = messages.suffix(sequences.count)
-        return newest.lazy.map(\.seq).elementsEqual(sequences) ? Array(newest) : nil
     }
 
     package func hasReactions(_ id: MessageID) -> Bool { reacted.contains(id) }
@@ -65,8 +58,10 @@ package struct MessageTail {
         let place = messages.firstIndex { $0.id > message.id } ?? messages.endIndex
         guard place > 0 || !hasOlder else { return }
         messages.insert(message, at: place)
+        // Its deletion has dropped the mark.
+        reacted.insert(message.id)
         if messages.count > Self.capacity {
-            messages.removeFirst()
+            reacted.remove(messages.removeFirst().id)
             hasOlder = true
         }
     }

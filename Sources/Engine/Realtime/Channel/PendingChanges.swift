@@ -44,6 +44,11 @@ package struct PendingChanges {
 
     package var isEmpty: Bool { entries.isEmpty }
 
+    /// What is stored of each message with an open change; nil if nothing is.
+    var durable: [(id: MessageID, message: Message?)] {
+        entries.map { ($0.key, $0.value.wasNeverMade ? nil : $0.value.standing) }
+    }
+
     /// Whether a change of the message has no fate yet.
     package func contains(_ id: MessageID) -> Bool { entries[id] != nil }
 

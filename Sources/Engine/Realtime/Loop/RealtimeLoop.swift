@@ -38,6 +38,8 @@ final class RealtimeLoop: @unchecked Sendable {
     private(set) lazy var rollCall = RollCall(loop: self)
     private(set) lazy var voice = LoopVoice(loop: self)
     private(set) lazy var memberLists = LoopMemberLists(loop: self)
+    /// The channels' read caches, each as the function that clears it.
+    lazy var readCaches = ReadCacheBudget<() -> Void>(limit: ReadCacheBudget<Void>.nodeBytes / services.mesh.count)
     /// The streams whose owner lives on this loop, and where each stands.
     private var positions: [StreamKey: StreamPosition] = [:]
     /// The users whose actor is active on this loop.
@@ -326,6 +328,7 @@ final class RealtimeLoop: @unchecked Sendable {
         rollCall.sweep()
         voice.tick()
         memberLists.tick()
+        for clear in readCaches.expire(at: now) { clear() }
         tellOfMovedSlots()
         gate.expire(at: now)
         gate.open()

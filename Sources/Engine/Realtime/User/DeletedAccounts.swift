@@ -35,6 +35,7 @@ extension RealtimeServices {
         for index in 0..<mesh.count {
             run(on: index) { loop in
                 for conversation in loop.directs.values { conversation.replace(user) }
+                for clear in loop.readCaches.expire(at: .max) { clear() }
             }
         }
     }

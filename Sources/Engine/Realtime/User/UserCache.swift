@@ -2,6 +2,7 @@ import FluxCore
 import FluxStore
 import NIOConcurrencyHelpers
 import OrderedCollections
+import Synchronization
 
 /// The node's copy of people's public faces, for messages of those who are not in the conversation (any more).
 ///
@@ -16,6 +17,7 @@ final class UserCache: Sendable {
     }
 
     private let entries = NIOLockedValueBox<OrderedDictionary<UserID, Entry>>([:])
+    private let changes = Atomic<UInt64>(0)
     private let store: Users
     private let lookups: BatchLoader<UserID, User>
 
@@ -24,6 +26,9 @@ final class UserCache: Sendable {
         self.store = store
         lookups = BatchLoader { ids throws(StoreError) in try await store.batch(ids) }
     }
+
+    /// Grows when a user that it has given out may have changed.
+    var version: UInt64 { changes.load(ordering: .relaxed) }
 
     /// A face that is at hand and not older than a minute.
     func cached(_ id: UserID) -> User? {
@@ -56,7 +61,10 @@ final class UserCache: Sendable {
     func user(_ id: UserID) async throws(StoreError) -> User? { try await users([id])[id] }
 
     /// An import may have given them pictures.
-    func forgetPlaceholders() { entries.withLockedValue { $0.removeAll { $0.value.user.isPlaceholder } } }
+    func forgetPlaceholders() {
+        entries.withLockedValue { $0.removeAll { $0.value.user.isPlaceholder } }
+        changes.wrappingAdd(1, ordering: .relaxed)
+    }
 
     /// Takes in what is known to be the newest state.
     func remember(_ users: some Sequence<User>) {
@@ -65,7 +73,8 @@ final class UserCache: Sendable {
             for user in users {
                 // A read that began before a deletion may end after it.
                 if entries[user.id]?.user.isDeleted == true, !user.isDeleted { continue }
-                entries[user.id] = Entry(user: user, readAt: now)
+                let former = entries.updateValue(Entry(user: user, readAt: now), forKey: user.id)
+                if let former, former.user != user { changes.wrappingAdd(1, ordering: .relaxed) }
             }
             // The oldest quarter goes at once, so that a full directory does not shift its entries for every new one.
             if entries.count > Self.capacity { entries.removeFirst(Self.capacity / 4) }

@@ -39,6 +39,7 @@ final class ChannelOwner {
     let home: any ChannelHome
     let writer: ChannelWriter<SimulatedChannelHost>
     private var isActive = true
+    var isFillingCache = false
 
     init(_ id: ChannelID, home: any ChannelHome, _ stored: MessageDatabase.Activation) {
         self.id = id
@@ -177,6 +178,7 @@ final class ChannelOwner {
         for userID: UserID, _ question: @escaping (MessageDatabase) -> Value, _ respond: @escaping (Value?) -> Void
     ) {
         guard home.permits(.readMessageHistory, to: userID, in: id) else { return respond(nil) }
+        fillCache()
         whenSettled { [unowned self] in
             world.read(for: node) { [self] in
                 let lease = world.bug == .readWithoutLease ? nil : world.cluster.database.lease(of: home.slot)

@@ -12,6 +12,8 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     case sendsOutliveOwner
     /// An owner answers reads without checking its lease.
     case readWithoutLease
+    /// The read cache takes what was loaded before a message changed.
+    case outdatedFillCached
     /// A new owner does not load the nonces.
     case nonceForgotten
     /// A new owner tells relays that all they have shown stands.

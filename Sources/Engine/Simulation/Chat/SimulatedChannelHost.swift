@@ -43,6 +43,8 @@ struct SimulatedChannelHost: ChannelHost {
         world.read(for: home.node, { $0.log(of: id).rows[message]?.message }, { completion($0 ?? nil) })
     }
 
+    func member(_ id: UserID) -> [UInt8]? { nil }
+
     func deleteBody(_ id: MessageID, sequence: SequenceNumber) -> [UInt8] { Ledger.body(note(.retract, id, sequence)) }
 
     func reactionBody(_ change: ReactionChange, authorID: UserID?, sequence: SequenceNumber) -> [UInt8] {

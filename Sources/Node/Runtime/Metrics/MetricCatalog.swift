@@ -45,6 +45,9 @@ public enum MetricCatalog {
         MetricDefinition(
             "flux_lane_resolutions_total", .counter, "Times that a batch's fate was read after a lost answer."),
         MetricDefinition("flux_live_to_final_seconds", .histogram, "Time from a message's broadcast to its commit."),
+        MetricDefinition(
+            "flux_history_reads_total", .counter,
+            "Reads of a channel's history or log, by cache: hit, fill (a part was added first) or miss."),
         MetricDefinition("flux_postgres_connections_lost_total", .counter, "Connections to Postgres that broke."),
         MetricDefinition("flux_pushes_total", .counter, "Tries to push a notification, by outcome."),
         MetricDefinition("flux_preview_messages_total", .counter, "Messages that asked for link previews, by outcome."),

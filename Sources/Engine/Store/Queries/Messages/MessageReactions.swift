@@ -68,6 +68,21 @@ public struct MessageReactions: Sendable {
         return try UserRow.readAll(rows)
     }
 
+    /// Who has reacted to each of the messages, by `Emoji.key`. The caller knows from their counts that these are few.
+    package func userIDs(
+        of messageIDs: [MessageID], in channelID: ChannelID
+    ) async throws(StoreError) -> [MessageID: [String: Set<UserID>]] {
+        guard !messageIDs.isEmpty else { return [:] }
+        let rows = try await database.lookUp(
+            Statement(Queries.userIDs, [.ids(messageIDs), .id(channelID)] + MessageSpans.range(of: messageIDs)))
+        var found: [MessageID: [String: Set<UserID>]] = [:]
+        for row in rows {
+            let (id, key) = (try row.id(0), emoji(try row.text(1), animated: false).key)
+            found[id, default: [:]][key, default: []].formUnion(try row.ids(2))
+        }
+        return found
+    }
+
     /// Every reaction of one message, in the order in which the emoji came; of more than `setLimit` the first ones.
     public func all(of messageID: MessageID, in channelID: ChannelID) async throws(StoreError) -> [ReactionSet] {
         let rows = try await database.run(
@@ -136,6 +151,13 @@ public struct MessageReactions: Sendable {
 
         static let countsOfPosts = PreparedQuery.forEach(
             "reactions.countsOfPosts", order: 6, [.int8], counts(in: "wanted.id", within: "true"))
+
+        static let userIDs = PreparedQuery.forEach(
+            "reactions.userIDs", order: nil, [.int8, .int8, .int8],
+            """
+            SELECT message_id, emoji, array_agg(user_id) FROM reactions
+            WHERE channel_id = $2 AND message_id = wanted.id AND message_id BETWEEN $3 AND $4 GROUP BY message_id, emoji
+            """)
 
         static let users = PreparedQuery(
             "reactions.users",

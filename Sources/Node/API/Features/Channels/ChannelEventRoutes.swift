@@ -15,7 +15,10 @@ struct ChannelEventRoutes {
         ) { try await one($0) }
         Route(
             .post, "/channels/events", "List events of several channels", access: .user,
-            body: ["channels": .list(["id": .id, "after_seq": .integer, "epoch?": .integer], 1, 100)],
+            body: [
+                "channels": .list(
+                    ["id": .id, "after_seq": .integer, "epoch?": .integer, "or_newest?": .range(1, 100)], 1, 100)
+            ],
             response: ["channels": .list(.all(["id": .id], .either(.eventPage, ["error": .error])))]
         ) { try await many($0) }
     }
@@ -37,6 +40,8 @@ struct ChannelEventRoutes {
         let channel: ChannelID
         let after: SequenceNumber
         let epoch: Epoch?
+        /// Asks for the newest page if the client is far behind. An owner of wire version 10 ignores it.
+        let options: JSON
     }
 
     /// The logs of up to 100 channels, those that answer. One that the caller may no longer read has `error` in place of
@@ -48,7 +53,8 @@ struct ChannelEventRoutes {
             do {
                 let operation = ChannelOperation.events(
                     after: wish.after, limit: budget.isSpent ? 1 : 500, epoch: wish.epoch)
-                let page = try await services.channelReply(operation, on: wish.channel, request)
+                let page = try await services.channelReply(
+                    operation, on: wish.channel, request, body: budget.isSpent ? .null : wish.options)
                 return (wish.channel, .success(budget.take(page.body.count) ? page.body : try Self.withoutEvents(page)))
             } catch let error as APIError where error.status == 403 || error.status == 404 {
                 return (wish.channel, .failure(error))
@@ -77,7 +83,9 @@ struct ChannelEventRoutes {
 
     private static func withoutEvents(_ reply: CommandReply) throws -> [UInt8] {
         let page = try EventPageReply(reply)
-        return page.isEmpty ? reply.body : page.json.overlaid(with: ["events": [], "has_more": true]).encoded()
+        guard !page.isEmpty || page.json["messages"] != .none else { return reply.body }
+        return page.json.keeping(["last_seq", "epoch", "truncated", "rolled_back_to"])
+            .overlaid(with: ["events": [], "has_more": true]).encoded()
     }
 
     /// Of several for one channel, the first counts.
@@ -95,10 +103,14 @@ struct ChannelEventRoutes {
             guard let after = entry["after_seq"]?.intValue, after >= 0 else {
                 throw .form(path + ["after_seq"], code: "NUMBER_TYPE_MIN", message: "Must be at least 0.")
             }
+            if let count = entry["or_newest"], !(1...100).contains(count.intValue ?? 0) {
+                throw .form(path + ["or_newest"], code: "NUMBER_TYPE_MAX", message: "Must be between 1 and 100.")
+            }
             guard seen.insert(channel).inserted else { continue }
             wishes.append(
                 Wish(
-                    channel: channel, after: SequenceNumber(after), epoch: entry["epoch"]?.intValue.map { Epoch($0) }))
+                    channel: channel, after: SequenceNumber(after), epoch: entry["epoch"]?.intValue.map { Epoch($0) },
+                    options: entry.keeping(["or_newest"])))
         }
         return wishes
     }

@@ -35,6 +35,6 @@ extension Schema {
         "EventPage",
         [
             "events": .list(["t": .text, "d": .object]), "last_seq": .integer, "epoch": .integer, "truncated": .bool,
-            "has_more": .bool, "rolled_back_to?": .integer,
+            "has_more": .bool, "rolled_back_to?": .integer, "messages?": .list(.message),
         ])
 }
