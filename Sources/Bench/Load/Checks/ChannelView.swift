@@ -20,7 +20,12 @@ struct ChannelView {
     private(set) var rolledBack = 0
     /// Whether the log has to be asked for what came while there was no session; live events wait until then.
     private(set) var isCatchingUp = false
-    private var waiting: [LoggedEvent] = []
+    private(set) var waiting: [LoggedEvent] = []
+    /// Whether the log was read to its end after the live events began.
+    var hasReadToEnd = false
+    private var isReadyKnown = true
+    /// A page of messages has replaced the events up to here.
+    private var skipped: Place?
     /// Numbers that the log told though they come live, too: the page was read after READY was written.
     private var toldByLog: Set<Int> = []
     /// Where READY said that the channel stood: the session's live events come after that, or are of a later owner, who may give
@@ -65,6 +70,7 @@ struct ChannelView {
     var isOverfull: Bool { waiting.count > Self.maximumWaiting }
 
     private mutating func take(_ place: Place) -> Finding? {
+        if let skipped, place <= skipped { return nil }
         let head = head
         if place.seq == head.seq + 1, place.epoch >= head.epoch {
             held.append(place)
@@ -112,11 +118,12 @@ struct ChannelView {
     // MARK: From the log
 
     /// A new session begins, or the channel is watched again: what the log holds beyond the head comes first, live events wait.
-    /// - Parameter ready: where READY or WATCH_ACK says that the channel stands.
-    mutating func beginCatchUp(at ready: Place) {
+    /// - Parameter ready: where READY or WATCH_ACK says that the channel stands. Without that, anything that the log tells may also
+    ///   come live.
+    mutating func beginCatchUp(at ready: Place?) {
         isCatchingUp = true
         waiting = []
-        self.ready = ready
+        (self.ready, isReadyKnown, hasReadToEnd) = (ready ?? head, ready != nil, false)
         // A page that was asked for in the former session and came while this one opened may tell more than READY counts.
         toldByLog = []
         for run in held.runs.reversed() {
@@ -127,6 +134,15 @@ struct ChannelView {
                 toldByLog.insert(seq)
             }
         }
+    }
+
+    /// Whether no event can lie between the head and the live ones.
+    var hasReachedLive: Bool { hasReadToEnd || isReadyKnown && ready.map { head >= $0 } == true }
+
+    /// The newest page takes the place of all that is held, and of the events up to `place`.
+    mutating func skip(to place: Place) {
+        rewind(to: 0)
+        (base, skipped, loggedEpoch, retractions, rolledBack) = (place, place, place.epoch, 0, 0)
     }
 
     /// Whether what stands at a place comes live in this session.

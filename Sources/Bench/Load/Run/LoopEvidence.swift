@@ -55,14 +55,7 @@ extension LoadLoop {
             sessions: sessions.map { session in
                 SessionEvidence(
                     name: session.person.name, lack: session.lack,
-                    views: session.views.indices.compactMap { slot in
-                        let (channel, view) = (session.channelNumbers[slot], session.views[slot])
-                        guard session.follows(slot) || !view.held.isEmpty else { return nil }
-                        return ViewEvidence(
-                            channel: channel, base: view.base.seq, head: view.head, held: view.held, taken: view.taken,
-                            retractions: view.retractions, rolledBack: view.rolledBack,
-                            isFollowed: session.follows(slot))
-                    },
+                    views: session.viewEvidence,
                     silences: session.silences)
             },
             sends: records.enumerated().map { index, record in
@@ -71,5 +64,18 @@ extension LoadLoop {
                     state: record.state, keepsOrder: record.keepsOrder, mayBeDeleted: record.mayBeDeleted)
             },
             catalogue: catalogue, violations: violations, acknowledgedAt: acknowledgedAt, aftermaths: aftermaths)
+    }
+}
+
+extension LoadSession {
+    fileprivate var viewEvidence: [ViewEvidence] {
+        func evidence(_ slot: Int, _ view: ChannelView, isFollowed: Bool) -> ViewEvidence? {
+            guard isFollowed || !view.held.isEmpty else { return nil }
+            return ViewEvidence(
+                channel: channelNumbers[slot], base: view.base.seq, head: view.head, held: view.held, taken: view.taken,
+                retractions: view.retractions, rolledBack: view.rolledBack, isFollowed: isFollowed)
+        }
+        return views.indices.compactMap { evidence($0, views[$0], isFollowed: follows($0)) }
+            + formerViews.compactMap { evidence($0.slot, $0.view, isFollowed: false) }
     }
 }

@@ -37,6 +37,14 @@ final class LoadSession {
     /// Where READY says that channels stand whose log has still to be asked for; by slot.
     var pendingLogs: [Int] = []
     var isAsking = false
+    /// Takes in a response that has overtaken its WATCH_ACK.
+    var earlyAnswer: (() -> Void)?
+    /// Slots of channels whose messages have never been loaded, or have to be loaded again.
+    var unopened: Set<Int> = []
+    /// By slot: the messages of a page that may be ahead of its view.
+    var justLoaded: [Int: Set<UInt64>] = [:]
+    /// Views that a newest page has replaced, for the audit.
+    var formerViews: [(slot: Int, view: ChannelView)] = []
     /// Slots of guilds that READY called unavailable; their GUILD_CREATE says where they stand.
     var absent: Set<Int> = []
     /// Slots of channels of which nothing has been said yet.

@@ -31,6 +31,9 @@ extension LoadSession {
         switchedAt = Clock.now
         sendWatchList()
         followMemberList()
+        // What is known to be missing does not wait for the WATCH_ACK.
+        pendingLogs = openChannels.wanted.filter { !follows($0) && (unopened.contains($0) || badges[$0].isUnread) }
+        askForLogs()
     }
 
     /// Asks for the first rows of an open channel's member list (protocol 10.8). The request ends with the connection.
@@ -54,11 +57,11 @@ extension LoadSession {
         let heads = heads(of: body["channels"]?.arrayValue ?? [])
         for slot in openChannels.confirm() {
             let head = heads[channelNumbers[slot]]?.place
-            guard head != views[slot].head else { continue }
-            // Without a head from the node, anything that the log tells may also come live.
-            views[slot].beginCatchUp(at: head ?? views[slot].head)
-            pendingLogs.append(slot)
+            guard head != views[slot].head || pendingLogs.contains(slot) else { continue }
+            views[slot].beginCatchUp(at: head)
+            if !pendingLogs.contains(slot) { pendingLogs.append(slot) }
         }
+        earlyAnswer.take()?()
         askForLogs()
         noteSwitchIfDone()
     }

@@ -105,7 +105,7 @@ export interface Routes {
   "POST /auth/verify": { body: { token: string }; response: undefined };
   "POST /auth/verify/resend": { response: undefined };
   "GET /calendars/{}/events.ics": { query: { guild_id?: Snowflake; interested?: boolean }; response: unknown };
-  "POST /channels/events": { body: { channels: Array<{ id: Snowflake; after_seq: number; epoch?: number }> }; response: { channels: Array<({ id: Snowflake }) & (EventPage | { error: Error })> } };
+  "POST /channels/events": { body: { channels: Array<{ id: Snowflake; after_seq: number; epoch?: number; or_newest?: number }> }; response: { channels: Array<({ id: Snowflake }) & (EventPage | { error: Error })> } };
   "DELETE /channels/{}": { response: Channel };
   "GET /channels/{}": { response: Channel };
   "PATCH /channels/{}": { body: (ChannelOptions) & ({ name?: string | null; type?: number; archived?: boolean; locked?: boolean; invitable?: boolean; auto_archive_duration?: number; icon?: ImageData; owner?: Snowflake; applied_tags?: Snowflake[] }); response: Channel };
@@ -421,7 +421,7 @@ export type Component = { type: number; id?: number; custom_id?: string; style?:
 export type Embed = { type?: string; title?: string; description?: string; url?: string; timestamp?: string; color?: number; footer?: { text: string; icon_url?: string; proxy_icon_url?: string }; image?: { url: string; proxy_url?: string }; thumbnail?: { url: string; proxy_url?: string }; author?: { name: string; url?: string; icon_url?: string; proxy_icon_url?: string }; fields?: Array<{ name: string; value: string; inline?: boolean }> };
 export type Emoji = { id?: Snowflake | null; name?: string | null; animated?: boolean };
 export type Error = { message: string; code: number; errors?: object };
-export type EventPage = { events: Array<{ t: string; d: object }>; last_seq: number; epoch: number; truncated: boolean; has_more: boolean; rolled_back_to?: number };
+export type EventPage = { events: Array<{ t: string; d: object }>; last_seq: number; epoch: number; truncated: boolean; has_more: boolean; rolled_back_to?: number; messages?: Array<Message> };
 export type ForumEmoji = { emoji_id?: Snowflake | null; emoji_name?: string | null };
 export type ForumTag = (ForumEmoji) & ({ id?: Snowflake; name: string; moderated?: boolean });
 export type GIFPage = { gifs: Array<{ title: string; url: string; proxy_url: string; width: number; height: number }>; has_more: boolean };

@@ -465,7 +465,10 @@ export class ChannelHistories implements Histories {
     const fail = ({ id, history, subscription }: (typeof requested)[number], error: Error) =>
       history.setBehind(true, subscription && !this.#isCurrent(id, history) ? error : null);
     try {
-      const cursors = requested.map(({ id, place }) => ({ id, after_seq: place.seq, epoch: place.epoch }));
+      const cursors = requested.map(({ id, place, history }) => {
+        const isAtEnd = !this.#isCurrent(id, history) && history.following && !history.block?.hasNewer;
+        return { id, after_seq: place.seq, epoch: place.epoch, ...(isAtEnd && { or_newest: pageSize }) };
+      });
       const response = (await this.#deps.api.post("/channels/events", { channels: cursors })) as LogResponses;
       for (const one of requested) {
         const log = response.channels.find(({ id }) => id === one.id);
@@ -479,7 +482,7 @@ export class ChannelHistories implements Histories {
           one.history.hasMissed ||= !this.#isCurrent(one.id, one.history);
           const hasImport = log.events.some(isImport);
           const fits = !hasImport && isComplete(log, one.place) && !one.history.overlaps(log);
-          if (fits) this.#caughtUp(one.id, one.history, log, one.subscription);
+          if (fits || log.messages) this.#caughtUp(one.id, one.history, log, one.subscription);
           else reloads.push(this.#reloadAll(one.id, one.history, hasImport));
         }
       }
@@ -495,10 +498,9 @@ export class ChannelHistories implements Histories {
 
   #caughtUp(channel: Id, history: ChannelHistory, log: LogResponse, subscription: Subscription | undefined): void {
     const written = log.events.filter(({ t }) => t === "MESSAGE_CREATE");
-    this.#onLoaded(
-      channel,
-      written.map(({ d }) => d as unknown as Message),
-    );
+    const messages = log.messages?.reverse();
+    this.#onLoaded(channel, messages ?? written.map(({ d }) => d as unknown as Message));
+    if (messages) history.replaceAll({ messages, hasOlder: messages.length === pageSize, hasNewer: false });
     history.caughtUp(log);
     history.subscription = subscription;
   }

@@ -114,6 +114,14 @@ export class ChannelHistory {
     if (seq && isLater({ epoch, seq }, this.#position)) this.#position = { epoch, seq };
   }
 
+  /** The newest page came in place of the log. The buffered events still apply to it, but no other page that was asked for. */
+  replaceAll(block: Block): void {
+    this.generation += 1;
+    this.#block = block;
+    this.markLoaded(block.messages);
+    this.show({ loading: null, error: null });
+  }
+
   /** Shows what an earlier visit has left. */
   restore({ messages, hasOlder, place }: CachedHistory): void {
     this.restart(place);

@@ -1,3 +1,4 @@
+import type { Message } from "../model/types";
 import type { LogEvent } from "./block";
 
 /** A position in a channel's log. A later epoch reuses the numbers of events that were lost. */
@@ -17,6 +18,8 @@ export interface LogResponse {
   readonly has_more?: boolean;
   /** Of what the client saw, only what stands up to this number is true. */
   readonly rolled_back_to?: number;
+  /** The newest page in place of the events, if the request had `or_newest` and was far behind. */
+  readonly messages?: Message[];
 }
 
 export const logPageSize = 500;

@@ -99,6 +99,20 @@ test("an unread channel is caught up without waiting for the ack", async () => {
   assert.deepEqual(channel.requests, ["/channels/events"]);
 });
 
+test("far behind, one request brings the newest page, unless the reader has scrolled up", async () => {
+  for (const following of [true, false]) {
+    const { channel, histories, watch, deliver, shown } = await afterVisit();
+    histories.follow(channel.id, following);
+    for (let count = 0; count < 101; count++) channel.write(String(count));
+    watch();
+    deliver(channel.write("meanwhile"));
+    await flushPromises();
+    deliver(channel.write("live"));
+    assert.deepEqual([shown()?.[0], shown()?.slice(-3)], [following ? "51" : "a", ["100", "meanwhile", "live"]]);
+    assert.deepEqual([channel.requests, histories.get(channel.id)?.hasOlder], [["/channels/events"], following]);
+  }
+});
+
 test("a first page that may count missed reactions already is loaded again, and not saved before", async () => {
   const { channel, histories, watch, newest } = setup();
   const saved: unknown[] = [];
@@ -183,7 +197,7 @@ test("after a long absence a reader at the end gets the newest page", async () =
   for (let index = 1; index <= 2000; index += 1) channel.write(String(index));
   watch();
   await flushPromises();
-  assert.deepEqual([shown()?.length, shown()?.at(-1), channel.requests.length], [50, "2000", 2]);
+  assert.deepEqual([shown()?.length, shown()?.at(-1), channel.requests.length], [50, "2000", 1]);
 });
 
 test("a message that died with its owner while nobody watched is gone", async () => {

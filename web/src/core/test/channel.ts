@@ -113,7 +113,11 @@ export class FakeChannel {
     return path.endsWith("/messages") ? this.#page(query) : {};
   }
 
-  #events({ after_seq: after, epoch }: { after_seq: number; epoch: number }): object {
+  #events({ after_seq: after, epoch, or_newest }: { after_seq: number; epoch: number; or_newest?: number }): object {
+    if (or_newest && this.seq - after > 2 * or_newest) {
+      const messages = this.#page({ limit: String(or_newest) });
+      return { events: [], messages, last_seq: this.seq, epoch: this.epoch, truncated: false, has_more: true };
+    }
     const rolled = epoch < this.epoch ? { rolled_back_to: Math.min(after, this.seq) } : {};
     const all = this.log.filter(({ d }) => d.seq > after);
     const events = all.slice(0, this.logPageSize);
