@@ -8,9 +8,7 @@ The client has to be built. Pictures go to web/screenshots/, with one sheet a sc
 
 import argparse
 import base64
-import subprocess
 import sys
-import tempfile
 import time
 from collections.abc import Callable
 from pathlib import Path
@@ -20,7 +18,7 @@ from playwright.sync_api import Browser, Page, sync_playwright
 sys.path.insert(0, str(Path(__file__).parent))
 
 from feature_screens import community_screens, voice_screens  # noqa: E402
-from support.nodes import ROOT, Node, serve  # noqa: E402
+from support.nodes import ROOT, Node, serve_demo  # noqa: E402
 from support.people import CHROMIUM, PASSWORD, PLAIN, SCREENSHOTS, Person  # noqa: E402
 from voices import equip  # noqa: E402
 
@@ -248,19 +246,8 @@ def main() -> None:
     parser.add_argument("--readme", action="store_true")
     asked = parser.parse_args()
     SCREENSHOTS.mkdir(exist_ok=True)
-    with tempfile.TemporaryDirectory(prefix="flux-demo-", ignore_cleanup_errors=True) as folder:
-        # Postgres runs as another user when this is root.
-        Path(folder).chmod(0o755)
-        home = asked.data_dir or Path(folder) / "node"
-        if not home.exists():
-            subprocess.run([asked.flux, "demo", "--data-dir", home, "--password", PASSWORD], check=True, stdout=subprocess.DEVNULL)
-        server = serve(asked.flux, 1, ["--rate-limits", "off"], data=home)
-        try:
-            with sync_playwright() as playwright:
-                browser = playwright.chromium.launch(**CHROMIUM)
-                run(browser, server.nodes[0], asked.screens, asked.widths, asked.readme)
-        finally:
-            server.stop()
+    with serve_demo(asked.flux, PASSWORD, data=asked.data_dir) as node, sync_playwright() as playwright:
+        run(playwright.chromium.launch(**CHROMIUM), node, asked.screens, asked.widths, asked.readme)
 
 
 if __name__ == "__main__":

@@ -78,7 +78,7 @@ export function Menu({ label, at, side, head, items, onClose }: MenuProps) {
               aria-checked={item.checked}
               aria-disabled={item.disabled || undefined}
               className={item.danger ? "hard" : undefined}
-              tabIndex={-1}
+              tabIndex={index === 0 ? 0 : -1}
               data-autofocus={index === 0 || undefined}
               onClick={(event) => {
                 if (item.disabled) return;

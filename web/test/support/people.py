@@ -160,8 +160,8 @@ class Person:
         for index, page in enumerate(self.context.pages):
             page.screenshot(path=SCREENSHOTS / f"{name}-{self.name}-{index}.png")
 
-    def ask_axe(self, screen: str, *, colors: bool = False) -> list[str]:
-        """The findings of axe on the screen. `colors`: nothing else has changed since it was asked last."""
+    def ask_axe(self, screen: str, *, colors: bool = False, within: str = "document") -> list[str]:
+        """The findings of axe on the screen. `colors`: nothing else has changed since it was asked last. `within`: a script for a part of it."""
         if not self.page.evaluate("'axe' in window"):
             self.page.evaluate(AXE_SCRIPT)
         # Colours in the middle of a transition have any contrast. A change of theme begins its transitions in the next frame.
@@ -172,7 +172,9 @@ class Person:
             }"""
         )
         options = {"runOnly": ["color-contrast", "link-in-text-block"]} if colors else {}
-        found = self.page.evaluate("(options) => axe.run(options)", options)["violations"]
+        # Describing what has passed would take most of the time.
+        options["resultTypes"] = ["violations"]
+        found = self.page.evaluate(f"(options) => axe.run({within}, options).then((result) => result.violations)", options)
         return [f"{screen}: {one['id']}: {one['help']} {[node['target'] for node in one['nodes'][:5]]}" for one in found]
 
     def check_access(self, screen: str) -> None:

@@ -65,7 +65,13 @@ export function GifTab({ channel, guild, onSent, onPicked }: PickerTabProps) {
         )}
       </div>
       {credited && <small>{t.poweredBy(credited)}</small>}
-      {isAdministrator && provider.data?.name === null && <small>{t.enableSearch}</small>}
+      {isAdministrator && provider.data?.name === null && (
+        <small>
+          {t.enableSearch
+            .split(/(gifs\.api_key)/)
+            .map((part, index) => (index === 1 ? <code key={part}>{part}</code> : part))}
+        </small>
+      )}
     </Searchable>
   );
 }
