@@ -10,3 +10,13 @@ test("the page loads every stylesheet", () => {
   const missing = files.filter((file) => file !== "app/style.css" && !style.includes(file.replace(/^app/, ".")));
   assert.deepEqual(missing, []);
 });
+
+// Chromium would restyle all that is within them for every typed letter.
+test("no :has() asks about the whole page", () => {
+  const files = readdirSync("src", { recursive: true }).filter((file) => file.endsWith(".css"));
+  const wide = /(^|\s)(:root|html|body|\.app|\.page|\.side)(?![\w-])\S*:has\(/;
+  assert.deepEqual(
+    files.filter((file) => wide.test(readFileSync(`src/${file}`, "utf8"))),
+    [],
+  );
+});

@@ -113,5 +113,6 @@ function replySwipe(target: Element, route: Route): Swipe | undefined {
 function shift(element: HTMLElement | null, name: string, distance: number): void {
   if (name) element?.setAttribute("data-swipe", name);
   else element?.removeAttribute("data-swipe");
+  if (element?.matches(".page")) element.parentElement?.toggleAttribute("data-pushed", name !== "");
   element?.style.setProperty("--swiped", `${distance}px`);
 }

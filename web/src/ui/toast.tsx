@@ -58,14 +58,21 @@ export function Toasts() {
     region.hidePopover();
     region.showPopover();
   }, [shown]);
+  const isBehindDialog = useValue(() => openDialogs.get() > 0, []);
   return (
-    <div ref={element} popover="manual" className="toasts">
+    <div ref={element} popover="manual" className="toasts" hidden={isBehindDialog}>
       <ToastList shown={shown} />
     </div>
   );
 }
 
+const openDialogs = new Cell(0);
+
 export function DialogToasts() {
+  useLayoutEffect(() => {
+    openDialogs.update((count) => count + 1);
+    return () => openDialogs.update((count) => count - 1);
+  }, []);
   const shown = useValue(() => toasts.get(), []);
   return (
     <div className="toasts">

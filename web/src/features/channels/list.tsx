@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { memo, useState } from "react";
 import { channelListStrings } from "strings/channelList";
 import { emit } from "../../core/event-bus";
 import { Permission } from "../../core/model/permissions";
@@ -47,6 +47,8 @@ export function ChannelList({ guild, open, isPage }: { guild: Id; open: Id | und
       ),
   });
   const hidden = useValue(() => list.filter((channel) => isLeftOut(channel, open)), [list, open]);
+  // Only the rows that a switch concerns get other props, and render again.
+  const openParent = useValue(() => client.store.channels.get(open ?? "")?.parent_id, [open]);
   const [element, setElement] = useState<HTMLElement | null>(null);
   const groups = groupByCategory(list, hidden);
 
@@ -88,7 +90,11 @@ export function ChannelList({ guild, open, isPage }: { guild: Id; open: Id | und
                 {channels.map((channel) => (
                   <li key={channel.id} {...(canManage ? item(channel.id) : {})} {...menuOf(channel.id)}>
                     <ChannelLink channel={channel} isOpen={open === channel.id} isCollapsed={isCollapsed} />
-                    <Threads parent={channel.id} open={open} isCollapsed={isCollapsed} />
+                    <Threads
+                      parent={channel.id}
+                      open={openParent === channel.id ? open : undefined}
+                      isCollapsed={isCollapsed}
+                    />
                   </li>
                 ))}
               </ul>
@@ -113,7 +119,15 @@ export function ChannelList({ guild, open, isPage }: { guild: Id; open: Id | und
 }
 
 /** The threads below a channel: those that the person follows, and the open one. */
-function Threads({ parent, open, isCollapsed }: { parent: Id; open: Id | undefined; isCollapsed: boolean }) {
+const Threads = memo(function Threads({
+  parent,
+  open,
+  isCollapsed,
+}: {
+  parent: Id;
+  open: Id | undefined;
+  isCollapsed: boolean;
+}) {
   const { store } = client;
   const threads = useValue(
     () => [...new Set([...store.followedThreads(parent), ...store.threadsOf(parent).filter(({ id }) => id === open)])],
@@ -129,7 +143,7 @@ function Threads({ parent, open, isCollapsed }: { parent: Id; open: Id | undefin
       ))}
     </ul>
   );
-}
+});
 
 interface ChannelLinkProps {
   channel: Channel;
@@ -138,7 +152,7 @@ interface ChannelLinkProps {
   isCollapsed: boolean;
 }
 
-function ChannelLink({ channel, isOpen, isCollapsed }: ChannelLinkProps) {
+const ChannelLink = memo(function ChannelLink({ channel, isOpen, isCollapsed }: ChannelLinkProps) {
   const t = useStrings(channelListStrings);
   const { unread, mentions } = useValue(() => client.store.unread({ channel: channel.id }), [channel.id]);
   const isMuted = useValue(() => client.store.notificationSettings(channel).some(isMuteActive), [channel]);
@@ -177,7 +191,7 @@ function ChannelLink({ channel, isOpen, isCollapsed }: ChannelLinkProps) {
       <Slot name="channel-link" props={{ channel }} />
     </>
   );
-}
+});
 
 interface Group {
   category: Channel | undefined;

@@ -54,10 +54,14 @@ export function bestMatches<C extends Candidate>(choices: Iterable<C>, query: st
     .map(({ choice }) => choice);
 }
 
+/** Splitting names into words takes most of a search, and each typed letter searches the same ones. */
+const wordsOf = new WeakMap<Candidate["names"], string[]>();
+
 function rankOf({ names }: Candidate, asked: string): number {
+  const all = wordsOf.get(names) ?? names.map((name) => searchTerms(name.normalize("NFKC")).join(" "));
+  wordsOf.set(names, all);
   let best = 0;
-  for (const name of names) {
-    const words = searchTerms(name.normalize("NFKC")).join(" ");
+  for (const words of all) {
     if (words === asked) return 4;
     if (words.startsWith(asked)) best = Math.max(best, 3);
     else if (words.includes(` ${asked}`)) best = Math.max(best, 2);

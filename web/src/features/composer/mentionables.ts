@@ -20,53 +20,58 @@ export interface MentionableUser extends Candidate {
   readonly shown: string;
 }
 
-/** Recomputed lazily, on the first read after members, roles or channels have changed. */
+/** Each part is computed on its first read after a change, so that text without a mention costs nothing in a large community. */
 export function mentionablesIn(channel: Id): Computed<Mentionables> {
   return new Computed<Mentionables>(() => {
     const { store } = client;
     const { guild_id: guild, recipients = [] } = store.channels.get(channel) ?? {};
-    const me = store.me.get();
-    const members = guild ? [...store.members(guild).values()] : [];
-    const users = guild ? members.map(({ user }) => user) : [...recipients, ...(me ? [me] : [])];
-    const people = users.map((user) => {
-      const shown = store.nameOf(user.id, guild);
-      return { key: user.id, names: [shown, user.username, user.global_name ?? ""], user, shown };
-    });
-    const canMentionAll = (store.permissions({ channel }) & Permission.mentionEveryone) !== 0n;
-    const allRoles = guild ? [...store.roles(guild).values()].filter(({ id }) => id !== guild) : [];
-    const roles = allRoles
-      .filter(({ mentionable }) => mentionable || canMentionAll)
-      .map(({ id, name, color }) => ({ key: id, names: [name], id, color }));
-    const parents = (guild ? store.channelsOf(guild) : []).filter(({ type }) => type !== ChannelType.category);
-    const channels = [
-      ...parents,
-      ...parents.flatMap((one) => (store.isAgeGated(one) ? [] : store.threadsOf(one.id))),
-    ].map((channel) => ({ key: channel.id, names: [channel.name ?? ""], channel }));
-    return {
-      people,
-      roles,
-      channels,
-      names: {
-        people: firstOf(people.map(({ user }) => [user.username, user.id])),
-        roles: firstOf(allRoles.map(({ id, name }) => [name, id])),
-        // Anybody can name a thread, so `#1` must not turn into one.
-        channels: firstOf(
-          channels.map(({ channel: { id, name, thread_metadata } }) => [
-            thread_metadata ? `"${name}"` : (name ?? ""),
-            id,
-          ]),
-        ),
-        emoji: firstOf(
+    const users = () =>
+      guild ? [...store.members(guild).values()].map(({ user }) => user) : recipients.concat(store.me.get() ?? []);
+    const roles = () => (guild ? [...store.roles(guild).values()].filter(({ id }) => id !== guild) : []);
+    const channels = () => {
+      const parents = (guild ? store.channelsOf(guild) : []).filter(({ type }) => type !== ChannelType.category);
+      return [...parents, ...parents.flatMap((one) => (store.isAgeGated(one) ? [] : store.threadsOf(one.id)))];
+    };
+    const names = computedFields<MentionNames>({
+      people: () => firstOf(users().map(({ username, id }) => [username, id])),
+      roles: () => firstOf(roles().map(({ id, name }) => [name, id])),
+      // Anybody can name a thread, so `#1` must not turn into one.
+      channels: () =>
+        firstOf(channels().map(({ id, name, thread_metadata }) => [thread_metadata ? `"${name}"` : (name ?? ""), id])),
+      emoji: () =>
+        firstOf(
           store.guildOrder
             .get()
             .concat(guild ?? [])
             .reverse()
             .flatMap((id) => usableEmoji(id).map((emoji) => [emoji.name, emoji] as const)),
         ),
-        character: (name) => emojiIndex.get()?.character(name),
-      },
-    };
+      character: () => (name) => emojiIndex.get()?.character(name),
+    });
+    return computedFields<Mentionables>({
+      people: () =>
+        users().map((user) => {
+          const shown = store.nameOf(user.id, guild);
+          return { key: user.id, names: [shown, user.username, user.global_name ?? ""], user, shown };
+        }),
+      roles: () =>
+        roles()
+          .filter(({ mentionable }) => mentionable || store.permissions({ channel }) & Permission.mentionEveryone)
+          .map(({ id, name, color }) => ({ key: id, names: [name], id, color })),
+      channels: () => channels().map((channel) => ({ key: channel.id, names: [channel.name ?? ""], channel })),
+      names: () => names,
+    });
   });
+}
+
+/** An object whose fields are computed values. */
+function computedFields<T>(fields: { [K in keyof T]: () => T[K] }): T {
+  const object = {} as T;
+  for (const key in fields) {
+    const value = new Computed(fields[key]);
+    Object.defineProperty(object, key, { get: () => value.get() });
+  }
+  return object;
 }
 
 /** By small letters; of two with one name the first one has it. */

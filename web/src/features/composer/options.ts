@@ -22,20 +22,16 @@ export interface Option extends Candidate {
 const most = 8;
 
 /** Returns the options that match the name being typed, best first. Read it inside `useValue`, and again when one is chosen. */
-export function optionsFor(
-  { trigger, query }: AutocompleteQuery,
-  { people, roles, channels }: Mentionables,
-  channel: Id,
-): readonly Option[] {
+export function optionsFor({ trigger, query }: AutocompleteQuery, known: Mentionables, channel: Id): readonly Option[] {
   if (trigger === "#") {
-    return bestMatches(channels, query, most).map((one) => ({
+    return bestMatches(known.channels, query, most).map((one) => ({
       ...one,
       sent: `<#${one.key}>`,
       title: `#${one.names[0]}`,
       detail: client.store.channels.get(one.channel.parent_id ?? "")?.name ?? "",
     }));
   }
-  return trigger === "@" ? mentionOptions(query, people, roles, channel) : emoji(query, channel);
+  return trigger === "@" ? mentionOptions(query, known.people, known.roles, channel) : emoji(query, channel);
 }
 
 function mentionOptions(

@@ -30,22 +30,3 @@ export function readOnlyReason(id: Id): string | undefined {
         : t.locked
       : t.mayNot;
 }
-
-const bypassesSlowMode = Permission.bypassSlowMode | Permission.manageMessages | Permission.manageChannels;
-
-/** The slow mode interval that applies to the user, or 0. */
-export function slowModeSeconds(id: Id): number {
-  const seconds = client.store.channels.get(id)?.rate_limit_per_user ?? 0;
-  return seconds && !(client.store.permissions({ channel: id }) & bypassesSlowMode) ? seconds : 0;
-}
-
-/** The time of the user's last known message in a channel, in milliseconds since 1970. */
-export function lastSentAt(id: Id): number {
-  const me = client.store.me.get()?.id;
-  const stored = client.histories.get(id)?.messages.findLast(({ author }) => author.id === me);
-  const waiting = client.outbox.pending(id).at(-1);
-  return Math.max(
-    stored ? Date.parse(stored.timestamp) : 0,
-    waiting ? waiting.writtenAt + serverNow() - Date.now() : 0,
-  );
-}

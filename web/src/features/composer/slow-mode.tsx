@@ -2,10 +2,11 @@ import { useEffect, useState } from "react";
 import { composerStrings } from "strings/composer";
 import { serverNow } from "../../core/clock";
 import { formatDuration } from "../../core/i18n/times";
+import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
+import { client } from "../../core/start";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { lastSentAt, slowModeSeconds } from "./restrictions";
 
 /** Shows that slow mode is on, and counts down to the next message. */
 export function SlowModeIndicator({ channel }: { channel: Id }) {
@@ -28,5 +29,24 @@ export function SlowModeIndicator({ channel }: { channel: Id }) {
         ? t.slowWait(formatDuration(left > 60 ? Math.ceil(left / 60) * 60 : left))
         : t.slow(formatDuration(seconds))}
     </span>
+  );
+}
+
+const bypassesSlowMode = Permission.bypassSlowMode | Permission.manageMessages | Permission.manageChannels;
+
+/** The slow mode interval that applies to the user, or 0. */
+function slowModeSeconds(id: Id): number {
+  const seconds = client.store.channels.get(id)?.rate_limit_per_user ?? 0;
+  return seconds && !(client.store.permissions({ channel: id }) & bypassesSlowMode) ? seconds : 0;
+}
+
+/** The time of the user's last known message in a channel, in milliseconds since 1970. */
+function lastSentAt(id: Id): number {
+  const me = client.store.me.get()?.id;
+  const stored = client.histories.get(id)?.messages.findLast(({ author }) => author.id === me);
+  const waiting = client.outbox.pending(id).at(-1);
+  return Math.max(
+    stored ? Date.parse(stored.timestamp) : 0,
+    waiting ? waiting.writtenAt + serverNow() - Date.now() : 0,
   );
 }

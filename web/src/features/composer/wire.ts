@@ -112,6 +112,7 @@ const mentions = /<(@[!&]?|#)(\d+)>|<a?:(\w+):(\d+)>/g;
 
 /** Turns what was sent back into what people type. Whatever would not be sent so again stays as it is. */
 export function fromWire(sent: string, known: MentionNames): string {
+  if (!sent.includes("<")) return sent;
   const people = byId(known.people);
   const names = { "@": people, "@!": people, "@&": byId(known.roles), "#": byId(known.channels) };
   const readable = outsideCode(sent, (piece) =>
