@@ -62,6 +62,11 @@ import Testing
         (.bulkBan, ["user_ids": ["3", "4", "9"], "delete_message_seconds": 60]),
         (.setPublished(Snowflake(2001), true), ["include_past": true, "invite_code": "abc"]),
         (.setRetention(Snowflake(2001)), ["message_seconds": 600, "file_seconds": 60, "keep_pinned": false]),
+        (.permissions(.viewAsRoles), ["role_ids": ["3001"]]),
+        (
+            .permissions(.preview),
+            ["channel": ["id": "2001", "permission_overwrites": [["id": "3001", "deny": "1024"]]]]
+        ),
         (.prune, ["days": 7, "include_roles": ["3001"], "inactive": ["3"]]),
         (.setIncidentActions, ["invites_disabled_until": "2026-05-29T00:00:00Z", "dms_disabled_until": nil]),
         (.sticker(.create(Snowflake(78), .png)), ["name": "cat", "tags": "🐈", "description": "A cat"]),

@@ -59,6 +59,7 @@ extension WireSample {
         all += SafetyOperation.allCases.map { .safety($0, rule: a) }
         all += VoiceOperation.allCases.map { .voice($0, a) }
         all += ScheduledEventOperation.allCases.map { .scheduledEvent($0, a, exception: b) }
+        all += PermissionOperation.allCases.map { .permissions($0, a, member: b) }
         all += SoundOperation.allCases.map { .sound($0, a) }
         all += NewMemberOperation.allCases.map { .newMembers($0, request: a) }
         all += ImportOperation.allCases.map { .imports($0, member: a) }

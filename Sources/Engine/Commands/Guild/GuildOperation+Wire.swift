@@ -77,6 +77,8 @@ extension GuildOperation: WireCodable {
         case sound = 64
         case imports = 65
         case setRetention = 66
+        // Since version 11.
+        case permissions = 75
     }
 
     public func encode(to writer: inout WireWriter) {
@@ -159,6 +161,11 @@ extension GuildOperation: WireCodable {
             writer.require(ImportOperation.since)
             writer.byte(operation.rawValue)
             writer.optional(id)
+        case .permissions(let operation, let id, let member):
+            writer.require(PermissionOperation.since)
+            writer.byte(operation.rawValue)
+            writer.optional(id)
+            writer.optional(member)
         case .sound(let operation, let id):
             writer.require(SoundOperation.since)
             writer.byte(operation.rawValue)
@@ -242,6 +249,8 @@ extension GuildOperation: WireCodable {
         case .newMembers: self = .newMembers(try Self.numbered(&reader), request: try reader.optional())
         case .imports: self = .imports(try Self.numbered(&reader), member: try reader.optional())
         case .addMember: self = .addMember(try reader.value())
+        case .permissions:
+            self = .permissions(try Self.numbered(&reader), try reader.optional(), member: try reader.optional())
         case .role: self = .role(try reader.value())
         case .roleMemberCounts: self = .roleMemberCounts
         case .bulkBan: self = .bulkBan
@@ -322,6 +331,7 @@ extension GuildOperation: WireCodable {
         case .sound: .sound
         case .newMembers: .newMembers
         case .imports: .imports
+        case .permissions: .permissions
         case .role: .role
         case .roleMemberCounts: .roleMemberCounts
         case .bulkBan: .bulkBan

@@ -72,6 +72,7 @@ public enum GuildOperation: Sendable, Equatable {
     /// Body: a list of `{id, position}`.
     case reorderRoles
     case deleteRole(RoleID)
+    case permissions(PermissionOperation, ChannelID? = nil, member: UserID? = nil)
 
     case listEmojis
     case emoji(EmojiID)
@@ -158,7 +159,7 @@ extension GuildOperation: CommandOperation {
     package var channelID: ChannelID? {
         switch self {
         case .channel(let id), .updateChannel(let id), .deleteChannel(let id), .access(.one(let id)),
-            .thread(_, let id, _), .publish(_, _, let id?), .setRetention(let id?):
+            .thread(_, let id, _), .publish(_, _, let id?), .setRetention(let id?), .permissions(_, let id?, _):
             id
         default: nil
         }
@@ -176,7 +177,7 @@ extension GuildOperation: CommandOperation {
         case .newMembers(let operation, _): operation.isRead
         case .get, .summary, .listChannels, .channel, .member, .listMembers, .searchMembers, .listBans, .getBan,
             .listRoles, .listEmojis, .emoji, .invite, .listInvites, .access, .publish, .preview, .countPrune, .role,
-            .roleMemberCounts, .listIntegrations:
+            .roleMemberCounts, .listIntegrations, .permissions:
             true
         case .create, .update, .delete, .leave, .createChannel, .reorderChannels, .updateChannel, .deleteChannel,
             .setOverwrite, .deleteOverwrite, .updateMember, .updateOwnMember, .addRole, .removeRole, .kick, .ban,

@@ -23,6 +23,17 @@ public enum PermissionComputation {
         base: Permissions, guildID: GuildID, memberID: UserID, hasRole: (RoleID) -> Bool, overwrites: [Overwrite],
         isTimedOut: Bool, inThread: Bool = false
     ) -> Permissions {
+        inChannel(
+            base: base, guildID: guildID, memberID: memberID, hasRole: hasRole, overwrites: overwrites,
+            isTimedOut: isTimedOut, inThread: inThread, trace: { _, _ in })
+    }
+
+    /// The same. It calls `trace` with each step and the permissions that the step decides, unless a later one does.
+    @inline(__always)
+    static func inChannel(
+        base: Permissions, guildID: GuildID, memberID: UserID, hasRole: (RoleID) -> Bool, overwrites: [Overwrite],
+        isTimedOut: Bool, inThread: Bool, trace: (PermissionSource, Permissions) -> Void
+    ) -> Permissions {
         if base.contains(.administrator) { return .all }
         var permissions = base
         var roleDeny: Permissions = []
@@ -42,31 +53,21 @@ public enum PermissionComputation {
                 if overwrite.id == memberID { own = overwrite }
             }
         }
-        if let everyone {
-            permissions.subtract(everyone.deny)
-            permissions.formUnion(everyone.allow)
+        func apply(_ source: PermissionSource, deny: Permissions, allow: Permissions = []) {
+            // ADMINISTRATOR counts in roles only: an overwrite cannot make one.
+            permissions = permissions.subtracting(deny).union(allow).subtracting(.administrator)
+            trace(source, deny.union(allow).subtracting(.administrator))
         }
-        permissions.subtract(roleDeny)
-        permissions.formUnion(roleAllow)
-        if let own {
-            permissions.subtract(own.deny)
-            permissions.formUnion(own.allow)
-        }
-        // ADMINISTRATOR counts in roles only: an overwrite cannot make one.
-        permissions.remove(.administrator)
+        if let everyone { apply(.everyoneOverwrite, deny: everyone.deny, allow: everyone.allow) }
+        apply(.roleOverwrite, deny: roleDeny, allow: roleAllow)
+        if let own { apply(.memberOverwrite, deny: own.deny, allow: own.allow) }
         if inThread {
-            permissions.remove(.sendMessages)
-            if permissions.contains(.sendMessagesInThreads) { permissions.insert(.sendMessages) }
+            apply(
+                .thread, deny: .sendMessages, allow: permissions.contains(.sendMessagesInThreads) ? .sendMessages : [])
         }
-        return finish(permissions, isTimedOut: isTimedOut)
-    }
-
-    /// Steps 5 and 6, for permissions that were gathered.
-    private static func finish(_ gathered: Permissions, isTimedOut: Bool) -> Permissions {
-        guard gathered.contains(.viewChannel) else { return [] }
-        var permissions = gathered
-        if !permissions.contains(.sendMessages) { permissions.subtract(.needSending) }
-        if isTimedOut { permissions.formIntersection(.whileTimedOut) }
+        if !permissions.contains(.viewChannel) { apply(.needsView, deny: permissions) }
+        if !permissions.contains(.sendMessages) { apply(.needsSend, deny: permissions.intersection(.needSending)) }
+        if isTimedOut { apply(.timeout, deny: permissions.subtracting(.whileTimedOut)) }
         return permissions
     }
 }

@@ -22,6 +22,8 @@ distributed actor GuildActor: KeyedActor {
     /// The guild's own outbox entries that are being carried out, one after the other.
     var cleanups: [Snowflake: Task<Void, Never>] = [:]
     let cleanupTurns = AsyncLock()
+    /// A guild's previews use one thread at most.
+    private let previewTurns = AsyncLock()
 
     init(_ home: GuildHome, address: ActorAddress, loop: RealtimeLoop, system: ClusterActorSystem) {
         actorSystem = system
@@ -115,6 +117,7 @@ distributed actor GuildActor: KeyedActor {
         defer { home.release(channelIDs) }
         switch command.operation {
         case .thread(let list, let id, _) where list.listsArchived: return try await listArchived(list, in: id, command)
+        case .permissions(.preview, _, _): return try await preview(command)
         // A user's actor asks this within its own turn, for which the guild's turn may be waiting.
         case .channel: return try plan(command, [:], StoredIntegrations(), StoredNewMembers(), [:]).reply
         default: break
@@ -130,6 +133,14 @@ distributed actor GuildActor: KeyedActor {
         default: break
         }
         return reply
+    }
+
+    /// The count grows with the members, so it holds neither the loop nor the guild's turn.
+    private func preview(_ command: GuildCommand) async throws -> CommandReply {
+        guard await previewTurns.enter() else { throw APIError.notCommitted }
+        defer { previewTurns.leave() }
+        let plan = try plan(command, [:], StoredIntegrations(), StoredNewMembers(), [:])
+        return await Task.detached { plan.preview?.reply() ?? plan.reply }.value
     }
 
     /// - Returns: also the purge of a ban, which goes on after the turn.

@@ -19,6 +19,8 @@ package struct GuildPlan: Sendable, Equatable {
     var errands: [ChannelID: ChannelTask] = [:]
     /// Changes of voice states, once the changes are durable.
     var voiceCommands: [UserID: VoiceCommand] = [:]
+    /// Replaces the reply. The actor counts it off its loop.
+    var preview: AccessPreview?
 
     init(changes: [GuildChange] = [], reply: CommandReply, purge: MessagePurge? = nil) {
         self.changes = changes

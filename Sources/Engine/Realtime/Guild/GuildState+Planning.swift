@@ -105,6 +105,10 @@ extension GuildState {
         case .updateRole(let id): return try updateRole(id, request, actor)
         case .reorderRoles: return try reorderRoles(request, actor)
         case .deleteRole(let id): return try deleteRole(id, actor)
+        case .permissions(.explain, let id, let userID):
+            return try explainPermissions(of: userID, in: id, request, actor)
+        case .permissions(.viewAsRoles, _, _): return try viewAsRoles(request, actor)
+        case .permissions(.preview, _, _): return try previewAccess(request, actor)
 
         case .listEmojis: return listExpressions(GuildEmoji.self)
         case .emoji(let id): return try showExpression(GuildEmoji.self, id)

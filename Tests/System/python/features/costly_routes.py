@@ -388,6 +388,9 @@ BODIES = {
     "POST /interactions/{interaction}/{token}/callback": lambda w: Valid({"type": 4, "data": MESSAGE}, by="anyone", path=w.interaction()),
     "PATCH /guilds/{guild}/members/{user}": lambda w: {"nick": "Nick", "roles": [w.role]},
     "PATCH /guilds/{guild}/members/{user}/nick": lambda w: Valid({"nick": "Nick"}, path={"user": "@me"}),
+    "POST /guilds/{guild}/permissions/preview":
+        lambda w: {"channel": {"id": w.channel, "permission_overwrites": [{"id": w.role, "type": 0, "allow": "0", "deny": "1024"}]}},
+    "POST /guilds/{guild}/permissions/view-as": lambda w: {"role_ids": [w.role]},
     "POST /guilds/{guild}/roles": lambda w: {"name": "Role"},
     "PATCH /guilds/{guild}/roles": lambda w: [{"id": w.role, "position": 1}],
     "PATCH /guilds/{guild}/roles/{role}": lambda w: {"name": "Role"},
@@ -468,6 +471,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /guilds/{guild}/channels /guilds/{guild}/emojis /guilds/{guild}/emojis/{emoji} /guilds/{guild}/imported-authors
         /guilds/{guild}/integrations /guilds/{guild}/invites /guilds/{guild}/members /guilds/{guild}/members/search
         /guilds/{guild}/members/{user} /guilds/{guild}/messages/search /guilds/{guild}/regions /guilds/{guild}/reports /guilds/{guild}/roles
+        /channels/{channel}/members/{user}/permissions
         /guilds/{guild}/roles/{role} /guilds/{guild}/roles/member-counts /guilds/{guild}/preview /guilds/{guild}/prune /sticker-packs/{pack}
         /applications/{application}/emojis/{emoji}
         /guilds/{guild}/safety /guilds/{guild}/scheduled-events /guilds/{guild}/soundboard-sounds /guilds/{guild}/stickers

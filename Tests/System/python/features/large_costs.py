@@ -60,6 +60,8 @@ def measure_actions(workshop, people):
     report("READY in every guild, after a year away", ready, [workshop.returning] * 5)
     for kind, word in ("common", "plywood"), ("rare", "harmonium"):
         report(f"search for a {kind} word", moderator.get, [f"{guild}/messages/search?content={word}&exact_total=false"] * 5)
+    report("preview of making everybody an administrator", lambda role: workshop.owner.post(f"{guild}/permissions/preview", {"role": role}),
+           [{"id": workshop.id, "permissions": "8"}] * 5)
     workshop.member.send(general, "spam")
     report("ban with a week's messages", lambda id: moderator.put(f"{guild}/bans/{id}", {"delete_message_seconds": 604_800}), [workshop.member.id])
 

@@ -118,6 +118,7 @@ export interface Routes {
   "POST /channels/{}/followers": { body: { webhook_channel_id: Snowflake }; response: { channel_id: Snowflake; webhook_id: Snowflake } };
   "GET /channels/{}/invites": { response: Invite[] };
   "POST /channels/{}/invites": { body: { max_age?: number; max_uses?: number; temporary?: boolean; unique?: boolean }; response: Invite };
+  "GET /channels/{}/members/{}/permissions": { response: { permissions: Permissions; restriction: "verification_level" | "lockdown" | null; decisions: Array<{ permission: Permissions; allowed: boolean; role_ids: Snowflake[]; source: "owner" | "administrator" | "roles" | "everyone_overwrite" | "role_overwrite" | "member_overwrite" | "thread" | "needs_view_channel" | "needs_send_messages" | "timeout" | "screening" | "private_thread" }> } };
   "GET /channels/{}/messages": { query: { before?: Snowflake; after?: Snowflake; around?: Snowflake; limit?: number }; response: Message[] };
   "POST /channels/{}/messages": { body: (NewMessage) & ({ message_reference?: MessageReference }) | FormData; response: Message };
   "POST /channels/{}/messages/bulk-delete": { body: { messages: Snowflake[] }; response: undefined };
@@ -235,6 +236,8 @@ export interface Routes {
   "GET /guilds/{}/onboarding": { response: Onboarding };
   "PUT /guilds/{}/onboarding": { body: { enabled?: boolean; mode?: number; prompts?: OnboardingPrompt[]; default_channel_ids?: Snowflake[] }; response: Onboarding };
   "PUT /guilds/{}/onboarding-responses": { body: { onboarding_responses?: Snowflake[] }; response: { guild_id: Snowflake; user_id: Snowflake; onboarding_responses: Snowflake[] } };
+  "POST /guilds/{}/permissions/preview": { body: { role?: { id: Snowflake; permissions: Permissions }; deleted_role_id?: Snowflake; channel?: { id: Snowflake; permission_overwrites: Overwrite[] }; moves?: Array<{ id: Snowflake; parent_id?: Snowflake | null; lock_permissions?: boolean }> }; response: { gained: number; lost: number; channels: Array<{ id: Snowflake; gained: number; lost: number; lost_by_me: boolean }> } };
+  "POST /guilds/{}/permissions/view-as": { body: { role_ids?: Snowflake[] }; response: { permissions: Permissions; channels: Array<{ id: Snowflake; permissions: Permissions; thread_permissions: Permissions }> } };
   "GET /guilds/{}/preview": { response: GuildPreview };
   "GET /guilds/{}/proof": { response: { guild: { id: Snowflake; name: string; icon: ImageHash }; sign_in_url: string } };
   "POST /guilds/{}/proof": { body: { access_token: string }; response: { code: string } };

@@ -77,6 +77,7 @@ public struct MemberFeature: Feature {
                 .removeRole(request.userID(), request.id("role")), on: request.id("guild"), request)
         }
         RoleRoutes(services: services).routes
+        PermissionRoutes(services: services).routes
         BanRoutes(services: services).routes
     }
 }

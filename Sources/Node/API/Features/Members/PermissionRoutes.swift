@@ -1,0 +1,52 @@
+import FluxCommands
+import FluxCore
+
+/// Explanations and previews of permissions (docs/api/permissions.md).
+struct PermissionRoutes {
+    let services: Services
+
+    private static let decision: Schema = [
+        "permission": .permissions, "allowed": .bool, "role_ids": .list(.id),
+        "source": Schema(json: ["enum": .array(PermissionSource.allCases.map { .string($0.rawValue) })]),
+    ]
+    private static let change: Schema = [
+        "role?": ["id": .id, "permissions": .permissions], "deleted_role_id?": .id,
+        "channel?": ["id": .id, "permission_overwrites": .list(.overwrite, 0, 1_000)],
+        "moves?": .list(["id": .id, "parent_id?": .nullable(.id), "lock_permissions?": .bool], 0, 500),
+    ]
+
+    @RouteBuilder var routes: [Route] {
+        Route(
+            .get, "/channels/{channel}/members/{user}/permissions", "Explain a member's permissions", access: .user,
+            response: [
+                "permissions": .permissions, "restriction": .nullable(.choice("verification_level", "lockdown")),
+                "decisions": .list(Self.decision),
+            ]
+        ) { request in
+            let id = try request.id("channel")
+            return try await services.performInGuild(
+                of: id, request, .permissions(.explain, id, member: request.userID()))
+        }
+        Route(
+            .post, "/guilds/{guild}/permissions/view-as", "Get the permissions of a set of roles", access: .user,
+            body: ["role_ids?": .list(.id, 0, 250)],
+            response: [
+                "permissions": .permissions,
+                "channels": .list(["id": .id, "permissions": .permissions, "thread_permissions": .permissions]),
+            ]
+        ) { request in
+            try await services.perform(
+                .permissions(.viewAsRoles), on: request.id("guild"), request, body: request.json())
+        }
+        Route(
+            .post, "/guilds/{guild}/permissions/preview", "Count who would gain or lose channels", access: .user,
+            limit: .guildChange, body: Self.change,
+            response: [
+                "gained": .integer, "lost": .integer,
+                "channels": .list(["id": .id, "gained": .integer, "lost": .integer, "lost_by_me": .bool]),
+            ]
+        ) { request in
+            try await services.perform(.permissions(.preview), on: request.id("guild"), request, body: request.json())
+        }
+    }
+}
