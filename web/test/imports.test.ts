@@ -4,7 +4,15 @@ import test from "node:test";
 
 /** The features that display a message, each of which may use those before it. The first three are for every feature. */
 const ofMessages = ["markdown", "emoji", "files", "composer", "messages", "pins", "threads", "forums", "scheduled"];
-const forAll = [...ofMessages.slice(0, 3), "avatars", "category-sync", "members", "message-card", "slots"];
+const forAll = [
+  ...ofMessages.slice(0, 3),
+  "access-preview",
+  "avatars",
+  "category-sync",
+  "members",
+  "message-card",
+  "slots",
+];
 /** The parts of core/ that ui/ may use: the reactive values, the person's language, and the query cache. */
 const forUi = /^core\/(reactive|i18n|query)\b/;
 

@@ -69,7 +69,12 @@ def test_channels_are_synced_with_a_private_category(server, people):
     page.get_by_label("Category", exact=True).select_option(staff)
     press(page, "Keep current permissions")
     expect(page.get_by_text("Not synced")).to_be_visible()
+    expect(page.get_by_text("If you sync: Nobody gains or loses")).to_be_visible()
+    page.get_by_label("Topic").fill("Not saved by syncing")
     press(page, "Sync now")
+    expect(page.get_by_text("1 unsaved change")).to_be_visible()
+    saved = ada.call("GET", f"/channels/{general}")
+    assert (overwrites(ada, general), saved["parent_id"], saved["topic"]) == (closed, staff, None)
     look(ada, "channel")
     # An override grants nothing by itself.
     page.get_by_label("Add an override").click()

@@ -1,4 +1,4 @@
-import { type FocusEvent, useEffect, useRef } from "react";
+import { type FocusEvent, type ReactNode, useEffect, useRef } from "react";
 import { editStrings } from "strings/edit";
 import { Cell } from "../core/reactive";
 import { Button } from "./button";
@@ -16,6 +16,8 @@ export interface FormEdits<T extends object> {
   readonly count: number;
   change(part: Partial<T>): void;
   undo(): void;
+  /** Forgets the changes of these fields alone. */
+  forget(...keys: (keyof T)[]): void;
   /** Forgets these changes, and keeps those that were made while they were being saved. */
   markSaved(): void;
   /** Only what differs: what a PATCH takes. */
@@ -39,6 +41,12 @@ export function useFormEdits<T extends object>(name: string, saved: T): FormEdit
     changes,
     change: (part) => put({ ...(edits.get()[name] as Partial<T> | undefined), ...part }),
     markSaved: () => put(changedFields(edits.get()[name] ?? {}, edited ?? {})),
+    forget: (...keys) =>
+      put(
+        Object.fromEntries(
+          Object.entries(edits.get()[name] ?? {}).filter(([key]) => !keys.includes(key as keyof T)),
+        ) as Partial<T>,
+      ),
     undo: () => put(undefined),
   };
 }
@@ -57,10 +65,12 @@ interface UnsavedBarProps {
   edit: FormEdits<object>;
   /** Answers whether it worked; then the changes are forgotten. */
   onSave: () => Promise<boolean>;
+  /** What saving would do. */
+  children?: ReactNode;
 }
 
 /** The bar that saves or discards a form's changes. */
-export function UnsavedBar({ edit, onSave }: UnsavedBarProps) {
+export function UnsavedBar({ edit, onSave, children }: UnsavedBarProps) {
   const t = useStrings(editStrings);
   // The bar goes away with the changes, so the focus returns to where it came from.
   const previous = useRef<HTMLElement | null>(null);
@@ -78,6 +88,7 @@ export function UnsavedBar({ edit, onSave }: UnsavedBarProps) {
   };
   return (
     <section className="unsaved" onFocus={remember} aria-label={t.unsaved(edit.count)}>
+      {children}
       <b>{t.unsaved(edit.count)}</b>
       <Button kind="plain" onClick={edit.undo}>
         {t.undo}

@@ -4,7 +4,7 @@ from fnmatch import fnmatchcase
 from operations import OPERATIONS
 
 EXEMPT = {
-    "It changes nothing.": "/channels/events /moves/preview /users/@me/push/test",
+    "It changes nothing.": "/channels/events /guilds/{guild}/permissions/* /moves/preview /users/@me/push/test",
     "It makes or ends a login, a token or a key. No client's cache holds those.": """
         /auth/login /auth/logout /auth/refresh /auth/sessions/logout /auth/mfa/totp /auth/passkey/* /auth/forgot /auth/verify/resend
         /auth/oidc/start /users/@me/oidc/* /users/@me/mfa/codes /users/@me/mfa/passkey* /users/@me/push /users/@me/calendar /users/@me/archive

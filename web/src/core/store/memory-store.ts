@@ -27,7 +27,7 @@ import { Cell, Computed, shallowEqual, type Value } from "../reactive";
 import { arrangeGuilds } from "./guild-folders";
 import { LiveTables } from "./live-tables";
 import { isMuteActive } from "./muting";
-import type { Store } from "./store";
+import type { RoleView, Store } from "./store";
 import { Table } from "./table";
 
 /**
@@ -88,6 +88,7 @@ export class MemoryStore extends LiveTables implements Store {
   /** Ticks while the user is timed out in any guild, because permissions then depend on the time. */
   readonly permissionClock = new Cell(0);
 
+  readonly #roleView = new Cell<RoleView | undefined>(undefined);
   readonly #roles = new Map<Id, Table<Role>>();
   readonly #members = new Map<Id, Table<Member>>();
   readonly #receipts = new Map<Id, Table<Receipt>>();
@@ -144,7 +145,10 @@ export class MemoryStore extends LiveTables implements Store {
   }
 
   followedThreads(channel: Id): readonly Channel[] {
-    return this.threadsOf(channel).filter(({ member, thread_metadata }) => member && !thread_metadata?.archived);
+    return this.threadsOf(channel).filter(
+      ({ id, member, thread_metadata }) =>
+        member && !thread_metadata?.archived && (!this.#roleView.get() || this.permissions({ channel: id })),
+    );
   }
 
   directChannels(): readonly Channel[] {
@@ -160,6 +164,10 @@ export class MemoryStore extends LiveTables implements Store {
     const permissions = () =>
       new Computed(() => ("channel" in place ? this.#channelPermissions(id) : this.#guildPermissions(id)));
     return getOrCreate(this.#permissions, "channel" in place ? id : `guild ${id}`, permissions).get();
+  }
+
+  viewAs(view: RoleView | undefined): void {
+    this.#roleView.set(view);
   }
 
   nameOf(user: Id, guild?: Id): string {
@@ -227,8 +235,8 @@ export class MemoryStore extends LiveTables implements Store {
   }
 
   mayBeAgeGated(channel: Id, guild: Id | null | undefined): boolean {
-    const known = this.channels.get(channel);
-    return (known || !guild ? [known] : this.channelsOf(guild)).some((one) => this.isAgeGated(one));
+    const ids = this.channels.get(channel) || !guild ? [channel] : (this.channelIds.get(guild) ?? noIds);
+    return ids.some((id) => this.isAgeGated(this.channels.get(id)));
   }
 
   /** Recomputes permissions in case a timeout has ended. */
@@ -286,6 +294,8 @@ export class MemoryStore extends LiveTables implements Store {
   }
 
   #guildPermissions(id: Id): bigint {
+    const view = this.#roleView.get();
+    if (view?.guild === id) return BigInt(view.permissions);
     const guild = this.guilds.get(id);
     const self = this.self(id);
     return guild && self ? guildPermissions(guild, self, (role) => this.roles(id).get(role)) : 0n;
@@ -306,6 +316,13 @@ export class MemoryStore extends LiveTables implements Store {
     const thread = channel.thread_metadata;
     const source = thread ? this.channels.get(channel.parent_id ?? "") : channel;
     if (!source) return 0n;
+    const view = this.#roleView.get();
+    if (view?.guild === channel.guild_id) {
+      const bits = BigInt(view.channels.get(source.id)?.[thread ? "thread_permissions" : "permissions"] ?? 0);
+      if (bits & Permission.manageThreads) return bits;
+      // A role is no member of a private thread.
+      return channel.type === ChannelType.privateThread ? 0n : thread?.locked ? bits & ~Permission.sendMessages : bits;
+    }
     return channelPermissions(base, channel.guild_id, self, source.permission_overwrites ?? [], serverNow(), thread);
   }
 

@@ -19,6 +19,13 @@ import type { Value } from "../reactive";
 import type { LiveTables } from "./live-tables";
 import type { Table } from "./table";
 
+/** The permissions of a set of roles, as the server has computed them. */
+export interface RoleView {
+  readonly guild: Id;
+  readonly permissions: string;
+  readonly channels: ReadonlyMap<Id, { permissions: string; thread_permissions: string }>;
+}
+
 /**
  * The state received from the gateway, normalised: each object stands once, under its id. Features read it inside `useValue`; only core
  * writes it.
@@ -84,6 +91,8 @@ export interface Store extends LiveTables {
   messageRequests(): readonly Channel[];
   /** Returns the person's permissions in a channel, or in a guild outside of its channels. */
   permissions(place: { channel: Id } | { guild: Id }): bigint;
+  /** Makes `permissions` answer for some roles of a guild instead of the person, until it is called with undefined. */
+  viewAs(view: RoleView | undefined): void;
   /** The name and colour that a person has in a guild, or everywhere. */
   nameOf(user: Id, guild?: Id): string;
   colorOf(user: Id, guild?: Id): number;

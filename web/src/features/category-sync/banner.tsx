@@ -7,6 +7,7 @@ import { openDialog } from "../../ui/dialog-host";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
+import { SyncPreview } from "./preview";
 import { channelsToReview, keptOpen, syncWithCategory } from "./sync";
 import { UnsyncedList } from "./unsynced-list";
 
@@ -43,6 +44,7 @@ function ReviewDialog({ onClose }: { onClose(): void }) {
     <Dialog title={t.exposedTitle} onClose={onClose}>
       <p>{t.syncText}</p>
       <UnsyncedList channels={channels} />
+      <SyncPreview channels={channels} />
       <div className="answers">
         <Button kind="plain" onClick={keep}>
           {t.keepOpen}

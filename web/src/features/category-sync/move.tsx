@@ -5,6 +5,7 @@ import { ErrorText } from "../../ui/attempt";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { openDialog } from "../../ui/dialog-host";
+import { SyncPreview } from "./preview";
 import { categoryOf, isExposed, isPrivateChannel, isUnsynced, maySync, overwritesOf } from "./sync";
 
 /**
@@ -29,6 +30,7 @@ export function confirmMove(channel: Channel, parent: Id | null, move: (overwrit
         <p>{t.moveText({ channel: channel.name ?? "", category: category.name ?? "" })}</p>
         {isExposed(moved) && <ErrorText text={t.staysOpen} />}
         {isPrivateChannel(channel) && !isPrivateChannel(category) && <ErrorText text={t.wouldOpen} />}
+        {maySync(channel) && <SyncPreview channels={[moved]} />}
         <div className="answers">
           <Button kind="plain" onClick={() => answer()}>
             {t.keep}

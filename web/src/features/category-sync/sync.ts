@@ -36,10 +36,11 @@ export function isExposed(channel: Channel): boolean {
   return isPrivateChannel(categoryOf(channel)) && !isPrivateChannel(channel);
 }
 
+/** Also saves the move to that category, if the channel is not there yet. */
 export async function syncWithCategory(channel: Channel): Promise<void> {
   const category = categoryOf(channel);
   if (!category) return;
-  const body = { permission_overwrites: overwritesOf(category) };
+  const body = { parent_id: category.id, permission_overwrites: overwritesOf(category) };
   client.applyOptimistic("CHANNEL_UPDATE", await client.api.patch(`/channels/${channel.id}`, body));
 }
 

@@ -6,6 +6,7 @@ import { ConfirmDialog } from "../../ui/dialog";
 import { openDialog } from "../../ui/dialog-host";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
+import { SyncPreview } from "./preview";
 import { categoryOf, isExposed, isPrivateChannel, maySync, syncWithCategory } from "./sync";
 
 /** Channels that differ from their categories, each with "Sync now". */
@@ -13,12 +14,11 @@ export function UnsyncedList({ channels }: { channels: readonly Channel[] }) {
   const t = useStrings(categorySyncStrings);
   const sync = (channel: Channel) => {
     const run = () => tryOrToast(t.failed, () => syncWithCategory(channel));
-    if (isExposed(channel)) return run();
-    // Syncing any other channel may open it to more people.
-    return openDialog((close) => (
+    openDialog((close) => (
       <ConfirmDialog title={t.question} confirmLabel={t.sync} onConfirm={run} onClose={close}>
         <p>{t.syncText}</p>
         {isPrivateChannel(channel) && !isPrivateChannel(categoryOf(channel)) && <ErrorText text={t.wouldOpen} />}
+        <SyncPreview channels={[channel]} />
       </ConfirmDialog>
     ));
   };

@@ -1,5 +1,6 @@
 import { categorySyncStrings } from "strings/categorySync";
 import { guildSettingsStrings } from "strings/guildSettings";
+import { permissionEntryStrings } from "strings/permissionEntry";
 import { isPrivate, type Subject, stateOf, withPrivacy, withView } from "../../core/model/overwrites";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Id, type Overwrite } from "../../core/model/types";
@@ -8,9 +9,12 @@ import { Button, IconButton } from "../../ui/button";
 import { Switch } from "../../ui/field";
 import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
+import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
-import { categoryOf, isExposed, isUnsynced, overwritesOf } from "../category-sync/sync";
+import { SyncPreview } from "../category-sync/preview";
+import { categoryOf, isExposed, isUnsynced, syncWithCategory } from "../category-sync/sync";
 import { UnsyncedList } from "../category-sync/unsynced-list";
+import { openPermissionCheck } from "./permissions/entries";
 import { SubjectPicker, useSubjectName } from "./subject-picker";
 
 export interface OverwritesProps {
@@ -21,10 +25,16 @@ export interface OverwritesProps {
   onChange(list: Overwrite[]): void;
 }
 
+interface ChannelAccessProps extends OverwritesProps {
+  /** The channel has been saved with its category and the overwrites of that. */
+  onSynced(): void;
+}
+
 /** Who can view a channel or a category. */
-export function ChannelAccess(props: OverwritesProps) {
+export function ChannelAccess(props: ChannelAccessProps) {
   const { guild, channel, disabled, onChange } = props;
   const t = useStrings(guildSettingsStrings);
+  const entry = useStrings(permissionEntryStrings);
   const me = useValue(() => client.store.me.get()?.id ?? "", []);
   const list = channel.permission_overwrites ?? [];
   const isCategory = channel.type === ChannelType.category;
@@ -62,18 +72,35 @@ export function ChannelAccess(props: OverwritesProps) {
         />
       )}
       {isCategory && <UnsyncedChildren guild={guild} category={channel.id} />}
+      {!disabled && (
+        <div className="start-line">
+          <Button kind="plain" icon="shield" onClick={() => openPermissionCheck(guild, { channel: channel.id })}>
+            {entry.check}
+          </Button>
+        </div>
+      )}
     </section>
   );
 }
 
-function SyncState({ channel, disabled, onChange }: OverwritesProps) {
+function SyncState({ channel, disabled, onSynced }: ChannelAccessProps) {
   const t = useStrings(categorySyncStrings);
   const category = useValue(() => categoryOf(channel), [channel]);
+  // If only unsaved overwrites differ, syncing just drops them.
+  const changesSaved = useValue(() => {
+    const saved = client.store.channels.get(channel.id) ?? channel;
+    return isUnsynced(channel) && isUnsynced({ ...saved, parent_id: channel.parent_id ?? null });
+  }, [channel]);
   if (!category) return null;
   const name = category.name ?? "";
   const differs = isUnsynced(channel);
+  const sync = () =>
+    tryOrToast(t.failed, async () => {
+      await syncWithCategory(channel);
+      onSynced();
+    });
   return (
-    <div className="option">
+    <div className="option sync-state">
       <span>
         <b>{differs ? t.notSynced : t.synced}</b>
         <small>
@@ -87,10 +114,11 @@ function SyncState({ channel, disabled, onChange }: OverwritesProps) {
         </small>
       </span>
       {differs && (
-        <Button kind="plain" disabled={disabled} onClick={() => onChange(overwritesOf(category))}>
+        <Button kind="plain" disabled={disabled} onClick={sync}>
           {t.syncNow}
         </Button>
       )}
+      {changesSaved && !disabled && <SyncPreview channels={[channel]} />}
     </div>
   );
 }

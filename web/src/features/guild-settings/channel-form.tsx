@@ -15,6 +15,7 @@ import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { discardChanges } from "../../ui/unsaved-changes";
 import { useValue } from "../../ui/value";
+import { AccessPreview } from "../access-preview/preview";
 import { confirmMove } from "../category-sync/move";
 import { overwritesOf } from "../category-sync/sync";
 import { Slot } from "../slots/slots";
@@ -96,7 +97,7 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
       <p>
         <Link to={list}>{t.allChannels}</Link>
       </p>
-      <ChannelAccess {...access} />
+      <ChannelAccess {...access} onSynced={() => edit.forget("parent_id", "permission_overwrites")} />
       <h2>{t.overview}</h2>
       <Field
         label={t.name}
@@ -187,7 +188,14 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
           <p>{isCategory ? words.deleteCategoryText : t.deleteChannelText}</p>
         </ConfirmButton>
       </div>
-      <UnsavedBar edit={edit} onSave={submit} />
+      <UnsavedBar edit={edit} onSave={submit}>
+        {edit.changes.permission_overwrites && (
+          <AccessPreview
+            guild={guild.id}
+            change={{ channel: { id: channel.id, permission_overwrites: value.permission_overwrites } }}
+          />
+        )}
+      </UnsavedBar>
     </div>
   );
 }

@@ -1,5 +1,6 @@
 import { guildSettingsStrings } from "strings/guildSettings";
 import { permissionStrings } from "strings/permission";
+import { permissionEntryStrings } from "strings/permissionEntry";
 import { pruneStrings } from "strings/prune";
 import { safetyStrings } from "strings/safety";
 import { securityActionsStrings } from "strings/securityActions";
@@ -86,7 +87,12 @@ export function pagesOf(guild: Guild, item: string | undefined): PageDefinition[
       label: t.roles,
       heading: store.roles(guild.id).get(item ?? "")?.name,
       icon: "shield",
-      keywords: [t.permissions, t.color, ...Object.values(getStrings(permissionStrings).names).map(({ name }) => name)],
+      keywords: [
+        t.permissions,
+        t.color,
+        ...Object.values(getStrings(permissionEntryStrings)),
+        ...Object.values(getStrings(permissionStrings).names).map(({ name }) => name),
+      ],
       view: () => <RolesPage guild={guild} item={item} />,
     },
     may(manageGuild) && { id: "invites", label: t.invites, icon: "link", view: () => <InvitesPage guild={guild} /> },

@@ -1,11 +1,15 @@
+import { copyIdStrings } from "strings/copyId";
 import { guildSettingsStrings } from "strings/guildSettings";
+import { permissionEntryStrings } from "strings/permissionEntry";
 import { deleteRole } from "../../core/deletions";
 import { Permission } from "../../core/model/permissions";
 import type { Guild, Role } from "../../core/model/types";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
+import { Button } from "../../ui/button";
 import { ColorField } from "../../ui/color-field";
 import { ConfirmButton } from "../../ui/confirm-button";
+import { copyToClipboard } from "../../ui/copy";
 import { Field, Switch } from "../../ui/field";
 import { UnsavedBar, useFormEdits } from "../../ui/form-edits";
 import { PictureField } from "../../ui/picture-field";
@@ -15,6 +19,8 @@ import { Tabs } from "../../ui/tabs";
 import { tryOrToast } from "../../ui/toast";
 import { discardChanges } from "../../ui/unsaved-changes";
 import { useValue } from "../../ui/value";
+import { AccessPreview } from "../access-preview/preview";
+import { viewAsRole } from "./permissions/entries";
 import { RoleMembers } from "./role-members";
 import { RolePermissions } from "./role-permissions";
 import { useRank } from "./roles-page";
@@ -33,6 +39,7 @@ interface RoleFormProps {
 /** A role's look, permissions and members. `@everyone` has only permissions. */
 export function RoleForm({ guild, role, tab: chosen, onTab }: RoleFormProps) {
   const t = useStrings(guildSettingsStrings);
+  const entry = useStrings(permissionEntryStrings);
   const rank = useRank(guild);
   const mine = useValue(() => client.store.permissions({ guild: guild.id }), [guild.id]);
   const { name, color, hoist, mentionable, permissions, icon = null } = role;
@@ -43,6 +50,8 @@ export function RoleForm({ guild, role, tab: chosen, onTab }: RoleFormProps) {
   const tab = isEveryone ? "permissions" : chosen;
   const list = routePath({ at: "guild-settings", guild: guild.id, page: "roles" });
   const isLocked = !(mine & Permission.manageRoles) || (!isEveryone && role.position >= rank);
+  const changesView = Boolean((bits ^ BigInt(permissions)) & (Permission.viewChannel | Permission.administrator));
+  const copyId = useStrings(copyIdStrings);
 
   const submit = () => {
     const path = `/guilds/${guild.id}/roles/${role.id}` as const;
@@ -60,6 +69,14 @@ export function RoleForm({ guild, role, tab: chosen, onTab }: RoleFormProps) {
     <div className="sheet">
       {isLocked && <p>{t.above}</p>}
       {role.managed && <p>{t.botRole}</p>}
+      <div className="start-line">
+        <Button kind="plain" icon="eye" onClick={() => viewAsRole(guild.id, role.id)}>
+          {entry.viewAs}
+        </Button>
+        <Button kind="quiet" onClick={() => copyToClipboard(role.id, copyId.copied)}>
+          {copyId.label}
+        </Button>
+      </div>
       <Tabs<RoleTab>
         label={role.name}
         value={tab}
@@ -147,12 +164,17 @@ export function RoleForm({ guild, role, tab: chosen, onTab }: RoleFormProps) {
                 onConfirm={remove}
               >
                 <p>{t.deleteRoleText}</p>
+                <AccessPreview guild={guild.id} change={{ deleted_role_id: role.id }} />
               </ConfirmButton>
             </div>
           )}
         </div>
       </Tabs>
-      <UnsavedBar edit={edit} onSave={submit} />
+      <UnsavedBar edit={edit} onSave={submit}>
+        {changesView && (
+          <AccessPreview guild={guild.id} change={{ role: { id: role.id, permissions: value.permissions } }} />
+        )}
+      </UnsavedBar>
     </div>
   );
 }

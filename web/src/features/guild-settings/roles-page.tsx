@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from "react";
 import { guildSettingsStrings } from "strings/guildSettings";
+import { permissionEntryStrings } from "strings/permissionEntry";
 import { optimistic } from "../../core/actions";
 import { matcher } from "../../core/i18n/fold";
 import { getStrings } from "../../core/i18n/strings";
@@ -20,6 +21,7 @@ import { useStrings } from "../../ui/strings";
 import { hexColor, roleColorProps } from "../../ui/tint";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
+import { openPermissionCheck } from "./permissions/entries";
 import { RoleForm, type RoleTab } from "./role-form";
 
 /** The place of the person's own highest role: what stands below it they may change. */
@@ -83,6 +85,7 @@ function RoleEditor({ guild, role }: { guild: Guild; role: Role }) {
 
 function RoleList({ guild }: { guild: Guild }) {
   const t = useStrings(guildSettingsStrings);
+  const entry = useStrings(permissionEntryStrings);
   const roles = useRoles(guild.id);
   const rank = useRank(guild);
   const mine = useValue(() => client.store.permissions({ guild: guild.id }), [guild.id]);
@@ -119,6 +122,9 @@ function RoleList({ guild }: { guild: Guild }) {
             {t.newRole}
           </Button>
         )}
+        <Button kind="plain" icon="shield" onClick={() => openPermissionCheck(guild.id, {})}>
+          {entry.check}
+        </Button>
       </div>
       <SearchField label={t.findRole} value={query} onChange={setQuery} />
       <ul className="options role-list">

@@ -22,6 +22,8 @@ export function useSubjectName(guild: Id, { id, type }: Subject): string {
 interface SubjectPickerProps {
   guild: Id;
   label: string;
+  /** The offers close after a choice. */
+  picksOne?: boolean;
   isOffered(subject: Subject): boolean;
   onPick(subject: Subject): unknown;
 }
@@ -29,7 +31,7 @@ interface SubjectPickerProps {
 const maxShown = 12;
 
 /** A field that finds roles and members by name. Once it has had the focus, it offers some without any typing. */
-export function SubjectPicker({ guild, label, isOffered, onPick }: SubjectPickerProps) {
+export function SubjectPicker({ guild, label, picksOne, isOffered, onPick }: SubjectPickerProps) {
   const t = useStrings(guildSettingsStrings);
   const [query, setQuery] = useState<string>();
   const field = useRef<HTMLInputElement>(null);
@@ -52,7 +54,7 @@ export function SubjectPicker({ guild, label, isOffered, onPick }: SubjectPicker
   }, [query, roles, guild, isOffered]);
   const pick = ({ id, type }: Subject) => {
     field.current?.focus();
-    setQuery("");
+    setQuery(picksOne ? undefined : "");
     onPick({ id, type });
   };
   return (
