@@ -172,14 +172,17 @@ import Testing
         }
     }
 
-    @Test func aBannedMembersMessagesGoAfterTheRestart() async throws {
+    @Test func aBannedMembersMessagesAndReactionsGoAfterTheRestart() async throws {
         let url = try await TestPostgres.shared.database().url
         let (ada, bob, guild) = try await TestNode.run(url: url) { node in
             let (ada, bob) = (try await node.person("ada"), try await node.person("bob"))
             let guild = try await node.guild(of: ada)
             try await node.join(bob, guild, by: ada)
             for number in 1...3 { try await node.say("spam \(number)", in: guild.channel, as: bob) }
-            try await node.say("fine", in: guild.channel, as: ada)
+            let fine = try await node.say("fine", in: guild.channel, as: ada)
+            let (id, emoji) = (try #require(fine["id"]?.snowflakeValue), try #require(Emoji(key: "🤡")))
+            _ = try await node.realtime.perform(
+                ChannelCommand(caller: bob, operation: .addReaction(id, emoji)), on: guild.channel)
             return (ada, bob, guild)
         }
         let banned = try await statements(
@@ -191,6 +194,7 @@ import Testing
                 ChannelCommand(caller: ada, operation: .history(.newest, limit: 50)), on: guild.channel)
             let history = try JSON.parse(reply.body)
             #expect(history.arrayValue?.compactMap { $0["content"]?.stringValue } == ["fine"])
+            #expect(history.arrayValue?.first?.elements("reactions") == [])
             #expect(try await node.connect(bob).ready["guilds"] == [])
         }
     }

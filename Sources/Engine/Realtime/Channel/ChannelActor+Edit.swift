@@ -322,34 +322,4 @@ extension ChannelActor {
         guard ids.allSatisfy({ $0 >= oldest }) else { throw .bulkDeleteTooOld }
         return ids.sorted()
     }
-
-    /// `purgeAuthors` for nodes of wire version 6 or less.
-    distributed func purge(author: UserID, since: Timestamp, until: Timestamp) async throws {
-        try await purgeAuthors([author], since: since, until: until)
-    }
-
-    /// Deletes what banned users have written from a moment up to their ban, a hundred messages at a time. What is
-    /// deleted already stays so: it may be asked for again.
-    distributed func purgeAuthors(_ authorIDs: [UserID], since: Timestamp, until: Timestamp) async throws {
-        let authors = Set(authorIDs)
-        await settle()
-        var cursor = Snowflake.lowest(atMilliseconds: since.milliseconds)
-        let end = Snowflake.lowest(atMilliseconds: until.milliseconds + 1)
-        while true {
-            let page: [Message]
-            do {
-                page = try await services.messages.history(
-                    .after(cursor), in: channelID, guildID: state.guildID, limit: Messages.pageLimit)
-            } catch { throw APIError.notCommitted }
-            guard let newest = page.first, cursor < end else { return }
-            cursor = newest.id
-            let deleted = page.filter { message in
-                authors.contains(message.authorID) && message.belongs(to: message.authorID) && message.id < end
-                    && !(active[message.id]?.isDeleted ?? false)
-            }
-            guard !deleted.isEmpty else { continue }
-            try await recordDeletion(of: deleted, by: nil)
-            await pinsMayHaveGone(with: page)
-        }
-    }
 }

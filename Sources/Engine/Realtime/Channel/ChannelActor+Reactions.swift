@@ -43,25 +43,29 @@ extension ChannelActor {
     ) async throws -> CommandReply {
         let permissions = try permissions(of: command.caller)
         try requireMessages()
-        if userID != command.caller.userID, !permissions.contains(.manageMessages) { throw APIError.missingPermissions }
+        let needed: Permissions = userID == command.caller.userID ? [] : .manageMessages
+        guard permissions.isSuperset(of: needed) else { throw APIError.missingPermissions }
+        try await removeReaction(wanted, of: userID, from: id, by: WriteRight(caller: command.caller, needed: needed))
+        return .nothing
+    }
+
+    /// Without a right, the server acts.
+    func removeReaction(_ wanted: Emoji, of userID: UserID, from id: MessageID, by right: WriteRight?) async throws {
         try await withMessage(id) { channel, entry, _ in
             let reactions = try await channel.reactions(of: id, in: entry)
             let emoji = reactions.known(wanted) ?? wanted
             guard reactions.has(emoji.key, by: userID), !entry.isDeleted else {
                 return try await channel.commitNothing()
             }
-            let isOwn = userID == command.caller.userID
             let change = ReactionChange(
                 channelID: channel.channelID, messageID: id, userID: userID, emoji: emoji, isAdded: false)
             try await channel.record(
-                .messageReactionRemove, about: id,
-                by: WriteRight(caller: command.caller, needed: isOwn ? [] : .manageMessages),
+                .messageReactionRemove, about: id, by: right,
                 makeBody: { channel.writer.reactionBody(change, sequence: $0) },
                 makeChange: { .reaction(change, $0) },
                 reactions: { [change] },
                 shown: { _ in entry.reactions?.remove(emoji.key, by: userID) })
         }
-        return .nothing
     }
 
     func clearReactions(_ emoji: Emoji?, of id: MessageID, _ command: ChannelCommand) async throws -> CommandReply {

@@ -33,15 +33,14 @@ extension GuildActor {
     private func carryOut(_ purge: MessagePurge, _ entry: Snowflake) async throws {
         // Messages that were accepted while the ban was being committed are stored after this.
         try await commit([])
-        let places = try await RecentAuthors(services.database).firstMessages(
-            of: purge.authorIDs, in: home.guildID, since: purge.since, until: purge.until)
-        for (channelID, first) in places {
+        let recent = RecentAuthors(purge.authorIDs, since: purge.since, until: purge.until, services.database)
+        for (channelID, first) in try await recent.channels(of: home.guildID) {
             do {
                 try await home.retain([channelID])
                 defer { home.release([channelID]) }
                 guard home.state?.isDeleted == false, home.channel(channelID) != nil else { continue }
                 try await services.channel(channelID).purgeAuthors(
-                    purge.authorIDs, since: max(purge.since, first.timestamp.adding(seconds: -1)), until: purge.until)
+                    purge.authorIDs, since: purge.since, until: purge.until)
                 if first == channelID { try await applyUnaudited { $0.deletions(after: purge) } }
             } catch let error as APIError where error.code == APIError.unknownChannel.code {
                 // Deleted meanwhile, with its messages.

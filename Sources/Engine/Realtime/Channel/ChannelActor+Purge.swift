@@ -1,0 +1,55 @@
+import Distributed
+import FluxCluster
+import FluxCore
+import FluxStore
+
+/// A channel's part in a ban that deletes messages.
+extension ChannelActor {
+    /// `purgeAuthors` for nodes of wire version 6 or less.
+    distributed func purge(author: UserID, since: Timestamp, until: Timestamp) async throws {
+        try await purgeAuthors([author], since: since, until: until)
+    }
+
+    /// Deletes the messages and reactions that banned users have added from a moment up to their ban, a hundred at a time.
+    /// It may be repeated.
+    distributed func purgeAuthors(_ authorIDs: [UserID], since: Timestamp, until: Timestamp) async throws {
+        await settle()
+        let recent = RecentAuthors(authorIDs, since: since, until: until, services.database)
+        do {
+            try await purgeMessages(of: recent)
+            try await purgeReactions(of: recent)
+        } catch is StoreError { throw APIError.notCommitted }
+    }
+
+    private func purgeMessages(of recent: RecentAuthors) async throws {
+        var cursor = MessageID(0)
+        while true {
+            let ids = try await recent.messages(in: channelID, after: cursor)
+            guard let last = ids.last else { return }
+            cursor = last
+            let deleted = try await standing(ids).filter { $0.belongs(to: $0.authorID) }
+            guard !deleted.isEmpty else { continue }
+            try await recordDeletion(of: deleted, by: nil)
+            await pinsMayHaveGone(with: deleted)
+        }
+    }
+
+    private func purgeReactions(of recent: RecentAuthors) async throws {
+        var cursor: SequenceNumber = 0
+        while let page = try await recent.reactions(in: channelID, after: cursor) {
+            cursor = page.last
+            // Side by side, so that they share their reads and their commit.
+            let removals = page.reactions.map { key in Task { try await self.purgeReaction(key) } }
+            for removal in removals { try await removal.value }
+        }
+    }
+
+    private func purgeReaction(_ key: ReactionFold.Key) async throws {
+        guard let emoji = Emoji(key: key.emoji) else { return }
+        do {
+            try await removeReaction(emoji, of: key.userID, from: key.messageID, by: nil)
+        } catch let error as APIError where error.code == APIError.unknownMessage.code {
+            // It has gone with its message.
+        }
+    }
+}
