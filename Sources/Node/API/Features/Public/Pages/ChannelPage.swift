@@ -38,7 +38,7 @@ struct ChannelPage {
         let replies = view.words.replies(
             min(post.replyCount, Self.countedReplies), orMore: post.replyCount > Self.countedReplies)
         html +=
-            #"<p>\#(view.labels(of: post))<span class="faint">\#(author)\#(replies) · \#(Markup.time(post.id.timestamp))</span></p></li>"#
+            #"<p>\#(view.labels(of: post))<span class="faint">\#(author)\#(replies) · \#(view.words.date(post.id.timestamp))</span></p></li>"#
         return html
     }
 

@@ -79,7 +79,7 @@ struct ChannelView {
             html += #"<span class="label">\#(words[.originalPoster])</span> "#
         }
         if isAnswer { html += #"<span class="label answered">✓ \#(words[.answer])</span> "# }
-        html += #"<a class="faint" href="\#(link)">\#(Markup.time(message.createdAt))</a>"#
+        html += #"<a class="faint" href="\#(link)">\#(words.date(message.createdAt))</a>"#
         if message.editedAt != nil { html += #" <span class="faint">\#(words[.edited])</span>"# }
         html += "</span></header>"
         if let id = message.repliedID {

@@ -39,6 +39,7 @@ enum PageStyle {
         .answered{border-color:currentColor;color:var(--good);font-weight:650}
         .posts{padding:0;list-style:none}
         .posts li{padding:16px 0 8px;border-top:1px solid var(--line)}
+        .posts .label+.faint{display:block;margin-top:4px}
         .posts p{margin:4px 0;color:var(--soft)}
         .replies{margin-top:24px;padding-top:16px;border-top:1px solid var(--line)}
         .message{margin:20px 0}

@@ -1,3 +1,5 @@
+import FluxCore
+
 /// The words of public pages in a guild's language. It has the web client's languages; all but English are machine-translated.
 struct PageWords {
     enum Word {
@@ -23,6 +25,23 @@ struct PageWords {
     func replies(_ count: Int, orMore: Bool = false) -> String {
         "\(count)\(orMore ? "+" : "") \(self[count == 1 ? .reply : .replies])"
     }
+
+    /// The day in UTC, as the language writes it. The time shows on hover.
+    func date(_ time: Timestamp) -> Markup {
+        let parts = time.iso8601.prefix(10).split(separator: "-").compactMap { Int($0) }
+        guard parts.count == 3 else { return .time(time) }
+        let (year, month, day) = (parts[0], parts[1], parts[2])
+        let text =
+            switch Self.languages[language] {
+            case "en": "\(Self.months[month - 1]) \(day), \(year)"
+            case "de": "\(day).\(month).\(year)"
+            case "ja": "\(year)年\(month)月\(day)日"
+            default: "\(day)/\(month)/\(year)"
+            }
+        return #"<time datetime="\#(time.secondText)" title="\#(time.minuteText)">\#(text)</time>"#
+    }
+
+    private static let months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"]
 
     private static func translations(of word: Word) -> [String] {
         switch word {
