@@ -63,8 +63,8 @@ export function OptionalImage({ url }: { url: string }) {
 }
 
 function hueOf(id: string): number {
-  // The low digits of a snowflake count messages, the ones above them time: both differ between people.
-  return Number(BigInt.asUintN(32, BigInt(/^\d+$/.test(id) ? id : 0) >> 22n) % 8n);
+  // Imported ids are of whole seconds, so their low bits are all alike. A prime mixes the others in.
+  return Number(BigInt(/^\d+$/.test(id) ? id : 0) % 1009n) % 8;
 }
 
 function firstLetter(name: string): string {

@@ -32,8 +32,14 @@ enum LargeDemoWords {
         case 0...3: ("\(given).\(family)".lowercased(), "\(given) \(family)")
         case 4...5: ((given + family.prefix(1)).lowercased(), given)
         case 6...7: (handle, nil)
-        default: (handle, otherNames.any(using: &random))
+        default: (handle, otherName(beside: given, using: &random))
         }
+    }
+
+    /// The list is short, so most of its names follow a given name. Otherwise hundreds of namesakes would head the member list.
+    private static func otherName(beside given: String, using random: inout SplitMix64) -> String {
+        let name = otherNames.any(using: &random)
+        return given == givenNames[0] ? name : String("\(given) \(name)".unicodeScalars.prefix(32))
     }
 
     static func text(using random: inout SplitMix64) -> String {
@@ -84,7 +90,7 @@ enum LargeDemoWords {
     private static let otherNames = list(
         """
         さくら|田中 健太|ゆうき@木工|王小明|陈静|李|김민준|하늘|Олена Коваль|Дмитрий|Саша|Νίκος|Ελένη Παππά|ليلى حسن|يوسف|نور الدين|נועה|אבי לוי
-        अनन्या शर्मा|रोहन|கவிதா|สมชาย|ნინო|Անի|ሰላም|Nguyễn Thị Hương|Zoë|Søren Ødegård|Łukasz|Çağla|José María|Þóra|J|x|!first|🦊|✨ mo ✨
+        अनन्या शर्मा|रोहन|கவிதா|สมชาย|ნინო|Անի|ሰላም|Nguyễn Thị Hương|Zoë|Søren Ødegård|Łukasz|Çağla|José María|Þóra|J|x|!mo|🦊|✨ mo ✨
         María de los Ángeles Etxeberria|Wolfgang von Hinterwaldkirchen|measured once and had to recut|WWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWW
         """)
 
