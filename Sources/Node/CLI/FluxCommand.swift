@@ -1,5 +1,6 @@
 import ArgumentParser
 import FluxConfiguration
+import FluxCore
 import Foundation
 
 /// The `flux` command.

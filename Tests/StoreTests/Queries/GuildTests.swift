@@ -192,7 +192,7 @@ struct GuildTests {
             let invite = Invite(
                 code: "Code", guildID: guildID, channelID: Fixture.id(610), inviterID: Fixture.id(1), uses: 1,
                 maxUses: 5, maxAge: 60, temporary: true, createdAt: Fixture.moment)
-            try await database.apply(.insertInvite(invite), .useInvite("Code"))
+            try await database.apply(.insertInvite(invite), .useInvite("Code", by: UserID(1)))
             var used = invite
             used.uses = 2
             #expect(try await invites.find("Code") == used)

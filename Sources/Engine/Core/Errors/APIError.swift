@@ -124,7 +124,7 @@ extension APIError {
         status: 400, code: 30013, message: "Maximum number of guild channels reached (500)")
 
     public static let invitesPaused = APIError(
-        status: 403, code: 0, message: "Invites to this guild are paused.")
+        status: 403, code: 40069, message: "Invites to this guild are paused.")
     public static let bannedFromGuild = APIError(
         status: 403, code: 40007, message: "The user is banned from this guild")
     public static let requestTooLarge = APIError(status: 413, code: 40005, message: "Request entity too large")

@@ -104,6 +104,7 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case guildSoundboardSoundDelete = 101
     case voiceChannelEffectSend = 102
     case channelHistoryUpdate = 103
+    case guildSafetyUpdate = 115
     case channelRollback = 120
 
     /// The `t` of the dispatch, such as `MESSAGE_CREATE`.
@@ -136,6 +137,7 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
         case .guildMembersChunk: "GUILD_MEMBERS_CHUNK"
         case .guildBanAdd: "GUILD_BAN_ADD"
         case .guildBanRemove: "GUILD_BAN_REMOVE"
+        case .guildSafetyUpdate: "GUILD_SAFETY_UPDATE"
         case .guildEmojisUpdate: "GUILD_EMOJIS_UPDATE"
         case .channelCreate: "CHANNEL_CREATE"
         case .channelUpdate: "CHANNEL_UPDATE"
@@ -284,7 +286,7 @@ extension EventKind {
             .interactionFailure, .channelRecipientAdd, .channelRecipientRemove, .applicationCommandAutocompleteResponse,
             .interactionModalCreate, .reportUpdate, .announcementUpdate, .voiceRefusal, .callCreate, .callUpdate,
             .callDelete, .recentMentionDelete, .savedMessageCreate, .savedMessageDelete, .reminderCreate,
-            .reminderDelete,
+            .reminderDelete, .guildSafetyUpdate,
             .scheduledMessageUpdate, .channelHistoryUpdate:
             true
         default: false

@@ -4,6 +4,7 @@ package struct RecurrenceRule: Sendable, Equatable {
 
     /// Such as a month's fourth Wednesday.
     struct NthWeekday: Sendable, Equatable {
+        /// -1 is the last.
         var number: Int
         var day: Int
     }
@@ -25,6 +26,8 @@ package struct RecurrenceRule: Sendable, Equatable {
     var monthDays: [Int] = []
     /// Nil means UTC.
     package var timeZone: String?
+
+    package var hasLastWeekday: Bool { nthWeekdays.contains { $0.number == -1 } }
 
     /// A zone that the system no longer knows counts as UTC.
     func zone(in zones: TimeZones) -> ZoneOffsets { timeZone.flatMap { zones[$0] } ?? .utc }
@@ -80,7 +83,10 @@ package struct RecurrenceRule: Sendable, Equatable {
         if frequency == .daily { return true }
         if frequency == .weekly { return (day - first).isMultiple(of: 7) }
         let date = CivilDate(daysSince1970: day)
-        if !nthWeekdays.isEmpty { return nthWeekdays.contains(NthWeekday(number: Int(date.day + 6) / 7, day: weekday)) }
+        if !nthWeekdays.isEmpty {
+            let (number, isLast) = (Int(date.day + 6) / 7, CivilDate(daysSince1970: day + 7).month != date.month)
+            return nthWeekdays.contains { $0.day == weekday && ($0.number == number || $0.number == -1 && isLast) }
+        }
         if monthDays.isEmpty {
             let firstDate = CivilDate(daysSince1970: first)
             return date.day == firstDate.day && (frequency == .monthly || date.month == firstDate.month)
@@ -106,7 +112,7 @@ extension RecurrenceRule {
         nthWeekdays =
             reader.parts("by_n_weekday", count: 0...7) { part in
                 NthWeekday(
-                    number: part.require("n", part.integer("n", in: 1...5)) ?? 1,
+                    number: part.require("n", part.choice("n", of: [1, 2, 3, 4, 5, -1])) ?? 1,
                     day: part.require("day", part.integer("day", in: 0...6)) ?? 0)
             }.value ?? []
         timeZone = reader.string("time_zone", length: 1...64).value

@@ -41,7 +41,7 @@ package enum GuildChange: Sendable, Equatable {
     case banRemoved(UserID, user: User)
 
     case inviteCreated(Invite)
-    case inviteUsed(code: String)
+    case inviteUsed(code: String, by: UserID)
     case inviteDeleted(code: String)
 
     case threadCreated(Channel)
@@ -82,6 +82,7 @@ extension GuildChange {
         case .ruleChanged(let rule) where rule.trigger == .spam || rule.trigger == .preset: .v7
         case .channelCreated(let channel) where channel.kind.isForum: .forums
         case .guildCreated(let founding) where founding.channels.contains(where: \.kind.isForum): .forums
+        case .scheduledEvent(.saved(let event)) where event.series?.rule.hasLastWeekday == true: .v11
         case .newMembers: NewMemberOperation.since
         default: nil
         }

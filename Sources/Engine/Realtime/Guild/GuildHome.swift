@@ -181,6 +181,8 @@ final class GuildHome: Conversation, @unchecked Sendable {
         var mentioned = entry?.mentioned
         if kind == .messageCreate {
             mentioned?.category = audience.channel.flatMap { state?.channels[$0]?.parentID } ?? guildID
+            let count = state?.members.count ?? 0
+            mentioned?.notifiesAll = state?.guild.notifiesOfAllMessages(memberCount: count) ?? false
         }
         let isDeletion = kind == .messageDelete || kind == .messageDeleteBulk
         if let changed = mentioned ?? (isDeletion ? Mentioned(everyone: true) : nil), !changed.isEmpty {

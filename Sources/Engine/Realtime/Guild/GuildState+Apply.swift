@@ -77,7 +77,7 @@ extension GuildState {
         case .inviteCreated(let invite):
             setInvite(invite)
             return [inviteEvent(invite, at: now)]
-        case .inviteUsed(let code):
+        case .inviteUsed(let code, _):
             if var invite = invites[code] {
                 invite.uses += 1
                 setInvite(invite)
@@ -93,10 +93,7 @@ extension GuildState {
         case .threadLeft(let id, let userID): return leave(thread: id, userID)
         case .ruleChanged(let rule): return [apply(rule, isDeleted: false, at: now)]
         case .ruleDeleted(let rule): return [apply(rule, isDeleted: true, at: now)]
-        case .safetyChanged(let changed):
-            // Its audit entry is its event.
-            safety = changed
-            return []
+        case .safetyChanged(let changed): return [apply(changed, at: now)]
         case .newMembers(let change): return apply(change, at: now, listens)
         case .stageChanged(let stage): return [apply(stage, isClosed: false)]
         case .stageClosed(let stage): return [apply(stage, isClosed: true)]

@@ -70,6 +70,7 @@ extension GuildState {
         channelID("public_updates_channel_id", of: [.text, .news], &reader).apply(to: &changed.publicUpdatesChannelID)
         if let features = readFeatures(&reader) { changed.features = features }
         Self.readFields(of: &changed, &reader)
+        if request.body["default_message_notifications"]?.isNull == false { changed.confirmDefaultNotifications() }
         if let ownerID = reader.snowflake("owner_id").value {
             if let heir = members[ownerID], !heir.user.isBot {
                 changed.ownerID = ownerID
@@ -130,7 +131,9 @@ extension GuildState {
     private func readFeatures(_ reader: inout BodyReader) -> [String]? {
         guard let wanted = reader.list("features", count: 0...64).value else { return nil }
         // These follow from other settings, so a list neither sets nor drops them.
-        let derived = NewMemberSettings.featureNames.union([Guild.joinMessagesFeature, Guild.importedFeature])
+        let derived = NewMemberSettings.featureNames.union([
+            Guild.joinMessagesFeature, Guild.allMessagesFeature, Guild.importedFeature,
+        ])
         var features = guild.features.filter(derived.contains)
         for (index, value) in wanted.enumerated() where !derived.contains(value.stringValue ?? "") {
             guard let name = value.stringValue, Self.switchableFeatures.contains(name) || guild.features.contains(name)

@@ -51,7 +51,7 @@ extension GuildState {
         }
         try requireOpenToNewcomers(request)
         guard let user = request.planning.users[request.callerID] else { throw .unauthorized }
-        var use = [GuildChange.inviteUsed(code: code)]
+        var use = [GuildChange.inviteUsed(code: code, by: user.id)]
         if invite.maxUses > 0, invite.uses + 1 >= invite.maxUses { use.append(.inviteDeleted(code: code)) }
         guard newMembers.screening.needsApproval else {
             return GuildPlan(

@@ -46,7 +46,7 @@ extension GuildState {
         case .banRemoved(let userID, _): [.deleteBan(userID, guildID: guild.id)]
 
         case .inviteCreated(let invite): [.insertInvite(invite)]
-        case .inviteUsed(let code): [.useInvite(code)]
+        case .inviteUsed(let code, let userID): [.useInvite(code, by: userID)]
         case .inviteDeleted(let code): [.deleteInvite(code)]
         case .threadCreated(let thread):
             [.insertChannel(thread), .putThread(thread)]

@@ -78,5 +78,6 @@ public struct Migration: Sendable {
         Migration(54, "cleanup", PackageResources._054_cleanup_sql, oldestReader: 11),
         Migration(55, "bot_requests", PackageResources._055_bot_requests_sql, oldestReader: 11),
         Migration(56, "orphaned_entries", PackageResources._056_orphaned_entries_sql, oldestReader: 11),
+        Migration(57, "member_invites", PackageResources._057_member_invites_sql, oldestReader: 11),
     ]
 }

@@ -58,6 +58,10 @@ extension SealedColumn {
         "registrations", "invite", .text, purpose: inviteCode.purpose, whenLost: .set("invite = NULL"))
     static let originInvite = SealedColumn(
         "account_origins", "invite", .text, purpose: inviteCode.purpose, whenLost: .set("invite = NULL"))
+    static let memberInvite = SealedColumn(
+        "members", "invite", .text, purpose: inviteCode.purpose, whenLost: .set("invite = NULL"))
+    static let requestInvite = SealedColumn(
+        "join_requests", "invite", .text, purpose: inviteCode.purpose, whenLost: .set("invite = NULL"))
     static let publishedInvite = SealedColumn(
         "publications", "invite_code", .text, purpose: inviteCode.purpose, whenLost: .set("invite_code = NULL"))
 
@@ -76,6 +80,6 @@ extension SealedColumn {
     static let all = [
         signingKey, secondFactor, applicationKey, webhookToken, pushKey, pushEndpoint, pushSecret, moveToken,
         bridgeToken, bridgeWebhook, inviteCode, publishedInvite, auditEntry, reply, acmeAccountKey, certificateKey,
-        applicantInvite, originInvite,
+        applicantInvite, originInvite, memberInvite, requestInvite,
     ]
 }

@@ -143,8 +143,9 @@ extension GuildLayout {
         if !newMembers.screening.fields.isEmpty, newMembers.screening.version == nil {
             newMembers.screening.version = guild.id.timestamp
         }
-        let announcesJoins = file.elements("features").contains(.string(Guild.joinMessagesFeature))
-        guild.features = newMembers.features(replacing: announcesJoins ? [Guild.joinMessagesFeature] : [])
+        let chosen = [Guild.joinMessagesFeature, Guild.allMessagesFeature]
+            .filter { file.elements("features").contains(.string($0)) }
+        guild.features = newMembers.features(replacing: chosen)
         let id = guild.id
         let listed =
             reader.parts("roles", count: 0...Self.limits.roles) { Role(imported: &$0, guildID: id) }.value ?? []

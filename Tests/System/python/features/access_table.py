@@ -223,7 +223,7 @@ ENTRIES = [
             "/regions", "/roles/{role}", "/roles/member-counts", "/preview")),
         *(entry(f"GET {G}{path}", STAFF) for path in (
             "/bans", "/safety", "/webhooks", "/reports", "/auto-moderation/rules", "/auto-moderation/rules/{rule}",
-            "/integrations", "/vanity-url", "/prune")),
+            "/integrations", "/vanity-url", "/prune", "/members-search", "/bans/search")),
         entry(f"GET {G}/audit-logs", STAFF),
         entry(f"GET {G}/invites", STAFF),
         entry(f"GET {G}/templates", STAFF),
@@ -337,7 +337,7 @@ EVENTS = [
         VOICE_CHANNEL_EFFECT_SEND"""),
     ([GUILD, VOICE], VIEW, """GUILD_SCHEDULED_EVENT_CREATE GUILD_SCHEDULED_EVENT_UPDATE GUILD_SCHEDULED_EVENT_DELETE
         GUILD_SCHEDULED_EVENT_USER_ADD GUILD_SCHEDULED_EVENT_USER_REMOVE"""),
-    ([GUILD], STAFF, "GUILD_JOIN_REQUEST_CREATE GUILD_JOIN_REQUEST_UPDATE GUILD_JOIN_REQUEST_DELETE"),
+    ([GUILD], STAFF, "GUILD_JOIN_REQUEST_CREATE GUILD_JOIN_REQUEST_UPDATE GUILD_JOIN_REQUEST_DELETE GUILD_SAFETY_UPDATE"),
     ([GUILD, *CHANNELS], {"block"}, "READ_RECEIPT"),
     ([GUILD, *CHANNELS], STAFF, "INVITE_CREATE INVITE_DELETE"),
 ]

@@ -37,6 +37,7 @@ def test_only_administrators_get_in(node, club):
     assert ada.get("/users/@me/server")["administrator"]
     assert ada.get(f"/admin/users/{club.member.name}") == admin(node, "user", "show", club.member.id)
     assert ada.get("/admin/statistics")["people"] >= 2
+    assert ada.get("/admin/status")["version"].count(".") == 2
     assert ada.refusal("PATCH", f"/admin/users/{ada.id}", {"locked": True}) == (400, 910006)
     admin(node, "user", "demote", ada.name)
     assert ada.refusal("GET", "/admin/users") == (403, 50013)
@@ -299,6 +300,9 @@ def test_registration_bans_and_log_level_hold_on_every_node(own_cluster):
     ada.post("/admin/settings", {"key": "auth.registration", "value": "invitation"})
     until(lambda: all(Client(node.url).get("/auth/registration")["mode"] == "invitation" for node in cluster.nodes))
     assert "INVITE_REQUIRED" in register(second).text and "INVITE_INVALID" in register(second, invite="guessed").text
+    ada.put(f"/guilds/{guild}/lockdown")
+    assert register(second, invite=code).json()["code"] == 40069
+    ada.delete(f"/guilds/{guild}/lockdown")
     assert "USERNAME_ALREADY_TAKEN" in register(second, invite=code, username="ada").text
     with ThreadPoolExecutor(6) as pool:
         assert sorted(pool.map(lambda node: register(node, invite=code).status_code, cluster.nodes * 3)) == [201] * 2 + [400] * 4

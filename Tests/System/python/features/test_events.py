@@ -209,6 +209,7 @@ def test_a_stage_and_its_event_begin_and_end_together(club):
 
 @pytest.mark.parametrize("zone, hour, rule, same", [
     ("Europe/Berlin", 19, {"frequency": 1, "by_n_weekday": [{"n": 2, "day": 2}]}, "FREQ=MONTHLY;BYDAY=2WE"),
+    ("Europe/Berlin", 19, {"frequency": 1, "by_n_weekday": [{"n": -1, "day": 2}]}, "FREQ=MONTHLY;BYDAY=-1WE"),
     *(pytest.param(*case, marks=pytest.mark.long) for case in [
         # On some of these Sundays the clocks skip this time, or repeat it.
         ("Europe/Berlin", 2, {"frequency": 2, "by_weekday": [6]}, "FREQ=WEEKLY;BYDAY=SU"),

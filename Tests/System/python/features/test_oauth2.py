@@ -285,7 +285,7 @@ def test_a_bot_adds_a_person_who_allows_it(cluster, club, person):
         assert bot.refusal("PUT", path, wrong) == (403, 50025)
     for more in {"nick": "Ada"}, {"roles": [high]}, {"mute": True}, {"deaf": True}:
         assert bot.refusal("PUT", path, body | more) == (403, 50013), more
-    for barrier, refusal in (f"{guild}/bans/{ada.id}", (403, 40007)), (f"{guild}/lockdown", (403, 0)):
+    for barrier, refusal in (f"{guild}/bans/{ada.id}", (403, 40007)), (f"{guild}/lockdown", (403, 40069)):
         owner.put(barrier, {"joined_within_minutes": 0})
         assert bot.refusal("PUT", path, body) == refusal
         owner.delete(barrier)

@@ -35,6 +35,16 @@ def make_channel(club, **fields):
     return club.owner.post(f"/guilds/{club.guild}/channels", {"name": "more", **fields})["id"]
 
 
+def test_the_guild_s_default_notifications_bring_every_visible_message(club):
+    hidden = make_channel(club, permission_overwrites=[{"id": club.guild, "type": 0, "deny": VIEW}])
+    session = club.member.connect(watch=[])
+    for level, channel, comes in (0, club.channel, True), (0, hidden, False), (1, club.channel, False):
+        guild = club.owner.patch(f"/guilds/{club.guild}", {"default_message_notifications": level})
+        assert ("ALL_MESSAGE_NOTIFICATIONS_ENABLED" in guild["features"]) == (level == 0)
+        sent = club.owner.send(channel, "Hello")["id"]
+        assert (("MESSAGE_CREATE", sent) in news(club, session, channel)) == comes
+
+
 def test_a_watched_channel_comes_whole_and_another_only_becomes_unread(club):
     other, owner = make_channel(club), club.owner
     session, plain = club.member.connect(watch=[club.channel, "1"]), club.member.connect()

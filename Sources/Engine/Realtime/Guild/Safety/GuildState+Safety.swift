@@ -146,6 +146,15 @@ extension GuildState {
         ]
     }
 
+    /// Applies a durable change of the limits or the lockdown. Its event goes to those who may read them.
+    mutating func apply(_ changed: GuildSafety, at now: Timestamp) -> GuildEvent {
+        safety = changed
+        let readers = holders(of: .banMembers, in: nil, at: now) + holders(of: .manageGuild, in: nil, at: now)
+        return GuildEvent(
+            .guildSafetyUpdate, body: changed.json.overlaid(with: ["guild_id": JSON(guild.id)]).encoded(),
+            audience: .users(Set(readers).sorted()))
+    }
+
     /// Applies a durable change of a rule and returns its event.
     mutating func apply(_ rule: ModerationRule, isDeleted: Bool, at now: Timestamp) -> GuildEvent {
         let index = filters.firstIndex { $0.rule.id == rule.id }

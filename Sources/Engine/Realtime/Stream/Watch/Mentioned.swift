@@ -14,6 +14,8 @@ package struct Mentioned: Sendable, Equatable {
     package var category: Snowflake?
     /// Whether a new message comes late and was edited meanwhile. It then counts for others than it mentions now.
     var isEdited = false
+    /// Whether the guild's default is to notify of every message. All viewers get it then, and their clients apply their settings.
+    var notifiesAll = false
 
     package init(author: UserID? = nil, users: [UserID] = [], roles: [RoleID] = [], everyone: Bool = false) {
         self.author = author
@@ -55,6 +57,7 @@ extension Mentioned: WireCodable {
         writer.bool(everyone)
         writer.optional(category)
         writer.bool(isEdited)
+        if writer.version >= .v11 { writer.bool(notifiesAll) }
     }
 
     package init(from reader: inout WireReader) throws(WireError) {
@@ -63,6 +66,7 @@ extension Mentioned: WireCodable {
             everyone: try reader.bool())
         category = try reader.optional()
         isEdited = try reader.bool()
+        if reader.version >= .v11 { notifiesAll = try reader.bool() }
     }
 }
 

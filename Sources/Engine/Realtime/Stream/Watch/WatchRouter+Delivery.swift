@@ -56,7 +56,11 @@ extension WatchRouter {
                 recounts.request(message.head, for: guild)
             }
         }
-        for guild in index.sessions(notifiedIn: message.places) {
+        let notified =
+            message.mentioned.notifiesAll
+            ? index.sessions(mentionedBy: Mentioned(everyone: true), in: event.audience)
+            : index.sessions(notifiedIn: message.places)
+        for guild in notified {
             if let version = guild.subscription.flatMap({ readers.version(for: $0) }) { send(version, to: guild) }
         }
         let untold = index.takeUntold(of: activity)
@@ -138,6 +142,7 @@ extension WatchRouter {
                 if isWatched || isConcerned || guild.list.rules[guild.id]?.notifies(in: message.places) == true {
                     return event
                 }
+                if message.mentioned.notifiesAll { return event }
                 return isRead || isShown ? nil : .unread(message.id, in: channel, of: guild.id)
             case .messageDelete, .messageDeleteBulk:
                 let changed = event.deletedMentions

@@ -37,6 +37,17 @@ public struct Bans: Sendable {
         return isBackward ? bans.reversed() : bans
     }
 
+    /// The bans with a text in a name or the reason, or as the user's id; the newest first.
+    package func search(_ text: String, in guildID: GuildID, offset: Int, limit: Int) async throws(StoreError)
+        -> [BannedUser]
+    {
+        let page: [SQLValue] = [.int(offset), .int(limit)]
+        return try await database.run(
+            Statement(Queries.search, [.id(guildID)] + NamePattern.parameters(for: text) + page)
+        )
+        .map { row throws(StoreError) in try Self.read(row) }
+    }
+
     private static func read(_ row: Row) throws(StoreError) -> BannedUser {
         BannedUser(
             ban: Ban(
@@ -53,6 +64,16 @@ public struct Bans: Sendable {
             """
             SELECT \(columns) FROM bans b JOIN users u ON u.id = b.user_id WHERE b.guild_id = $1 AND b.user_id = $2
             """, [.int8, .int8])
+
+        static let search = PreparedQuery(
+            "bans.search",
+            """
+            SELECT \(columns) FROM (
+                SELECT * FROM bans WHERE guild_id = $1 AND \(NamePattern.condition(user: "user_id", or: "reason"))
+                ORDER BY created_at DESC, user_id DESC OFFSET $4 LIMIT $5) b
+            CROSS JOIN LATERAL (SELECT * FROM users WHERE id = b.user_id OFFSET 0) u
+            ORDER BY b.created_at DESC, b.user_id DESC
+            """, [.int8, .text, .int8, .int4, .int4])
 
         static let forward = PreparedQuery(
             "bans.forward",

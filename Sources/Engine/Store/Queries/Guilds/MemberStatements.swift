@@ -41,9 +41,9 @@ extension Statement {
             ])
     }
 
-    /// Somebody came in by an invite. Whether it still lets people in is the guild's to know.
-    public static func useInvite(_ code: String) -> Statement {
-        Statement(Queries.useInvite, [.storedForms(of: code, in: .inviteCode)])
+    /// Counts a use, and notes the invite in the person's membership or application, which must be stored before.
+    public static func useInvite(_ code: String, by userID: UserID) -> Statement {
+        Statement(Queries.useInvite, [.storedForms(of: code, in: .inviteCode), .id(userID)])
     }
 
     /// An invite is withdrawn.
@@ -71,8 +71,9 @@ extension Statement {
             WITH back AS (DELETE FROM time_outs WHERE guild_id = $1 AND user_id = $2),
                 reserved AS (DELETE FROM guild_reservations WHERE guild_id = $1 AND user_id = $2)
             INSERT INTO members (guild_id, user_id, roles, joined_at, timed_out_until, flags, deaf, mute, pending, nick,
-                avatar, banner, bio)
-            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
+                avatar, banner, bio, invite)
+            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13,
+                (SELECT invite FROM join_requests WHERE guild_id = $1 AND user_id = $2 AND status IN ('STARTED', 'SUBMITTED')))
             ON CONFLICT (guild_id, user_id) DO UPDATE SET roles = excluded.roles, joined_at = excluded.joined_at,
                 timed_out_until = excluded.timed_out_until, flags = excluded.flags, deaf = excluded.deaf,
                 mute = excluded.mute, pending = excluded.pending, nick = excluded.nick, avatar = excluded.avatar,
@@ -117,7 +118,12 @@ extension Statement {
             """, [.text, .int8, .int8, .int8, .int4, .int4, .int4, .bool, .timestamptz, .timestamptz])
 
         static let useInvite = PreparedQuery(
-            "invites.use", "UPDATE invites SET uses = uses + 1 WHERE code = ANY ($1)", [.textArray])
+            "invites.use",
+            """
+            WITH used AS (UPDATE invites SET uses = uses + 1 WHERE code = ANY ($1) RETURNING guild_id, code),
+                applied AS (UPDATE join_requests r SET invite = used.code FROM used WHERE r.guild_id = used.guild_id AND user_id = $2)
+            UPDATE members m SET invite = used.code FROM used WHERE m.guild_id = used.guild_id AND user_id = $2
+            """, [.textArray, .int8])
 
         static let deleteInvite = PreparedQuery(
             "invites.delete", "DELETE FROM invites WHERE code = ANY ($1)", [.textArray])

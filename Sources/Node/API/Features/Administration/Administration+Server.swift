@@ -11,6 +11,14 @@ extension Administration {
         admin(.get, "/admin/statistics", "Get statistics", response: .map(.integer)) { _ in
             try await ServerOverview(system.database).statistics()
         }
+        admin(
+            .get, "/admin/status", "Get the version and the last backup",
+            response: ["version": .text, "last_backup_at": .nullable(.time)]
+        ) { _ in
+            let last = try await LastBackup.read(from: system.database)
+            let begun: JSON = last.map { .string($0.begunAt.iso8601) } ?? .null
+            return ["version": .string(FluxVersion.text), "last_backup_at": begun]
+        }
         admin(.get, "/admin/settings", "List server settings", response: .object) { _ in try await settings.list() }
         admin(
             .post, "/admin/settings", "Change a server setting",

@@ -22,7 +22,7 @@ public struct RegistrationGate: Sendable {
     /// The mode in force.
     public var mode: Mode { current() }
 
-    /// Runs `register` if the mode allows it. Throws 403/0 when closed, and 400/50035 when a good invite is missing.
+    /// Runs `register` if the mode allows it. Throws 403/0 when closed, 403/40069 for a paused invite, and 400/50035 when a good invite is missing.
     func admit<Account>(invite: String?, _ register: () async throws -> Account) async throws -> Account {
         switch mode {
         case .open: return try await register()
@@ -38,6 +38,7 @@ public struct RegistrationGate: Sendable {
             let isClaimed =
                 if let proof { try await proofs.setRegistered(true, by: proof) } else { try await claims.claim(invite) }
             guard isClaimed else {
+                if try await claims.isPaused(invite) { throw APIError.invitesPaused }
                 throw APIError.form(
                     ["invite"], code: "INVITE_INVALID", message: "This invite is unknown, used up or expired.")
             }

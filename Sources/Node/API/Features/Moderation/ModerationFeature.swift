@@ -61,5 +61,6 @@ public struct ModerationFeature: Feature {
             }
         }
         SafetyRoutes(services: services).routes
+        MemberSearchRoutes(services: services, database: database).routes
     }
 }

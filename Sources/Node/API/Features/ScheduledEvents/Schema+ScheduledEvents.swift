@@ -5,7 +5,7 @@ extension Schema {
         [
             "start?": .time, "end?": .nullable(.time), "frequency": .range(0, 3), "interval?": .nullable(.range(1, 52)),
             "by_weekday?": .nullable(.list(weekday, 0, 7)),
-            "by_n_weekday?": .nullable(.list(["n": .range(1, 5), "day": weekday], 0, 7)),
+            "by_n_weekday?": .nullable(.list(["n": .choice(1, 2, 3, 4, 5, -1), "day": weekday], 0, 7)),
             "by_month?": .nullable(.list(.range(1, 12), 0, 12)),
             "by_month_day?": .nullable(.list(.range(-1, 31), 0, 33)),
             "count?": .nullable(.range(1, 1_000)), "time_zone?": .nullable(.string(1, 64)),

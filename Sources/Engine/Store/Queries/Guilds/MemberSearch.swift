@@ -1,0 +1,81 @@
+import FluxCore
+
+/// A moderator's search of a guild's members. It reads each of them once, and no actor takes part.
+package struct MemberSearch: Sendable {
+    package enum Order: String, Sendable {
+        case newest, oldest, account, name, invite
+    }
+
+    /// An invite by which members came.
+    package struct Source: Sendable {
+        package let code: String
+        /// Nil if the invite no longer exists.
+        package let channelID: ChannelID?
+    }
+
+    package struct Page: Sendable {
+        package var members: [(found: GuildMember, source: Source?)] = []
+        /// The matches on all pages; 0 beyond the last page.
+        package var total = 0
+    }
+
+    private let guildID: GuildID
+    package var order = Order.newest
+    /// A part of a name, or an id.
+    package var text = ""
+    package var roleID: RoleID?
+    package var joinedAfter: Timestamp?
+    package var createdAfter: Timestamp?
+    package var invite: String?
+
+    package init(in guildID: GuildID) { self.guildID = guildID }
+
+    package func page(offset: Int, limit: Int, from database: Database) async throws(StoreError) -> Page {
+        let oldest = Snowflake.lowest(atMilliseconds: createdAfter?.milliseconds ?? 0)
+        let filters: [SQLValue] = [
+            .id(roleID), .timestamp(joinedAfter), .id(oldest), .storedForms(of: invite, in: .memberInvite),
+            .int(offset), .int(limit),
+        ]
+        var page = Page()
+        for row in try await database.run(
+            Statement(query, [.id(guildID)] + NamePattern.parameters(for: text) + filters))
+        {
+            page.total = try row.integer(0)
+            let (code, channelID) = (try row.optionalSecretText(1, of: .memberInvite), try row.optionalID(2))
+            let found = GuildMember(
+                member: try MemberRow.read(row, from: 3), user: try UserRow.read(row, from: 3 + MemberRow.count))
+            page.members.append((found, code.map { Source(code: $0, channelID: channelID) }))
+        }
+        return page
+    }
+
+    private var query: PreparedQuery {
+        let (key, direction) =
+            switch order {
+            case .newest: ("joined_at", "DESC")
+            case .oldest: ("joined_at", "ASC")
+            case .account: ("user_id", "DESC")
+            case .invite: ("invite", "ASC")
+            case .name:
+                (
+                    "(SELECT lower(normalize(coalesce(nick, global_name, username), NFKD)) FROM users WHERE id = user_id)",
+                    "ASC"
+                )
+            }
+        return PreparedQuery(
+            "memberSearch.\(order.rawValue)",
+            """
+            WITH found AS MATERIALIZED (
+                SELECT user_id, \(key) AS key FROM members
+                WHERE guild_id = $1 AND user_id >= $6 AND ($4 IS NULL OR $4 = $1 OR $4 = ANY (roles))
+                    AND ($5 IS NULL OR joined_at >= $5) AND ($7 IS NULL OR invite = ANY ($7))
+                    AND \(NamePattern.condition(user: "user_id", or: "nick")))
+            SELECT (SELECT count(*) FROM found), m.invite, (SELECT channel_id FROM invites WHERE code = m.invite),
+                \(MemberRow.columns), \(UserRow.columns)
+            FROM (SELECT * FROM found ORDER BY key \(direction), user_id DESC OFFSET $8 LIMIT $9) page
+            CROSS JOIN LATERAL (SELECT * FROM members WHERE guild_id = $1 AND user_id = page.user_id OFFSET 0) m
+            CROSS JOIN LATERAL (SELECT * FROM users WHERE id = page.user_id OFFSET 0) u
+            ORDER BY page.key \(direction), page.user_id DESC
+            """, [.int8, .text, .int8, .int8, .timestamptz, .int8, .textArray, .int4, .int4])
+    }
+}

@@ -1,0 +1,108 @@
+import FluxCommands
+import FluxCore
+import FluxStore
+
+/// Moderators' searches of members and bans. They read Postgres, so they cost the guild's loop only the checks of access.
+/// Access is checked again after the query, so that it is no older than any row (I7).
+struct MemberSearchRoutes {
+    let services: Services
+    let database: Database
+
+    private static let moderating: Permissions = [
+        .manageGuild, .manageRoles, .banMembers, .kickMembers, .moderateMembers,
+    ]
+
+    @RouteBuilder var routes: [Route] {
+        Route(
+            .get, "/guilds/{guild}/members-search", "Sort and filter members", access: .user, limit: .search,
+            query: [
+                "query?": .string(0, 100), "offset?": .range(0, 1_000_000), "limit?": .range(1, 1000),
+                "sort?": .choice("newest", "oldest", "account", "name", "invite"), "role_id?": .id,
+                "joined_after?": .time, "created_after?": .time, "invite?": .string(0, 100),
+            ],
+            response: [
+                "members": .list(["member": .member, "source_invite_code": .nullable(.text)]),
+                "total_result_count": .integer,
+            ]
+        ) { try await members($0) }
+        Route(
+            .get, "/guilds/{guild}/bans/search", "Search bans", access: .user, limit: .search,
+            query: ["query?": .string(0, 100), "offset?": .range(0, 1_000_000), "limit?": .range(1, 1000)],
+            response: .list(.ban)
+        ) { request in
+            let (guild, query) = (try request.id("guild"), request.query)
+            try await services.access(of: request.caller.userID, in: guild).require(.banMembers)
+            let (offset, limit) = try query.page()
+            let found = try await Bans(database).search(
+                query.shortText("query") ?? "", in: guild, offset: offset, limit: limit)
+            try await services.access(of: request.caller.userID, in: guild).require(.banMembers)
+            return .writing { writer in
+                writer.beginArray()
+                for one in found { one.ban.write(to: &writer, user: one.user) }
+                writer.endArray()
+            }
+        }
+    }
+
+    private func members(_ request: APIRequest) async throws -> APIResponse {
+        let guild = try request.id("guild")
+        let search = try Self.search(request.query, in: guild)
+        let (offset, limit) = try request.query.page()
+        try await Self.check(services.access(of: request.caller.userID, in: guild), allows: search)
+        let page = try await search.page(offset: offset, limit: limit, from: database)
+        let access = try await services.access(of: request.caller.userID, in: guild, channels: .all)
+        try Self.check(access, allows: search)
+        return .writing { writer in
+            writer.beginObject()
+            writer.key("members")
+            writer.beginArray()
+            for (found, source) in page.members {
+                // As in the list of invites: a code lets people in, and tells its channel's name.
+                let isVisible = source?.channelID.map { access.channels[$0] != nil } ?? true
+                let code = isVisible && access.permissions.contains(.manageGuild) ? source?.code : nil
+                writer.beginObject()
+                writer.key("member")
+                found.member.write(to: &writer, user: found.user)
+                writer.field("source_invite_code", code)
+                writer.endObject()
+            }
+            writer.endArray()
+            writer.field("total_result_count", page.total)
+            writer.endObject()
+        }
+    }
+
+    private static func check(_ access: MemberAccess, allows search: MemberSearch) throws(APIError) {
+        guard !access.permissions.isDisjoint(with: moderating) else { throw .missingPermissions }
+        if search.invite != nil || search.order == .invite { try access.require(.manageGuild) }
+    }
+
+    private static func search(_ query: QueryParameters, in guild: GuildID) throws(APIError) -> MemberSearch {
+        guard let order = MemberSearch.Order(rawValue: query["sort"] ?? "newest") else {
+            throw .form(
+                ["sort"], code: "BASE_TYPE_CHOICES",
+                message: "Value must be one of {newest, oldest, account, name, invite}.")
+        }
+        var search = MemberSearch(in: guild)
+        search.order = order
+        search.text = try query.shortText("query") ?? ""
+        search.roleID = try query.snowflake("role_id")
+        search.joinedAfter = try query.timestamp("joined_after")
+        search.createdAfter = try query.timestamp("created_after")
+        search.invite = try query.shortText("invite")
+        return search
+    }
+}
+
+extension QueryParameters {
+    fileprivate func page() throws(APIError) -> (offset: Int, limit: Int) {
+        (try integer("offset", in: 0...1_000_000) ?? 0, try integer("limit", in: 1...1_000) ?? 100)
+    }
+
+    fileprivate func shortText(_ name: String) throws(APIError) -> String? {
+        guard self[name]?.unicodeScalars.count ?? 0 <= 100 else {
+            throw .form([name], code: "BASE_TYPE_MAX_LENGTH", message: "Must be 100 or fewer in length.")
+        }
+        return self[name]
+    }
+}
