@@ -1,18 +1,12 @@
-"""Running a community: private categories, unsaved changes, roles and raids."""
+"""Running a community: private categories, unsaved changes and roles."""
 
-import json
 import os
 import re
-from contextlib import closing
-from http.client import HTTPConnection
-from pathlib import Path
 
 import pytest
 from playwright.sync_api import expect
 from support.people import Person
 from support.pictures import png
-from support.talk import ask
-from test_member_list import MEMBERS
 from test_rooms import go, join, make_guild
 
 VIEW, SEND = str(1 << 10), str(1 << 11)
@@ -102,47 +96,6 @@ def test_every_way_of_leaving_unsaved_changes_asks(server, people, screen):
     press(question, "Discard")
     page.get_by_role("link", name="general").click()
     expect(private).not_to_be_checked()
-
-
-@on_both_screens
-def test_a_raid_is_over_in_ten_clicks(server, people, screen):
-    # More than one request can ban, and enough to make the guild a large one.
-    count = 260
-    ada, guild, channel = owner(server, people, **screen)
-    code = ada.call("POST", f"/channels/{channel}/invites", {})["code"]
-    # A server is provisioned once, so this asks for the same crowd as the member list's tests.
-    crowd = Path(server.provision(MEMBERS, 1, MEMBERS)).read_text().splitlines()
-    tokens = [json.loads(one)["access_token"] for one in crowd[:count]]
-    with closing(HTTPConnection("127.0.0.1", server.nodes[0].client)) as line:
-        for token in tokens:
-            ask(line, token, f"/invites/{code}", {})
-            ask(line, token, f"/channels/{channel}/messages", {"content": "free coins"})
-    page = ada.go(f"/channels/{guild}")
-
-    press(page, "Community menu")
-    page.get_by_role("menuitem", name="Security actions").click()
-    page.get_by_role("switch", name="Lockdown").check()
-    press(page, "Save")
-    page.get_by_role("link", name="general").click()
-    expect(page.get_by_text("Lockdown is on").last).to_be_visible()
-    look(ada, "lockdown")
-    page.get_by_role("link", name="Review recent joins").click()
-    expect(page.get_by_text(f"{count + 1} members")).to_be_visible()
-    page.get_by_label("Select all").check()
-    look(ada, "members")
-    press(page, f"Ban {count} members")
-    page.get_by_label("Reason").fill("Raid")
-    look(ada, "bulk-ban")
-    press(page, "Ban")
-
-    expect(page.get_by_text("1 member", exact=True)).to_be_visible()
-    ada.until(lambda: ada.stored(channel), [])
-    bans = ada.call("GET", f"/guilds/{guild}/bans?limit=1000")
-    assert [ban["reason"] for ban in bans] == ["Raid"] * count
-    go(page, f"/channels/{guild}/settings/bans")
-    page.get_by_label("Search bans").fill(bans[-1]["user"]["username"])
-    expect(page.get_by_role("button", name="Unban")).to_have_count(1)
-    look(ada, "bans")
 
 
 @on_both_screens

@@ -24,6 +24,12 @@ def save(page):
     expect(page.locator(".unsaved")).to_have_count(0)
 
 
+def preview(page, text):
+    page.get_by_role("button", name="Preview").click()
+    expect(page.get_by_role("dialog", name="Preview")).to_contain_text(text)
+    page.keyboard.press("Escape")
+
+
 @pytest.mark.parametrize("options", [{}, PHONE], ids=["desktop", "phone"])
 def test_a_newcomer_answers_accepts_and_is_welcomed(server, people, options):
     ada, lin, guild, channel, invite = begin(server, people, **options)
@@ -32,10 +38,13 @@ def test_a_newcomer_answers_accepts_and_is_welcomed(server, people, options):
     role = ada.call("POST", f"/guilds/{guild}/roles", {"name": "Players"})["id"]
     page = ada.go(f"/channels/{guild}/settings/overview")
     page.get_by_role("switch", name="when someone joins").check()
+    page.get_by_label("Default notification settings").select_option(label="All messages")
     save(page)
+    assert "ALL_MESSAGE_NOTIFICATIONS_ENABLED" in ada.call("GET", f"/guilds/{guild}")["features"]
     page = ada.go(f"/channels/{guild}/settings/access")
     page.get_by_role("switch", name="Community rules").check()
     page.get_by_role("textbox", name="Rule 1").fill("Be <b>kind</b>.")
+    preview(page, "Be <b>kind</b>.")
     save(page)
     page = ada.go(f"/channels/{guild}/settings/onboarding")
     page.get_by_role("switch", name="Enable onboarding").check()
@@ -49,6 +58,7 @@ def test_a_newcomer_answers_accepts_and_is_welcomed(server, people, options):
         answer.get_by_role("textbox", name="Answer").fill(name.title())
         answer.get_by_role("combobox", name="Channels").select_option(label=f"#{name}")
     page.get_by_role("combobox", name="Roles").first.select_option(label="Players")
+    preview(page, "What do you like?")
     look(ada, f"onboarding-settings-{size}")
     save(page)
     page = ada.go(f"/channels/{guild}/settings/welcome")
@@ -58,6 +68,7 @@ def test_a_newcomer_answers_accepts_and_is_welcomed(server, people, options):
     page.get_by_role("button", name="Emoji", exact=True).click()
     page.locator(".emoji input").fill("waving hand")
     page.locator(".emoji").get_by_role("button", name="waving hand").first.click()
+    preview(page, "Say hello")
     look(ada, f"welcome-settings-{size}")
     save(page)
     ada.go(f"/channels/{guild}/{channel}")
@@ -174,3 +185,15 @@ def test_registering_by_a_single_use_invite_leads_to_the_form(server, people):
     page.get_by_role("button", name="Cancel").click()
     expect(page.get_by_role("button", name="Create a community").first).to_be_visible()
     assert lin.call("GET", "/users/@me/join-request-guilds") == []
+
+
+def test_waiting_applications_count_in_the_community_s_badge(server, people):
+    ada, lin, guild, _, invite = begin(server, people)
+    form = {"enabled": True, "form_fields": [{"field_type": "PARAGRAPH", "label": "Why?"}]}
+    ada.call("PATCH", f"/guilds/{guild}/member-verification", form)
+    badge = ada.go("/channels/@me").get_by_role("link", name="1 waiting to join").locator(".count")
+    lin.call("POST", invite.replace("/invite/", "/invites/"), {})
+    lin.call("PUT", f"/guilds/{guild}/requests/@me", {"form_fields": [{"response": "To learn."}]})
+    expect(badge).to_have_text("1")
+    lin.call("DELETE", f"/guilds/{guild}/requests/@me")
+    expect(badge).to_have_count(0)

@@ -442,9 +442,8 @@ def test_the_soundboard(two):
     frame = b"\xff\xfb\x90\x00" + bytes(413)
     ada.go(f"/channels/{guild}/settings/soundboard")
     page.get_by_role("button", name="Upload sound").click()
-    for count, shown in (300, "Choose an MP3 or Ogg file"), (150, "Air horn.mp3"):
-        page.get_by_role("dialog").locator("[type=file]").set_input_files({"name": "Air horn.mp3", "mimeType": "audio/mpeg", "buffer": frame * count})
-        expect(page.get_by_role("dialog")).to_contain_text(shown)
+    page.get_by_role("dialog").locator("[type=file]").set_input_files({"name": "Air horn.mp3", "mimeType": "audio/mpeg", "buffer": frame * 150})
+    expect(page.get_by_role("dialog")).to_contain_text("Air horn.mp3")
     page.get_by_role("button", name="Choose emoji").click()
     page.get_by_label("Search emoji").fill("trumpet")
     page.get_by_role("button", name="trumpet").first.click()

@@ -27,8 +27,8 @@ export interface Limits {
   readonly text: number;
 }
 
-/** Members by id, by name prefix, those online, or all. Only the guild last queried with `online` sends presences. */
-export type MemberFilter = { users: readonly Id[] } | { query: string } | { online: true } | "all";
+/** Members by id, by name prefix, or those online. Only the guild last queried with `online` sends presences. */
+export type MemberFilter = { users: readonly Id[] } | { query: string } | { online: true };
 
 /** The state and actions available to every feature. Made once, in core/start.ts, and imported from there as `client`. */
 export interface Client {

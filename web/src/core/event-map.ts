@@ -63,6 +63,7 @@ export interface GatewayEvents {
   GUILD_ROLE_CREATE: OfGuild<{ role: Role }>;
   GUILD_ROLE_DELETE: OfGuild<{ role_id: Id }>;
   GUILD_ROLE_UPDATE: OfGuild<{ role: Role }>;
+  GUILD_SAFETY_UPDATE: { guild_id: Id };
   GUILD_SCHEDULED_EVENT_CREATE: EventSummary;
   GUILD_SCHEDULED_EVENT_DELETE: EventSummary;
   GUILD_SCHEDULED_EVENT_UPDATE: EventSummary;

@@ -3,7 +3,7 @@ import { routePath } from "./routes";
 import { client } from "./start";
 
 /** Where the person's application to a guild is shown. */
-export const applicationPath = (guild: Id) => `/member-verification/${guild}`;
+export const applicationPath = (guild: Id) => `/member-verification/${guild}` as const;
 
 async function hasApplied(guild: Id): Promise<boolean> {
   return (await client.api.get("/users/@me/join-request-guilds")).some(({ id }) => id === guild);

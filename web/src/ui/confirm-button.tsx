@@ -40,7 +40,7 @@ export function ConfirmButton({
       </ConfirmDialog>
     ));
   return (
-    <Button kind="plain" icon={icon} onClick={confirm}>
+    <Button kind="plain" className={danger ? "danger" : ""} icon={icon} onClick={confirm}>
       {label}
     </Button>
   );

@@ -12,6 +12,7 @@ export function SearchField({ label, value, onChange }: SearchFieldProps) {
       className="search"
       aria-label={label}
       placeholder={label}
+      maxLength={100}
       autoComplete="off"
       value={value}
       onChange={(event) => onChange(event.target.value)}

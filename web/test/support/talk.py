@@ -88,13 +88,13 @@ class Talk:
             return ask(line, token, path, body)
 
 
-def ask(line: http.client.HTTPConnection, token: str | None, path: str, body: dict | None):
-    """Posts the body, or gets the path when there is none."""
+def ask(line: http.client.HTTPConnection, token: str | None, path: str, body: dict | None, method: str = "POST"):
+    """Sends the body, or gets the path when there is none."""
     headers = {"Content-Type": "application/json", **({"Authorization": token} if token else {})}
-    method, data = ("GET", None) if body is None else ("POST", json.dumps(body).encode())
+    method, data = ("GET", None) if body is None else (method, json.dumps(body).encode())
     line.request(method, f"/api/v10{path}", data, headers)
     answer = line.getresponse()
     text = answer.read()
     if answer.status >= 400:
         raise RuntimeError(f"{method} {path}: {answer.status} {text.decode()}")
-    return json.loads(text)
+    return json.loads(text or "null")

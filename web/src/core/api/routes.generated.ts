@@ -44,6 +44,7 @@ export interface Routes {
   "GET /admin/settings": { response: object };
   "POST /admin/settings": { body: { key: string; value: string }; response: object };
   "GET /admin/statistics": { response: Record<string, number> };
+  "GET /admin/status": { response: { version: string; last_backup_at: string | null } };
   "GET /admin/users": { query: { query?: string; filter?: "people" | "bots" | "administrators" | "locked" | "active" | "guild_creators"; before?: Snowflake; limit?: number }; response: { users: Account[] } };
   "POST /admin/users": { body: (NewAccount) & ({ administrator?: boolean }); response: AccountDetails };
   "DELETE /admin/users/{}": { response: { deleted: boolean } };
@@ -190,6 +191,7 @@ export interface Routes {
   "GET /guilds/{}/auto-moderation/rules/{}": { response: Rule };
   "PATCH /guilds/{}/auto-moderation/rules/{}": { body: RuleEdit; response: Rule };
   "GET /guilds/{}/bans": { query: { before?: Snowflake; after?: Snowflake; limit?: number }; response: Ban[] };
+  "GET /guilds/{}/bans/search": { query: { query?: string; offset?: number; limit?: number }; response: Ban[] };
   "DELETE /guilds/{}/bans/{}": { response: undefined };
   "GET /guilds/{}/bans/{}": { response: Ban };
   "PUT /guilds/{}/bans/{}": { query: { delete_message_seconds?: number; delete_message_days?: number }; body: { delete_message_seconds?: number; delete_message_days?: number }; response: undefined };
@@ -223,6 +225,7 @@ export interface Routes {
   "GET /guilds/{}/member-verification": { query: { invite_code?: string }; response: Screening };
   "PATCH /guilds/{}/member-verification": { body: { enabled?: boolean; description?: string | null; form_fields?: ScreeningField[] }; response: Screening };
   "GET /guilds/{}/members": { query: { limit?: number; after?: Snowflake }; response: Member[] };
+  "GET /guilds/{}/members-search": { query: { query?: string; offset?: number; limit?: number; sort?: "newest" | "oldest" | "account" | "name" | "invite"; role_id?: Snowflake; joined_after?: string; created_after?: string; invite?: string }; response: { members: Array<{ member: Member; source_invite_code: string | null }>; total_result_count: number } };
   "GET /guilds/{}/members/search": { query: { query?: string; limit?: number }; response: Member[] };
   "DELETE /guilds/{}/members/{}": { response: undefined };
   "GET /guilds/{}/members/{}": { response: Member };

@@ -85,7 +85,7 @@ export class Gateway {
 
   /** The members arrive as events before the promise resolves. */
   async requestMembers(guild: Id, which: MemberFilter): Promise<void> {
-    const chosen = which === "all" ? { query: "", limit: 0 } : "users" in which ? { user_ids: which.users } : which;
+    const chosen = "users" in which ? { user_ids: which.users } : which;
     this.#nonces += 1;
     const nonce = `members ${this.#nonces}`;
     const d = { guild_id: guild, limit: 100, presences: true, ...chosen, nonce };

@@ -19,8 +19,6 @@ export function errorMessage(error: unknown): string {
   if (known) return known;
   // A guild words the refusals of its filters itself.
   if (error.code === 200000) return error.message;
-  // This refusal has no code.
-  if (error.message === "Invites to this guild are paused.") return t.invitesPaused;
   const field = Object.values(error.fields)[0];
   if (field) return field.message;
   if (error.status === 401) return t.signedOut;

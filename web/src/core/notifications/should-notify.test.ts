@@ -74,3 +74,14 @@ test("a thread inherits its channel's level once it is joined, and roles can be 
   store.channels.update("12", (thread) => ({ ...thread, member: {} }));
   assert.equal(wants({}), true);
 });
+
+test("a guild's default holds for those who have not chosen, unless it is large", () => {
+  const store = setup();
+  const wants = (member_count: number) => {
+    store.guilds.put("5", { id: "5", features: ["ALL_MESSAGE_NOTIFICATIONS_ENABLED"], member_count } as never);
+    return shouldNotify(store, message);
+  };
+  assert.deepEqual([wants(2500), wants(2501)], [true, false]);
+  store.guildSettings.put("5", { guild_id: "5", message_notifications: 1 });
+  assert.equal(wants(3), false);
+});

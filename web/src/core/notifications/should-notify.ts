@@ -1,11 +1,18 @@
 import { isAfter } from "../model/ids";
-import type { Message } from "../model/types";
+import type { Guild, Message } from "../model/types";
 import { RelationshipType, silentFlag } from "../model/types";
 import type { MemoryStore } from "../store/memory-store";
 import { mentionsUser } from "../store/mentions";
 
 /** Older messages arrived during a sleep, and make no sound. */
 const maxAgeMs = 60_000;
+
+export const allMessagesFeature = "ALL_MESSAGE_NOTIFICATIONS_ENABLED";
+
+/** The `message_notifications` of a member who has chosen none: 0 is all messages, and 1 only mentions. */
+export function defaultLevel(guild: Guild | undefined): number {
+  return guild?.features?.includes(allMessagesFeature) && (guild.member_count ?? 0) <= 2500 ? 0 : 1;
+}
 
 /** Whether the user's settings for the guild and channel ask for a notification. */
 export function shouldNotify(store: MemoryStore, message: Message): boolean {
@@ -19,7 +26,7 @@ export function shouldNotify(store: MemoryStore, message: Message): boolean {
   if (!guild) return true;
   const settings = store.guildSettings.peek(guild);
   const chosen = [...store.notificationSettings(channel), settings].map((one) => one?.message_notifications ?? 3);
-  const level = chosen.find((one) => one !== 3) ?? 1;
+  const level = chosen.find((one) => one !== 3) ?? defaultLevel(store.guilds.peek(guild));
   if (level === 2) return false;
   // A thread that one has not joined notifies only by a mention.
   if (level === 0 && (!channel.thread_metadata || channel.member)) return true;

@@ -8,7 +8,7 @@ export async function mistakes(api: Api, id: string): Promise<void> {
   // @ts-expect-error: not the event's data
   subscribe({ MESSAGE_CREATE: (d: number) => d });
   // @ts-expect-error: the caller does not choose the response
-  await api.post<{ nothing: 1 }>("/no/such/route", { nmae: 1 });
+  await api.post("/no/such/route", { nmae: 1 });
   // @ts-expect-error: no such route
   await api.get(`/guilds/${id}/rolls`);
   // @ts-expect-error: no such method

@@ -1,11 +1,11 @@
 import { useState } from "react";
 import { adminStrings } from "strings/admin";
+import { useDebounced } from "../../ui/debounced";
 import { Field, Select } from "../../ui/field";
 import { Link } from "../../ui/link";
 import { useStrings } from "../../ui/strings";
 import { type Account, factsOf, generatePassword } from "./account";
 import { Paged, Prompt, Row } from "./parts";
-import { useDebounced } from "./requests";
 
 /** Finds and makes accounts. */
 export function AccountsPage() {

@@ -2,13 +2,14 @@ import { useState } from "react";
 import { adminStrings } from "strings/admin";
 import { client } from "../../core/start";
 import { ConfirmButton } from "../../ui/confirm-button";
+import { useDebounced } from "../../ui/debounced";
 import { Field } from "../../ui/field";
 import { Link } from "../../ui/link";
 import { useStrings } from "../../ui/strings";
 import { formatBytes } from "../files/size";
 import { formatTimestamp, List, Query, QuotaRow, Row } from "./parts";
 import { QuarantineButton, QuarantineList, type StoredFile } from "./quarantine";
-import { megabyte, mutate, parseAmount, useDebounced, withQuery } from "./requests";
+import { megabyte, mutate, parseAmount, withQuery } from "./requests";
 
 interface Usage {
   quota_bytes: number | null;

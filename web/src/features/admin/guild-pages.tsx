@@ -3,13 +3,14 @@ import { adminStrings } from "strings/admin";
 import type { StringsOf } from "../../core/i18n/strings";
 import { client } from "../../core/start";
 import { ConfirmButton } from "../../ui/confirm-button";
+import { useDebounced } from "../../ui/debounced";
 import { Field } from "../../ui/field";
 import { Link } from "../../ui/link";
 import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 import { formatBytes } from "../files/size";
 import { Facts, formatTimestamp, Paged, Prompt, Query, Row } from "./parts";
-import { mutate, useDebounced } from "./requests";
+import { mutate } from "./requests";
 
 interface Guild {
   id: string;

@@ -3,10 +3,11 @@ import { adminStrings } from "strings/admin";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { ConfirmButton } from "../../ui/confirm-button";
+import { useDebounced } from "../../ui/debounced";
 import { Field, Switch } from "../../ui/field";
 import { useStrings } from "../../ui/strings";
 import { Query } from "./parts";
-import { mutate, parseAmount, useDebounced, withQuery } from "./requests";
+import { mutate, parseAmount, withQuery } from "./requests";
 
 interface Counted {
   count: number;

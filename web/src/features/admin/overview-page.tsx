@@ -27,7 +27,7 @@ const figures = [
 
 const path = "/admin/announcement";
 
-/** The server's totals, and the announcement. */
+/** The server's totals, version and last backup, and the announcement. */
 export function OverviewPage() {
   const t = useStrings(adminStrings);
   const [text, setText] = useState("");
@@ -46,6 +46,14 @@ export function OverviewPage() {
               </div>
             ))}
           </dl>
+        )}
+      </Query>
+      <Query<{ version: string; last_backup_at: string | null }> path="/admin/status">
+        {({ version, last_backup_at: backup }) => (
+          <ul className="options">
+            <Row title={t.version} facts={[version]} />
+            <Row title={t.lastBackup} facts={[backup ? formatTimestamp(backup) : t.noBackup]} />
+          </ul>
         )}
       </Query>
       <section>

@@ -1,4 +1,3 @@
-import { useEffect, useState } from "react";
 import { adminStrings } from "strings/admin";
 import { ApiError } from "../../core/api/api";
 import type { PathsLike } from "../../core/api/route-types";
@@ -35,15 +34,6 @@ export async function mutate(run: () => Promise<unknown>): Promise<boolean> {
   } finally {
     client.queries.invalidate("admin");
   }
-}
-
-export function useDebounced<T extends string>(text: T): T {
-  const [debounced, setDebounced] = useState(text);
-  useEffect(() => {
-    const timer = setTimeout(() => setDebounced(text), 250);
-    return () => clearTimeout(timer);
-  }, [text]);
-  return debounced;
 }
 
 export const megabyte = 2 ** 20;

@@ -1,5 +1,7 @@
 import { adminStrings } from "strings/admin";
+import { adminLimitStrings } from "strings/adminLimit";
 import type { BodyOf } from "../../core/api/route-types";
+import { formatDuration } from "../../core/i18n/times";
 import type { ExpiringText } from "../../core/server-status";
 import { client } from "../../core/start";
 import { RadioGroup, Select, Switch } from "../../ui/field";
@@ -10,6 +12,9 @@ import { mutate } from "./requests";
 const registration = "auth.registration";
 const publicPages = "public_pages.enabled";
 const guildCreation = "guilds.creation";
+const rateLimits = "rate_limits.enabled";
+const hasOwnControl = [registration, publicPages, guildCreation, rateLimits];
+const isRate = (key: string) => key.startsWith("rate_limits.") && key !== rateLimits;
 const levels = ["trace", "debug", "info", "notice", "warning", "error", "critical"];
 
 const save = (key: string, value: string) => client.api.post("/admin/settings", { key, value });
@@ -17,6 +22,7 @@ const save = (key: string, value: string) => client.api.post("/admin/settings", 
 /** The settings that all nodes share, and the log level. */
 export function SettingsPage() {
   const t = useStrings(adminStrings);
+  const limits = useStrings(adminLimitStrings);
   return (
     <Query<{ settings: { key: string; value: string; default: string }[] }> path="/admin/settings">
       {({ settings }) => (
@@ -52,27 +58,54 @@ export function SettingsPage() {
           <LogLevel />
           <section>
             <h2>{t.limits}</h2>
-            <List>
-              {settings
-                .filter(({ key }) => ![registration, publicPages, guildCreation].includes(key))
-                .map((setting) => (
-                  <Row key={setting.key} title={setting.key} facts={[setting.value]}>
-                    <Prompt
-                      label={t.change}
-                      subject={setting.key}
-                      field={t.value}
-                      hint={t.emptyMeans(setting.default)}
-                      initial={setting.value}
-                      submitLabel={t.save}
-                      onSubmit={(value) => save(setting.key, value || setting.default)}
-                    />
-                  </Row>
-                ))}
-            </List>
+            <Limits settings={settings.filter(({ key }) => !hasOwnControl.includes(key) && !isRate(key))} />
+          </section>
+          <section>
+            <h2>{limits.rateLimits}</h2>
+            <div className="options">
+              <Switch
+                label={limits.enforce}
+                checked={settings.some(({ key, value }) => key === rateLimits && value === "on")}
+                onChange={(isOn) => mutate(() => save(rateLimits, isOn ? "on" : "off"))}
+              />
+            </div>
+            <Limits settings={settings.filter(({ key }) => isRate(key))} />
           </section>
         </div>
       )}
     </Query>
+  );
+}
+
+function Limits({ settings }: { settings: readonly { key: string; value: string; default: string }[] }) {
+  const t = useStrings(adminStrings);
+  const limits = useStrings(adminLimitStrings);
+  const names: Record<string, string> = limits.names;
+  return (
+    <List>
+      {settings.map(({ key, value, default: usual }) => {
+        // A newer node may have a key that this page does not know.
+        const name = names[key.split(".")[1] ?? ""] ?? key;
+        const [uses = 0, seconds] = value.split("/").map(Number);
+        return (
+          <Row
+            key={key}
+            title={name}
+            facts={[seconds ? limits.rate({ uses, duration: formatDuration(seconds) }) : value]}
+          >
+            <Prompt
+              label={t.change}
+              subject={name}
+              field={seconds ? limits.rateField : t.value}
+              hint={t.emptyMeans(usual)}
+              initial={value}
+              submitLabel={t.save}
+              onSubmit={(text) => save(key, text.replace(/ *\/ */, "/") || usual)}
+            />
+          </Row>
+        );
+      })}
+    </List>
   );
 }
 

@@ -7,7 +7,7 @@ import { client } from "../../core/start";
 import { isMuteActive } from "../../core/store/muting";
 import { Avatar } from "../../ui/avatar";
 import { Badge } from "../../ui/badge";
-import { IconButton } from "../../ui/button";
+import { Button, IconButton } from "../../ui/button";
 import { openDialog } from "../../ui/dialog-host";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
@@ -18,6 +18,7 @@ import { useFreshPresence } from "../avatars/fresh-presence";
 import { statusText } from "../avatars/status-text";
 import { ChooseFriends } from "./choose-friends";
 import { GroupAvatar } from "./group-avatar";
+import { hasOlder, loadOlder } from "./older";
 
 const friendsAddress = routePath({ at: "friends" });
 
@@ -28,6 +29,7 @@ export function DirectList({ open, isPage }: { open: string; isPage: boolean }) 
   const channels = useValue(() => client.store.directChannels(), []);
   const asked = useValue(() => [...client.store.relationships.values()].filter(({ type }) => type === 3).length, []);
   const requests = useValue(() => client.store.messageRequests(), []);
+  const isPartial = useValue(() => hasOlder.get(), []);
   const showsRequest = open === "message-requests" || requests.some(({ id }) => id === open);
   const menuOf = (id: Id) => contextMenu((at) => showOverlay({ type: "conversation-menu", id, at }));
   return (
@@ -76,6 +78,11 @@ export function DirectList({ open, isPage }: { open: string; isPage: boolean }) 
               {t.find}
             </Link>
           </div>
+        )}
+        {isPartial && (
+          <Button kind="quiet" onClick={loadOlder}>
+            {t.older}
+          </Button>
         )}
       </nav>
     </>

@@ -13,6 +13,7 @@ import { tooltip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
 import { mount } from "../slots/slots";
 import { GroupAvatar } from "./group-avatar";
+import { isOlderOpen, LoadOlder } from "./older";
 
 /** More would push the communities out of sight. The count on the link above covers all. */
 const maxFaces = 5;
@@ -57,3 +58,4 @@ function Face({ channel }: { channel: Channel }) {
 }
 
 mount("rail", UnreadConversations, () => unreadConversations().length);
+mount("over", LoadOlder, isOlderOpen);

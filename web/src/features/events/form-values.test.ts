@@ -23,5 +23,9 @@ test("a field's value survives the way to the server and back", () => {
 test("a monthly rule says when it skips months", () => {
   const on = (day: number) => describeRule(ruleOf("monthly", new Date(2027, 2, day), "UTC"));
   assert.equal(on(14), "Every month on the second Sunday");
-  assert.equal(on(29), "Only in months with a fifth Monday");
+  assert.equal(on(29), "Every month on the last Monday");
+  assert.equal(
+    describeRule({ frequency: 1, interval: 1, by_n_weekday: [{ n: 5, day: 0 }] }),
+    "Only in months with a fifth Monday",
+  );
 });

@@ -21,12 +21,14 @@ export type Repeat = (typeof repeats)[number] | "custom";
 /** The rule that repeats `start` on the clock of this device, whose zone is `zone`. */
 export function ruleOf(repeat: Repeat, start: Date, zone: string): Rule | null {
   const day = (start.getDay() + 6) % 7;
+  // Most months have no fifth, so it stands for the last.
+  const n = start.getDate() > 28 ? -1 : Math.ceil(start.getDate() / 7);
   const rules: Partial<Record<Repeat, Rule>> = {
     daily: { frequency: 3, interval: 1 },
     weekdays: { frequency: 3, interval: 1, by_weekday: [0, 1, 2, 3, 4] },
     weekly: { frequency: 2, interval: 1, by_weekday: [day] },
     fortnightly: { frequency: 2, interval: 2, by_weekday: [day] },
-    monthly: { frequency: 1, interval: 1, by_n_weekday: [{ n: Math.ceil(start.getDate() / 7), day }] },
+    monthly: { frequency: 1, interval: 1, by_n_weekday: [{ n, day }] },
     yearly: { frequency: 0, interval: 1, by_month: [start.getMonth() + 1], by_month_day: [start.getDate()] },
   };
   const rule = rules[repeat];
@@ -48,12 +50,12 @@ export function repeatOf(rule: Rule | null): Repeat {
   return rule.frequency === 0 && dates === 1 ? "yearly" : "custom";
 }
 
-/** Says how a rule repeats. A monthly one names its day, because most months have no fifth. */
+/** Says how a rule repeats. A monthly one names its day. */
 export function describeRule(rule: Rule | null): string {
   const t = getStrings(eventStrings);
   const repeat = repeatOf(rule);
   const [nth] = rule?.by_n_weekday ?? [];
-  const ordinal = nth && t.ordinals[nth.n];
+  const ordinal = nth && (nth.n === -1 ? t.lastOrdinal : t.ordinals[nth.n]);
   if (repeat !== "monthly" || !ordinal) return t.repeats[repeat];
   // 2024 began on a Monday.
   const weekday = new Date(2024, 0, 1 + nth.day).toLocaleDateString(language.get(), { weekday: "long" });

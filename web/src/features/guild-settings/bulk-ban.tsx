@@ -82,6 +82,7 @@ export function BulkBan({ guild, members, onClose }: { guild: Id; members: reado
       <ErrorText text={error} />
       <Select
         label={tools.clean}
+        hint={tools.cleanHint}
         value={seconds}
         onChange={setSeconds}
         options={Object.entries(tools.cleaning).map(([value, label]) => ({ value, label }))}

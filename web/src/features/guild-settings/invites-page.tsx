@@ -1,26 +1,41 @@
+import { useState } from "react";
 import { guildSettingsStrings } from "strings/guildSettings";
+import { memberSearchStrings } from "strings/memberSearch";
 import { errorMessage } from "../../core/i18n/error-messages";
+import { matcher } from "../../core/i18n/fold";
 import { formatRelative } from "../../core/i18n/times";
-import type { Guild, Invite } from "../../core/model/types";
+import type { Guild, Id, Invite } from "../../core/model/types";
 import { showOverlay } from "../../core/overlays";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button, IconButton } from "../../ui/button";
 import { copyToClipboard } from "../../ui/copy";
 import { useQuery } from "../../ui/query";
+import { SearchField } from "../../ui/search-field";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
+
+const keyOf = (guild: Id) => `guild-invites/${guild}`;
+
+export function useInvites(guild: Id) {
+  return useQuery(keyOf(guild), (signal) => client.api.get(`/guilds/${guild}/invites`, {}, signal), 2000);
+}
 
 /** The links that lead into the community, with who made them and how often they were used. */
 export function InvitesPage({ guild }: { guild: Guild }) {
   const t = useStrings(guildSettingsStrings);
-  const key = `guild-invites/${guild.id}`;
-  const { data, error } = useQuery(key, (signal) => client.api.get(`/guilds/${guild.id}/invites`, {}, signal), 2000);
+  const { findInvite } = useStrings(memberSearchStrings);
+  const { data, error } = useInvites(guild.id);
+  const [query, setQuery] = useState("");
+  const matches = matcher(query);
+  const found = data?.filter(({ code, inviter, channel }) =>
+    matches(code, inviter?.username, inviter?.global_name, channel.name),
+  );
   const revoke = (invite: Invite) =>
     tryOrToast(t.notTakenBack, async () => {
       await client.api.delete(`/invites/${invite.code}`);
       client.queries.set(
-        key,
+        keyOf(guild.id),
         (data ?? []).filter(({ code }) => code !== invite.code),
       );
     });
@@ -33,10 +48,11 @@ export function InvitesPage({ guild }: { guild: Guild }) {
         </Button>
       </div>
       {error && !data && <p role="alert">{`${t.loadFailed}: ${errorMessage(error)}`}</p>}
-      {data?.length === 0 && <p>{t.noInvites}</p>}
-      {data && data.length > 0 && (
+      <SearchField label={findInvite} value={query} onChange={setQuery} />
+      {found?.length === 0 && <p>{query ? t.noResults : t.noInvites}</p>}
+      {found && found.length > 0 && (
         <ul className="options">
-          {data.map((invite) => {
+          {found.map((invite) => {
             const { code, inviter, channel, uses = 0, max_uses: most = 0, expires_at: end } = invite;
             const notes = [
               inviter && t.by(inviter.global_name || inviter.username),

@@ -1,5 +1,6 @@
-import type { ReactNode } from "react";
+import { type ReactNode, useEffect } from "react";
 import { guildSettingsStrings } from "strings/guildSettings";
+import { memberSearchStrings } from "strings/memberSearch";
 import { serverNow } from "../../core/clock";
 import { errorMessage } from "../../core/i18n/error-messages";
 import { formatDateTime, formatRelative, now } from "../../core/i18n/times";
@@ -9,38 +10,35 @@ import type { Id, Member } from "../../core/model/types";
 import { showOverlay } from "../../core/overlays";
 import { client } from "../../core/start";
 import { ErrorText } from "../../ui/attempt";
-import { useQuery } from "../../ui/query";
 import { SizedList } from "../../ui/sized-list";
 import { useStrings } from "../../ui/strings";
 import { roleColorProps } from "../../ui/tint";
 import { useValue } from "../../ui/value";
 import { MemberAvatar } from "../avatars/member-avatar";
+import type { FoundMember, MemberSearch } from "./member-search";
+import { Pager, pageSize } from "./paged-search";
 
 interface MemberListProps {
   guild: Id;
-  members: readonly Member[];
+  search: MemberSearch;
   /** Controls at the start and at the end of each row. */
   before?: (member: Member) => ReactNode;
   after(member: Member): ReactNode;
 }
 
-const keyOf = (member: Member) => member.user.id;
+const keyOf = (member: FoundMember) => member.user.id;
 const heightOf = () => 72;
 
-/** Members with the times of their joining and their accounts. It loads all of a large guild's, and says so until they are there. */
-export function MemberList({ guild, members, before, after }: MemberListProps) {
+/** A page of members, with the times of their joining and their accounts. */
+export function MemberList({ guild, search, before, after }: MemberListProps) {
   const t = useStrings(guildSettingsStrings);
-  // A new session empties the store.
-  const session = useValue(() => client.store.guilds.get(guild)?.large && client.store.session.get(), [guild]);
-  const { loading, error } = useQuery(`all-members/${guild}/${session}`, async () => {
-    if (session) await client.loadMembers(guild, "all");
-    return true;
-  });
+  const { members, total, error, page } = search;
   return (
-    <div className="settings-rows">
+    <div className="settings-rows" aria-busy={search.isStale}>
       <ErrorText text={error && `${t.loadFailed}: ${errorMessage(error)}`} />
-      {session && loading ? <p>{t.loadingMembers}</p> : members.length === 0 && <p>{t.noMember}</p>}
+      {total === 0 && <p>{t.noMember}</p>}
       <SizedList
+        key={page}
         label={t.members}
         rows={members}
         keyOf={keyOf}
@@ -53,14 +51,21 @@ export function MemberList({ guild, members, before, after }: MemberListProps) {
           </div>
         )}
       />
+      <Pager page={page} hasNext={(page + 1) * pageSize < (total ?? 0)} onTurn={search.turn} />
     </div>
   );
 }
 
-function Person({ guild, member }: { guild: Id; member: Member }) {
+function Person({ guild, member }: { guild: Id; member: FoundMember }) {
   const t = useStrings(guildSettingsStrings);
   const { user } = member;
-  const name = useValue(() => client.store.nameOf(user.id, guild), [user.id, guild]);
+  const { byInvite } = useStrings(memberSearchStrings);
+  // The row's menu and card read the store, which a new session empties.
+  const session = useValue(() => client.store.session.get(), []);
+  useEffect(() => {
+    if (session) client.needMembers(guild, [user.id]);
+  }, [guild, user.id, session]);
+  const name = member.nick || user.global_name || user.username;
   const color = useValue(() => client.store.colorOf(user.id, guild), [user.id, guild]);
   const roles = useValue(
     () => member.roles.flatMap((id) => client.store.roles(guild).get(id)?.name ?? []).join(", "),
@@ -76,6 +81,7 @@ function Person({ guild, member }: { guild: Id; member: Member }) {
     `@${user.username}`,
     isTimedOut(member, serverNow()) && t.timedOut,
     member.pending && t.pending,
+    member.invite && byInvite(member.invite),
     roles,
   ];
   return (

@@ -1,5 +1,6 @@
-import { useDeferredValue, useRef, useState } from "react";
+import { useRef, useState } from "react";
 import { guildSettingsStrings } from "strings/guildSettings";
+import { memberSearchStrings } from "strings/memberSearch";
 import { pruneStrings } from "strings/prune";
 import { serverNow } from "../../core/clock";
 import { formatDuration } from "../../core/i18n/times";
@@ -15,8 +16,9 @@ import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { ModerationMenu } from "../members/moderation";
 import { BulkBan } from "./bulk-ban";
-import { findMembers, type MemberCriteria, memberSorts } from "./member-filter";
+import { useInvites } from "./invites-page";
 import { MemberList } from "./member-list";
+import { type FoundMember, type MemberCriteria, memberSorts, useMemberSearch } from "./member-search";
 import { PruneDialog } from "./prune-dialog";
 import { useRank, useRoles } from "./roles-page";
 
@@ -24,7 +26,10 @@ const toPrune = Permission.manageGuild | Permission.kickMembers;
 const ages = [600, 3600, 21_600, 86_400, 604_800, 2_592_000];
 
 /** An age in seconds, and the time that it meant when it was chosen, so that nobody drops out of a selection as time passes. */
-const ageLimit = (seconds: number) => ({ seconds, after: seconds && serverNow() - seconds * 1000 });
+const ageLimit = (seconds: number) => ({
+  seconds,
+  after: seconds ? new Date(serverNow() - seconds * 1000).toISOString() : "",
+});
 
 /** All members, to be sorted, filtered, selected and banned. `isRecent` begins with those of the last hour. */
 export function MembersPage({ guild, isRecent }: { guild: Guild; isRecent: boolean }) {
@@ -32,23 +37,22 @@ export function MembersPage({ guild, isRecent }: { guild: Guild; isRecent: boole
   const prune = useStrings(pruneStrings);
   const roles = useRoles(guild.id);
   const held = useValue(() => client.store.permissions({ guild: guild.id }), [guild.id]);
-  const [typed, setTyped] = useState("");
-  const query = useDeferredValue(typed);
+  const [query, setQuery] = useState("");
   const [role, setRole] = useState<Id>("");
   const [sort, setSort] = useState<MemberCriteria["sort"]>("newest");
   const [joined, setJoined] = useState(ageLimit(isRecent ? 3600 : 0));
   const [created, setCreated] = useState(ageLimit(0));
-  const members = useValue(
-    () =>
-      findMembers(client.store.members(guild.id).values(), {
-        query,
-        role,
-        sort,
-        joinedAfter: joined.after,
-        createdAfter: created.after,
-      }),
-    [guild.id, query, role, sort, joined, created],
-  );
+  const [invite, setInvite] = useState("");
+  const search = useMemberSearch(guild.id, {
+    query,
+    sort,
+    invite,
+    role_id: role,
+    joined_after: joined.after,
+    created_after: created.after,
+  });
+  const { members, total, isStale } = search;
+  const seesInvites = Boolean(held & Permission.manageGuild);
   const selection = useSelection(guild, members);
   const mayBan = Boolean(held & Permission.banMembers);
   const ageOptions = [
@@ -58,13 +62,15 @@ export function MembersPage({ guild, isRecent }: { guild: Guild; isRecent: boole
   const ban = () => openDialog((close) => <BulkBan guild={guild.id} members={selection.members} onClose={close} />);
   return (
     <div className="sheet all-members">
-      <SearchField label={t.find} value={typed} onChange={setTyped} />
+      <SearchField label={t.find} value={query} onChange={setQuery} />
       <div className="list-filters">
         <Select<MemberCriteria["sort"]>
           label={t.sort}
           value={sort}
           onChange={setSort}
-          options={memberSorts.map((value) => ({ value, label: t.sorts[value] }))}
+          options={memberSorts
+            .filter((one) => seesInvites || one !== "invite")
+            .map((value) => ({ value, label: t.sorts[value] }))}
         />
         <Select
           label={t.withRole}
@@ -84,12 +90,15 @@ export function MembersPage({ guild, isRecent }: { guild: Guild; isRecent: boole
           onChange={(age) => setCreated(ageLimit(Number(age)))}
           options={ageOptions}
         />
+        {seesInvites && <InviteFilter guild={guild.id} members={members} value={invite} onChange={setInvite} />}
       </div>
       <div className="member-bar">
-        {mayBan && <Checkbox label={t.selectAll} checked={selection.isAll} onToggle={selection.toggleAll} />}
-        <output>{t.rolePeople(members.length)}</output>
+        {mayBan && (
+          <Checkbox label={t.selectAll} disabled={isStale} checked={selection.isAll} onToggle={selection.toggleAll} />
+        )}
+        <output>{total !== undefined && t.rolePeople(total)}</output>
         {selection.members.length > 0 ? (
-          <Button kind="hard" onClick={ban}>
+          <Button kind="hard" disabled={isStale} onClick={ban}>
             {t.banCount(selection.members.length)}
           </Button>
         ) : (
@@ -106,7 +115,7 @@ export function MembersPage({ guild, isRecent }: { guild: Guild; isRecent: boole
       </div>
       <MemberList
         guild={guild.id}
-        members={members}
+        search={search}
         before={(member) =>
           mayBan && (
             <Checkbox
@@ -123,7 +132,31 @@ export function MembersPage({ guild, isRecent }: { guild: Guild; isRecent: boole
   );
 }
 
-/** A selection among the listed members below the person's rank. Whoever a filter hides does not count. */
+interface InviteFilterProps {
+  guild: Id;
+  members: readonly FoundMember[];
+  value: string;
+  onChange(code: string): void;
+}
+
+/** Offers the invites of the listed members, also revoked ones, the most common first. The guild's other used invites follow. */
+function InviteFilter({ guild, members, value, onChange }: InviteFilterProps) {
+  const t = useStrings(memberSearchStrings);
+  const used = useInvites(guild).data?.flatMap(({ code, uses }) => (uses ? code : [])) ?? [];
+  const counts = new Map([value, ...used].filter(Boolean).map((code) => [code, 0]));
+  for (const { invite } of members) if (invite) counts.set(invite, (counts.get(invite) ?? 0) + 1);
+  const options = [...counts].sort(([, a], [, b]) => b - a).map(([code]) => ({ value: code, label: code }));
+  return (
+    <Select
+      label={t.invite}
+      value={value}
+      onChange={onChange}
+      options={[{ value: "", label: t.anyInvite }, ...options]}
+    />
+  );
+}
+
+/** A selection among the listed members below the person's rank. Whoever a filter or another page hides does not count. */
 function useSelection(guild: Guild, listed: readonly Member[]) {
   const rank = useRank(guild);
   const [ids, setIds] = useState<ReadonlySet<Id>>(new Set());

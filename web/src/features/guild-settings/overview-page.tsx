@@ -1,9 +1,11 @@
 import { useState } from "react";
 import { guildSettingsStrings } from "strings/guildSettings";
+import { notificationStrings } from "strings/notification";
 import { matchLanguage } from "../../core/i18n/catalogue";
 import { languageName } from "../../core/i18n/language-name";
 import { type Language, languages } from "../../core/i18n/strings";
 import { ChannelType, type Guild } from "../../core/model/types";
+import { allMessagesFeature } from "../../core/notifications/should-notify";
 import { client } from "../../core/start";
 import { GuildIcon } from "../../ui/avatar";
 import { Field, Select, Switch, TextField } from "../../ui/field";
@@ -22,6 +24,7 @@ const enforcedLevels = ["0", "0", "2", "3", "3"];
 /** The community's name, pictures and greeting. */
 export function OverviewPage({ guild }: { guild: Guild }) {
   const t = useStrings(guildSettingsStrings);
+  const notifications = useStrings(notificationStrings);
   const [error, setError] = useState<string>();
   const channels = useValue(
     () => client.store.channelsOf(guild.id).filter(({ type }) => type === ChannelType.text),
@@ -35,6 +38,7 @@ export function OverviewPage({ guild }: { guild: Guild }) {
     system_channel_id: guild.system_channel_id ?? "",
     preferred_locale: guild.preferred_locale ?? "en-US",
     verification_level: guild.verification_level ?? 0,
+    default_message_notifications: guild.features.includes(allMessagesFeature) ? 0 : 1,
     announcesJoins: guild.features.includes("JOIN_NOTIFICATIONS_ENABLED"),
   });
   const { value } = edit;
@@ -123,6 +127,16 @@ export function OverviewPage({ guild }: { guild: Guild }) {
           onChange={(announcesJoins) => edit.change({ announcesJoins })}
         />
       </div>
+      <Select
+        label={notifications.guildDefault}
+        hint={notifications.guildDefaultHint}
+        value={String(value.default_message_notifications)}
+        onChange={(level) => edit.change({ default_message_notifications: Number(level) })}
+        options={[
+          { value: "0", label: notifications.all },
+          { value: "1", label: notifications.mentions },
+        ]}
+      />
       <Select<Language>
         label={t.language}
         hint={t.languageHint}

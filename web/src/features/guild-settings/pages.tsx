@@ -1,4 +1,5 @@
 import { guildSettingsStrings } from "strings/guildSettings";
+import { notificationStrings } from "strings/notification";
 import { permissionStrings } from "strings/permission";
 import { permissionEntryStrings } from "strings/permissionEntry";
 import { pruneStrings } from "strings/prune";
@@ -41,7 +42,16 @@ export function pagesOf(guild: Guild, item: string | undefined): PageDefinition[
       id: "overview",
       label: t.overview,
       icon: "info",
-      keywords: [t.name, t.icon, t.banner, t.description, t.systemChannel, t.language, t.verification],
+      keywords: [
+        t.name,
+        t.icon,
+        t.banner,
+        t.description,
+        t.systemChannel,
+        t.language,
+        t.verification,
+        getStrings(notificationStrings).guildDefault,
+      ],
       view: () => <OverviewPage guild={guild} />,
     },
     (may(manageChannels) || runsChannel) && {

@@ -7,10 +7,9 @@ import { IconButton } from "../../ui/button";
 import { SearchField } from "../../ui/search-field";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
-import { useValue } from "../../ui/value";
 import { changeRole } from "../members/actions";
-import { findMembers } from "./member-filter";
 import { MemberList } from "./member-list";
+import { useMemberSearch } from "./member-search";
 import { SubjectPicker } from "./subject-picker";
 
 /** A role's members. Adding or removing one takes effect at once. */
@@ -19,9 +18,9 @@ export function RoleMembers({ guild, role, isLocked }: { guild: Id; role: Id; is
   const { notGiven } = useStrings(toolStrings);
   const [query, setQuery] = useState("");
   const table = client.store.members(guild);
-  const members = useValue(() => findMembers(table.values(), { query, role, sort: "name" }), [table, query, role]);
+  const search = useMemberSearch(guild, { query, role_id: role, sort: "name" });
   const change = (user: Id, has: boolean) => {
-    const member = table.peek(user);
+    const member = table.peek(user) ?? search.members.find((one) => one.user.id === user);
     if (member) void tryOrToast(notGiven, () => changeRole(guild, member, role, has));
   };
   return (
@@ -37,7 +36,7 @@ export function RoleMembers({ guild, role, isLocked }: { guild: Id; role: Id; is
       <SearchField label={t.find} value={query} onChange={setQuery} />
       <MemberList
         guild={guild}
-        members={members}
+        search={search}
         after={({ user }) =>
           !isLocked && (
             <IconButton icon="close" label={t.removeAccess(user.username)} onClick={() => change(user.id, false)} />

@@ -11,6 +11,7 @@ import type { SortableItem } from "../../ui/sortable";
 import { useStrings } from "../../ui/strings";
 import { tooltip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
+import { useContributions } from "../slots/slots";
 
 /** A community in the rail or in a folder. */
 export function GuildItem({ id, isOpen, item }: { id: Id; isOpen: boolean; item: SortableItem }) {
@@ -25,11 +26,13 @@ function GuildLink({ id, isOpen }: { id: Id; isOpen: boolean }) {
   const t = useStrings(railStrings);
   const guild = useValue(() => client.store.guilds.get(id), [id]);
   const { unread, mentions } = useValue(() => client.store.unread({ guild: id }), [id]);
+  const waiting = useContributions("guild-badge", { guild: id });
   if (!guild) return null;
   const state = [
     guild.name,
     guild.unavailable && t.unavailable,
     mentions > 0 ? t.mentions(mentions) : unread && t.unread,
+    ...waiting.map(({ label }) => label),
   ];
   return (
     <Link
@@ -39,7 +42,7 @@ function GuildLink({ id, isOpen }: { id: Id; isOpen: boolean }) {
       {...tooltip(state.filter(Boolean).join(", "))}
     >
       <GuildIcon guild={guild} />
-      <Badge of={mentions} />
+      <Badge of={waiting.reduce((sum, { count }) => sum + count, mentions)} />
     </Link>
   );
 }

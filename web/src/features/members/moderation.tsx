@@ -288,6 +288,7 @@ function Ban({ guild, user, name, onClose }: Omit<ActionProps, "member"> & { use
     <Sanction title={t.banTitle(name)} text={t.banText} action={t.ban} onConfirm={ban} onClose={onClose}>
       <Select
         label={t.clean}
+        hint={t.cleanHint}
         value={seconds}
         onChange={setSeconds}
         options={Object.entries(t.cleaning).map(([value, label]) => ({ value, label }))}

@@ -1,11 +1,13 @@
 import { useState } from "react";
 import { newMemberStrings } from "strings/newMember";
 import { saveGuildSettings } from "../../core/actions";
+import { matcher } from "../../core/i18n/fold";
 import { ChannelType, type Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Switch } from "../../ui/field";
+import { SearchField } from "../../ui/search-field";
 import { useStrings } from "../../ui/strings";
 import { Tabs } from "../../ui/tabs";
 import { tryOrToast } from "../../ui/toast";
@@ -80,20 +82,25 @@ function Browse({ guild }: { guild: Id }) {
   const hidden = useValue(() => store.guildSettings.get(guild)?.hidden_channel_ids, [guild]) ?? [];
   const hide = (hidden_channel_ids: Id[]) =>
     tryOrToast(t.notSaved, () => saveGuildSettings(guild, { hidden_channel_ids }));
+  const [query, setQuery] = useState("");
+  const matches = matcher(query);
   const ids = channels.map(({ id }) => id);
   return (
     <div className="screening-form">
       <p>{t.browseText}</p>
+      <SearchField label={t.findChannel} value={query} onChange={setQuery} />
       <div className="options">
-        {channels.map(({ id, name, topic }) => (
-          <Switch
-            key={id}
-            label={name ?? ""}
-            hint={topic}
-            checked={!hidden.includes(id)}
-            onChange={(isShown) => hide(ids.filter((one) => (one === id ? !isShown : hidden.includes(one))))}
-          />
-        ))}
+        {channels
+          .filter(({ name, topic }) => matches(name, topic))
+          .map(({ id, name, topic }) => (
+            <Switch
+              key={id}
+              label={name ?? ""}
+              hint={topic}
+              checked={!hidden.includes(id)}
+              onChange={(isShown) => hide(ids.filter((one) => (one === id ? !isShown : hidden.includes(one))))}
+            />
+          ))}
       </div>
       <div className="answers">
         <Button kind="plain" onClick={() => hide([])}>

@@ -9,7 +9,7 @@ import { client } from "../../core/start";
 import { lazy } from "../../ui/boundary";
 import { openDialog } from "../../ui/dialog-host";
 import { contribute, mount } from "../slots/slots";
-import { appliedGuilds, isOn, settingsKey } from "./queries";
+import { appliedGuilds, isOn, settingsKey, waitingApplications } from "./queries";
 import { nextStep, openGuild, ownMember } from "./steps";
 import type { JoinRequest } from "./types";
 
@@ -57,6 +57,11 @@ mount("channel-list", SidebarLinks, ({ guild }) => isOn(guild, "onboarding") || 
 mount("rail", AppliedGuilds, () => appliedGuilds().data?.length);
 mount("start", AppliedCards, () => appliedGuilds().data?.length);
 mount("screen", Application, ({ address }) => /^\/member-verification\/\d+$/.test(address));
+
+contribute("guild-badge", ({ guild }) => {
+  const count = waitingApplications(guild);
+  return [count > 0 && { count, label: getStrings(newMemberMenuStrings).waiting(count) }];
+});
 
 contribute("guild-menu", ({ guild }) => [
   isOn(guild, "screening") && {

@@ -1,3 +1,4 @@
+import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { useQuery } from "../../ui/query";
@@ -50,4 +51,12 @@ export function useJoinRequests(
         guild_join_requests: JoinRequest[];
       }>,
   );
+}
+
+/** How many applications wait for the person's review. Read it inside `useValue`. */
+export function waitingApplications(guild: Id): number {
+  if (!isOn(guild, "approval") || !(client.store.permissions({ guild }) & Permission.kickMembers)) return 0;
+  const request = (signal: AbortSignal) =>
+    client.api.get(`/guilds/${guild}/requests`, { status: "SUBMITTED", limit: 1 }, signal);
+  return client.queries.get(`join-requests/${guild}/waiting`, request).data?.total ?? 0;
 }

@@ -19,7 +19,8 @@ const keyOf = ({ field_type, label, values, choices }: FormField) =>
   JSON.stringify([field_type, label, values, choices]);
 
 interface ScreeningFormProps {
-  guild: Id;
+  /** Without it, the form is a preview and sends nothing. */
+  guild?: Id;
   form: Screening;
   /** The answers of an earlier application. */
   former?: readonly FormField[];
@@ -41,6 +42,7 @@ export function ScreeningForm({ guild, form, former = [], onSent }: ScreeningFor
     event.preventDefault();
     setShowsMissing(true);
     if (busy || fields.some(isMissing)) return;
+    if (!guild) return onSent();
     setBusy(true);
     try {
       await client.api.put(`/guilds/${guild}/requests/@me`, { version: form.version, form_fields: fields });

@@ -10,7 +10,7 @@ import { Link } from "../../ui/link";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { ChannelsAndRoles } from "./channels-and-roles";
-import { isOn, useJoinRequests } from "./queries";
+import { isOn, waitingApplications } from "./queries";
 import { openRules } from "./rules";
 import { ownMember } from "./steps";
 
@@ -45,7 +45,7 @@ export function SidebarLinks({ guild }: { guild: Id }) {
 
 function Queue({ guild }: { guild: Id }) {
   const t = useStrings(newMemberMenuStrings);
-  const total = useJoinRequests(guild, { status: "SUBMITTED", limit: 1 }).data?.total;
+  const total = useValue(() => waitingApplications(guild), [guild]);
   return (
     <Link className="channel" to={routePath({ at: "guild-settings", guild, page: "applications" })}>
       <Icon name="personAdd" />

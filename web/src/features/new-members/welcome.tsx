@@ -10,29 +10,31 @@ import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { Decoration, Loaded } from "./parts";
 import { useWelcomeScreen } from "./queries";
-import type { WelcomeChannel } from "./types";
+import type { WelcomeChannel, WelcomeScreen } from "./types";
 
 export function WelcomeDialog({ guild, onClose }: { guild: Id; onClose(): void }) {
   const t = useStrings(newMemberStrings);
   const name = useValue(() => client.store.guilds.get(guild)?.name ?? "", [guild]);
   return (
     <Dialog title={t.welcomeTo(name)} onClose={onClose}>
-      <Loaded query={useWelcomeScreen(guild)}>
-        {({ description, welcome_channels: entries }) => (
-          <>
-            {description && <p dir="auto">{description}</p>}
-            <div className="ways">
-              {entries.map((entry) => (
-                <Entry key={entry.channel_id + entry.description} entry={entry} onOpen={onClose} />
-              ))}
-            </div>
-          </>
-        )}
-      </Loaded>
+      <Loaded query={useWelcomeScreen(guild)}>{(screen) => <Welcome screen={screen} onOpen={onClose} />}</Loaded>
       <Button kind="quiet" onClick={onClose}>
         {t.lookAround}
       </Button>
     </Dialog>
+  );
+}
+
+export function Welcome({ screen, onOpen }: { screen: WelcomeScreen; onOpen(): void }) {
+  return (
+    <>
+      {screen.description && <p dir="auto">{screen.description}</p>}
+      <div className="ways">
+        {screen.welcome_channels.map((entry) => (
+          <Entry key={entry.channel_id + entry.description} entry={entry} onOpen={onOpen} />
+        ))}
+      </div>
+    </>
   );
 }
 

@@ -4,6 +4,7 @@ import { saveChannelSettings, saveGuildSettings } from "../../core/actions";
 import { serverNow } from "../../core/clock";
 import { formatDateTime, formatDuration } from "../../core/i18n/times";
 import type { GuildSettings, Id, NotificationSettings } from "../../core/model/types";
+import { defaultLevel } from "../../core/notifications/should-notify";
 import { client } from "../../core/start";
 import { isMuteActive } from "../../core/store/muting";
 import { Dialog } from "../../ui/dialog";
@@ -26,6 +27,7 @@ export function NotificationsDialog({ guild = "", channel: id = "", onClose }: N
   const channel = useValue(() => store.channels.get(id), [id]);
   const name = useValue(() => (channel ?? store.guilds.get(guild))?.name, [channel, guild]);
   const settings = useValue(() => store.guildSettings.get(guild), [guild]);
+  const inherited = useValue(() => defaultLevel(client.store.guilds.get(guild)), [guild]);
   if (id && !channel) return null;
   const choice = channel ? store.notificationSettings(channel)[0] : settings;
   const level = choice?.message_notifications ?? 3;
@@ -37,7 +39,7 @@ export function NotificationsDialog({ guild = "", channel: id = "", onClose }: N
       {guild && (
         <RadioGroup
           label={t.level}
-          value={String(!channel && level === 3 ? 1 : level)}
+          value={String(!channel && level === 3 ? inherited : level)}
           onChange={(value) => save({ message_notifications: Number(value) })}
           options={[
             ...(channel ? [{ value: "3", label: t.inherited, hint: t.inheritedHint }] : []),

@@ -4,6 +4,7 @@ import { saveGuildSettings, saveSettings } from "../../core/actions";
 import { languageName } from "../../core/i18n/language-name";
 import { type Language, languages } from "../../core/i18n/strings";
 import type { Guild, Settings } from "../../core/model/types";
+import { defaultLevel } from "../../core/notifications/should-notify";
 import { client } from "../../core/start";
 import { isMuteActive } from "../../core/store/muting";
 import { GuildIcon } from "../../ui/avatar";
@@ -128,7 +129,8 @@ function GuildNotifications({ guild }: { guild: Guild }) {
   const t = useStrings(settingsStrings);
   const settings = useValue(() => client.store.guildSettings.get(guild.id), [guild.id]);
   const isMuted = useValue(() => isMuteActive(settings), [settings]);
-  const value = isMuted ? "2" : String(settings?.message_notifications ?? 1);
+  const level = settings?.message_notifications ?? 3;
+  const value = isMuted ? "2" : String(level === 3 ? defaultLevel(guild) : level);
   const save = (chosen: string) =>
     tryOrToast(t.notKept, () =>
       saveGuildSettings(guild.id, { message_notifications: Number(chosen), muted: chosen === "2", mute_config: null }),

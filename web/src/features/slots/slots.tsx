@@ -69,6 +69,8 @@ export type PickerTabProps = Slots["composer-tool"] & { onPicked(): void };
 interface Lists {
   "message-menu": [Slots["message"], MenuItems[number]];
   "guild-menu": [{ guild: Id }, MenuItems[number]];
+  /** What counts in a community's badge beside its mentions. */
+  "guild-badge": [{ guild: Id }, { count: number; label: string } | false];
   "channel-menu": [InChannel, MenuItems[number]];
   /** The tabs before Emoji in the composer's picker. */
   picker: [object, { value: string; label: string; View: ComponentType<PickerTabProps> }];

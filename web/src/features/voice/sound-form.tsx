@@ -12,10 +12,9 @@ import { useConfirmedClose } from "../../ui/unsaved-changes";
 import { EmojiGlyph } from "../emoji/glyph";
 import { EmojiPopover } from "../emoji/popover";
 import { VolumeSlider } from "./slider";
-import { emojiOf, maxSoundSeconds, type SoundboardSound } from "./sounds";
-
-/** The server's limit. */
-const maxBytes = 512 << 10;
+import { type Clip, canTrim, encodeClip, readClip } from "./sound-clip";
+import { SoundTrimmer } from "./sound-trimmer";
+import { emojiOf, type SoundboardSound } from "./sounds";
 
 interface SoundFormProps {
   guild: Id;
@@ -27,30 +26,31 @@ interface SoundFormProps {
 export function SoundForm({ guild, sound, onClose }: SoundFormProps) {
   const t = useStrings(soundboardStrings);
   const input = useRef<HTMLInputElement>(null);
-  const [file, setFile] = useState<File>();
+  const [clip, setClip] = useState<Clip>();
+  const unfit = canTrim ? t.trimHint : t.unfit;
   const [name, setName] = useState(sound?.name ?? "");
   const [volume, setVolume] = useState(sound?.volume ?? 1);
   const [emoji, setEmoji] = useState({ emoji_id: sound?.emoji_id ?? null, emoji_name: sound?.emoji_name ?? null });
   const [picker, setPicker] = useState<Element>();
-  const cancel = useConfirmedClose([file?.name, name, volume, emoji], onClose);
+  const cancel = useConfirmedClose([clip?.file.name, name, volume, emoji], onClose);
   const [error, setError] = useState<{ file?: string; name?: string }>({});
   const [busy, setBusy] = useState(false);
   const choose = async (chosen: File) => {
-    const isFit = chosen.size <= maxBytes && (await isShortSound(chosen));
-    setFile(isFit ? chosen : undefined);
-    setError(isFit ? {} : { file: t.unfit });
-    if (isFit) setName((now) => now || [...chosen.name.replace(/\.\w+$/, "")].slice(0, 32).join(""));
+    const read = await readClip(chosen);
+    setClip(read);
+    setError(read ? {} : { file: unfit });
+    if (read) setName((now) => now || [...chosen.name.replace(/\.\w+$/, "")].slice(0, 32).join(""));
   };
   const save = async () => {
     if (busy) return;
-    if (!sound && !file) return setError({ file: t.unfit });
+    if (!sound && !clip) return setError({ file: unfit });
     if ([...name.trim()].length < 2) return setError({ name: t.nameMissing });
     setBusy(true);
     const path = `/guilds/${guild}/soundboard-sounds` as const;
     const body = { name, volume, ...emoji };
     try {
       if (sound) await client.api.patch(`${path}/${sound.sound_id}`, body);
-      else if (file) await client.api.post(path, { ...body, sound: await readAsDataUrl(file) });
+      else if (clip) await client.api.post(path, { ...body, sound: await readAsDataUrl(await encodeClip(clip)) });
       onClose();
     } catch (problem) {
       setError({ name: `${t.notSaved}: ${errorMessage(problem)}` });
@@ -65,12 +65,12 @@ export function SoundForm({ guild, sound, onClose }: SoundFormProps) {
             <Button kind="plain" icon="sound" data-autofocus onClick={() => input.current?.click()}>
               {t.choose}
             </Button>
-            <bdi>{file?.name}</bdi>
+            <bdi>{clip?.file.name}</bdi>
           </div>
           <input
             ref={input}
             type="file"
-            accept=".mp3,.ogg,.opus,audio/mpeg,audio/ogg"
+            accept={canTrim ? "audio/*" : ".mp3,.ogg,.opus,audio/mpeg,audio/ogg"}
             hidden
             onChange={(event) => {
               const chosen = event.target.files?.[0];
@@ -78,9 +78,10 @@ export function SoundForm({ guild, sound, onClose }: SoundFormProps) {
               event.target.value = "";
             }}
           />
-          <small role={error.file ? "alert" : undefined}>{error.file ?? t.fileHint}</small>
+          <small role={error.file ? "alert" : undefined}>{error.file ?? (canTrim ? t.trimHint : t.fileHint)}</small>
         </div>
       )}
+      {clip && <SoundTrimmer clip={clip} volume={volume} onChange={setClip} />}
       <Field
         label={t.name}
         error={error.name}
@@ -114,14 +115,4 @@ export function SoundForm({ guild, sound, onClose }: SoundFormProps) {
       </div>
     </Dialog>
   );
-}
-
-/** Whether the browser can play the file, and finds it within the limit. */
-function isShortSound(file: File): Promise<boolean> {
-  const url = URL.createObjectURL(file);
-  return new Promise<boolean>((resolve) => {
-    const element = new Audio(url);
-    element.onloadedmetadata = () => resolve(!(element.duration > maxSoundSeconds));
-    element.onerror = () => resolve(false);
-  }).finally(() => URL.revokeObjectURL(url));
 }

@@ -2,6 +2,7 @@ import { actionStrings } from "strings/action";
 import { auditStrings } from "strings/audit";
 import { fieldStrings } from "strings/field";
 import { guildSettingsStrings } from "strings/guildSettings";
+import { notificationStrings } from "strings/notification";
 import { permissionStrings } from "strings/permission";
 import { safetyStrings } from "strings/safety";
 import { describeRetention } from "../../../core/i18n/retention";
@@ -9,6 +10,7 @@ import { getStrings, type StringsOf } from "../../../core/i18n/strings";
 import { formatDateTime, formatDuration } from "../../../core/i18n/times";
 import { Permission } from "../../../core/model/permissions";
 import type { Id, Retention } from "../../../core/model/types";
+import { allMessagesFeature } from "../../../core/notifications/should-notify";
 import { hexColor } from "../../../ui/tint";
 
 export interface AuditEntry {
@@ -131,6 +133,7 @@ function labelOf(key: string): string {
     system_channel_id: t.systemChannel,
     verification_level: t.verification,
     preferred_locale: t.language,
+    default_message_notifications: getStrings(notificationStrings).guildDefault,
   };
   return (
     labels[key] ??
@@ -186,6 +189,11 @@ function describe({ key, old_value: old, new_value: next }: Change, nameOf: Name
 function textOf(key: string, value: unknown, nameOf: NameOf): string {
   const t = getStrings(safetyStrings);
   if (value === undefined || value === null) return t.none;
+  const { all, mentions, guildDefault } = getStrings(notificationStrings);
+  if (key === "default_message_notifications") return value ? mentions : all;
+  if (key === "features" && typeof value === "string") {
+    return value === allMessagesFeature ? `${guildDefault}: ${all}` : labelOf(value.toLowerCase());
+  }
   if (key === "retention") return describeRetention(value as Retention);
   if (typeof value === "boolean") return value ? t.on : t.off;
   if (Array.isArray(value)) return value.map((one) => textOf(key, one, nameOf)).join(", ");

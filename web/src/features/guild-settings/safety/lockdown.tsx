@@ -1,4 +1,3 @@
-import { useEffect } from "react";
 import { securityActionsStrings } from "strings/securityActions";
 import { now } from "../../../core/i18n/times";
 import { Permission } from "../../../core/model/permissions";
@@ -36,11 +35,6 @@ export function mayLockDown(guild: Id): boolean {
 export function useRestrictions(guild: Id): string[] {
   const t = useStrings(securityActionsStrings);
   const isLocked = Boolean(useSafety(guild).data?.lockdown_from);
-  // No event tells of another moderator's lockdown.
-  useEffect(() => {
-    const timer = setInterval(() => document.hidden || client.queries.invalidate(safetyPath(guild)), 60_000);
-    return () => clearInterval(timer);
-  }, [guild]);
   return useValue(() => {
     const ends = client.store.guilds.get(guild)?.incidents_data;
     const running = pauses.filter((pause) => Date.parse(ends?.[pause] ?? "") > now.get());

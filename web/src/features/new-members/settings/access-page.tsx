@@ -7,8 +7,10 @@ import { toast } from "../../../ui/toast";
 import { useValue } from "../../../ui/value";
 import { Loaded } from "../parts";
 import { isOn, useScreening } from "../queries";
+import { ScreeningForm } from "../screening-form";
 import type { FormField, Screening } from "../types";
 import { ListEditor } from "./editors";
+import { PreviewButton } from "./preview";
 import { save } from "./saving";
 
 /** How people join, and the rules that they accept. */
@@ -30,6 +32,10 @@ function Form({ guild, form }: { guild: Id; form: Screening }) {
   });
   const { applies, hasRules, rules, questions, description } = edit.value;
   const newQuestion = (): FormField => ({ field_type: "PARAGRAPH", label: "", required: true });
+  const sent = applies ? questions : [];
+  const shown: FormField[] = hasRules
+    ? [{ field_type: "TERMS", label: "", required: true, values: rules }, ...sent]
+    : sent;
   const submit = async () => {
     const path = "member-verification";
     if (!applies && !hasRules) return save(guild, path, { enabled: false }, []);
@@ -37,7 +43,6 @@ function Form({ guild, form }: { guild: Id; form: Screening }) {
       toast(t.emptyList);
       return false;
     }
-    const sent = applies ? questions : [];
     const fields = [...(hasRules ? [{ ...terms, field_type: "TERMS", values: rules }] : []), ...sent];
     const texts = sent.flatMap(({ field_type, label, choices = [""] }) =>
       field_type === "MULTIPLE_CHOICE" ? [label, ...choices] : [label],
@@ -100,6 +105,11 @@ function Form({ guild, form }: { guild: Id; form: Screening }) {
           dir="auto"
           onChange={(text) => edit.change({ description: text })}
         />
+      )}
+      {shown.length > 0 && (
+        <PreviewButton>
+          {(close) => <ScreeningForm form={{ ...form, description, form_fields: shown }} onSent={close} />}
+        </PreviewButton>
       )}
       <UnsavedBar edit={edit} onSave={submit} />
     </div>

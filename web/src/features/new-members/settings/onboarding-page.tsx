@@ -9,6 +9,7 @@ import { Loaded } from "../parts";
 import { useOnboarding } from "../queries";
 import type { Onboarding, Option, Prompt } from "../types";
 import { EmojiField, ListEditor, MultiSelect, noEmoji, useChannelChoices } from "./editors";
+import { PreviewButton, PromptsPreview } from "./preview";
 import { save } from "./saving";
 
 // The server gives them their ids.
@@ -59,6 +60,7 @@ function Form({ guild, saved: { enabled, prompts, default_channel_ids } }: { gui
       >
         {(prompt, change) => <PromptEditor guild={guild} prompt={prompt} onChange={change} />}
       </ListEditor>
+      {value.prompts.length > 0 && <PreviewButton>{() => <PromptsPreview prompts={value.prompts} />}</PreviewButton>}
       <UnsavedBar edit={edit} onSave={() => save(guild, "onboarding", edit.changes, texts)} />
     </div>
   );

@@ -7,7 +7,9 @@ import { useValue } from "../../../ui/value";
 import { Loaded } from "../parts";
 import { isOn, useWelcomeScreen } from "../queries";
 import type { WelcomeScreen } from "../types";
+import { Welcome } from "../welcome";
 import { EmojiField, ListEditor, useChannelChoices } from "./editors";
+import { PreviewButton } from "./preview";
 import { save } from "./saving";
 
 export function WelcomePage({ guild }: { guild: Id }) {
@@ -72,6 +74,7 @@ function Form({ guild, saved }: { guild: Id; saved: WelcomeScreen }) {
           </>
         )}
       </ListEditor>
+      <PreviewButton>{(close) => <Welcome screen={value} onOpen={close} />}</PreviewButton>
       <UnsavedBar edit={edit} onSave={() => save(guild, "welcome-screen", edit.changes, texts)} />
     </div>
   );
