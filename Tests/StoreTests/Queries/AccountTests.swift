@@ -238,7 +238,7 @@ struct AccountTests {
             #expect(try await applications.find(bot.id) == application)
             #expect(try await applications.token(of: bot.id) == nil)
             for hash: [UInt8] in [[1], [2]] {
-                try await applications.setToken(hash: hash, of: bot.id, at: now)
+                try await applications.setToken(hash: hash, of: bot.id, by: application.ownerID, login: nil, at: now)
                 let token = try #require(try await applications.token(of: bot.id))
                 #expect(token.hash == hash && token.bot == bot)
             }

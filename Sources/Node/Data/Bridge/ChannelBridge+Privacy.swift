@@ -16,20 +16,29 @@ extension ChannelBridge {
         let side: String
 
         var description: String {
-            "Paused: this channel is more private \(side). Let the same roles view it on both sides."
+            "Paused: this channel is more private \(side). Let the same roles and members view it on both sides."
         }
     }
 
     /// Call it after reading a message, so that the permissions are no older than the text.
     func requireSameViewers() async throws {
-        let there = try await remoteViewers()
+        try await readRemotePermissions()
         let (roles, overwrites) = try await GuildLoading(database).permissions(in: state.id, of: bridge.guild)
-        let here = ChannelViewers(roles: roles, overwrites: overwrites, in: bridge.guild)
+        let members = (overwrites + (remote.overwrites ?? [])).filter { $0.kind == .member }.map(\.id)
+        let claimants = members.isEmpty ? [:] : try await authors.claimants(among: members)
+        // The bridge's bot has to be let into a private channel there.
+        func account(_ member: UserID) -> UserID? { member == bot ? nil : claimants[member] ?? member }
+        // An author's overwrite that a claim has left behind does not bind the claimant.
+        let here = ChannelViewers(roles: roles, overwrites: overwrites, in: bridge.guild) {
+            claimants[$0] == nil ? account($0) : nil
+        }
+        let there = ChannelViewers(
+            roles: remote.roles ?? [], overwrites: remote.overwrites ?? [], in: bridge.guild, account: account)
         if there.isMorePrivate(than: here) { throw Paused(side: "on Discord than here") }
         if here.isMorePrivate(than: there) { throw Paused(side: "here than on Discord") }
     }
 
-    private func remoteViewers() async throws -> ChannelViewers {
+    private func readRemotePermissions() async throws {
         if remote.expiry < .now { remote = RemotePermissions() }
         if remote.roles == nil {
             // A bot's own role has no members here.
@@ -46,6 +55,5 @@ extension ChannelBridge {
                 return Overwrite(imported: &reader)
             }
         }
-        return ChannelViewers(roles: remote.roles ?? [], overwrites: remote.overwrites ?? [], in: bridge.guild)
     }
 }

@@ -18,7 +18,7 @@ struct LaterImport {
     /// - Parameter addsParts: false if only messages are wanted.
     mutating func prepare(_ job: GuildImport, addsParts: Bool) async throws {
         guard let here = try await GuildLoading(job.database).load(job.guildID) else { throw APIError.unknownGuild }
-        let closed = Self.closedAtSource(job, here)
+        let closed = try await Self.closedAtSource(job, here)
         if addsParts { try await addParts(job, to: here, without: closed) }
         bridgeWebhooks = try await job.run.known(.webhook)
         channels = try await job.run.existing(channels: Array(job.survey.layout.channels.keys)).own
@@ -29,15 +29,25 @@ struct LaterImport {
 
     /// Settings here stay, so a channel that has become private at the source must not go on filling an open one.
     /// - Returns: those channels and their threads.
-    private static func closedAtSource(_ job: GuildImport, _ here: LoadedGuild) -> Set<ChannelID> {
+    private static func closedAtSource(_ job: GuildImport, _ here: LoadedGuild) async throws -> Set<ChannelID> {
         let layout = job.survey.layout
+        // Of single members, only those count who are kept out at the source and are here by a claim.
+        let named = layout.channels.values.flatMap(\.overwrites).filter {
+            $0.kind == .member && $0.deny.contains(.viewChannel)
+        }
+        let members = Set(here.members.map(\.user.id))
+        let claimants = try await ImportedAuthors(of: job.guildID, in: job.database).claimants(among: named.map(\.id))
+            .filter { members.contains($0.value) }
+        let compared = Set(claimants.values)
         let roles = layout.roles.values.filter { $0.isEveryone || layout.knowsPermissions(of: $0.id) }
         var closed: Set<ChannelID> = []
         for channel in here.channels where !channel.kind.isThread && channel.kind != .category {
             guard let source = layout.channels[channel.id], layout.knowsPermissions(of: source.id),
-                ChannelViewers(roles: roles, overwrites: source.overwrites, in: job.guildID)
+                ChannelViewers(roles: roles, overwrites: source.overwrites, in: job.guildID, account: { claimants[$0] })
                     .isMorePrivate(
-                        than: ChannelViewers(roles: here.roles, overwrites: channel.overwrites, in: job.guildID))
+                        than: ChannelViewers(
+                            roles: here.roles, overwrites: channel.overwrites, in: job.guildID,
+                            account: { compared.contains($0) ? $0 : nil }))
             else { continue }
             closed.insert(channel.id)
             let text = "new messages skipped: it is private at the source; make it private here, and import again"

@@ -7,7 +7,7 @@ from copy import copy
 import httpx
 import pytest
 from authenticator import Authenticator
-from client import TIMEOUT, Client
+from client import TIMEOUT, Client, until
 from dashboard import Dashboard
 from machine import log_in, sql
 from test_accounts import archive_of
@@ -105,8 +105,8 @@ CREDENTIALS = {
     "scheduled_messages": (scheduled_message, WAYS),
     "oauth_codes": (oauth_code, WAYS.keys() - {"lock and unlock"}),
     "oauth_tokens": (oauth_token, WAYS.keys() - {"lock and unlock"}),
-    "applications": (client_secret, ()),
-    "bot_tokens": (bot_token, ()),
+    "applications": (client_secret, {"password reset"}),
+    "bot_tokens": (bot_token, {"password reset"}),
     "identities": (identity, {"password reset"}),
     "passkeys": (passkey, {"password reset"}),
 }
@@ -137,6 +137,22 @@ def test_taking_an_account_back(cluster, way):
     assert account.own.request("GET", "/users/@me").is_success == (way in ("device logout", "password change"))
 
 
+def test_a_reset_disconnects_bots_and_tells_their_owner_once(cluster):
+    account = Account(cluster)
+    own, path = account.own, f"/applications/{account.app.id}"
+    session = Client(own.url, "Bot " + account.intruder.post(f"{path}/bot", {})["token"]).connect()
+    bearer = Client(own.url, "Bearer " + account.app.ask(grant_type="client_credentials", scope="identify").json()["access_token"])
+    bearer.get("/oauth2/@me")
+    for _ in range(2):
+        WAYS["password reset"](account)
+    assert until(lambda: session.socket.close_code) == 4004
+    assert bearer.refusal("GET", "/oauth2/@me")[0] == 401
+    own = log_in(own.url, own.name, PASSWORD)
+    notice, = own.get("/users/@me/server")["notices"]
+    assert notice["text"].startswith("Your password was reset.") and notice["text"].endswith(": " + own.get(path)["name"])
+    assert Client(own.url, "Bot " + own.post(f"{path}/bot", {})["token"]).get("/users/@me")["bot"]
+
+
 def test_an_ended_login_leaves_nothing_on_a_node_that_has_not_heard_of_its_end(cluster):
     account = Account(cluster)
     intruder, message = account.intruder, {"channel_id": account.channel, "content": "late", "scheduled_timestamp": later()}
@@ -145,4 +161,5 @@ def test_an_ended_login_leaves_nothing_on_a_node_that_has_not_heard_of_its_end(c
     sql(cluster.database, f"UPDATE logins SET ended_at = now() - interval '1 hour' WHERE id = {account.login}")
     for request in ("POST", "/users/@me/calendar"), ("POST", account.app.link(), {}), ("POST", SCHEDULED, message), ("PATCH", path(earlier), message):
         assert intruder.refusal(*request)[0] == 401, request
+    assert intruder.refusal("POST", f"/applications/{account.app.id}/bot", {})[0] == 401
     assert intruder.get("/users/@me/calendar")["created_at"] is None

@@ -128,6 +128,26 @@ def test_a_channel_pauses_while_it_is_private_on_one_side(discord, bridged, side
 
 
 @pytest.mark.standalone
+@pytest.mark.parametrize("bits", ["deny", "allow"])
+def test_a_channel_pauses_while_the_overwrites_of_a_member_differ(target, discord, bridged, bits):
+    owner, talk, member = bridged.owner, bridged.talk, prove(newcomer(target), discord, bridged.ada)
+
+    def overwrite(who, kind, bits):
+        return {"id": who, "type": kind, "allow": "0", "deny": "0", bits: str(1 << 10)}
+
+    def error():
+        return owner.get(f"{bridged.place}/bridge")["channels"][0]["error"]
+
+    common = [overwrite(discord.id, 0, "deny")] if bits == "allow" else []
+    owner.patch(f"/channels/{talk}", {"permission_overwrites": common})
+    discord.channels[talk]["permission_overwrites"] = [*common, overwrite(bridged.ada["id"], 1, bits), overwrite(discord.bot["id"], 1, "allow")]
+    discord.add_message(talk, discord.add_member("bob"), "secret")
+    assert f"more private {'here' if common else 'on Discord'}" in until(error) and bridged.here() == []
+    owner.patch(f"/channels/{talk}", {"permission_overwrites": [*common, overwrite(member.id, 1, bits)]})
+    until(lambda: bridged.here() == ["secret"] and not error())
+
+
+@pytest.mark.standalone
 def test_the_bot_gives_a_one_time_link(target, discord, bridged):
     late = discord.add_member("late", [discord.bot_role], "Latecomer")
     key = discord.use_command(late)

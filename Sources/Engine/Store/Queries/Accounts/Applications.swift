@@ -35,8 +35,11 @@ public struct Applications: Sendable {
     }
 
     /// Sets the hash of the client secret, and revokes the tokens of client credentials.
-    public func setSecret(hash: [UInt8], of id: ApplicationID) async throws(StoreError) {
+    public func setSecret(hash: [UInt8], of id: ApplicationID, by owner: UserID, login: LoginID?)
+        async throws(StoreError)
+    {
         try await database.transaction([
+            .lockUserRow(owner, requiring: login),
             Statement(Queries.setSecret, [.id(id), .bytes(hash)]),
             Statement(OAuthGrants.Queries.delete, [.id(id), .id(id)]),
         ])
@@ -69,8 +72,13 @@ public struct Applications: Sendable {
     }
 
     /// Sets the hash of the bot's one valid token; the former one is void from then on.
-    public func setToken(hash: [UInt8], of botID: UserID, at now: Timestamp) async throws(StoreError) {
-        try await database.run(Statement(Queries.setToken, [.id(botID), .bytes(hash), .timestamp(now)]))
+    public func setToken(hash: [UInt8], of botID: UserID, by owner: UserID, login: LoginID?, at now: Timestamp)
+        async throws(StoreError)
+    {
+        try await database.transaction([
+            .lockUserRow(owner, requiring: login),
+            Statement(Queries.setToken, [.id(botID), .bytes(hash), .timestamp(now)]),
+        ])
     }
 
     /// The hash of the bot's valid token, and the bot, or nil if it has none.
@@ -160,6 +168,33 @@ public struct Applications: Sendable {
             INSERT INTO bot_tokens (bot_id, hash, created_at) VALUES ($1, $2, $3)
             ON CONFLICT (bot_id) DO UPDATE SET hash = excluded.hash, created_at = excluded.created_at
             """, [.int8, .bytea, .timestamptz])
+
+        static let endTokens = PreparedQuery(
+            "botTokens.endOfOwner",
+            "DELETE FROM bot_tokens WHERE bot_id IN (SELECT id FROM applications WHERE owner_id = $1) RETURNING bot_id",
+            [.int8])
+
+        /// The tokens of client credentials belong to the application's grant to itself.
+        static let endSecrets = PreparedQuery(
+            "applications.endSecrets",
+            """
+            WITH ended AS (UPDATE applications SET secret_hash = NULL WHERE owner_id = $1 AND secret_hash IS NOT NULL RETURNING id)
+            DELETE FROM oauth_grants g USING ended WHERE g.application_id = ended.id AND g.user_id = ended.id
+            """, [.int8])
+
+        /// It has to run before the two above.
+        static let noteEnd = PreparedQuery(
+            "applications.noteEnd",
+            """
+            INSERT INTO server_notices SELECT $1, $2, left(CASE WHEN (SELECT locale LIKE 'de%' FROM users WHERE id = $1)
+                THEN 'Dein Passwort wurde zurückgesetzt. Deine Bot-Tokens und Client-Secrets gelten nicht mehr, denn jemand mit '
+                    'Zugang zu deinem Konto könnte sie erstellt haben. Erstelle neue für: '
+                ELSE 'Your password was reset. Your bot tokens and client secrets no longer work, because somebody with access '
+                    'to your account may have made them. Make new ones for: '
+                END || string_agg(name, ', ' ORDER BY id), 1000)
+            FROM applications a WHERE owner_id = $1 AND (secret_hash IS NOT NULL OR EXISTS (SELECT FROM bot_tokens WHERE bot_id = a.id))
+            HAVING count(*) > 0
+            """, [.int8, .int8])
 
         static let token = PreparedQuery(
             "botTokens.find",

@@ -18,6 +18,8 @@ package enum Revocation: Sendable, Equatable {
         case authorizedApp
         case passwordlessPasskey
         case linkedIdentity
+        case botToken
+        case clientSecret
 
         func isEnded(by revocation: Revocation) -> Bool {
             switch self {
@@ -26,6 +28,8 @@ package enum Revocation: Sendable, Equatable {
             case .authorizedApp: revocation != .lock
             // Adding these takes the password, and its owner has lost control of that only if they need a reset.
             case .passwordlessPasskey, .linkedIdentity: revocation == .passwordReset
+            // Guilds depend on bots, so a routine logout leaves them running. A reset follows a take-over.
+            case .botToken, .clientSecret: revocation == .passwordReset
             }
         }
 
@@ -37,6 +41,8 @@ package enum Revocation: Sendable, Equatable {
             case .authorizedApp: Statement(OAuthGrants.Queries.deleteOfPerson, [.id(userID)])
             case .passwordlessPasskey: Statement(Passkeys.Queries.requirePassword, [.id(userID)])
             case .linkedIdentity: Statement(SignInMethods.Queries.unlink, [.id(userID)])
+            case .botToken: Statement(Applications.Queries.endTokens, [.id(userID)])
+            case .clientSecret: Statement(Applications.Queries.endSecrets, [.id(userID)])
             }
         }
     }
@@ -54,17 +60,24 @@ package enum Revocation: Sendable, Equatable {
 
 extension Logins {
     /// Ends everything that a revocation ends, in one transaction with the new password if there is one.
-    /// - Returns: the logins that have ended.
-    package func revoke(_ revocation: Revocation, of userID: UserID, passwordHash: String?, at now: Timestamp)
-        async throws(StoreError) -> [LoginID]
-    {
+    /// - Parameter notice: the id of a notice for an owner of applications, that their tokens and secrets have ended.
+    /// - Returns: the logins that have ended, and the bots whose tokens have.
+    package func revoke(
+        _ revocation: Revocation, of userID: UserID, passwordHash: String?, notice: Snowflake?, at now: Timestamp
+    ) async throws(StoreError) -> (logins: [LoginID], bots: [UserID]) {
         var statements = [Statement.lockUserRow(userID, requiring: nil), revocation.endingLogins(of: userID, at: now)]
+        if let notice { statements.append(Statement(Applications.Queries.noteEnd, [.id(userID), .id(notice)])) }
         statements += Revocation.Credential.allCases.filter { $0.isEnded(by: revocation) }.map { $0.ending(of: userID) }
         if let passwordHash {
             statements.append(
                 Statement(Accounts.Queries.setPassword, [.id(userID), .text(passwordHash), .timestamp(now)]))
         }
-        return try await database.transaction(statements)[1].map { row throws(StoreError) in try row.id(0) }
+        let answers = try await database.transaction(statements)
+        func ids(_ index: Int?) throws(StoreError) -> [Snowflake] {
+            guard let index else { return [] }
+            return try answers[index].map { row throws(StoreError) in try row.id(0) }
+        }
+        return (try ids(1), try ids(statements.firstIndex { $0.query.name == Applications.Queries.endTokens.name }))
     }
 }
 

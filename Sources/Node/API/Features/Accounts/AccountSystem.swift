@@ -38,7 +38,8 @@ public struct AccountSystem: Sendable {
         authenticator = AccountAuthenticator(
             tokens: tokens, ended: ended, bots: bots, oauth: OAuthTokens(database), origin: origin)
         logins = LoginService(
-            database: database, hasher: hasher, tokens: tokens, ended: ended, revoker: revoker, mintID: mintID, now: now
+            database: database, hasher: hasher, tokens: tokens, ended: ended, bots: bots, revoker: revoker,
+            mintID: mintID, now: now
         )
         accounts = AccountService(
             database: database, hasher: hasher, logins: logins, origin: origin, logger: logger, mintID: mintID, now: now

@@ -14,12 +14,13 @@ public struct LoginService: Sendable {
     private let hasher: PasswordHasher
     private let tokens: AccessTokens
     private let ended: EndedLogins
+    private let bots: BotCredentials
     private let revoker: any SessionRevoker
     private let mintID: @Sendable () throws -> Snowflake
     private let now: @Sendable () -> Timestamp
 
     init(
-        database: Database, hasher: PasswordHasher, tokens: AccessTokens, ended: EndedLogins,
+        database: Database, hasher: PasswordHasher, tokens: AccessTokens, ended: EndedLogins, bots: BotCredentials,
         revoker: any SessionRevoker, mintID: @escaping @Sendable () throws -> Snowflake,
         now: @escaping @Sendable () -> Timestamp
     ) {
@@ -30,6 +31,7 @@ public struct LoginService: Sendable {
         self.hasher = hasher
         self.tokens = tokens
         self.ended = ended
+        self.bots = bots
         self.revoker = revoker
         self.mintID = mintID
         self.now = now
@@ -133,8 +135,12 @@ public struct LoginService: Sendable {
     /// Ends logins as `end` does, and with them what they may have left behind.
     func revoke(_ revocation: Revocation, of userID: UserID, passwordHash: String? = nil) async throws {
         let moment = now()
-        let ending = try await logins.revoke(revocation, of: userID, passwordHash: passwordHash, at: moment)
-        await spread(endOf: ending, of: userID, at: moment)
+        let notice = revocation == .passwordReset ? try mintID() : nil
+        let ending = try await logins.revoke(
+            revocation, of: userID, passwordHash: passwordHash, notice: notice, at: moment)
+        for bot in ending.bots { bots.forget(bot) }
+        await spread(endOf: ending.logins, of: userID, at: moment)
+        for bot in ending.bots { await revoker.credentialsRevoked(of: bot) }
     }
 
     /// Logins have ended with their account: their access tokens are refused at once here, and on other nodes within five seconds.

@@ -188,7 +188,7 @@ extension Administration {
     /// Ends a person's logins. A bot gets a token that nobody knows, and loses its endpoint, which a thief of the token may have set.
     private func logOut(_ user: User) async throws {
         if user.isBot {
-            _ = try await applications.newToken(user.id, for: applications.find(ofBot: user.id).owner.id)
+            _ = try await applications.newToken(user.id, for: applications.find(ofBot: user.id).owner.id, login: nil)
             try await users.endInteractions(of: user.id)
         } else {
             try await system.logins.revoke(.administratorLogout, of: user.id)

@@ -83,7 +83,8 @@ public struct ApplicationFeature: Feature {
             .post, "/applications/{application}/secret", "Reset a client secret", access: .person,
             limit: .applicationCreate, response: ["secret": .text]
         ) { request in
-            let secret = try await applications.newSecret(request.id("application"), for: request.caller.userID)
+            let secret = try await applications.newSecret(
+                request.id("application"), for: request.caller.userID, login: request.caller.loginID)
             return .secret(["secret": .string(secret.text)])
         }
         Route(.delete, "/applications/{application}", "Delete an application", access: .person) { request in
@@ -112,7 +113,8 @@ public struct ApplicationFeature: Feature {
                 .post, "/applications/{application}/bot" + suffix, summary, access: .person, limit: .applicationCreate,
                 response: ["token": .text]
             ) { request in
-                let token = try await applications.newToken(request.id("application"), for: request.caller.userID)
+                let token = try await applications.newToken(
+                    request.id("application"), for: request.caller.userID, login: request.caller.loginID)
                 return .secret(["token": .string(token.text)])
             }
         }

@@ -145,20 +145,20 @@ public struct ApplicationService: Sendable {
     }
 
     /// A new token of the application's bot.
-    func newToken(_ id: ApplicationID, for ownerID: UserID) async throws -> BotToken {
+    func newToken(_ id: ApplicationID, for ownerID: UserID, login: LoginID?) async throws -> BotToken {
         _ = try await owned(id, by: ownerID)
         let moment = system.now()
         let token = BotToken.mint(for: id, at: moment)
-        try await applications.setToken(hash: token.hash, of: id, at: moment)
+        try await applications.setToken(hash: token.hash, of: id, by: ownerID, login: login, at: moment)
         await revoke(id)
         return token
     }
 
     /// A new client secret. The former one is void.
-    func newSecret(_ id: ApplicationID, for ownerID: UserID) async throws -> OAuthToken {
+    func newSecret(_ id: ApplicationID, for ownerID: UserID, login: LoginID?) async throws -> OAuthToken {
         _ = try await owned(id, by: ownerID)
         let secret = OAuthToken()
-        try await applications.setSecret(hash: secret.hash, of: id)
+        try await applications.setSecret(hash: secret.hash, of: id, by: ownerID, login: login)
         return secret
     }
 
