@@ -60,6 +60,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} lacks processor time. Add cores or a node."
+      - alert: FluxOverloaded
+        expr: sum by (instance) (rate(flux_shed_total{kind!="job"}[1m])) > 0
+        for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} refuses requests because it is overloaded. Check Postgres, or add cores or a node."
       - alert: FluxServerErrors
         expr: >-
           sum by (instance) (rate(flux_http_requests_total{status="5xx"}[5m]))

@@ -10,7 +10,7 @@ import CJemalloc
         subcommands: [
             FanoutCommand.self, RoomsCommand.self, DirectCommand.self, IdleCommand.self, StormCommand.self,
             HistoryCommand.self, RESTCommand.self, MixedCommand.self, CommunityCommand.self, ChaosCommand.self,
-            SimulateCommand.self,
+            OverloadCommand.self, SimulateCommand.self,
             ScaleCommand.self, BareCommand.self,
         ])
 }

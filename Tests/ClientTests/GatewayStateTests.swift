@@ -22,6 +22,12 @@ struct GatewayStateTests {
         #expect(throws: GatewayError.closed(code: 4_004)) { try state.disconnected(code: 4_004) }
     }
 
+    @Test func aShedSendIsRetried() {
+        var state = GatewayState(intents: [])
+        let actions = state.received(["op": 101, "d": ["nonce": "n", "error": ["code": 130_000, "retry_after": 2]]])
+        #expect(actions == [.retry(nonce: "n", after: .seconds(2), .refused(code: 130_000, message: ""))])
+    }
+
     @Test func anUnansweredHeartbeatEndsTheConnection() {
         var state = GatewayState(intents: [])
         _ = state.beatIsDue()

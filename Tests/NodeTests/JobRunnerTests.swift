@@ -27,6 +27,17 @@ struct JobRunnerTests {
         while !condition() { try await Task.sleep(for: .milliseconds(5)) }
     }
 
+    @Test("Only deferrable jobs wait for the end of an overload")
+    func overload() async throws {
+        await runner.deferJobs { true }
+        await runner.start([Job("heavy") {}.deferrable, Job("urgent") {}])
+        try await until { metrics.render().contains("flux_shed_total{kind=\"job\"} 1") }
+        try await until { metric("last_success_seconds", of: "urgent") ?? 0 > 0 }
+        #expect(metric("last_success_seconds", of: "heavy") == 0)
+        await runner.deferJobs { false }
+        try await until { metric("last_success_seconds", of: "heavy") ?? 0 > 0 }
+    }
+
     @Test("A job runs again after a failure, and a success ends the row of failures")
     func failures() async throws {
         let outcomes = AsyncStream.makeStream(of: Bool.self)

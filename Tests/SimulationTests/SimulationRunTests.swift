@@ -124,6 +124,7 @@ extension PlantedBug {
             .readWithoutLease, .watchListLostInMove, .acksBypassRouter:
             "I6"
         case .accessTakenBeforeConfirmation, .deliveryWithoutLease: "I7"
+        case .guildsShareQueue, .readsNeverShed: "I8"
         case .votesOfTheDead: "I9"
         case .outboxForgotten, .outboxUnswept: "I11"
         }
@@ -141,6 +142,7 @@ extension PlantedBug {
         case .sendsOvertake, .snapshotBeforeRegistering: 4
         case .outboxUnswept, .recountBeforeCommit: 5
         case .staleUserViewKept: 6
+        case .guildsShareQueue, .readsNeverShed: 1
         case .votesOfTheDead: 10
         case .deliveryWithoutLease: 33
         case .conversationNotRetracted: 53

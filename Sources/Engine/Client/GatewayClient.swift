@@ -13,6 +13,7 @@ public actor GatewayClient {
         let nonce: String
         let payload: [UInt8]
         let waiter: CheckedContinuation<Snowflake, any Error>
+        var retriesLeft = 3
     }
 
     private static let eventLimit = 4_096
@@ -68,6 +69,7 @@ public actor GatewayClient {
     }
 
     /// Sends a message and returns its id once it is stored. After a lost connection it is sent again, and stored once.
+    /// If the server is overloaded, it is retried three times.
     @discardableResult
     public func send(_ content: String, to channel: Snowflake) async throws -> Snowflake {
         let nonce = String(UInt64.random(in: 0 ... .max), radix: 36)
@@ -138,6 +140,7 @@ public actor GatewayClient {
         case .write(let payload): write(.text, payload.encoded())
         case .opened: for send in sends { write(.text, send.payload) }
         case .answer(let nonce, let result): answer(nonce, result)
+        case .retry(let nonce, let pause, let refusal): retry(nonce, after: pause, refusal)
         case .reconnect: channel?.close(promise: nil)
         case .deliver(let event):
             if case .dropped = sink.yield(event) { sink.finish(throwing: GatewayError.overloaded) }
@@ -146,6 +149,16 @@ public actor GatewayClient {
             beating = Task {
                 while (try? await Task.sleep(for: interval)) != nil { perform(state.beatIsDue(), sink) }
             }
+        }
+    }
+
+    private func retry(_ nonce: String, after pause: Duration, _ refusal: GatewayError) {
+        guard let index = sends.firstIndex(where: { $0.nonce == nonce }) else { return }
+        guard sends[index].retriesLeft > 0 else { return answer(nonce, .failure(refusal)) }
+        sends[index].retriesLeft -= 1
+        Task {
+            try? await Task.sleep(for: pause * Double.random(in: 1...2))
+            if state.isOpen, let send = sends.first(where: { $0.nonce == nonce }) { write(.text, send.payload) }
         }
     }
 

@@ -9,6 +9,8 @@ struct GatewayState {
         /// The session takes messages from here on.
         case opened
         case answer(nonce: String, Result<Snowflake, GatewayError>)
+        /// The server cannot take the message now.
+        case retry(nonce: String, after: Duration, GatewayError)
         case reconnect
     }
 
@@ -53,6 +55,12 @@ struct GatewayState {
             let error = data["error"]
             let refusal = GatewayError.refused(
                 code: error?["code"]?.intValue ?? 0, message: error?["message"]?.stringValue ?? "")
+            if error?["code"]?.intValue == APIError.overloaded.code, let seconds = error?["retry_after"]?.doubleValue {
+                return [
+                    .retry(
+                        nonce: data["nonce"]?.stringValue ?? "", after: .seconds(min(max(seconds, 0.1), 10)), refusal)
+                ]
+            }
             return [
                 .answer(
                     nonce: data["nonce"]?.stringValue ?? "",

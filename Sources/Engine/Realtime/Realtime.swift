@@ -184,6 +184,12 @@ public final class Realtime: SessionService, Sendable {
         try await services.channels.locate(channel).guildID
     }
 
+    /// The guild of a channel, if the node knows it without a query.
+    package func knownGuild(of channel: ChannelID) -> GuildID? { services.channels.known(channel)?.guildID }
+
+    /// Whether sends or openings are late, so that less important work should wait.
+    package var needsRoom: Bool { services.needsRoom }
+
     /// A new id. - Throws: `APIError.notCommitted` at the reserved high-water.
     public func mintID() throws(APIError) -> Snowflake { try services.identifiers.next() }
 

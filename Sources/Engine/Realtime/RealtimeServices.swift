@@ -61,6 +61,7 @@ public final class RealtimeServices: Sendable {
     let pauseChanges = PauseChanges()
     let allowedEmoji = AllowedEmojiCache()
     private let draining = Atomic<Bool>(false)
+    private let roomNeededUntil = Atomic<UInt64>(0)
     private let apart = Atomic<Bool>(false)
     private let members = NIOLockedValueBox<[NodeID: Health]?>(nil)
 
@@ -128,6 +129,11 @@ public final class RealtimeServices: Sendable {
     }
 
     var voiceRelay: VoiceRelay { VoiceRelay(system: system, mesh: mesh) }
+
+    /// Whether sends or openings were late on some loop within the last quarter of a second.
+    var needsRoom: Bool { clock.milliseconds < roomNeededUntil.load(ordering: .relaxed) }
+
+    func askForRoom() { roomNeededUntil.store(clock.milliseconds + 250, ordering: .relaxed) }
 
     /// This node's number, which is part of its ids.
     var nodeID: UInt16 { system.identity.id.rawValue }

@@ -25,6 +25,19 @@ import Testing
         }
     }
 
+    @Test(arguments: [0, 1]) func aCallWhoseDeadlineHasPassedIsNotStarted(caller: Int) async throws {
+        try await TestCluster.run(nodes: 2) { cluster in
+            let (owner, system) = (cluster.nodes[0], cluster.nodes[caller].system)
+            _ = try await system.invoke(Counter.add, on: address, 1)
+            _ = await pause(owner)
+            await #expect(throws: CallError.self) {
+                _ = try await system.invoke(Counter.add, on: address, 10, deadline: .zero)
+            }
+            owner.system.resume(address.slot)
+            #expect(try await system.invoke(Counter.add, on: address, 100) == 101)
+        }
+    }
+
     @Test func callersAreHeldAndRunInOrderWhenTheSlotGoesOn() async throws {
         try await TestCluster.run { cluster in
             let node = cluster.nodes[0]

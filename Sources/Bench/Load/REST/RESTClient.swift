@@ -14,6 +14,9 @@ final class RESTClient {
         var waiting: Deque<(request: RESTRequest, promise: EventLoopPromise<RESTAnswer>)> = []
     }
 
+    /// A connection costs more than a request. Making thousands at once would keep the loop from the answers.
+    private static let connectingLimit = 32
+
     /// One loop makes the first decoder while the others wait. `TypeMetadata` in the node's CLI says why.
     private static let firstDecoder: Void = withExtendedLifetime(HTTPResponseDecoder()) {}
 
@@ -64,7 +67,9 @@ final class RESTClient {
     }
 
     private func connectIfNeeded(_ target: Target) {
-        guard !isClosed, let pool = pools[target], pool.count < concurrency, pool.connecting < pool.waiting.count else {
+        guard !isClosed, let pool = pools[target], pool.count < concurrency,
+            pool.connecting < min(pool.waiting.count, Self.connectingLimit)
+        else {
             return
         }
         pools[target]?.count += 1

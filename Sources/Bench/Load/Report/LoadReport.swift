@@ -19,6 +19,8 @@ struct LoadReport {
     var trace = Trace()
     /// Of a load with requests other than audited sends.
     var requests: Latency?
+    /// Of an overload.
+    var offered: [OfferedSecond] = []
 
     /// Every distribution that was measured, by name.
     var latencies: [(name: String, latency: Latency)] {

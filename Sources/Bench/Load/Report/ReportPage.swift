@@ -26,11 +26,22 @@ enum ReportPage {
             <style>body{font:15px system-ui;max-width:64rem;margin:2rem auto}pre{overflow:auto}svg{width:31rem;font-size:13px}</style>
             <h1>flux-bench \(report.command)</h1><pre>\(escaped(report.table))</pre>
             \(plot("Latency in ms, by percentile", latencies, marks: percentiles.map { Format.decimal($0, 1) }))
+            \(plot(report.offered))
             \(overTime("Deliveries a second") { $0.deliveriesPerSecond })
             \(overTime("Answers a second") { $0.answersPerSecond })
             \(overTime("Server's memory in MB") { $0.megabytes })
             </html>
             """
+    }
+
+    private static func plot(_ seconds: [OfferedSecond]) -> String {
+        func line(_ name: String, _ value: (OfferedSecond) -> Int) -> Line {
+            (name, seconds.enumerated().map { (Double($0), Double(value($1))) })
+        }
+        return plot(
+            "Useful answers a second",
+            [line("offered", \.offered), line("failed", \.failed), line("useful", \.useful)],
+            marks: (0...4).map { "\((seconds.count - 1) * $0 / 4) s" })
     }
 
     /// Both axes begin at zero. - Parameter marks: spread evenly along the lower axis.

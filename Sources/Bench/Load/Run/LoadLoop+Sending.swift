@@ -16,15 +16,17 @@ extension LoadLoop {
             let channels = own.isEmpty ? session.openChannels.wanted.map { session.channelNumbers[$0] } : own
             let channel = channels[turn % channels.count]
             senders[sender].next += 1
-            for _ in 0..<settings.burst {
-                records.append(SendRecord(channel: channel, sender: session.number, due: due))
-                counters.sends += 1
-                unsettled += 1
-                measurement.sent(due: due, at: now)
-                prepare(records.count - 1)
-                send(records.count - 1, by: settings.route)
-            }
+            for _ in 0..<settings.burst { sendNew(from: session, to: channel, due: due, at: now) }
         }
+    }
+
+    func sendNew(from session: LoadSession, to channel: Int, due: UInt64, at now: UInt64) {
+        records.append(SendRecord(channel: channel, sender: session.number, due: due))
+        counters.sends += 1
+        unsettled += 1
+        measurement.sent(due: due, at: now)
+        prepare(records.count - 1)
+        send(records.count - 1, by: settings.route)
     }
 
     /// Sends a record, again if it has been sent before.
@@ -120,6 +122,7 @@ extension LoadLoop {
             !records[index].hasFailed && settings.route == .gateway
             && Clock.elapsed(record.due, now) < UInt64(LoadSettings.orderSeconds * 1e9)
         unsettled -= 1
+        onSettled?(records[index])
         counters.acknowledgements += 1
         measurement.acknowledged(due: record.due, at: now)
         acknowledgedSeqs[record.channel] = max(acknowledgedSeqs[record.channel], seq)
@@ -150,13 +153,15 @@ extension LoadLoop {
                     .neverAcknowledged, "\(nonce.text(index)), tried \(records[index].attempts) times: \(words())")
                 return settle(index, .unknown)
             }
-            retries.append((now + UInt64(max(0.2, retryAfter) * 1e9), index))
+            retries.append(
+                (now + UInt64(max(0.2, retryAfter) * Double.random(in: 1...1.5, using: &random) * 1e9), index))
         }
     }
 
     private func settle(_ index: Int, _ state: SendRecord.State) {
         records[index].state = state
         unsettled -= 1
+        onSettled?(records[index])
     }
 
     /// Makes the sends again whose time has come.

@@ -7,6 +7,7 @@ extension ActorLoop {
     /// - Parameter expected: the only epoch of its slot in which it may run; 0 for any.
     func deliver(_ delivery: any Delivery, at expected: Epoch = 0) {
         executor.eventLoop.assertInEventLoop()
+        if dropIfExpired(delivery) { return }
         let address = delivery.address
         guard let epoch = epoch(for: address), expected == 0 || expected == epoch else { return redirect(delivery) }
         if !pauses.isEmpty, hold(delivery) { return }
@@ -21,6 +22,14 @@ extension ActorLoop {
             system.metrics.refusals.increment()
             delivery.refuse(CallError.overloaded, in: self)
         }
+    }
+
+    /// Refuses a call whose caller no longer waits. Running it would make the calls behind it late too.
+    func dropIfExpired(_ delivery: any Delivery) -> Bool {
+        guard delivery.deadline < .now() else { return false }
+        system.metrics.expirations.increment()
+        delivery.refuse(CallError.timedOut, in: self)
+        return true
     }
 
     /// A call that ran on an actor of this loop has been answered; from any thread.
@@ -147,11 +156,9 @@ extension ActorLoop {
         case .discard:
             Self.deactivate(actor, .slotLost)
         case .run(let deliveries, let ticket):
-            let now = NIODeadline.now()
             for delivery in deliveries {
-                if delivery.deadline < now {
+                if dropIfExpired(delivery) {
                     directory.finished(ticket)
-                    delivery.refuse(CallError.timedOut, in: self)
                 } else {
                     delivery.run(on: actor, ticket: ticket, in: self)
                 }

@@ -66,6 +66,7 @@ final class DistributedCall<Reply: WireCodable>: OutstandingCall, @unchecked Sen
 
     override func run(on actor: any KeyedActor, ticket: ActorTicket, in loop: ActorLoop) {
         Task(executorPreference: loop.executor) {
+            if loop.dropIfExpired(self) { return loop.finished(ticket) }
             var decoder = CallInvocationDecoder(self.invocation)
             await loop.system.execute(
                 self.target, on: actor, decoder: &decoder,

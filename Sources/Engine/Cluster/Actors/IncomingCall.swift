@@ -88,6 +88,7 @@ final class IncomingCall: Delivery {
     private func run(_ target: DistributedTarget, on actor: any KeyedActor, ticket: ActorTicket, in loop: ActorLoop) {
         let system = loop.system
         Task(executorPreference: loop.executor) {
+            if loop.dropIfExpired(self) { return loop.finished(ticket) }
             var decoder = CallInvocationDecoder(self.arguments)
             await system.execute(
                 target, on: actor, decoder: &decoder,

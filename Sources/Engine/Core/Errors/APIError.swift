@@ -111,6 +111,10 @@ extension APIError {
         status: 503, code: 130000, message: "The write could not be committed in time. Nothing was stored.",
         retryAfter: 1)
 
+    /// The request was shed before it began.
+    public static let overloaded = APIError(
+        status: 503, code: 130000, message: "The server is overloaded. Try again in a moment.", retryAfter: 1)
+
     public static let tooManyGuilds = APIError(status: 400, code: 30001, message: "Maximum number of guilds reached")
     public static let tooManyPins = APIError(
         status: 400, code: 30003, message: "Maximum number of pins reached for the channel (250)")

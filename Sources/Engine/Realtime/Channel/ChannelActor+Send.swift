@@ -111,6 +111,8 @@ extension ChannelActor {
         if nonce != nil || key != nil, let wait = state.timeUntilRoomForNonce(at: now) {
             throw APIError.rateLimited(retryAfter: Double(wait) / 1000)
         }
+        // Behind the check for a repeat, because the refusal says that nothing is stored.
+        try loop.load.admitSend(in: state.guildID ?? channelID)
         var counted = send
         if send.countsAgainstLimit, !send.hasBeenCounted { try takeBudget(.messageCreate, of: caller.userID) }
         counted.hasBeenCounted = true
@@ -133,6 +135,7 @@ extension ChannelActor {
             try show(
                 composed.message, by: author, mentions: composed.mentions, referenced: composed.referenced,
                 nonce: nonce, key: key, scheduled: send.scheduled, answers: [send.answer])
+            loop.load.sent(in: state.guildID ?? channelID)
             slowmode.began(caller.userID, seconds: pause, at: services.clock.milliseconds)
             home?.accepted(composed.message, from: caller)
         } catch .laneIsFull {

@@ -29,6 +29,7 @@ final class RealtimeLoop: @unchecked Sendable {
     var confirmations = PendingConfirmations<StreamHead>()
     private(set) lazy var sessions = LoopSessions(loop: self)
     private(set) lazy var users = SessionAnnouncer(loop: self)
+    private(set) lazy var load = LoopLoad(loop: self)
     private(set) lazy var sends = SendRouter(loop: self)
     private(set) lazy var registrations = LoopRegistrations(loop: self)
     private(set) lazy var guildOpenings = LoopGuildOpenings(loop: self)

@@ -2,6 +2,7 @@ import DequeModule
 import FluxCluster
 import FluxCommands
 import FluxCore
+import Metrics
 
 /// The sessions of one event loop: begins, resumes, moves and ends them. Confined to its loop.
 final class LoopSessions {
@@ -14,6 +15,9 @@ final class LoopSessions {
     /// Sessions without a connection, by the time at which they lost it.
     private var detached: Deque<(key: SessionKey, since: UInt64)> = []
     private var openings: OpeningQueue<SessionKey>
+    /// The sessions that have a place among the openings, and since when.
+    private var places: [SessionKey: UInt64] = [:]
+    private let shedOpenings = Counter(label: "flux_shed_total", dimensions: [("kind", "opening")])
     /// Callbacks that wait for sessions on their way to this loop.
     private var arrivals: [SessionKey: [(Session?) -> Void]] = [:]
 
@@ -40,8 +44,11 @@ final class LoopSessions {
             return completion(.failure(.close(.invalidShard)))
         }
         let key = SessionKey(nodeID: services.nodeID, random: UInt64.random(in: 0...UInt64.max))
-        guard !services.isDraining, openings.enqueue(key) else {
-            return completion(.failure(.invalidSession(resumable: false)))
+        guard !services.isDraining else { return completion(.failure(.invalidSession(resumable: false))) }
+        guard openings.enqueue(key, at: loop.now) else {
+            shedOpenings.increment()
+            // After INVALID_SESSION a client would identify again at once.
+            return completion(.failure(.close(.unknownError)))
         }
         let session = Session(key: key, identity: identity, request: request, loop: loop, limits: services.limits)
         sessions[key] = session
@@ -52,6 +59,8 @@ final class LoopSessions {
     }
 
     private func beginOpenings() {
+        openings.yields = loop.load.sendsNeedRoom
+        if openings.delay(at: loop.now) > StandingDelay.Rule.node.target { services.askForRoom() }
         while let key = openings.next() {
             guard let session = sessions[key] else {
                 openings.finished()
@@ -62,6 +71,7 @@ final class LoopSessions {
                 openings.finished()
                 continue
             }
+            places[key] = loop.now
             actor.assumeIsolated { $0.beginOpening() }
         }
     }
@@ -83,8 +93,23 @@ final class LoopSessions {
 
     /// READY has left, or the session could not be opened.
     func openingFinished(_ key: SessionKey) {
+        guard places.removeValue(forKey: key) != nil else { return }
         openings.finished()
         beginOpenings()
+    }
+
+    private func sweepOpenings(at now: UInt64) {
+        let interval = StandingDelay.Rule.node.interval
+        // A new connection costs the node more than a wait, so openings wait far longer than reads.
+        for key in openings.shed(after: 10 * interval, at: now) {
+            guard let session = sessions[key] else { continue }
+            shedOpenings.increment()
+            end(session, with: .unknownError)
+        }
+        // Those that only wait for a slow guild must not keep the people of other guilds out.
+        for (key, since) in places where now > since + 2 * interval && sessions[key]?.isAnnounced == true {
+            openingFinished(key)
+        }
     }
 
     // MARK: Resume
@@ -318,6 +343,7 @@ final class LoopSessions {
 
     /// Ends sessions whose clients did not come back, and marks users offline whose sessions wait. Runs every second.
     func sweep(at now: UInt64) {
+        sweepOpenings(at: now)
         while let first = detached.first, now >= first.since + services.limits.resumeMilliseconds {
             detached.removeFirst()
             if let session = sessions[first.key], session.detachedSince == first.since, session.isDetached {

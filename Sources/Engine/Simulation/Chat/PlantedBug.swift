@@ -40,6 +40,10 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     case staleUserViewKept
     /// A session is sent to another node before it has seen all that this one will not be told.
     case frozenTooEarly
+    /// All guilds wait in one line and share one allowance of sends.
+    case guildsShareQueue
+    /// Reads wait for their turn however long it takes.
+    case readsNeverShed
     /// Verdicts count whether or not their voters live.
     case votesOfTheDead
     /// A session that has moved does not get back what it watched.

@@ -41,6 +41,7 @@ public struct SimulationRun: Sendable {
             } while !world.isAtRest && world.now < end + restLimit && world.auditor.violations.isEmpty
             if world.auditor.violations.isEmpty { world.audit() }
         }
+        if let violation = OverloadWorld.run(seed: seed, planting: bug) { world.auditor.violate(world.now, violation) }
         let auditor = world.auditor
         world.dismantle()
         return Report(

@@ -68,7 +68,7 @@ struct ReturnStorm {
         switch event {
         case .dial:
             let loop = Int.random(in: loops.indices, using: &random)
-            if !openings[loop].enqueue(loop) {
+            if !openings[loop].enqueue(loop, at: UInt64(events.now / .milliseconds(1))) {
                 refusals += 1
                 schedule(.dial, inMilliseconds: 1_000...5_000)
             }

@@ -4,6 +4,7 @@ public struct Job: Sendable {
     public let name: String
     let interval: Duration?
     let startupWait: Duration
+    private(set) var isDeferrable = false
     /// One run.
     public let run: @Sendable () async throws -> Void
 
@@ -18,5 +19,12 @@ public struct Job: Sendable {
         self.interval = interval
         self.startupWait = startupWait
         self.run = run
+    }
+
+    /// The same job, whose runs wait while the node is overloaded. It is for heavy work that nobody waits for.
+    package var deferrable: Job {
+        var job = self
+        job.isDeferrable = true
+        return job
     }
 }

@@ -11,6 +11,7 @@ public actor JobRunner {
     private let logger: Logger
     private var tasks: [Task<Void, Never>] = []
     private var running: Set<String> = []
+    private var isOverloaded: @Sendable () -> Bool = { false }
 
     public init(metrics: any MetricsFactory, logger: Logger) {
         self.metrics = metrics
@@ -30,6 +31,16 @@ public actor JobRunner {
             return wait
         }
         for wait in waits { await wait.value }
+    }
+
+    package func deferJobs(while isOverloaded: @escaping @Sendable () -> Bool) { self.isOverloaded = isOverloaded }
+
+    /// It waits for 30 s at most, so that a job makes progress in a long overload too.
+    private func waitForRoom() async throws {
+        guard isOverloaded() else { return }
+        Counter(label: "flux_shed_total", dimensions: [("kind", "job")], factory: metrics).increment()
+        let end = ContinuousClock.now + .seconds(30)
+        while isOverloaded(), .now < end { try await Task.sleep(for: .milliseconds(250)) }
     }
 
     /// Cancels all jobs and waits for them. A call to Postgres or to a bucket cannot be cancelled, so the wait has a limit.
@@ -61,6 +72,7 @@ public actor JobRunner {
         defer { afterEachRun() }
         while !Task.isCancelled {
             do {
+                if job.isDeferrable { try await waitForRoom() }
                 try await job.run()
                 if count > 0 {
                     logger.notice("a job works again", metadata: ["job": "\(job.name)", "failures": "\(count)"])

@@ -15,6 +15,9 @@ public final class RouteTable {
     /// The routes of the OpenAPI document.
     private var described: [(route: Route, tag: String)] = []
 
+    /// The queue of the reads that are added from here on. Without it they run at once.
+    package var admission: ReadAdmission?
+
     /// Makes an empty table.
     public init(authenticator: any Authenticator, limits: RateLimitGate) {
         self.authenticator = authenticator
@@ -30,9 +33,28 @@ public final class RouteTable {
                 addAtRoot(route)
             } else {
                 described.append((route, tag))
-                add(route)
+                add(queued(route))
             }
         }
+    }
+
+    /// A read joins the queue behind the rate limits, so that one caller cannot fill it.
+    private func queued(_ route: Route) -> Route {
+        guard let admission, let priority = route.readPriority, route.access != .anyone, route.access != .client else {
+            return route
+        }
+        var queued = route
+        queued.handler = { [handler = route.handler] request in
+            func id(_ name: Substring) -> Snowflake? {
+                request.context.parameters[name].flatMap { Snowflake(String($0)) }
+            }
+            return try await admission.run(
+                priority, guild: id("guild"), channel: id("channel"), caller: request.caller.userID
+            ) {
+                try await handler(request)
+            }
+        }
+        return queued
     }
 
     private func add(_ route: Route) {

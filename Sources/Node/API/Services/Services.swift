@@ -20,6 +20,8 @@ public struct Services: Sendable {
     public var messageLength: @Sendable () -> Int = { MessageLimits.content }
     /// Gives the `proxy_url` of an outside picture. Messages get theirs without it.
     public var mediaBase: MediaBase
+    /// The node's queue of reads.
+    package var admission = ReadAdmission(concurrency: 32)
     /// Passwords and logins.
     let accounts: AccountService?
     /// Nil without accounts, and then everybody may create guilds.

@@ -19,6 +19,7 @@ package struct NodeEdge: Sendable {
     /// They have to run as long as the port is open.
     let jobs: [Job]
     let gateway: Gateway
+    let admission: ReadAdmission
     /// Answers the administrators' API on the admin port.
     let operatorResponder: APIResponder
     private let responder: APIResponder
@@ -69,6 +70,10 @@ package struct NodeEdge: Sendable {
             files: StoredFiles(store.database), spool: spool, multipart: shared.current(\.uploads),
             publicOrigin: address.origin)
         services.messageLength = { shared.current(\.chat.messageLength) }
+        admission = ReadAdmission(
+            concurrency: 16 * max(2, engine.system.mesh.count), mustYield: { realtime.needsRoom },
+            guildOfChannel: { realtime.knownGuild(of: $0) })
+        services.admission = admission
         services.mediaBase = MediaBase(address.origin, signer: engine.proxySigner)
 
         let adminState = AdminStateCache(store.database) { name, value in
@@ -92,6 +97,7 @@ package struct NodeEdge: Sendable {
             authenticator: accounts.authenticator,
             limits: RateLimitGate(
                 configuration: shared.current(\.rateLimits), limiter: RealtimeRateLimiter(realtime: realtime)))
+        routes.admission = admission
         for feature in features { routes.add(feature.routes, tag: feature.tag) }
         var answers = APIResponder.Configuration(bodyLimit: shared.current(\.uploads.totalBytes), logger: logger)
         answers.trustedProxies = trustedProxies

@@ -22,7 +22,7 @@ struct DeletionJob: Sendable {
         self.node = node
     }
 
-    var job: Job { Job("deleted.remove", every: .seconds(1)) { try await round() } }
+    var job: Job { Job("deleted.remove", every: .seconds(1)) { try await round() }.deferrable }
 
     /// Removes what there is. Rows go in pieces, with a pause as long as each took, so that this uses half of a connection at most.
     func round() async throws {

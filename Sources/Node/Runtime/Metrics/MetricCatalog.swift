@@ -66,6 +66,10 @@ public enum MetricCatalog {
         MetricDefinition("flux_actor_activation_failures_total", .counter, "Of them, those that failed."),
         MetricDefinition("flux_actor_passivations_total", .counter, "Idle actors let go."),
         MetricDefinition("flux_call_timeouts_total", .counter, "Calls between actors without an answer in time."),
+        MetricDefinition(
+            "flux_call_expirations_total", .counter, "Calls dropped unstarted because their deadline had passed."),
+        MetricDefinition("flux_shed_total", .counter, "Work refused or deferred in an overload, by kind."),
+        MetricDefinition("flux_reads_waiting", .gauge, "Reads that wait for their turn."),
         MetricDefinition("flux_call_overloads_total", .counter, "Calls refused because too many waited."),
         MetricDefinition(
             "flux_call_stalls_total", .counter, "Calls that had to wait because no owner could be reached."),

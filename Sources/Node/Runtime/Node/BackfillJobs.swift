@@ -12,8 +12,8 @@ struct BackfillJobs {
 
     var jobs: [Job] {
         [
-            Job("backfills.run", every: .seconds(60)) { try await fill() },
-            Job("partitions.index", every: .seconds(600)) { try await indexAuthors() },
+            Job("backfills.run", every: .seconds(60)) { try await fill() }.deferrable,
+            Job("partitions.index", every: .seconds(600)) { try await indexAuthors() }.deferrable,
         ]
     }
 

@@ -235,6 +235,7 @@ public final class FluxNode: Sendable {
         let sealing = NodeSealing(configuration: configuration, database: store.search, logger: logger)
         let backups = BackupJobs(configuration: configuration, database: store.database, logger: logger)
         await jobs.start([sealing.job(node: store.identity.node.rawValue)])
+        await jobs.deferJobs { [admission = edge.admission] in admission.isOverloaded }
         await jobs.start(backups.jobs)
         await jobs.start(edge.jobs + followAddresses(of: engine.media, card, in: directory))
         let server = try await RunningServer.start(named: "listen \(card.listen)", logger: quietLogger) { onListening in

@@ -1,5 +1,6 @@
 """The loads of flux-bench that the Swift suites do not run."""
 import json
+import re
 import subprocess
 from pathlib import Path
 
@@ -25,3 +26,16 @@ def test_every_load_runs_clean_and_draws_its_page(own_cluster, tmp_path):
     for command in ("rest", "history"):
         assert run(command, "--width", "4")["figures"]["requests_per_second"] > 0
     assert "Latency in ms" in (tmp_path / "page.html").read_text()
+
+
+@pytest.mark.long
+@pytest.mark.standalone
+def test_an_overloaded_node_sheds_reads_and_loses_nothing(own_cluster, tmp_path):
+    cluster = own_cluster(1)
+    node, page = cluster.nodes[0], tmp_path / "page.html"
+    figures = json.loads(subprocess.check_output([
+        Path(cluster.program).with_name("flux-bench"), "overload", "--people", cluster.provision(10, 2, 5), "--url", node.url, "--capacity", "300",
+        "--factor", "10", "--sends", "2", "--openings", "1", "--seconds", "15", "--duration", "2", "--repeats", "20", "--json", "--html", page]))["figures"]
+    assert figures["failed_per_second"] > 0 == figures["quiet_sends_failed"]
+    assert re.search(r'flux_shed_total\{kind="history"\} [1-9]', node.get("/metrics"))
+    assert "Useful answers a second" in page.read_text()

@@ -16,7 +16,7 @@ def test_a_node_deletes_the_join_invites_that_no_page_shows():
         node = cluster.nodes[0]
         owner = Client(node.url).register()
         guild = owner.post("/guilds", {"name": "Club"})["id"]
-        former, public = (owner.post(f"/guilds/{guild}/channels", {"name": name})["id"] for name in ("former", "public"))
+        former, public = (owner.post(f"/guilds/{guild}/channels", {"name": name, "type": 5})["id"] for name in ("former", "public"))
         ended, shown, plain = (owner.post(f"/channels/{one}/invites", {"max_age": 0, "unique": True})["code"] for one in (former, public, former))
         with public_pages(node):
             for channel, code in (former, ended), (public, shown):

@@ -1,6 +1,7 @@
 import { syncClock } from "../clock";
 import { type Api, ApiError } from "./api";
 import { parseApiError } from "./parse-error";
+import { retryShed } from "./rate-limit";
 
 /** What requests need of the access cookie. */
 export interface Auth {
@@ -28,7 +29,7 @@ export class HttpApi implements Api {
   }
 
   get<T>(path: string, query?: unknown, signal?: AbortSignal): Promise<T> {
-    return this.#request(path + queryString(query), { ...(signal && { signal }) });
+    return retryShed(() => this.#request(path + queryString(query), { ...(signal && { signal }) }));
   }
 
   getPublic<T>(path: string, query?: unknown, signal?: AbortSignal): Promise<T> {
@@ -36,7 +37,9 @@ export class HttpApi implements Api {
   }
 
   post<T>(path: string, body?: unknown, reason?: string): Promise<T> {
-    return this.#request(path, { method: "POST", ...jsonRequest(body, reason) });
+    const send = () => this.#request<T>(path, { method: "POST", ...jsonRequest(body, reason) });
+    // The catch-up is a read.
+    return path === "/channels/events" ? retryShed(send) : send();
   }
 
   put<T>(path: string, body?: unknown, reason?: string): Promise<T> {

@@ -17,3 +17,22 @@ export async function retryRateLimited<T>(send: () => Promise<T>, signal?: Abort
     }
   }
 }
+
+/** A delay, made up to twice as long, so that clients that were refused together do not return together. */
+export const jittered = (milliseconds: number) => milliseconds * (1 + Math.random());
+
+/** After this time a read that the server keeps shedding fails, so that the screen can say so. */
+const shedPatienceMs = 5000;
+
+/** Sends a read, and again while an overloaded server sheds it. Each pause is twice as long as the last. */
+export async function retryShed<T>(send: () => Promise<T>, sleep = wait, now = Date.now): Promise<T> {
+  const end = now() + shedPatienceMs;
+  for (let factor = 1; ; factor *= 2) {
+    try {
+      return await send();
+    } catch (error) {
+      if (!(error instanceof ApiError) || error.code !== 130_000 || !error.retryAfter || now() >= end) throw error;
+      await sleep(jittered(error.retryAfter * 1000 * factor));
+    }
+  }
+}

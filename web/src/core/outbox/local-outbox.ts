@@ -1,4 +1,5 @@
 import { ApiError, unreadableFileCode } from "../api/api";
+import { jittered } from "../api/rate-limit";
 import { isSameEmoji } from "../history/block";
 import type { LogPosition } from "../history/log";
 import { summaryOf } from "../model/summary";
@@ -398,7 +399,10 @@ export class LocalOutbox implements Outbox {
       this.#put(next);
     } else {
       const failures = (this.#backoffs.get(laneOf(job))?.failures ?? 0) + 1;
-      this.#backoffs.set(laneOf(job), { failures, until: Date.now() + Math.min(maxBackoffMs, 500 * 2 ** failures) });
+      const backoff = Math.min(maxBackoffMs, 500 * 2 ** failures);
+      const asked = error instanceof ApiError && error.retryAfter;
+      const delay = asked ? jittered(Math.max(backoff / 2, asked * 1000)) : backoff;
+      this.#backoffs.set(laneOf(job), { failures, until: Date.now() + delay });
       this.#markSlow(job);
     }
   }

@@ -48,6 +48,14 @@ struct ChannelEventRoutes {
     /// events, so that the client can tell it from one without news.
     private func many(_ request: APIRequest) async throws -> APIResponse {
         let wishes = try Self.wishes(in: await request.json())
+        // Only the body says whose turn to wait for.
+        return try await services.admission.run(.history, channel: wishes.first?.channel, caller: request.caller.userID)
+        {
+            try await read(wishes, request)
+        }
+    }
+
+    private func read(_ wishes: [Wish], _ request: APIRequest) async throws -> APIResponse {
         let budget = ByteBudget(Self.responseBytes)
         let answers = try await boundedMap(wishes, concurrency: 16) { wish -> (ChannelID, Result<[UInt8], APIError>) in
             do {

@@ -19,7 +19,7 @@ public struct ModerationFeature: Feature {
     }
 
     public var jobs: [Job] {
-        [Job("audit_log.purge", every: .seconds(3_600)) { try await AuditLog(database).purge(at: .now()) }]
+        [Job("audit_log.purge", every: .seconds(3_600)) { try await AuditLog(database).purge(at: .now()) }.deferrable]
     }
 
     public var routes: [Route] {

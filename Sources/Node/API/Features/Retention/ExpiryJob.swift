@@ -22,7 +22,7 @@ struct ExpiryJob: Sendable {
     let owners: any Owners
     let database: Database
 
-    var job: Job { Job("retention.expire", due: Retentions.due, in: database) { try await step($0) } }
+    var job: Job { Job("retention.expire", due: Retentions.due, in: database) { try await step($0) }.deferrable }
 
     /// A channel that fails must not hold up the others, so its error is thrown after the cursor has passed it.
     private func step(_ item: DueTable.Item) async throws {

@@ -18,7 +18,7 @@ public struct SearchFeature: Feature {
     }
 
     public var jobs: [Job] {
-        [Job("search.index", every: .seconds(1)) { try await sweep.round() }]
+        [Job("search.index", every: .seconds(1)) { try await sweep.round() }.deferrable]
     }
 
     public var routes: [Route] {

@@ -1,0 +1,39 @@
+/// Tells a standing queue from a burst or a hiccup, as CoDel does: the delay has stayed above a target for a whole interval.
+/// A value without I/O; times are in milliseconds.
+package struct StandingDelay: Sendable {
+    /// The delay that a queue may have, and how long it may exceed it.
+    package struct Rule: Sendable {
+        package var target: UInt64
+        package var interval: UInt64
+
+        package init(target: UInt64 = 100, interval: UInt64 = 500) {
+            (self.target, self.interval) = (target, interval)
+        }
+
+        /// The rule of a node. Everything takes ten times as long without optimisation.
+        #if DEBUG
+            package static let node = Rule(target: 1_000, interval: 5_000)
+        #else
+            package static let node = Rule()
+        #endif
+    }
+
+    package let rule: Rule
+    private var aboveSince: UInt64?
+    private var standsUntil: UInt64 = 0
+
+    package init(_ rule: Rule) { self.rule = rule }
+
+    /// Shedding itself brings the delay down, so the state lasts for two intervals after the last long delay.
+    package func isStanding(at now: UInt64) -> Bool { now < standsUntil }
+
+    package mutating func observe(_ delay: UInt64, at now: UInt64) {
+        guard delay > rule.target else {
+            aboveSince = nil
+            return
+        }
+        let since = aboveSince ?? now
+        aboveSince = since
+        if isStanding(at: now) || now >= since + rule.interval { standsUntil = now + 2 * rule.interval }
+    }
+}

@@ -1,0 +1,45 @@
+import FluxCluster
+import FluxCore
+import Metrics
+import NIOCore
+
+/// The shell of `SendThrottle`: measures its loop's lag while there are sends. Confined to its loop.
+final class LoopLoad {
+    private unowned let loop: RealtimeLoop
+    private var throttle = SendThrottle(rule: .node)
+    private var isMeasuring = false
+    private let shedSends = Counter(label: "flux_shed_total", dimensions: [("kind", "send")])
+
+    init(loop: RealtimeLoop) { self.loop = loop }
+
+    var sendsNeedRoom: Bool { throttle.needsRoom(at: loop.now) }
+
+    /// - Parameter guild: or a DM.
+    func admitSend(in guild: GuildID) throws(APIError) {
+        guard !throttle.allows(guild, at: loop.now) else { return }
+        shedSends.increment()
+        throw .overloaded
+    }
+
+    func sent(in guild: GuildID) {
+        throttle.count(guild)
+        if !isMeasuring { measure() }
+    }
+
+    private func measure() {
+        isMeasuring = true
+        let (services, index, due) = (loop.services, loop.index, loop.now + SendThrottle.period)
+        loop.executor.eventLoop.scheduleTask(in: .milliseconds(Int64(SendThrottle.period))) {
+            // A timer overtakes the loop's queue, and a send does not.
+            services.mesh.post(to: index) { RealtimeLoop.current?.load.measured(due: due) }
+        }
+    }
+
+    private func measured(due: UInt64) {
+        let now = loop.now
+        isMeasuring = !throttle.isIdle
+        throttle.observe(lag: isMeasuring ? now - min(due, now) : 0, at: now)
+        if sendsNeedRoom { loop.services.askForRoom() }
+        if isMeasuring { measure() }
+    }
+}

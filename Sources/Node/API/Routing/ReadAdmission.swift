@@ -1,0 +1,94 @@
+import FluxCore
+import Metrics
+import NIOConcurrencyHelpers
+import NIOCore
+
+/// The shell of `AdmissionQueue`: lets a node's reads wait for their turn, and refuses those that are shed with 503.
+package final class ReadAdmission: Sendable {
+    private typealias Queue = AdmissionQueue<Waiter>
+
+    private struct Waiter: Sendable {
+        let continuation: CheckedContinuation<Queue.Ticket?, Never>
+    }
+
+    private let state: NIOLockedValueBox<(queue: Queue, isShedDue: Bool)>
+    private let mustYield: @Sendable () -> Bool
+    private let guildOfChannel: @Sendable (ChannelID) -> GuildID?
+    private let waiting = Gauge(label: "flux_reads_waiting")
+    private let shedCounts = ReadPriority.allCases.map {
+        Counter(label: "flux_shed_total", dimensions: [("kind", "\($0)")])
+    }
+
+    /// - Parameters:
+    ///   - mustYield: whether sends or openings are late.
+    ///   - guildOfChannel: answers from memory, or not at all.
+    package init(
+        concurrency: Int, rule: StandingDelay.Rule = .node, mustYield: @escaping @Sendable () -> Bool = { false },
+        guildOfChannel: @escaping @Sendable (ChannelID) -> GuildID? = { _ in nil }
+    ) {
+        state = NIOLockedValueBox((Queue(concurrency: concurrency, rule: rule), false))
+        (self.mustYield, self.guildOfChannel) = (mustYield, guildOfChannel)
+    }
+
+    /// Whether background work should wait.
+    package var isOverloaded: Bool { mustYield() || state.withLockedValue { $0.queue.isShedding(at: Self.now) } }
+
+    private static var now: UInt64 { NIODeadline.now().uptimeNanoseconds / 1_000_000 }
+
+    /// Runs a read in its guild's turn. Without a known guild, the caller has a line of their own.
+    func run<Value>(
+        _ priority: ReadPriority, guild: GuildID? = nil, channel: ChannelID?, caller: UserID,
+        _ read: () async throws -> Value
+    ) async throws -> Value {
+        let line = guild ?? channel.flatMap(guildOfChannel) ?? caller
+        let ticket = await withCheckedContinuation { (continuation: CheckedContinuation<Queue.Ticket?, Never>) in
+            let waiter = Waiter(continuation: continuation)
+            advance { queue, now in queue.add(waiter, of: line, priority, at: now) ? [] : [waiter] }
+        }
+        guard let ticket else {
+            shedCounts[priority.rawValue].increment()
+            throw APIError.overloaded
+        }
+        defer {
+            advance { queue, _ in
+                queue.finish(ticket)
+                return []
+            }
+        }
+        return try await read()
+    }
+
+    /// Changes the queue, refuses what `change` returns, and starts what has a place now.
+    private func advance(_ change: (inout Queue, _ now: UInt64) -> [Waiter]) {
+        var answers: [(waiter: Waiter, ticket: Queue.Ticket?)] = []
+        let yields = mustYield()
+        let needsTimer = state.withLockedValue { state in
+            let now = Self.now
+            state.queue.yields = yields
+            answers = change(&state.queue, now).map { ($0, nil) }
+            while let next = state.queue.next(at: now) { answers.append((next.work, next.ticket)) }
+            return state.queue.waitingCount > 0 && !exchange(&state.isShedDue, with: true)
+        }
+        for (waiter, ticket) in answers { waiter.continuation.resume(returning: ticket) }
+        guard needsTimer else { return }
+        Task {
+            try? await Task.sleep(for: .milliseconds(Queue.period))
+            state.withLockedValue { $0.isShedDue = false }
+            advance { queue, now in
+                defer { waiting.record(queue.waitingCount) }
+                return queue.shed(at: now)
+            }
+        }
+    }
+}
+
+extension Route {
+    /// Nil for what never waits: writes, what a client needs to open a session, and the administration.
+    var readPriority: ReadPriority? {
+        let isUrgent =
+            ["/auth/", "/gateway", "/admin/"].contains(where: path.hasPrefix) || path == "/users/@me"
+            || path.hasSuffix("/applications/@me")
+        guard method == .get, !isUrgent else { return nil }
+        return limit == .search ? .search : .history
+    }
+}
