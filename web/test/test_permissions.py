@@ -47,6 +47,7 @@ def test_a_staff_area_is_previewed_explained_and_viewed(server, people, screen):
     press(page, "View as role")
     expect(page.get_by_role("link", name="general")).to_be_visible()
     expect(page.get_by_role("link", name="plans")).to_be_hidden()
+    expect(page.locator("body")).not_to_be_focused()
     press(page, "Select roles")
     page.get_by_role("switch", name="Crew").check()
     page.keyboard.press("Escape")

@@ -165,7 +165,12 @@ function Sidebar({ guild, channel, at, isPage }: SidebarProps) {
   const t = useStrings(appStrings);
   const name = useValue(() => (guild ? client.store.guilds.get(guild)?.name : undefined), [guild]);
   return (
-    <section className="side" role={isPage ? "main" : undefined} aria-label={name ?? t.messages}>
+    <section
+      className="side"
+      role={isPage ? "main" : undefined}
+      tabIndex={isPage ? -1 : undefined}
+      aria-label={name ?? t.messages}
+    >
       <Boundary of={guild ?? ""}>
         {guild && name !== undefined ? (
           <>

@@ -22,7 +22,8 @@ export function keepFocus(): void {
     // A click beside everything takes the focus away on purpose.
     if (position[0]?.element.isConnected) return;
     if (path === location.pathname) focusNear(layer?.isConnected ? position : onPage, byKeyboard);
-    if (isLost()) document.querySelector("main")?.focus({ preventScroll: true });
+    // On a phone, the list of channels takes the place of the page.
+    if (isLost()) document.querySelector<HTMLElement>("[role=main], main")?.focus({ preventScroll: true });
   };
   document.addEventListener("focusin", ({ target }) => {
     if (!(target instanceof HTMLElement)) return;
