@@ -32,9 +32,8 @@ struct ChannelViewers {
 
     /// Whether the other side may show it to somebody that it is hidden from. Members' roles are unknown, so only an overwrite matches theirs.
     func isMorePrivate(than other: ChannelViewers) -> Bool {
-        guard denied.isSubset(of: other.denied) else { return true }
-        guard !isOpen else { return false }
-        return other.isOpen || !other.allowed.isSubset(of: allowed)
-            || roles.contains { !$0.value && other.roles[$0.key] == true }
+        let keepsOutRole = roles.contains { !$0.value && other.roles[$0.key] == true }
+        if keepsOutRole || !denied.isSubset(of: other.denied) { return true }
+        return !isOpen && (other.isOpen || !other.allowed.isSubset(of: allowed))
     }
 }

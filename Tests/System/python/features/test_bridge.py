@@ -147,6 +147,20 @@ def test_a_channel_pauses_while_the_overwrites_of_a_member_differ(target, discor
     until(lambda: bridged.here() == ["secret"] and not error())
 
 
+@pytest.fixture
+def jailed(discord):
+    """A role that both sides have, if a test names it before `bridged`."""
+    return discord.add_role("jailed")
+
+
+@pytest.mark.standalone
+def test_an_open_channel_pauses_while_a_role_is_kept_out_on_one_side(discord, jailed, bridged):
+    owner, talk = bridged.owner, bridged.talk
+    owner.put(f"/channels/{talk}/permissions/{jailed}", {"type": 0, "deny": str(1 << 10)})
+    owner.send(talk, "secret")
+    assert "more private here" in until(lambda: owner.get(f"{bridged.place}/bridge")["channels"][0]["error"]) and bridged.there() == []
+
+
 @pytest.mark.standalone
 def test_the_bot_gives_a_one_time_link(target, discord, bridged):
     late = discord.add_member("late", [discord.bot_role], "Latecomer")
