@@ -26,6 +26,24 @@ struct LaneCounterTests {
         #expect(lane.rowCount == 0 && lane.byteCount == 0)
     }
 
+    @Test func valuesGatherOnlyWhileTheyComeInNumbers() throws {
+        let lane = LaneDriver(owning: [1: 1])
+        try lane.counter(1, key: 1)
+        try lane.counter(2, key: 2)
+        #expect(lane.next() == .commit(["c1", "c2"]))
+        lane.committed()
+        try lane.counter(3, key: 3)
+        try lane.create(4)
+        #expect(lane.next() == .commit(["m4"]))
+        lane.committed()
+        #expect(lane.next() == .wait(until: .milliseconds(100)))
+        lane.now = .milliseconds(100)
+        #expect(lane.next() == .commit(["c3"]))
+        lane.committed()
+        try lane.counter(5, key: 5)
+        #expect(lane.next() == .commit(["c5"]))
+    }
+
     @Test func theValuesOfASlotThatIsHandedOverDoNotWaitForTheirTime() throws {
         let lane = LaneDriver(owning: [1: 1, 3: 1])
         try lane.counter(1, key: 7)

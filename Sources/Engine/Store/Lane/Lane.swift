@@ -135,7 +135,10 @@ public struct Lane: ~Copyable {
         rowCount += 1
         byteCount += mutation.byteCount
         if case .counter(let key, _) = mutation.change {
+            let due = counters.nextDue
             byteCount -= counters.put(entry, key: key, at: now)
+            // The shell waits for that time already.
+            if counters.nextDue == due { return false }
         } else {
             pending.append(entry)
         }

@@ -2,6 +2,7 @@ import FluxCore
 import HeapModule
 
 /// Coalesced values of a lane: of each key only the latest waits, and a key is handed out at most once per interval.
+/// While values come in numbers, they gather for a tenth of it: a commit for each would cost more than the rest of an ack.
 struct LaneCounters {
     private struct Moment: Comparable {
         var at: Duration
@@ -20,6 +21,7 @@ struct LaneCounters {
     /// When keys were last handed out; entries older than the interval are forgotten.
     private var handedOut: [CounterKey: Duration] = [:]
     private var forgottenAt = Duration.zero
+    private var gathersUntil = Duration.zero
     private var serial: UInt64 = 0
     private let interval: Duration
 
@@ -49,7 +51,7 @@ struct LaneCounters {
         }
         waiting[key] = entry
         noteAdmission(of: entry, key: key)
-        schedule(key, at: max(now, handedOut[key].map { $0 + interval } ?? now))
+        schedule(key, at: max(now, gathersUntil, handedOut[key].map { $0 + interval } ?? now))
         return 0
     }
 
@@ -78,6 +80,7 @@ struct LaneCounters {
             handedOut[next.key] = now
             taken.append(entry)
         }
+        if taken.count > 1 { gathersUntil = now + interval / 10 }
         if !taken.isEmpty { dropPastAdmissions() }
         if handedOut.count > 1024, now >= forgottenAt + interval {
             forgottenAt = now
