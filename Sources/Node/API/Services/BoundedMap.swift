@@ -3,7 +3,8 @@
 func boundedMap<Element: Sendable, Result: Sendable>(
     _ elements: [Element], concurrency: Int, _ transform: @escaping @Sendable (Element) async throws -> Result
 ) async throws -> [Result] {
-    try await withThrowingTaskGroup(of: (Int, Result).self) { group in
+    if elements.count == 1 { return [try await transform(elements[0])] }
+    return try await withThrowingTaskGroup(of: (Int, Result).self) { group in
         var results = [Result?](repeating: nil, count: elements.count)
         var started = 0
         func start() {

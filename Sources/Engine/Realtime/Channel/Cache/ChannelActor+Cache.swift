@@ -69,7 +69,7 @@ extension ChannelActor {
             reads.queries[key]
             ?? Task<any Sendable, any Error> {
                 defer { self.reads.queries[key] = nil }
-                return try await read(self)
+                return try await withTaskExecutorPreference(self.loop.executor) { try await read(self) }
             }
         reads.queries[key] = query
         guard let value = try await query.value as? Value else { throw APIError.internalFailure }
@@ -93,7 +93,7 @@ extension ChannelActor {
         var value: Value?
         for _ in 0..<(reads.fills[part] == nil ? 1 : 2) where value == nil {
             want(&reads)
-            let fill = reads.fills[part] ?? Task { try await self.fill(part) }
+            let fill = reads.fills[part] ?? Task(executorPreference: loop.executor) { try await self.fill(part) }
             reads.fills[part] = fill
             let filled = try await fill.value
             if filled.version >= version { value = read(filled) }
