@@ -117,7 +117,7 @@ extension ChannelActor {
         tellPins()
     }
 
-    /// Messages were deleted: where one was pinned, another pin may be the newest, or none. Clients see it by the deletion.
+    /// Messages were deleted: where one was pinned, another pin may be the newest, or none.
     func pinsMayHaveGone(with messages: [Message]) async {
         if messages.contains(where: \.pinned) { await refreshLastPin() }
     }
@@ -127,7 +127,9 @@ extension ChannelActor {
         defer { pinTurns.leave() }
         do {
             let last = try await newestPin()
-            if last != state.lastPinAt { try await commitLastPin(last) }
+            guard last != state.lastPinAt else { return }
+            try await commitLastPin(last)
+            tellPins()
         } catch {
             services.logger.warning("the last pin of channel \(channelID) could not be brought up to date: \(error)")
         }

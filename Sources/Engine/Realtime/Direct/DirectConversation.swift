@@ -158,7 +158,10 @@ final class DirectConversation: Conversation {
         value.epoch = epoch
     }
 
-    func pinned(_ channelID: ChannelID, at moment: Timestamp?) { value.lastPinAt = moment }
+    func pinned(_ channelID: ChannelID, at moment: Timestamp?) {
+        value.lastPinAt = moment
+        announcements = [:]
+    }
 
     /// The channel as one of its recipients sees it. Encoded once: what changes in it afterwards, the newest message, comes
     /// with the event itself.

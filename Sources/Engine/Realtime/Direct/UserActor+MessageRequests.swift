@@ -33,9 +33,13 @@ extension UserActor {
         let senders = state.requests(changedBy: changes).filter { openDirects.contains($0.key) }
         guard !senders.isEmpty else { return [] }
         let people: [UserID: User]
-        do { people = try await services.users.users(Set(senders.values)) } catch { throw .notCommitted }
+        let stored: [ChannelID: Channel]
+        do {
+            people = try await services.users.users(Set(senders.values))
+            stored = try await services.channelReads.batch(Array(senders.keys))
+        } catch { throw .notCommitted }
         return senders.map { id, senderID in
-            var channel = directs[id] ?? Channel(id: id, kind: .directMessage)
+            var channel = stored[id] ?? Channel(id: id, kind: .directMessage)
             conversations.bringUp(&channel)
             let object = JSON.written { channel.write(to: &$0, recipients: people[senderID].map { [$0] } ?? []) }
             let begins = !state.isMessageRequest(id)

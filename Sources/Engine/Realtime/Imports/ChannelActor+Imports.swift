@@ -10,7 +10,9 @@ extension ChannelActor {
         do {
             switch operation {
             case .announce: try await announceHistory(upTo: id)
-            case .forget: state.yieldHistory(upTo: id)
+            case .forget:
+                state.yieldHistory(upTo: id)
+                try await recordHistoryUpdate(upTo: id)
             case .send: try await sendBridged(bridged(body))
             case .edit: try await editBridged(id, to: bridged(body))
             }
@@ -28,11 +30,15 @@ extension ChannelActor {
         )
         .get()
         await refreshLastPin()
+        try await recordHistoryUpdate(upTo: id)
+        try await recountThread()
+    }
+
+    private func recordHistoryUpdate(upTo id: MessageID) async throws {
         try await record(
             .channelHistoryUpdate, about: nil, by: nil,
             makeBody: { self.body.historyUpdate(upTo: id, lastMessageID: self.state.lastMessageID, sequence: $0) },
             makeChange: { .logOnly($0, about: .messages([])) }, shown: { _ in })
-        try await recountThread()
     }
 
     /// Messages that come meanwhile are counted as always, so only the difference is added.
