@@ -32,8 +32,12 @@ READ = {
     discord.VoiceState: lambda state: {"channel": state.channel and state.channel.id},
     # The library hides the ids of deleted roles.
     discord.Member: lambda member: {"_roles": [role.id for role in member.roles]},
-    # It keeps an event that has ended, with that status.
-    discord.Guild: lambda guild: {"_scheduled_events": {one.id: one for one in guild.scheduled_events if one.status.value < 3}},
+    discord.Guild: lambda guild: {
+        # It keeps an event that has ended, with that status.
+        "_scheduled_events": {one.id: one for one in guild.scheduled_events if one.status.value < 3},
+        # It stores the end of a voice state that it did not know, as a state without a channel.
+        "_voice_states": {id: state for id, state in guild._voice_states.items() if state.channel},
+    },
 }
 
 

@@ -37,7 +37,7 @@ def others(play, node):
 
 
 def kill(play, node, count):
-    play.operate(count // 3, during_last=lambda: node.end(signal.SIGKILL))
+    play.operate(count - count // 3 * 2, during_last=lambda: node.end(signal.SIGKILL))
     play.serve(others(play, node))
     play.operate(count // 3)
     node.start()
@@ -47,7 +47,7 @@ def kill(play, node, count):
 
 def freeze(play, node, count):
     """Its clients stay connected to it, unless they move by chance."""
-    play.operate(count // 3)
+    play.operate(count - count // 3 * 2)
     play.serve(others(play, node))
     node.process.send_signal(signal.SIGSTOP)
     play.operate(count // 3)
