@@ -1,8 +1,11 @@
 """The answers of all GET routes, which must be the same once the actors were loaded again."""
 import re
+import time
 
 from compare import differences
 from exempt import UNSTABLE, matches
+from machine import sql
+from nodes import wait_for
 from world import CHANNELS, Draw, Nothing
 
 SAMPLES = 2
@@ -36,6 +39,13 @@ def questions(world, routes, random):
             except Nothing:
                 pass
     return list(dict.fromkeys(found))
+
+
+def wait_for_jobs(cluster):
+    """Work that follows an operation in the background still changes answers."""
+    pending = """SELECT FROM outbox UNION SELECT FROM imported_authors WHERE is_moving
+        UNION SELECT FROM channels WHERE deleted_at IS NOT NULL UNION SELECT FROM guilds WHERE deleted_at IS NOT NULL"""
+    wait_for("the background jobs", lambda: sql(cluster.database, f"SELECT EXISTS ({pending})") == "f" or time.sleep(1), 120)
 
 
 def ask(world, questions):

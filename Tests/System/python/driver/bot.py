@@ -22,6 +22,7 @@ IGNORED = {
     "_state", "guild", "ThreadMember.parent",
     # discord.py applies no event to them.
     "_accent_colour", "User._banner", "Thread.message_count", "Thread.total_message_sent", "Thread.member_count", "ScheduledEvent.user_count",
+    "VoiceState.session_id",
     # It keeps this after the bot has left the thread, and does not take it from THREAD_LIST_SYNC. The tabs compare their own.
     "Thread.me",
     # They hold whom events happened to name. GUILD_CREATE need not have them.

@@ -135,6 +135,7 @@ class Play:
         self.close_clients(world.regulars)
         self.open_clients()
         self.compare(is_strict=True)
+        answers.wait_for_jobs(self.cluster)
         questions = answers.questions(world, self.routes, Random(f"{self.seed} {self.count}"))
         before = answers.ask(world, questions)
         yield
