@@ -193,6 +193,14 @@ public final class Realtime: SessionService, Sendable {
     /// A new id. - Throws: `APIError.notCommitted` at the reserved high-water.
     public func mintID() throws(APIError) -> Snowflake { try services.identifiers.next() }
 
+    /// A new id above those of a forum's stored posts.
+    public func mintPostID(in forum: ChannelID) async throws(APIError) -> Snowflake {
+        let last: Snowflake?
+        do { last = try await services.channelReads.batch([forum])[forum]?.lastMessageID } catch { throw .notCommitted }
+        try await services.reserveIdentifiers(above: last)
+        return try services.identifiers.next(above: last)
+    }
+
     /// A user's public face; nil if there is no such user.
     public func face(of userID: UserID) async throws(APIError) -> User? {
         do { return try await services.users.user(userID) } catch { throw .notCommitted }

@@ -70,6 +70,8 @@ final class FakeOwners: Owners {
 
     func guild(of channel: ChannelID) async throws -> GuildID? { guilds[channel] }
 
+    func mintPostID(in forum: ChannelID) throws -> Snowflake { try mintID() }
+
     func mintID() throws -> Snowflake { Snowflake(1_000) }
 }
 

@@ -65,6 +65,8 @@ final class RecordingOwners: Owners {
 
     func guild(of channel: ChannelID) async throws -> GuildID? { nil }
 
+    func mintPostID(in forum: ChannelID) throws -> Snowflake { try mintID() }
+
     func mintID() throws -> Snowflake {
         lastID.withLockedValue { last in
             last += 1

@@ -49,6 +49,13 @@ extension UserActor {
             openIfClosed(id, body: news.opening, shown: .all)
         }
         for (kind, body) in news.events(since: known) { emit(kind, body: body) }
+        // The end of a state names no call. If its user has moved on, the other call's news may have come first.
+        let left = Set(known?.states.map(\.userID) ?? []).subtracting(news.states.map(\.userID))
+        for call in calls.values where !left.isEmpty && !state.isMessageRequest(call.channelID) {
+            for moved in call.states where left.contains(moved.userID) {
+                emit(.voiceStateUpdate, body: moved.encoded(in: nil))
+            }
+        }
     }
 
     /// Shows the call of a message request that has just been accepted, as if it began now.

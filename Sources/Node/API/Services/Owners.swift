@@ -15,6 +15,8 @@ public protocol Owners: Sendable {
     func guild(of channel: ChannelID) async throws -> GuildID?
     /// A new id.
     func mintID() throws -> Snowflake
+    /// A new id above those of a forum's posts, which may be ahead of this node's clock. A lower one would not make the forum unread.
+    func mintPostID(in forum: ChannelID) async throws -> Snowflake
 }
 
 /// The routes' reads that bypass the actors: lookups that belong to no one key, or that need no order.

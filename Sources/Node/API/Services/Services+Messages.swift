@@ -17,17 +17,18 @@ extension Services {
 
     /// The same for a channel that the request makes. Its id is drawn when the body has arrived, which may take minutes.
     func withMessageBody<Value>(
-        of request: APIRequest, in draw: () throws -> ChannelID, author: UserID? = nil,
+        of request: APIRequest, in draw: () async throws -> ChannelID, author: UserID? = nil,
         message: (JSON) -> JSON? = { $0 }, _ write: (JSON, [Attachment], ChannelID) async throws -> Value
     ) async throws -> Value {
         var drawn: ChannelID?
-        func channel() throws -> ChannelID {
-            let id = try drawn ?? draw()
+        func channel() async throws -> ChannelID {
+            if let drawn { return drawn }
+            let id = try await draw()
             drawn = id
             return id
         }
         return try await withMessageBody(
-            of: request, channel: { _ in try channel() }, author: author, message: message,
+            of: request, channel: { _ in try await channel() }, author: author, message: message,
             { body, files in try await write(body, files, channel()) })
     }
 

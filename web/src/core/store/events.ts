@@ -4,6 +4,7 @@ import { asLogEvent, isLater, type LogPosition } from "../history/log";
 import { isAfter } from "../model/ids";
 import {
   type Channel,
+  ChannelType,
   type Guild,
   type Id,
   isByWebhook,
@@ -138,7 +139,10 @@ const reducers: { [Name in keyof GatewayEvents]?: (store: MemoryStore, d: Gatewa
     // A forum is unread while it has a new post.
     if (d.newly_created && d.parent_id && isPost(d)) advanceLastMessage(store, d.parent_id, d.id);
   },
-  THREAD_UPDATE: putThread,
+  THREAD_UPDATE(store, d: Channel) {
+    // The event does not say whether the person has joined. An archived thread is fetched when it is shown.
+    if (!d.thread_metadata?.archived || "member" in d || store.channels.peek(d.id)) putThread(store, d);
+  },
   THREAD_DELETE(store, d: Channel) {
     dropChannel(store, d.id);
   },
@@ -388,8 +392,10 @@ function putThread(store: MemoryStore, thread: Channel): void {
 /** Makes these the only active threads of the channels. */
 function replaceThreads(store: MemoryStore, parents: readonly Id[], threads: readonly Channel[]): void {
   const ids = new Set(threads.map(({ id }) => id));
-  for (const { id, thread_metadata } of parents.flatMap((parent) => store.threadsOf(parent))) {
-    if (!ids.has(id) && !thread_metadata?.archived) dropChannel(store, id);
+  for (const { id, type, member, thread_metadata } of parents.flatMap((parent) => store.threadsOf(parent))) {
+    // The person may have lost the right to see the private threads of others.
+    const isKept = thread_metadata?.archived && (member || type !== ChannelType.privateThread);
+    if (!ids.has(id) && !isKept) dropChannel(store, id);
   }
   for (const thread of threads) putThread(store, { member: undefined, ...thread });
 }

@@ -60,7 +60,7 @@ extension GuildState {
 
     mutating func leave(thread id: ChannelID, _ userID: UserID) -> [GuildEvent] {
         threads.leave(id, userID)
-        guard let thread = threads[id], threads.active.contains(id) || thread.post != nil else { return [] }
+        guard let thread = threads[id] else { return [] }
         let left = membersEvent(of: thread, removed: [userID])
         // A bot's library would report that the thread was deleted.
         guard !botIDs.contains(userID), sight(of: userID, under: thread.parentID) != .nothing, !sees(userID, thread)

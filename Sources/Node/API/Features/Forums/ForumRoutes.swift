@@ -59,8 +59,8 @@ public struct ForumRoutes: Sendable {
             _ = try await services.channelReply(.get, on: forum, request)
         }
         func message(in body: JSON) -> JSON? { body["message"] }
-        return try await services.withMessageBody(of: request, in: services.owners.mintID, message: message) {
-            body, files, id in
+        func newID() async throws -> ChannelID { try await services.owners.mintPostID(in: forum) }
+        return try await services.withMessageBody(of: request, in: newID, message: message) { body, files, id in
             try await services.perform(.createPost(id, attachments: files), on: forum, request, body: body)
         }
     }

@@ -112,7 +112,7 @@ struct WebhookMessageRoutes: Sendable {
         switch action {
         case .send:
             let waits = try request.query.flag("wait") ?? false
-            func draw() throws -> ChannelID { try place(ofMessageTo: target) }
+            func draw() async throws -> ChannelID { try await place(ofMessageTo: target) }
             let sent = try await services.withMessageBody(of: request, in: draw, author: target.webhook.id) {
                 body, files, id in
                 try await send(body, files: files, in: id, to: target)
@@ -165,8 +165,8 @@ struct WebhookMessageRoutes: Sendable {
     }
 
     /// The channel of a new message. In a forum that is a new post.
-    private func place(ofMessageTo target: Target) throws -> ChannelID {
-        target.isForum ? try services.owners.mintID() : target.channel
+    private func place(ofMessageTo target: Target) async throws -> ChannelID {
+        target.isForum ? try await services.owners.mintPostID(in: target.channel) : target.channel
     }
 
     private func send(_ body: JSON, files: [Attachment] = [], in id: ChannelID? = nil, to target: Target) async throws
@@ -180,8 +180,8 @@ struct WebhookMessageRoutes: Sendable {
             if let avatar { target.webhook.face.avatar = avatar }
             try await confirm(target)
             guard let post else { return try await perform(.send(attachments: files), target, body: message.body) }
-            let created = try await reply(
-                to: .createPost(id ?? place(ofMessageTo: target), attachments: files), target, body: post)
+            let postID = if let id { id } else { try await place(ofMessageTo: target) }
+            let created = try await reply(to: .createPost(postID, attachments: files), target, body: post)
             return .json(try JSON.parse(created.body)["message"] ?? .null)
         }
     }
