@@ -23,6 +23,11 @@ import Testing
         #expect(SimulationRun.run(seed: 225, world).violations == [])
     }
 
+    /// A member returned to a guild in an open session, and was recounted from a stored mark that lagged.
+    @Test func aReturningMemberGetsTheStoredCount() {
+        #expect(SimulationRun.run(seed: 3_433_742_937_133, SimulationConfiguration()).violations == [])
+    }
+
     private func replay(_ seed: UInt64, for seconds: Int) {
         #expect(SimulationRun.run(seed: seed, SimulationConfiguration(seconds: seconds)).violations == [])
     }

@@ -39,6 +39,7 @@ public final class RealtimeServices: Sendable {
     let readStateLists: BatchLoader<UserID, [StoredReadState]>
     /// Mentions of people in channels that they have never opened.
     let unopenedMentions: BatchLoader<UnopenedChannels, [ChannelID: Int]>
+    let mentionCounts: BatchLoader<[MentionQuestion], [MentionCount?]>
     /// People's conversations, open and closed.
     let conversationLists: BatchLoader<UserID, [DirectMessage]>
     /// Tells an owner whether it still is one, before it answers from memory.
@@ -103,6 +104,9 @@ public final class RealtimeServices: Sendable {
         }
         let readStates = readStates
         readStateLists = BatchLoader(gathers: true) { ids throws(StoreError) in try await readStates.list(of: ids) }
+        mentionCounts = BatchLoader(gathers: true) { lists throws(StoreError) in
+            try await readStates.count(lists: lists)
+        }
         unopenedMentions = BatchLoader(gathers: true) { questions throws(StoreError) in
             let counts = try await readStates.unopened(questions)
             return Dictionary(uniqueKeysWithValues: questions.map { ($0, counts[$0.userID] ?? [:]) })

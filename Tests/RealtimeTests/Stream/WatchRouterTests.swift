@@ -63,7 +63,44 @@ import Testing
     private func answer(_ batch: [RecountQueue.Question], _ count: Int, upTo seq: UInt64, relayed: Int64? = 0) {
         let head = LogHead(seq: Int64(seq), epoch: 1, lastMessageID: MessageID(seq))
         let heads = relayed.map { [ChannelHead(channelID: channel, sequence: max($0, head.seq), epoch: 1)] } ?? []
-        _ = recounts.finish(batch, with: batch.map { _ in MentionCount(count: count, head: head) }, relayed: heads)
+        let answers = batch.map { asked in
+            var answer = MentionCount(count: count, head: head)
+            answer.mark = asked.question.readUpTo ?? MessageID(0)
+            return answer
+        }
+        _ = recounts.finish(batch, with: answers, relayed: heads)
+    }
+
+    /// The next batch, without the questions for deleted tails.
+    private func questions() -> [MentionQuestion] { recounts.take().map(\.question).filter { $0.userID != UserID(0) } }
+
+    @Test func aDeletedLastMessageCostsOneQuestionAndReachesThoseWhoHadReadTheRest() throws {
+        let watchers = try (1...100).map { try join($0) }
+        publish(.messageCreate, 1)
+        try ack(1, watchers[0])
+        publish(.messageCreate, 2)
+        publish(.messageDelete, 3, about: 2)
+        for watcher in watchers { _ = watcher.take() }
+        let batch = recounts.take()
+        try #require(batch.count == 1)
+        var answer = MentionCount(count: 0, head: LogHead(seq: 3, epoch: 1, lastMessageID: MessageID(2)))
+        answer.deletedTail = DeletedTail(after: MessageID(1), upTo: MessageID(2))
+        _ = recounts.finish(batch, with: [answer], relayed: [ChannelHead(channelID: channel, sequence: 3, epoch: 1)])
+        publish(.messageCreate, 4)
+        #expect(
+            watchers[0].take() == ["channelUnread 1", "channelUnread 4"] && watchers.allSatisfy { $0.take() == [] })
+    }
+
+    @Test func aNewOwnerIsToldOfTheLastOwnMessageUnlessItWasMarkedUnread() throws {
+        let watcher = try join(1)
+        let list = try #require(watcher.watchList)
+        var repeated: [MessageID] = []
+        registry.watching.onLostMark = { repeated.append($1.messageID) }
+        for seq: UInt64 in 2...3 { publish(.messageCreate, seq, Mentioned(author: watcher.userID)) }
+        registry.watching.repeatOwnMarks(of: list)
+        try ack(1, watcher, isManual: true)
+        registry.watching.repeatOwnMarks(of: list)
+        #expect(repeated == [MessageID(3)])
     }
 
     @Test func aMessageVisitsNobodyWhoKnowsThatItsChannelIsUnread() throws {
@@ -129,7 +166,7 @@ import Testing
         for seq: UInt64 in 3...4 { publish(.messageCreate, seq, own) }
         for (seq, (id, mark)) in zip(UInt64(5)..., zip(retracted, marks)) {
             publish(.messageDelete, seq, about: id, own)
-            #expect(recounts.take().map(\.question.readUpTo) == [MessageID(mark)])
+            #expect(questions().map(\.readUpTo) == [MessageID(mark)])
         }
     }
 
@@ -140,7 +177,7 @@ import Testing
             publish(.messageCreate, id, own)
             try meanwhile()
             publish(.messageDelete, id + 1, about: id, own)
-            return recounts.take().map(\.question.readUpTo)
+            return questions().map(\.readUpTo)
         }
         #expect(try markAfterRetracting(2) == [nil])
         #expect(try markAfterRetracting(5) { try ack(4, watcher) } == [MessageID(4)])
@@ -161,7 +198,7 @@ import Testing
         registry.deliver(
             StreamEvent(kind: .channelUpdate, body: [], audience: .nobody, control: .access([change])), of: key)
         answer(batch, 5, upTo: 2)
-        #expect(batch.count == 1 && watcher.take() == ["channelDelete "])
+        #expect(batch.count == 2 && watcher.take() == ["channelDelete "])
     }
 
     @Test func aCountWaitsForTheEventsThatItIncludes() throws {
@@ -196,7 +233,7 @@ import Testing
         let owner = try #require(NodeID(rawValue: 1))
         let welcome = RelayWelcome(owner: owner, continuation: .begins(start, RelayView(heads: [head(2, 5)])))
         _ = relay.welcomed(welcome, isHere: false)
-        let reached = [head(1, 3), head(2, 5), head(2, 6), head(3, 4)].map(relay.head(reaching:))
+        let reached = [head(1, 3), head(2, 5), head(2, 6), head(3, 4)].map { relay.head(reaching: $0) }
         #expect(reached == [head(2, 5), head(2, 5), nil, nil])
     }
 
@@ -206,9 +243,9 @@ import Testing
         publish(.messageCreate, 2, nil, body: #"{"author":{"id":"3"},"mentions":[],"mention_roles":[]}"#)
         #expect(watchers.map { $0.take() } == [["channelUnread 1"], ["messageCreate 1"]])
         publish(.messageDelete, 3, about: 2, nil)
-        #expect(recounts.take().isEmpty)
+        #expect(questions().isEmpty)
         publish(.messageDelete, 4, about: 1, nil)
-        #expect(recounts.take().count == 2)
+        #expect(questions().count == 2)
     }
 
     @Test func aRecountInFlightMovesWithItsSession() throws {

@@ -166,7 +166,7 @@ struct PersonTests {
             // A recount: from the stored mark, from a newer one, and where there is nothing to count.
             func question(_ user: UserID, _ channel: ChannelID, read: UInt64? = nil) -> MentionQuestion {
                 MentionQuestion(
-                    userID: user, channelID: channel, readUpTo: read.map { Fixture.id($0) }, joinedAt: Fixture.id(4))
+                    userID: user, channelID: channel, readUpTo: read.map { Fixture.id($0) })
             }
             let recounted = try await readStates.count([
                 question(ada, inGuild), question(ada, Fixture.id(999)), question(ada, inGuild, read: 3),

@@ -11,7 +11,7 @@ export function deleteChannel(channel: Channel): Promise<void> {
     const read = store.readStates.peek(id);
     const whole = { ...one, last_message_id: store.lastMessage(id), message_count: store.threadSizes.peek(id) };
     const back: GatewayEvent = [one === channel ? "CHANNEL_CREATE" : "THREAD_CREATE", whole];
-    return read ? [back, ["MESSAGE_ACK", { ...read, channel_id: id, message_id: read.last_message_id }]] : [back];
+    return read ? [back, ["MENTIONS_UPDATE", { ...read, channel_id: id, message_id: read.last_message_id }]] : [back];
   });
   return optimistic([["CHANNEL_DELETE", channel]], undo, () => remove(client.api.delete(`/channels/${channel.id}`)));
 }

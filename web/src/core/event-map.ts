@@ -19,7 +19,7 @@ import type {
 import type { Reminder } from "./reminders";
 import type { ServerStatus } from "./server-status";
 import type { EventSummary } from "./store/live-tables";
-import type { GuildCreate, MemberListUpdate, MentionsUpdate, Ready, WirePresence } from "./store/wire";
+import type { ChannelUnread, GuildCreate, MemberListUpdate, MentionsUpdate, Ready, WirePresence } from "./store/wire";
 import type { WatchAck } from "./watch/watch-list";
 
 type OfGuild<T = unknown> = T & { guild_id: Id };
@@ -40,7 +40,7 @@ export interface GatewayEvents {
   CHANNEL_RECIPIENT_ADD: OfChannel<{ user: User }>;
   CHANNEL_RECIPIENT_REMOVE: OfChannel<{ user: User }>;
   CHANNEL_ROLLBACK: OfChannel<{ rolled_back_to: number }>;
-  CHANNEL_UNREAD: OfChannel<{ last_message_id: Id }>;
+  CHANNEL_UNREAD: ChannelUnread;
   CHANNEL_UPDATE: Channel;
   GUILD_BAN_ADD: OfGuild<{ user: User }>;
   GUILD_BAN_REMOVE: OfGuild<{ user: User }>;
@@ -80,7 +80,7 @@ export interface GatewayEvents {
   INVITE_DELETE: OfGuild;
   MEMBER_LIST_UPDATE: MemberListUpdate;
   MENTIONS_UPDATE: MentionsUpdate;
-  MESSAGE_ACK: OfChannel<{ message_id: Id; mention_count?: number }>;
+  MESSAGE_ACK: OfChannel<{ message_id: Id; mention_count?: number; manual?: boolean }>;
   MESSAGE_CREATE: Message & { member?: Omit<Member, "user"> };
   MESSAGE_DELETE: OfChannel<{ id: Id }>;
   MESSAGE_DELETE_BULK: OfChannel<{ ids: Id[] }>;

@@ -371,7 +371,6 @@ export class FluxClient implements Client {
       case "MESSAGE_DELETE":
       case "MESSAGE_DELETE_BULK": {
         const { channel_id, id, ids = [id] } = d as { channel_id: Id; id: Id; ids?: Id[] };
-        void this.#sideEffects.refreshLastMessage(channel_id, ids);
         void this.#backgroundLoaded.then(() => this.#background?.onDeleted(channel_id, ids));
         return;
       }

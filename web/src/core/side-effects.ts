@@ -55,16 +55,6 @@ export class SideEffects {
     });
   }
 
-  /** Fetches an unread channel's last message id after that message was deleted. */
-  async refreshLastMessage(channel: Id, deleted: readonly Id[]): Promise<void> {
-    const head = this.#store.heads.peek(channel);
-    if (!head?.last || !deleted.includes(head.last) || !this.#store.unread({ channel }).unread) return;
-    const page = await this.#api.get(`/channels/${channel}/messages`, { limit: 1 }).catch(() => undefined);
-    if (!page) return;
-    const last = page[0]?.id ?? null;
-    this.#store.heads.update(channel, (now) => (now.last === head.last ? { ...now, last } : undefined));
-  }
-
   /** Somebody writes; each word of it counts for some seconds. */
   typing(channel: Id, user: Id): void {
     const key = `${channel} ${user}`;

@@ -23,11 +23,11 @@ export function view(open: Id | undefined): object {
     ...without(
       Object.fromEntries(fields),
       // They belong to the tab.
-      ...["session", "permissionClock", "mentionIds"],
+      ...["session", "permissionClock"],
       // Typing is in no READY, and ends by a timer.
       "typists",
       // They are only lower bounds while a channel is not watched (protocol 10.7). `badges` and `directOrder` have what follows from them.
-      ...["heads", "threadSizes"],
+      ...["heads", "deletedTails", "threadSizes"],
       // No record and an empty one mean the same. `badges` has marks and counts.
       "readStates",
     ),

@@ -112,6 +112,8 @@ extension UserActor {
 
     private func compare() async {
         guard loop.relays.hasSubscribers(publisher.key) else { return }
+        // A count, or an own message's mark, may have been lost with an owner.
+        recountUnreadDirects()
         do {
             for direct in try await services.conversationLists.value(of: userID) ?? [] {
                 perform(conversations.compared(DirectHead(direct.channel), of: direct.channel.id))

@@ -184,6 +184,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
             let count = state?.members.count ?? 0
             mentioned?.notifiesAll = state?.guild.notifiesOfAllMessages(memberCount: count) ?? false
         }
+        state?.noteTail(kind, of: entry?.messageID, in: channelID)
         let isDeletion = kind == .messageDelete || kind == .messageDeleteBulk
         if let changed = mentioned ?? (isDeletion ? Mentioned(everyone: true) : nil), !changed.isEmpty {
             state?.note(changed, of: entry?.messageID, in: channelID, at: .now())

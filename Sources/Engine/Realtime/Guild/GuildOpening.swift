@@ -84,6 +84,8 @@ package struct GuildMentions: Equatable {
     package var recent: [ChannelHead]?
     /// Whether the owner began less than `WatchOpening.freshness` ago. `recent` then lacks the deletions under the one before.
     package var isOwnerNew = false
+    /// The heads of the channels whose last message may be deleted; none from an owner of wire version 10 or less.
+    package var deletedTails: [ChannelHead] = []
 }
 
 extension GuildMentions: WireCodable {
@@ -93,6 +95,7 @@ extension GuildMentions: WireCodable {
             writer.list(channels)
             if writer.version >= .watch { writer.list(recent ?? []) }
             if writer.version >= .readThreads { writer.bool(isOwnerNew) }
+            if writer.version >= .v11 { writer.list(deletedTails) }
         }
     }
 
@@ -101,7 +104,8 @@ extension GuildMentions: WireCodable {
             GuildMentions(
                 since: try fields.value(), channels: try fields.list(),
                 recent: fields.version >= .watch ? try fields.list(of: ChannelHead.self) : nil,
-                isOwnerNew: fields.version >= .readThreads ? try fields.bool() : false)
+                isOwnerNew: fields.version >= .readThreads ? try fields.bool() : false,
+                deletedTails: fields.version >= .v11 ? try fields.list(of: ChannelHead.self) : [])
         }
     }
 }

@@ -82,7 +82,9 @@ extension GuildState {
     }
 
     /// The channels in view in which somebody was notified since the member came.
-    package func mentions(for userID: UserID, in visibility: ChannelVisibility, at now: Timestamp) -> GuildMentions {
+    package mutating func mentions(for userID: UserID, in visibility: ChannelVisibility, at now: Timestamp)
+        -> GuildMentions
+    {
         guard let member = members[userID]?.member else { return GuildMentions() }
         let arrival = Snowflake.lowest(atMilliseconds: member.joinedAt.milliseconds)
         let newest = newestMentions.filter {
@@ -91,7 +93,22 @@ extension GuildState {
         let recent = recentMentions.channels(among: newest, of: member, at: now).compactMap(channel).map {
             ChannelHead(channelID: $0.id, sequence: $0.lastSeq, epoch: $0.epoch)
         }
-        return GuildMentions(since: arrival, channels: Array(newest.keys), recent: recent)
+        var mentions = GuildMentions(since: arrival, channels: Array(newest.keys), recent: recent)
+        for id in deletedTails.sorted() {
+            guard let channel = channel(id), channel.lastMessageID ?? arrival > arrival else { continue }
+            guard visibility.contains(id) || threads.active.contains(id) && sees(userID, channel) else { continue }
+            mentions.deletedTails.append(ChannelHead(channelID: id, sequence: channel.lastSeq, epoch: channel.epoch))
+        }
+        return mentions
+    }
+
+    /// Follows a channel's event for `deletedTails`.
+    package mutating func noteTail(_ kind: EventKind, of id: MessageID?, in channelID: ChannelID) {
+        if kind == .messageCreate {
+            if !deletedTails.isEmpty { deletedTails.remove(channelID) }
+        } else if kind == .messageDeleteBulk || kind == .messageDelete && id == channel(channelID)?.lastMessageID {
+            deletedTails.insert(channelID)
+        }
     }
 
     /// A channel has published a new message or a deletion.

@@ -36,6 +36,8 @@ package struct GuildState {
     /// When a message that notified anybody was last sent or deleted, as an id, for the channels that have one.
     var newestMentions: [ChannelID: MessageID] = [:]
     var recentMentions = RecentMentions()
+    /// The channels whose last message may be deleted. Postgres knows.
+    var deletedTails: Set<ChannelID> = []
     var threads = ThreadTable()
     /// The moderation rules, oldest first.
     var filters: [RuleFilter] = []
@@ -77,6 +79,7 @@ package struct GuildState {
     /// The guild as it was loaded.
     package init(_ loaded: LoadedGuild, invites: [Invite], bans: [Ban]) {
         guild = loaded.guild
+        deletedTails = loaded.deletedTails
         newestMentions = loaded.newestMentions
         recentMentions.unknownUpTo = loaded.newestMentions.values.max() ?? Snowflake(0)
         for role in loaded.roles { roles[role.id] = role.isEveryone ? Self.everyone(of: role) : role }
@@ -231,6 +234,7 @@ extension GuildState {
         countOverwrites(of: old, by: -1)
         countChild(old, by: -1)
         newestMentions[id] = nil
+        deletedTails.remove(id)
         bodies.forgetChannel(id)
         bodies.forgetChannelOrder()
         return slots.remove(id)

@@ -29,7 +29,7 @@ extension RealtimeLoop {
 
     /// Asks the guilds' relays how far they are. Calls back on this loop, behind the events that they have passed on.
     private func askRelays(
-        _ heads: [StreamKey: [ChannelHead]], _ completion: @escaping (RealtimeLoop, [ChannelHead]) -> Void
+        _ heads: RecountQueue.Heads, _ completion: @escaping (RealtimeLoop, [ChannelHead]) -> Void
     ) {
         guard !heads.isEmpty else { return completion(self, []) }
         let (services, here) = (services, index)

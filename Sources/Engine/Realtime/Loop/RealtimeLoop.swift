@@ -109,6 +109,7 @@ final class RealtimeLoop: @unchecked Sendable {
     func install() {
         verify()
         Self.thread.currentValue = self
+        registry.watching.onLostMark = { [weak self] user, mark in self?.sentMarks.note(mark, by: user) }
         registry.watching.recounts.onWork = { [unowned self] in recountMentions() }
     }
 

@@ -51,9 +51,11 @@ extension Session {
         var opening = WatchOpening(
             roles: guild.roles ?? roles(in: guild.body), isLarge: guild.hasLazyMembers, mentions: guild.mentions,
             isFresh: ready?.isFresh == true)
+        opening.isAfterReady = ready == nil
         opening.epoch = guild.position.epoch
         if let ready {
             opening.countedUpTo = ready.countedUpTo
+            opening.tailHeads = ready.tailHeads
             opening.readStates = { ready.readStates }
             // A new owner does not name a channel whose last mention was deleted.
             for state in ready.isFresh && !guild.mentions.isOwnerNew ? [:] : ready.readStates
@@ -78,6 +80,7 @@ final class ReadyCounts {
     let isFresh: Bool
     /// As in `WatchOpening`.
     let countedUpTo: MessageID
+    let tailHeads: [ChannelID: SequenceNumber]
     private let opening: UserOpening
     /// Parsed at most once, and only if a guild needs them.
     private(set) lazy var readStates = Dictionary(
@@ -85,7 +88,8 @@ final class ReadyCounts {
     ) { first, _ in first }
 
     /// - Parameter countedUpTo: nil if some counts could not be made.
-    init(_ opening: UserOpening, age: UInt64, countedUpTo: MessageID?) {
+    init(_ opening: UserOpening, age: UInt64, countedUpTo: MessageID?, tailHeads: [ChannelID: SequenceNumber]) {
+        self.tailHeads = tailHeads
         self.opening = opening
         self.countedUpTo = countedUpTo ?? MessageID(0)
         isFresh = age < WatchOpening.freshness && countedUpTo != nil

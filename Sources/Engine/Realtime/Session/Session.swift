@@ -163,6 +163,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
     }
 
     private func wants(_ event: StreamEvent) -> Bool {
+        if event.kind.isOfBadge { return watchList != nil }
         if let shard = request.shard, shard.count > 1 {
             if shard.index != 0, event.isOfDirectConversation { return false }
             // It comes by the bot's own stream, which every shard hears. Only one of them may run the command.

@@ -97,6 +97,7 @@ distributed actor SessionActor: KeyedActor {
             var guilds = await openGuilds(guildIDs, readStates: opening.readStates)
             guilds = await withUnloadedThreads(guilds, among: opening.readStates)
             let countedUpTo = await completeReadStates(of: &opening, guilds)
+            let tailHeads = await addDeletedTails(to: &opening, guilds)
             guard session.phase == .opening else {
                 for guild in guilds where guild.answer.opening != nil {
                     loop.users.stopWatching(guild.id, as: session.userID)
@@ -105,7 +106,7 @@ distributed actor SessionActor: KeyedActor {
             }
             sendReady(opening, guilds: guilds)
             session.readNotificationSettings(in: opening)
-            let counts = ReadyCounts(opening, age: loop.now - start, countedUpTo: countedUpTo)
+            let counts = ReadyCounts(opening, age: loop.now - start, countedUpTo: countedUpTo, tailHeads: tailHeads)
             loop.registry.becomeLive(ownEvents, at: opening.position, visibility: nil)
             for guild in guilds { takeIn(guild.answer, of: guild.id, ready: counts) }
             if let request = session.earlyWatch.take() { session.watch(request) }
@@ -307,6 +308,36 @@ distributed actor SessionActor: KeyedActor {
             })
         // The second is for the clock of the guild's owner.
         return counts.isEmpty ? countedUpTo : .lowest(atMilliseconds: loop.services.clock.wallMilliseconds + 1_000)
+    }
+
+    /// Tells a watching session which channels end in deleted messages. - Returns: the seq at which Postgres had each.
+    private func addDeletedTails(to opening: inout UserOpening, _ guilds: [(id: GuildID, answer: Answer)]) async
+        -> [ChannelID: SequenceNumber]
+    {
+        guard session.watchList != nil else { return [:] }
+        let openings = guilds.reduce(into: [GuildID: GuildOpening]()) { $0[$1.id] = $1.answer.opening }
+        var channels = Set(openings.values.flatMap(\.mentions.deletedTails).map(\.channelID))
+        for span in opening.readStates where span.hasDeletedTail {
+            let isShown = span.guildID.map { openings[$0]?.showsReadState(of: span.channelID) == true } ?? true
+            if isShown { channels.insert(span.channelID) }
+        }
+        let questions = channels.sorted().map { MentionQuestion(channelID: $0) }
+        guard !questions.isEmpty, let answers = try? await loop.services.mentionCounts.value(of: questions) else {
+            return [:]
+        }
+        var (heads, writer) = ([ChannelID: SequenceNumber](), JSONWriter())
+        writer.beginArray()
+        for case (let id, let answer?) in zip(questions.map(\.channelID), answers) {
+            heads[id] = answer.head.seq
+            guard let tail = answer.deletedTail else { continue }
+            writer.beginObject()
+            writer.field("channel_id", id)
+            tail.writeFields(to: &writer)
+            writer.endObject()
+        }
+        writer.endArray()
+        opening.sections.append(UserOpening.Section(name: "deleted_tails", json: writer.bytes))
+        return heads
     }
 
     private func sendReady(_ opening: UserOpening, guilds: [(id: GuildID, answer: Answer)]) {

@@ -147,7 +147,9 @@ package struct Relay {
     }
 
     /// How far the relay has passed on a channel's log; nil if not yet up to the head that Postgres has.
-    func head(reaching stored: ChannelHead) -> ChannelHead? {
+    /// - Parameter version: the guild's at that moment. It decides for a thread that was unloaded, whose head no relay is told.
+    func head(reaching stored: ChannelHead, version: UInt64 = .max) -> ChannelHead? {
+        if view.heads[stored.channelID] == nil, view.version >= version { return stored }
         let seen = view.heads[stored.channelID] ?? .start(of: stored.channelID)
         if !seen.isBehind(stored) { return seen }
         // An owner on this node has passed on what it has committed, but a later one may exist.

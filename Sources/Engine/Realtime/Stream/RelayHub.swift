@@ -87,9 +87,9 @@ package final class RelayHub {
     }
 
     /// The relay's heads of the channels in which it has reached those of Postgres. The events up to them are handed to the loops first.
-    package func heads(reaching stored: [ChannelHead], of key: StreamKey) -> [ChannelHead] {
+    package func heads(reaching stored: [(head: ChannelHead, version: UInt64)], of key: StreamKey) -> [ChannelHead] {
         flush()
-        return stored.compactMap { relays[key]?.head(reaching: $0) }
+        return stored.compactMap { relays[key]?.head(reaching: $0.head, version: $0.version) }
     }
 
     /// Returns the relay's events after `position`, for a session that moved; nil if it does not reach back so far.

@@ -109,6 +109,9 @@ package final class SubscriptionRegistry {
             for list in subscribers(of: key).compactMap(\.watchList) { watching.forgetWhatWasTold(to: list) }
         }
         for event in succession.corrections { deliver(event, of: key) }
+        if key.kind == .guild {
+            for list in subscribers(of: key).compactMap(\.watchList) { watching.repeatOwnMarks(of: list) }
+        }
         stream.position = max(stream.position, succession.start)
         settleWaiting(in: stream)
     }
@@ -173,14 +176,16 @@ package final class SubscriptionRegistry {
                 }
             }
         case .users(let users), .threadReaders(let users, _):
-            let goesSingly = run.events.contains { $0.kind.mayNameSession }
-            let mayEndAccess = run.events.contains(where: \.mayEndThreadAccess)
+            let goesSingly = run.events.contains { $0.kind.mayNameSession || $0.kind.isOfBadge }
+            let changes = stream.watchIndex == nil ? [] : run.events.compactMap(ThreadViewChange.init)
             for user in users {
                 for subscription in stream.byUser[user] ?? [] {
                     guard subscription.group?.filter.admits(topic, isOfCrowd: false) == true,
                         let version = readers.version(forAddressed: subscription)
                     else { continue }
-                    if mayEndAccess { subscription.watched?.dropUnsafeRecounts() }
+                    if let guild = subscription.watched {
+                        for change in changes { watching.follow(change, for: guild) }
+                    }
                     handedOut += UInt64(run.events.count)
                     if goesSingly {
                         for event in version.events { subscription.subscriber.receive(event) }
@@ -218,7 +223,8 @@ package final class SubscriptionRegistry {
                 for event in run.events { watching.follow(event, for: list) }
             }
         case .other:
-            break
+            guard let index = stream.watchIndex else { break }
+            for event in run.events { watching.checkTails(after: event, index) }
         }
     }
 
@@ -313,6 +319,9 @@ package final class SubscriptionRegistry {
             case .users(let users), .threadReaders(let users, _): users.contains(subscriber.userID)
             case .nobody: false
             }
+        defer {
+            if subscription.key.kind == .user, let list = subscriber.watchList { watching.follow(event, for: list) }
+        }
         guard isFor else { return }
         var passed: StreamEvent? = event
         if let guild = subscription.watched { passed = watching.filter(event, for: guild) }
@@ -324,7 +333,6 @@ package final class SubscriptionRegistry {
         } else {
             subscriber.receive(event)
         }
-        if subscription.key.kind == .user, let list = subscriber.watchList { watching.follow(event, for: list) }
     }
 
     private func perform(_ control: StreamControl, with event: StreamEvent, in stream: StreamSubscribers) {

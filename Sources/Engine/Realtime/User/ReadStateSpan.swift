@@ -12,6 +12,8 @@ struct ReadStateSpan: Equatable {
     var guildID: GuildID?
     /// Bytes of the entry, without a comma.
     var length: Int
+    /// As in `StoredReadState`; false from an owner of wire version 10 or less.
+    var hasDeletedTail = false
 }
 
 extension ReadStateSpan: WireCodable {
@@ -20,13 +22,15 @@ extension ReadStateSpan: WireCodable {
             fields.value(channelID)
             fields.optional(guildID)
             fields.signed(length)
+            if fields.version >= .v11 { fields.bool(hasDeletedTail) }
         }
     }
 
     init(from reader: inout WireReader) throws(WireError) {
         self = try reader.record { fields throws(WireError) in
             ReadStateSpan(
-                channelID: try fields.value(), guildID: try fields.optional(), length: try fields.signed())
+                channelID: try fields.value(), guildID: try fields.optional(), length: try fields.signed(),
+                hasDeletedTail: fields.version >= .v11 ? try fields.bool() : false)
         }
     }
 }

@@ -21,5 +21,5 @@ extension SentMark: WireCodable {
 
 extension Message {
     /// Whether it marks its channel as read for its author (protocol 9.2).
-    var acksForAuthor: Bool { belongs(to: authorID) && flags & MessageLimits.scheduledFlag == 0 }
+    var acksForAuthor: Bool { belongs(to: authorID) && kind != .pollResult && flags & MessageLimits.scheduledFlag == 0 }
 }

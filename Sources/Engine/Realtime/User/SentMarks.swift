@@ -6,7 +6,7 @@ import struct NIOCore.TimeAmount
 /// Tells authors' User actors how far they have read by what they sent themselves (protocol 9.2). Confined to its loop.
 ///
 /// Of each author and channel the newest message counts and is passed on a moment later: a message costs an entry in a table
-/// here, and nothing else. What waits when the node dies is lost; the next ack makes up for it.
+/// here, and nothing else. What waits when the node dies is lost; the author's watching sessions repeat it.
 final class SentMarks {
     /// At this many they are passed on at once.
     static let bound = 10_000
@@ -27,7 +27,8 @@ final class SentMarks {
         if waiting.isEmpty {
             loop.executor.eventLoop.scheduleTask(in: Self.gathering) { [loop] in loop.sentMarks.flush() }
         }
-        waiting[Key(author: author, channel: mark.channelID)] = mark.messageID
+        let key = Key(author: author, channel: mark.channelID)
+        waiting[key] = max(mark.messageID, waiting[key] ?? mark.messageID)
         if waiting.count >= Self.bound { flush() }
     }
 

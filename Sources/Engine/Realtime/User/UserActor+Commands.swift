@@ -238,7 +238,9 @@ extension UserActor {
         guard !plan.changes.isEmpty else { return }
         let pending = PendingCounters()
         for counter in state.writes(for: plan.changes, at: .now()).counters { commit(counter, pending) }
+        let former = state.readMarks[mark.channelID]
         _ = state.apply(plan.changes)
+        for case .read(let moved) in plan.changes { announce(moved, former: former) }
     }
 
     /// Lets others of DMs know how far the user has read, as far as they may be told now.

@@ -102,7 +102,9 @@ extension UserState {
             let start = writer.bytes.count + (spans.isEmpty ? 0 : 1)
             state.write(to: &writer, lastPinAt: entry?.lastPinAt, lastSeq: entry?.head.seq, epoch: entry?.head.epoch)
             spans.append(
-                ReadStateSpan(channelID: state.channelID, guildID: guildID, length: writer.bytes.count - start))
+                ReadStateSpan(
+                    channelID: state.channelID, guildID: guildID, length: writer.bytes.count - start,
+                    hasDeletedTail: entry?.hasDeletedTail == true))
         }
         writer.beginObject()
         writer.key("entries")

@@ -23,12 +23,20 @@ distributed actor UserActor: KeyedActor {
     /// Relationships, read states, settings and notes.
     var state: UserState
     /// Oldest first.
-    var guildIDs: [GuildID] { didSet { ownDigest = nil } }
+    var guildIDs: [GuildID] {
+        didSet {
+            ownDigest = nil
+            expectMissedMessages()
+        }
+    }
     /// The DMs that the user is known to be in, open or not, as they were when they were read.
     var directs: [ChannelID: Channel]
     /// DMs that the user has open.
     var openDirects: Set<ChannelID> { didSet { ownDigest = nil } }
     var directActivity = DirectActivity()
+    var directRecounts = DirectRecounts()
+    /// Until when the marks of the user's own messages are repeated, in milliseconds of the engine's clock.
+    var repeatsMarksUntil: UInt64 = 0
     /// The groups that the user has left last. Events from before may still be on their way.
     var leftGroups: [ChannelID] = []
     /// How far the conversations were shown.
@@ -111,6 +119,8 @@ distributed actor UserActor: KeyedActor {
         refreshChosenPresence()
         // Nothing has changed for others.
         shownPresence = presence.merged(userID)
+        // The former owner may have owed a count.
+        recountUnreadDirects()
         return steps
     }
 
@@ -179,6 +189,8 @@ distributed actor UserActor: KeyedActor {
     distributed func open(_ attachment: SessionAttachment) async throws -> UserOpening {
         // A change that arrives while the parts are read is sent twice, in them and after them, but is never missed (I6).
         var position = publisher.position
+        let hasUnstoredMarks = openCounters > 0
+        expectMissedMessages()
         var parts = try await readyParts(isBot: attachment.isBot)
         if !parts.outbox.isEmpty {
             // READY lists no guild that the user has been put out of, though the guild's hint may be lost.
@@ -186,11 +198,13 @@ distributed actor UserActor: KeyedActor {
             position = publisher.position
             parts = try await readyParts(isBot: attachment.isBot)
         }
+        let hasMissedEvents = position != publisher.position
         presence.begin(attachment)
         refreshChosenPresence()
         announcePresence(anew: true)
         showCalls(to: attachment.session)
         let (sections, readStates) = attachment.isBot ? ([], []) : try await personSections(parts)
+        correctReady(parts.readStates, hasUnstoredMarks: hasUnstoredMarks, hasMissedEvents: hasMissedEvents)
         var writer = JSONWriter()
         user.writeOwn(to: &writer)
         return UserOpening(
@@ -246,6 +260,7 @@ distributed actor UserActor: KeyedActor {
         control: StreamControl? = nil, shown: Shown = .all
     ) {
         if user.isBot, control == nil, kind.isForPeopleOnlyInDirect { return }
+        let body = followBadges(kind, body: body)
         let audience = kind.mayNameSession ? .users([userID]) : audience
         let mark: StreamMark? =
             switch shown {

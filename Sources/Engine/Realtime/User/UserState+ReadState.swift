@@ -89,7 +89,8 @@ extension UserState {
         reading messageID: MessageID, in channelID: ChannelID, markedCount: Int, isManual: Bool,
         _ planning: UserPlanning
     ) -> [UserChange] {
-        guard
+        // An id from the future stands for nothing in a channel that is empty or hidden.
+        guard planning.newestMessages[channelID] != MessageID(0),
             let mark = mark(
                 planning.written(messageID, in: channelID), in: channelID, markedCount: markedCount,
                 isManual: isManual, isSilent: false, at: planning.now)

@@ -72,6 +72,7 @@ final class GuildOwner: ChannelHome {
     ) {
         state.advance(head.channelID, lastMessageID: lastMessageID, lastSequence: head.sequence, epoch: head.epoch)
         newestMessages[head.channelID] = lastMessageID
+        state.noteTail(kind, of: message, in: head.channelID)
         if let changed = mentioned ?? (kind == .messageDelete ? Mentioned(everyone: true) : nil) {
             state.note(changed, of: message, in: head.channelID, at: moment)
         }

@@ -79,5 +79,6 @@ public struct Migration: Sendable {
         Migration(55, "bot_requests", PackageResources._055_bot_requests_sql, oldestReader: 11),
         Migration(56, "orphaned_entries", PackageResources._056_orphaned_entries_sql, oldestReader: 11),
         Migration(57, "member_invites", PackageResources._057_member_invites_sql, oldestReader: 11),
+        Migration(58, "mention_periods", PackageResources._058_mention_periods_sql, oldestReader: 11),
     ]
 }

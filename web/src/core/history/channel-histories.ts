@@ -3,8 +3,9 @@ import { serverNow } from "../clock";
 import { idAt, isAfter } from "../model/ids";
 import type { Id, Message } from "../model/types";
 import { batch, Computed, type Value } from "../reactive";
-import { advanceHead, advanceLastMessage, markRead } from "../store/events";
+import { advanceHead, advanceLastMessage } from "../store/events";
 import type { MemoryStore } from "../store/memory-store";
+import { markRead } from "../store/read-states";
 import type { Subscription } from "../watch/watch-list";
 import {
   applyEvent,

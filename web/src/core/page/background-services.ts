@@ -7,7 +7,7 @@ import type { MemoryStore } from "../store/memory-store";
 import { snapshot } from "../store/snapshot";
 import type { Ready } from "../store/wire";
 import { watchActivity } from "./activity";
-import { ackIfNothingIsLeft, isDeleted } from "./deleted-mentions";
+import { isDeleted } from "./deleted-mentions";
 import { ServiceWorkerClient } from "./service-worker";
 import { watchSleep } from "./sleep";
 
@@ -54,7 +54,6 @@ export class BackgroundServices {
       return;
     }
     this.#notifier.withdraw(channel);
-    ackIfNothingIsLeft(this.#api, this.#store, channel).catch(() => {});
   }
 
   snapshot(): Ready | undefined {

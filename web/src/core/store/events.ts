@@ -20,7 +20,6 @@ import {
   type Role,
   type Settings,
   type StageInstance,
-  scheduledFlag,
   type User,
   type VoiceState,
 } from "../model/types";
@@ -28,9 +27,9 @@ import { batch } from "../reactive";
 import type { WatchAck } from "../watch/watch-list";
 import { liveTablesOf } from "./live-tables";
 import type { MemoryStore } from "./memory-store";
-import { mentionsUser } from "./mentions";
+import { countMessage, markRead, putReadState } from "./read-states";
 import type { Table } from "./table";
-import type { GuildCreate, MemberListUpdate, MentionsUpdate, Ready, WirePresence } from "./wire";
+import type { ChannelUnread, GuildCreate, MemberListUpdate, Ready, WirePresence } from "./wire";
 
 type OfGuild<T> = T & { guild_id: Id };
 
@@ -52,8 +51,9 @@ const reducers: { [Name in keyof GatewayEvents]?: (store: MemoryStore, d: Gatewa
     for (const relationship of d.relationships) putRelationship(store, relationship);
     for (const presence of d.presences) putPresence(store, presence);
     for (const { id, last_message_id, mention_count } of d.read_state.entries) {
-      store.readStates.put(id, { last_message_id, mention_count });
+      putReadState(store, id, last_message_id, mention_count);
     }
+    for (const tail of d.deleted_tails ?? []) putUnread(store, tail);
   },
 
   GUILD_CREATE: putGuild,
@@ -189,25 +189,16 @@ const reducers: { [Name in keyof GatewayEvents]?: (store: MemoryStore, d: Gatewa
     countMessage(store, d);
   },
 
-  MESSAGE_DELETE(store, d: { id: Id; channel_id: Id }) {
-    removeMentions(store, d.channel_id, [d.id]);
-  },
-  MESSAGE_DELETE_BULK(store, d: { ids: Id[]; channel_id: Id }) {
-    removeMentions(store, d.channel_id, d.ids);
-  },
-
   WATCH_ACK(store, d: WatchAck) {
     for (const { id, last_seq: seq, epoch } of d.channels) advanceHead(store, id, { seq, epoch });
   },
-  CHANNEL_UNREAD(store, d: { channel_id: Id; last_message_id: Id }) {
-    advanceLastMessage(store, d.channel_id, d.last_message_id);
-  },
+  CHANNEL_UNREAD: putUnread,
   CHANNEL_HISTORY_UPDATE(store, d: { channel_id: Id; last_message_id: Id | null }) {
+    store.deletedTails.delete(d.channel_id);
     if (d.last_message_id) advanceLastMessage(store, d.channel_id, d.last_message_id);
   },
-  MENTIONS_UPDATE(store, { channel_id: channel, mention_count }: MentionsUpdate) {
-    store.mentionIds.delete(channel);
-    store.readStates.put(channel, { last_message_id: store.readUpTo(channel), mention_count });
+  MENTIONS_UPDATE(store, { channel_id: channel, message_id, mention_count }) {
+    putReadState(store, channel, message_id ?? store.readStates.peek(channel)?.last_message_id, mention_count);
   },
 
   TYPING_START(store, d: { channel_id: Id; guild_id?: Id; user_id: Id; member?: Member }) {
@@ -238,9 +229,9 @@ const reducers: { [Name in keyof GatewayEvents]?: (store: MemoryStore, d: Gatewa
     store.settings.update((settings) => ({ ...settings, ...d }));
   },
 
-  MESSAGE_ACK(store, d: { channel_id: Id; message_id: Id; mention_count?: number }) {
-    store.mentionIds.delete(d.channel_id);
-    store.readStates.put(d.channel_id, { last_message_id: d.message_id, mention_count: d.mention_count ?? 0 });
+  MESSAGE_ACK(store, d) {
+    if (d.manual) putReadState(store, d.channel_id, d.message_id, d.mention_count);
+    else markRead(store, d.channel_id, d.message_id);
   },
   READ_RECEIPT(store, d: Receipt & { channel_id: Id }) {
     putReceipt(store, d.channel_id, d);
@@ -291,12 +282,6 @@ export function putReceipt(store: MemoryStore, channel: Id, receipt: Receipt): v
   store.receipts(channel).put(user_id, { user_id, message_id, timestamp });
 }
 
-/** Marks a channel as read up to a message, as the server will. */
-export function markRead(store: MemoryStore, channel: Id, message: Id): void {
-  store.mentionIds.delete(channel);
-  store.readStates.put(channel, { last_message_id: message, mention_count: 0 });
-}
-
 /** Stores a user. Subscribers are notified only if a field has changed. */
 export function putUser(store: MemoryStore, user: User): void {
   const known = store.users.peek(user.id);
@@ -304,32 +289,9 @@ export function putUser(store: MemoryStore, user: User): void {
   if (!known || keys.some((key) => known[key] !== user[key])) store.users.put(user.id, { ...known, ...user });
 }
 
-function countMessage(store: MemoryStore, message: Message): void {
-  const me = store.me.get();
-  const channel = store.channels.peek(message.channel_id);
-  if (!me || !channel) return;
-  if (message.author.id === me.id) {
-    if (!(message.flags & scheduledFlag)) markRead(store, channel.id, message.id);
-    return;
-  }
-  if (store.relationships.peek(message.author.id)?.type === RelationshipType.blocked) return;
-  const roles = channel.guild_id ? (store.members(channel.guild_id).peek(me.id)?.roles ?? []) : [];
-  if (!mentionsUser(message, me.id, roles, channel.type)) return;
-  const state = store.readStates.peek(channel.id) ?? { last_message_id: store.readUpTo(channel.id), mention_count: 0 };
-  if (!isAfter(message.id, state.last_message_id)) return;
-  store.readStates.put(channel.id, { ...state, mention_count: state.mention_count + 1 });
-  store.mentionIds.put(channel.id, [...(store.mentionIds.peek(channel.id) ?? []), message.id]);
-}
-
-/** Deleted messages no longer count as mentions. */
-function removeMentions(store: MemoryStore, channel: Id, messages: readonly Id[]): void {
-  const state = store.readStates.peek(channel);
-  const mentionIds = store.mentionIds.peek(channel) ?? [];
-  const left = mentionIds.filter((id) => !messages.includes(id));
-  if (!state || left.length === mentionIds.length) return;
-  store.mentionIds.put(channel, left);
-  const fewer = mentionIds.length - left.length;
-  store.readStates.put(channel, { ...state, mention_count: Math.max(0, state.mention_count - fewer) });
+function putUnread(store: MemoryStore, { channel_id, last_message_id, deleted_up_to }: ChannelUnread): void {
+  if (last_message_id !== "0") advanceLastMessage(store, channel_id, last_message_id);
+  if (deleted_up_to) store.deletedTails.put(channel_id, { channel_id, last_message_id, deleted_up_to });
 }
 
 function putGuild(store: MemoryStore, d: GuildCreate | { id: Id; unavailable: true }): void {
@@ -386,6 +348,10 @@ function putThread(store: MemoryStore, thread: Channel): void {
   // An optimistic update has few keys, and its thread may be gone.
   if (!whole.parent_id) return;
   putChannel(store, whole);
+  // Without a mark, an archived thread has no read state. The server sends the count again when it wakes up.
+  if (whole.thread_metadata?.archived && !store.readStates.peek(whole.id)?.last_message_id) {
+    store.readStates.delete(whole.id);
+  }
   if (thread.message_count !== undefined) store.threadSizes.put(thread.id, thread.message_count);
 }
 
@@ -425,7 +391,7 @@ function dropChannel(store: MemoryStore, id: Id): void {
     store.heads,
     store.readStates,
     store.typists,
-    store.mentionIds,
+    store.deletedTails,
   ])
     table.delete(id);
 }

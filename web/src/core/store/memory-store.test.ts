@@ -87,7 +87,7 @@ test("every count has its message", () => {
   applyEvent(store, "MESSAGE_CREATE", first);
   applyEvent(store, "MESSAGE_CREATE", message("14", { mentions: [me] }));
   assert.deepEqual(guildCalls(), { unread: true, mentions: 1 }, "what cannot be seen does not count");
-  applyEvent(store, "MESSAGE_DELETE", { id: first.id, channel_id: "10" });
+  applyEvent(store, "MENTIONS_UPDATE", { channel_id: "10", message_id: "0", mention_count: 0 });
   assert.equal(guildCalls().mentions, 0);
 
   applyEvent(store, "MESSAGE_CREATE", message("30"));
@@ -118,6 +118,29 @@ test("an unwatched channel is unread by its announcement, and has the server's c
   applyEvent(store, "MENTIONS_UPDATE", { channel_id: "10", mention_count: 1 });
   applyEvent(store, "MESSAGE_DELETE", { id: mention.id, channel_id: "10" });
   assert.deepEqual(state(), { unread: true, mentions: 1 });
+});
+
+test("deleted messages leave a channel read, and hide no later one", () => {
+  const store = setup();
+  const isUnread = () => store.unread({ channel: "30" }).unread;
+  const [gone, later] = [message("30"), message("30")];
+  const tail = { channel_id: "30", last_message_id: "0", deleted_up_to: gone.id };
+  applyEvent(store, "MESSAGE_CREATE", gone);
+  applyEvent(store, "CHANNEL_UNREAD", tail);
+  applyEvent(store, "MENTIONS_UPDATE", { channel_id: "30", message_id: "0", mention_count: 0 });
+  assert.deepEqual([isUnread(), store.readStates.get("30")], [false, undefined]);
+  applyEvent(store, "CHANNEL_UNREAD", { channel_id: "30", last_message_id: later.id });
+  applyEvent(store, "CHANNEL_UNREAD", tail);
+  assert.equal(isUnread(), true);
+});
+
+test("a mark goes back only by hand, and the end of one's poll moves none", () => {
+  const store = setup();
+  applyEvent(store, "MESSAGE_ACK", { channel_id: "30", message_id: "200" });
+  applyEvent(store, "MESSAGE_CREATE", message("30", { author: me, type: 46 }));
+  assert.equal(store.readUpTo("30"), "300");
+  applyEvent(store, "MESSAGE_ACK", { channel_id: "30", message_id: "200", manual: true });
+  assert.equal(store.readUpTo("30"), "200");
 });
 
 test("what was written before one joined does not wait", () => {

@@ -29,6 +29,7 @@ import { LiveTables } from "./live-tables";
 import { isMuteActive } from "./muting";
 import type { RoleView, Store } from "./store";
 import { Table } from "./table";
+import type { ChannelUnread } from "./wire";
 
 /**
  * Where a channel's messages and its log stand: at least there, if it is not watched. Kept apart from the channel, because it changes with
@@ -83,8 +84,8 @@ export class MemoryStore extends LiveTables implements Store {
   /** The known threads of each channel. */
   readonly threads = new Table<readonly Id[]>();
   readonly threadSizes = new Table<number>();
-  /** The messages counted as mentions since READY, so that a deletion can lower the count. */
-  readonly mentionIds = new Table<readonly Id[]>();
+  /** The deleted messages that a channel ended in. A head's last message may be one of them. */
+  readonly deletedTails = new Table<ChannelUnread>();
   /** Ticks while the user is timed out in any guild, because permissions then depend on the time. */
   readonly permissionClock = new Cell(0);
 
@@ -281,7 +282,10 @@ export class MemoryStore extends LiveTables implements Store {
       return unreadState(false, 0);
     const state = this.readStates.get(id);
     const mentions = state?.mention_count ?? 0;
-    return unreadState(mentions > 0 || isAfter(this.heads.get(id)?.last, this.readUpTo(id)), mentions);
+    const last = this.lastMessage(id);
+    const tail = this.deletedTails.get(id);
+    const newest = tail && !isAfter(last, tail.deleted_up_to) ? tail.last_message_id : last;
+    return unreadState(mentions > 0 || isAfter(newest, this.readUpTo(id) ?? "0"), mentions);
   }
 
   /** The last message that the person has read. What was written before they joined does not wait for them. */

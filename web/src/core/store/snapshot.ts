@@ -48,6 +48,7 @@ export function snapshot(store: MemoryStore): Ready | undefined {
     relationships: [...store.relationships.values()],
     presences: [],
     read_state: { entries: [...store.readStates.entries()].map(([id, state]) => ({ id, ...state })) },
+    deleted_tails: [...store.deletedTails.values()],
     user_settings: store.settings.get(),
     user_guild_settings: { entries: [] },
     saved_tables: Object.fromEntries(liveTablesOf(store).map(([name, table]) => [name, [...table.entries()]])),

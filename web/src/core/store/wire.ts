@@ -24,8 +24,17 @@ export interface WirePresence {
   activities: { type: number; name: string; state?: string; emoji?: { name: string } }[];
 }
 
+export interface ChannelUnread {
+  channel_id: Id;
+  last_message_id: Id;
+  /** All messages after `last_message_id` up to this one are deleted. */
+  deleted_up_to?: Id;
+}
+
 export interface MentionsUpdate {
   channel_id: Id;
+  /** The read mark. An older node sends none. */
+  message_id?: Id | null;
   mention_count: number;
 }
 
@@ -63,6 +72,7 @@ export interface Ready {
   relationships: Relationship[];
   presences: WirePresence[];
   read_state: { entries: (ReadState & { id: Id })[] };
+  deleted_tails?: ChannelUnread[];
   user_settings: Settings;
   user_guild_settings: { entries: GuildSettings[] };
   users: User[];

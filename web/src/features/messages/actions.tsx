@@ -191,7 +191,8 @@ function markUnread(message: Message, context: ChannelContextValue): void {
   context.markUnread(message.id);
   const before = String(BigInt(message.id) - 1n);
   const path = `/channels/${message.channel_id}/messages/${before}/ack` as const;
-  const mark = (state: object) => client.applyOptimistic("MESSAGE_ACK", { channel_id: message.channel_id, ...state });
+  const mark = (state: object) =>
+    client.applyOptimistic("MESSAGE_ACK", { channel_id: message.channel_id, manual: true, ...state });
   tryOrToast(getStrings(messageMenuStrings).notMarked, async () => {
     const previous = client.store.readStates.peek(message.channel_id);
     mark({ message_id: before });

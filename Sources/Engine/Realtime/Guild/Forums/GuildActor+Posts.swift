@@ -25,6 +25,9 @@ extension GuildActor {
             .messageCreate, body: body.bytes, in: post.id,
             LogMark(sequence: new.message.seq, messageID: post.id, mentioned: Mentioned(new.message)))
         home.accepted(new.message, from: new.command.caller)
+        if new.message.acksForAuthor, !new.author.user.isBot {
+            home.loop.sentMarks.note(SentMark(channelID: post.id, messageID: post.id), by: new.message.authorID)
+        }
         return post
     }
 }

@@ -31,6 +31,7 @@ extension GuildState {
     mutating func delete(thread id: ChannelID) -> [GuildEvent] {
         guard let thread = threads[id] else { return [] }
         let audience = audience(of: id)
+        if thread.post != nil, let forumID = thread.parentID { noteTail(.messageDelete, of: id, in: forumID) }
         forget(thread: id)
         return [goneEvent(thread, for: audience)]
     }
@@ -46,6 +47,7 @@ extension GuildState {
     mutating func forget(thread id: ChannelID) {
         threads.remove(id)
         newestMentions[id] = nil
+        deletedTails.remove(id)
     }
 
     mutating func join(thread id: ChannelID, _ users: [UserID], at moment: Timestamp) -> [GuildEvent] {

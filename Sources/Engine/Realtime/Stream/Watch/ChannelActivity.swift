@@ -1,4 +1,5 @@
 import FluxCore
+import FluxStore
 
 /// What one loop has seen of a channel's log, and which of its watching sessions know that the channel is unread.
 ///
@@ -13,6 +14,15 @@ final class ChannelActivity {
     private(set) var newest: MessageID?
     /// No message after this one mentioned anybody when it was sent; nil if that is not known.
     private(set) var mentionsUpTo: MessageID?
+    /// The roles that its messages have mentioned.
+    private(set) var mentionedRoles: Set<RoleID> = []
+    /// The first message that the loop saw.
+    private var first: MessageID?
+    /// The greatest id that was deleted, and the head after the last deletion.
+    private(set) var deletion: (upTo: MessageID, head: ChannelHead)?
+    /// The open question whether the channel ends in deleted messages, and the last answer that its viewers got.
+    var tailCheck: Recount?
+    var toldTail: DeletedTail?
     /// The sessions up to this `WatchedGuild.number` need no CHANNEL_UNREAD,
     var toldUpTo: UInt64 = 0
     /// except for these.
@@ -38,15 +48,25 @@ final class ChannelActivity {
         }
     }
 
-    func created(_ id: MessageID, mentionsAnybody: Bool) {
-        newest = id
+    func created(_ id: MessageID, _ mentioned: Mentioned) {
+        let mentionsAnybody = !mentioned.isEmpty || mentioned.isEdited
+        mentionedRoles.formUnion(mentioned.roles)
+        (newest, first) = (id, first ?? id)
         let known = mentionsUpTo ?? MessageID(max(id.rawValue, 1) - 1)
         mentionsUpTo = mentionsAnybody ? max(id, known) : known
     }
 
-    /// A message is gone. If it was never stored, no ack can reach it. - Parameter id: nil if it is not known.
-    func deleted(_ id: MessageID?) {
+    /// Messages are gone. - Parameter id: the newest of them; nil if it is not known.
+    func deleted(_ id: MessageID?, at head: ChannelHead) {
         if id == nil || id == newest { newest = nil }
+        deletion = (max(id ?? MessageID(0), deletion?.upTo ?? MessageID(0)), head)
+    }
+
+    /// Whether a live session needs no word of a deleted tail: it has read all of it, or surely not the message before.
+    func isUnchanged(by tail: DeletedTail, for guild: WatchedGuild) -> Bool {
+        if guild.list.hasRead(tail.newest, in: id) { return guild.list.hasRead(tail.upTo, in: id) }
+        guard let first, guild.list.marks.count < WatchList.markLimit else { return false }
+        return tail.newest >= first && tail.newest > guild.liveAfter
     }
 
     func hasNoMentions(from id: MessageID) -> Bool { mentionsUpTo.map { $0 < id } ?? false }

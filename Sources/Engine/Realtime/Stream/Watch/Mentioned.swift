@@ -44,6 +44,9 @@ package struct Mentioned: Sendable, Equatable {
     /// Whether it mentions nobody. The author does not count.
     package var isEmpty: Bool { !everyone && users.isEmpty && roles.isEmpty }
 
+    /// Whose count may include the message. Only Postgres knows who held its roles when it was sent.
+    var whenDeleted: Mentioned { Mentioned(author: author, users: users, everyone: everyone || !roles.isEmpty) }
+
     func includes(_ user: UserID, roles held: [RoleID]) -> Bool {
         everyone || users.contains(user) || roles.contains(where: held.contains)
     }
@@ -96,7 +99,7 @@ struct RecentMentions: Sendable, Equatable {
         let start = Snowflake.lowest(atMilliseconds: now.milliseconds - Self.windowMilliseconds)
         let changed = newest.filter { $0.value > start }
         guard !changed.isEmpty, unknownUpTo <= start else { return changed.keys.sorted() }
-        let own = entries.filter { $0.moment > start && $0.mentioned.includes(member.userID, roles: member.roles) }
+        let own = entries.filter { $0.moment > start && $0.mentioned.whenDeleted.includes(member.userID, roles: []) }
         return Set(own.map(\.channelID)).intersection(changed.keys).sorted()
     }
 }

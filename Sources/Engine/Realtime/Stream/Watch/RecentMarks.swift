@@ -26,6 +26,11 @@ struct RecentMarks: Sendable, Equatable {
         entries.append(entry)
     }
 
+    /// The last few own messages. Their marks may not be stored yet.
+    var ownMessages: [SentMark] {
+        entries.filter(\.isOwnMessage).suffix(4).map { SentMark(channelID: $0.channelID, messageID: $0.messageID) }
+    }
+
     /// Forgets an own message. An ack of it stays. - Returns: the channel's mark without it; nil if that is not known.
     mutating func retract(_ id: MessageID, in channel: ChannelID) -> MessageID? {
         entries.removeAll { $0 == Entry(channelID: channel, messageID: id, isOwnMessage: true) }

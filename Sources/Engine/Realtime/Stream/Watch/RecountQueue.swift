@@ -8,8 +8,10 @@ struct Recount {
     var needed: ChannelHead
     /// The count that the client has; nil if that is not known.
     var shown: Int?
-    /// Whether the client may also take the channel for read when it is not.
+    /// Whether the client may also take the channel for read when it is not, or the other way round.
     var checksUnread: Bool
+    /// Whether the session is known to see the channel if it is a private thread. If not, only its members are told.
+    var isReader = true
     /// Names the question in flight; 0 while it is queued.
     var ticket: UInt64 = 0
     /// How many answers were compared with `needed`.
@@ -37,9 +39,54 @@ package final class RecountQueue {
     /// How long the first question waits for the commit, and a repeated one for the next attempt, in milliseconds.
     package static let delay: Int64 = 100
 
+    /// The heads that Postgres had, by stream, each with its guild's version.
+    package typealias Heads = [StreamKey: [(head: ChannelHead, version: UInt64)]]
+
+    /// Whom a recount is for.
+    fileprivate enum Target {
+        case session(WatchedGuild, ChannelID)
+        /// All viewers of a channel whose last message may be deleted. They share one question and one event.
+        case viewers(ChannelActivity, WatchIndex)
+
+        var index: WatchIndex {
+            switch self {
+            case .session(let guild, _): guild.index
+            case .viewers(_, let index): index
+            }
+        }
+
+        /// Nil once nobody is left to be told.
+        var recount: Recount? {
+            get {
+                switch self {
+                case .session(let guild, let channel): guild.subscription == nil ? nil : guild.recounts[channel]
+                case .viewers(let activity, let index): index.count == 0 ? nil : activity.tailCheck
+                }
+            }
+            nonmutating set {
+                switch self {
+                case .session(let guild, let channel):
+                    guild.recounts[channel] = newValue
+                    if guild.recounts.isEmpty { guild.recounts = [:] }
+                case .viewers(let activity, _): activity.tailCheck = newValue
+                }
+            }
+        }
+
+        var question: MentionQuestion {
+            switch self {
+            case .session(let guild, let channel):
+                MentionQuestion(
+                    userID: guild.subscription?.subscriber.userID ?? UserID(0), channelID: channel,
+                    readUpTo: guild.list.marks[channel], guildID: guild.id)
+            case .viewers(let activity, _): MentionQuestion(channelID: activity.id)
+            }
+        }
+    }
+
     package struct Question {
         package let question: MentionQuestion
-        fileprivate let guild: WatchedGuild
+        fileprivate let target: Target
         fileprivate let ticket: UInt64
         /// The stream's epoch before Postgres was asked. What an earlier owner had not committed by then, it never will (I1).
         fileprivate let epoch: Epoch
@@ -48,47 +95,67 @@ package final class RecountQueue {
     /// Called when the queue was idle and has work. Call `take` after `delay`, and again after each `finish`, until it gives nothing.
     package var onWork: () -> Void = {}
     private var isIdle = true
-    private var queue: Deque<(guild: WatchedGuild, channel: ChannelID)> = []
+    private var queue: Deque<Target> = []
     private var lastTicket: UInt64 = 0
 
     /// Queues a recount, in place of the one that is queued or in flight.
-    func request(_ needed: ChannelHead, for guild: WatchedGuild, shown: Int? = nil, checksUnread: Bool = false) {
-        let former = guild.recounts[needed.channelID]
-        let later = former.map { needed.isBehind($0.needed) ? $0.needed : needed }
-        guild.recounts[needed.channelID] = Recount(
-            needed: later ?? needed, shown: shown, checksUnread: checksUnread || former?.checksUnread == true)
+    func request(
+        _ needed: ChannelHead, for guild: WatchedGuild, shown: Int? = nil, checksUnread: Bool = false,
+        isReader: Bool = true
+    ) {
+        let recount = Recount(needed: needed, shown: shown, checksUnread: checksUnread, isReader: isReader)
+        request(recount, for: .session(guild, needed.channelID))
+    }
+
+    /// Queues a search, whose channels are then recounted.
+    func search(_ search: MentionQuestion.Search, for guild: WatchedGuild) {
+        request(.start(of: search.id), for: guild)
+    }
+
+    /// Queues the question whether a channel ends in deleted messages.
+    func checkTail(_ needed: ChannelHead, of activity: ChannelActivity, in index: WatchIndex) {
+        request(Recount(needed: needed, checksUnread: true), for: .viewers(activity, index))
+    }
+
+    private func request(_ recount: Recount, for target: Target) {
+        var recount = recount
+        let former = target.recount
+        if let former {
+            if recount.needed.isBehind(former.needed) { recount.needed = former.needed }
+            if former.checksUnread { recount.checksUnread = true }
+            if former.isReader { recount.isReader = true }
+        }
+        target.recount = recount
         guard former?.ticket != 0 else { return }
-        queue.append((guild, needed.channelID))
+        queue.append(target)
         if exchange(&isIdle, with: false) { onWork() }
     }
 
     /// The next batch. If it is empty, the queue is idle.
     package func take() -> [Question] {
         var batch: [Question] = []
-        while batch.count < Self.batchSize, let (guild, channel) = queue.popFirst() {
-            guard let subscription = guild.subscription, let recount = guild.recounts[channel], recount.ticket == 0
-            else { continue }
+        while batch.count < Self.batchSize, let target = queue.popFirst() {
+            guard target.recount?.ticket == 0 else { continue }
             lastTicket += 1
-            guild.recounts[channel]?.ticket = lastTicket
+            target.recount?.ticket = lastTicket
             batch.append(
                 Question(
-                    question: MentionQuestion(
-                        userID: subscription.subscriber.userID, channelID: channel, readUpTo: guild.list.marks[channel],
-                        joinedAt: guild.joinedAt),
-                    guild: guild, ticket: lastTicket, epoch: guild.index.stream.position.epoch))
+                    question: target.question, target: target, ticket: lastTicket,
+                    epoch: target.index.stream.position.epoch))
         }
         if batch.isEmpty { (isIdle, queue) = (true, []) }
         return batch
     }
 
-    /// The heads that a batch was counted at, by stream: one for each channel, as one query sees one moment.
-    package static func heads(of batch: [Question], in answers: [MentionCount?]?) -> [StreamKey: [ChannelHead]] {
-        var (heads, known): ([StreamKey: [ChannelHead]], Set<ChannelID>) = ([:], [])
-        for case (let asked, let answer?) in zip(batch, answers ?? []) {
+    /// The heads that a batch was counted at: one for each channel, as one query sees one moment.
+    package static func heads(of batch: [Question], in answers: [MentionCount?]?) -> Heads {
+        var (heads, known): (Heads, Set<ChannelID>) = ([:], [])
+        for case (let asked, let answer?) in zip(batch, answers ?? []) where asked.question.search == nil {
             let channel = asked.question.channelID
             guard known.insert(channel).inserted else { continue }
-            heads[.guild(asked.guild.id), default: []].append(
-                ChannelHead(channelID: channel, sequence: answer.head.seq, epoch: answer.head.epoch))
+            let head = ChannelHead(channelID: channel, sequence: answer.head.seq, epoch: answer.head.epoch)
+            heads[.guild(asked.target.index.guildID), default: []].append(
+                (head, answer.parentID == nil ? .max : answer.guildVersion))
         }
         return heads
     }
@@ -102,38 +169,83 @@ package final class RecountQueue {
         let relayed = Dictionary(relayed.map { ($0.channelID, $0) }) { first, _ in first }
         var isWaiting = false
         for (position, asked) in batch.enumerated() {
-            let (guild, channel) = (asked.guild, asked.question.channelID)
-            guard guild.subscription != nil, var recount = guild.recounts[channel], recount.ticket == asked.ticket
-            else { continue }
-            var holds = answers != nil && !guild.isBuffering
-            if holds, let answer = answers?[position] {
+            let (target, channel) = (asked.target, asked.question.channelID)
+            guard var recount = target.recount, recount.ticket == asked.ticket else { continue }
+            if recount.checksUnread, let activity = target.index.channels[channel], activity.newest == nil,
+                let head = activity.deletion?.head, recount.needed.isBehind(head)
+            {
+                recount.needed = head
+            }
+            var holds = answers != nil
+            if case .session(let guild, _) = target, guild.isBuffering { holds = false }
+            if holds, asked.question.search == nil, let answer = answers?[position] {
                 holds = relayed[channel].map { recount.isMet(by: answer, relayed: $0, in: asked.epoch) } ?? false
             }
             guard holds else {
                 recount.ticket = 0
-                guild.recounts[channel] = recount
-                queue.append((guild, channel))
+                target.recount = recount
+                queue.append(target)
                 isWaiting = true
                 continue
             }
-            guild.recounts[channel] = nil
-            if guild.recounts.isEmpty { guild.recounts = [:] }
-            if let answer = answers?[position] { tell(guild, answer, to: recount) }
+            target.recount = nil
+            switch (target, asked.question.search, answers?[position]) {
+            case (.session(let guild, _), let search?, let answer): found(answer?.found ?? [:], by: search, for: guild)
+            case (.session(let guild, _), _, let answer?): tell(guild, answer, to: recount)
+            case (.viewers(let activity, let index), _, let answer?): tellViewers(of: activity, answer, in: index)
+            default: break
+            }
         }
         if answers == nil { return 10 * Self.delay }
         // A long queue leaves Postgres a pause for other work.
         return isWaiting || queue.count < Self.batchSize ? Self.delay : Self.delay / 10
     }
 
+    private func found(_ found: [ChannelID: ChannelID], by search: MentionQuestion.Search, for guild: WatchedGuild) {
+        var found = found
+        let revealed = search == .marked ? exchange(&guild.revealed, with: []) : nil
+        // Postgres may not have these marks yet.
+        for id in guild.list.marks.keys where search == .marked && guild.sees(id) {
+            found[id] = guild.index.channels[id]?.audience.channel ?? id
+        }
+        for (id, parent) in found.sorted(by: { $0.key < $1.key }) where guild.mayView(parent) {
+            // A channel that came into view by itself has its own recount.
+            if let revealed, id == parent || !revealed.contains(parent) { continue }
+            request(.start(of: id), for: guild, checksUnread: search == .marked, isReader: guild.sees(id))
+        }
+    }
+
     private func tell(_ guild: WatchedGuild, _ answer: MentionCount, to recount: Recount) {
         let channel = recount.needed.channelID
-        if let newest = answer.head.lastMessageID {
-            guild.countedUpTo = max(guild.countedUpTo, newest)
-            if recount.checksUnread, !guild.list.hasRead(newest, in: channel) {
-                guild.subscription?.subscriber.receive(.unread(newest, in: channel, of: guild.id))
+        guard guild.mayView(answer.parentID ?? channel), recount.isReader || !answer.isClosed,
+            let subscriber = guild.subscription?.subscriber
+        else { return }
+        let (activity, last) = (guild.index.channels[channel], answer.head.lastMessageID ?? MessageID(0))
+        guild.countedUpTo = max(guild.countedUpTo, last)
+        if recount.checksUnread {
+            let deleted = activity?.newest == nil ? activity?.deletion?.upTo : nil
+            let tail = answer.deletedTail(including: deleted ?? MessageID(0))
+            // A later message may have been withheld, because the session knew that the channel was unread.
+            let newest = max(last, activity?.isVisible(to: guild) == true ? activity?.newest ?? last : last)
+            if let tail, tail.upTo >= newest {
+                if tail.upTo > answer.mark { subscriber.receive(.unread(tail, in: channel, of: guild.id)) }
+            } else if newest > answer.mark {
+                subscriber.receive(.unread(newest, in: channel, of: guild.id))
             }
+            if tail != nil || newest <= answer.mark { activity?.arm(guild) }
         }
         guard answer.count != recount.shown else { return }
-        guild.subscription?.subscriber.receive(.mentions(answer.count, in: channel, of: guild.id))
+        subscriber.receive(.mentions(answer.count, after: answer.mark, in: channel, of: guild.id))
+    }
+
+    private func tellViewers(of activity: ChannelActivity, _ answer: MentionCount, in index: WatchIndex) {
+        guard activity.newest == nil, let tail = answer.deletedTail(including: activity.deletion?.upTo ?? MessageID(0)),
+            exchange(&activity.toldTail, with: tail) != tail
+        else { return }
+        let run = EventRun([.unread(tail, in: activity.id, of: index.guildID)])
+        for guild in index.viewers(of: activity) where !activity.isUnchanged(by: tail, for: guild) {
+            guild.subscription?.subscriber.receive(run)
+            activity.arm(guild)
+        }
     }
 }

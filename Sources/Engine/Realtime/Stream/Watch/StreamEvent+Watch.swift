@@ -1,4 +1,5 @@
 import FluxCore
+import FluxStore
 
 extension StreamEvent {
     /// What decides whether a watching session gets an event of a guild.
@@ -36,6 +37,16 @@ extension StreamEvent {
         return json["id"]?.snowflakeValue
     }
 
+    /// The newest of the messages that it deletes.
+    var newestDeleted: MessageID? {
+        kind == .messageDeleteBulk ? json.elements("ids").compactMap(\.snowflakeValue).max() : messageID
+    }
+
+    /// Whether it says that the user has blocked or unblocked somebody.
+    var changesBlock: Bool {
+        (kind == .relationshipAdd || kind == .relationshipRemove) && json["type"]?.intValue == 2
+    }
+
     /// The head that Postgres must have reached to know of this event.
     func head(in channel: ChannelID) -> ChannelHead {
         if case .log(let head, _, _)? = mark { head } else { .start(of: channel) }
@@ -46,9 +57,18 @@ extension StreamEvent {
         about(channel, of: guild, .channelUnread) { $0.field("last_message_id", newest) }
     }
 
+    /// CHANNEL_UNREAD, for a channel that ends in deleted messages.
+    static func unread(_ tail: DeletedTail, in channel: ChannelID, of guild: GuildID?) -> StreamEvent {
+        about(channel, of: guild, .channelUnread, tail.writeFields)
+    }
+
     /// MENTIONS_UPDATE.
-    static func mentions(_ count: Int, in channel: ChannelID, of guild: GuildID) -> StreamEvent {
-        about(channel, of: guild, .mentionsUpdate) { $0.field("mention_count", count) }
+    static func mentions(_ count: Int, after mark: MessageID, in channel: ChannelID, of guild: GuildID?) -> StreamEvent
+    {
+        about(channel, of: guild, .mentionsUpdate) {
+            $0.field("message_id", mark)
+            $0.field("mention_count", count)
+        }
     }
 
     /// WATCH_ACK.
@@ -71,7 +91,7 @@ extension StreamEvent {
     }
 
     private static func about(
-        _ channel: ChannelID, of guild: GuildID, _ kind: EventKind, _ fields: (inout JSONWriter) -> Void
+        _ channel: ChannelID, of guild: GuildID?, _ kind: EventKind, _ fields: (inout JSONWriter) -> Void
     ) -> StreamEvent {
         var writer = JSONWriter()
         writer.beginObject()
@@ -86,4 +106,26 @@ extension StreamEvent {
 extension ChannelHead {
     /// Before the channel's first event.
     static func start(of channel: ChannelID) -> ChannelHead { ChannelHead(channelID: channel, sequence: 0, epoch: 0) }
+
+    /// Reads a channel object; nil if it never had a message.
+    init?(ofUsed channel: JSON) {
+        guard let id = channel["id"]?.snowflakeValue, channel["last_message_id"]?.snowflakeValue != nil else {
+            return nil
+        }
+        self.init(
+            channelID: id, sequence: SequenceNumber(channel["last_seq"]?.intValue ?? 0),
+            epoch: Epoch(channel["epoch"]?.intValue ?? 0))
+    }
+}
+
+extension EventKind {
+    /// Whether only sessions that watch channels get it.
+    var isOfBadge: Bool { self == .mentionsUpdate || self == .channelUnread }
+}
+
+extension DeletedTail {
+    func writeFields(to writer: inout JSONWriter) {
+        writer.field("last_message_id", newest)
+        writer.field("deleted_up_to", upTo)
+    }
 }

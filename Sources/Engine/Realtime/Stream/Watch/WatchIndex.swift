@@ -5,8 +5,11 @@ final class WatchIndex {
     /// The most channels whose activity is kept. Beyond it all are forgotten, and CHANNEL_UNREAD repeats.
     static let channelLimit = 4_096
 
-    /// Owns this index. A `WatchedGuild` reads it only while it has a subscription, which keeps the stream.
+    /// Owns this index. Read it only while there is a subscription, which keeps the stream.
     unowned let stream: StreamSubscribers
+    let guildID: GuildID
+    /// The greatest id of a new message that the loop has seen.
+    var newest = MessageID(0)
     /// How many subscriptions it has, live or not.
     var count = 0
     private(set) var channels: [ChannelID: ChannelActivity] = [:]
@@ -18,7 +21,10 @@ final class WatchIndex {
     /// By the places in their `NotificationRule.all`.
     private var byPlace: [Snowflake: Set<WatchedGuild>] = [:]
 
-    init(stream: StreamSubscribers) { self.stream = stream }
+    init(_ guildID: GuildID, stream: StreamSubscribers) {
+        self.guildID = guildID
+        self.stream = stream
+    }
 
     // MARK: Sessions
 
@@ -26,6 +32,7 @@ final class WatchIndex {
     func add(_ guild: WatchedGuild) {
         lastNumber += 1
         guild.number = lastNumber
+        guild.liveAfter = newest
         numbered.append((lastNumber, guild))
         for id in exchange(&guild.shownUnread, with: [:]).keys where channels[id]?.toldUpTo == lastNumber - 1 {
             channels[id]?.toldUpTo = lastNumber
@@ -83,6 +90,12 @@ final class WatchIndex {
         if let users = audience.users { return sessions(of: users).filter { $0.number > number } }
         let start = numbered.lastIndex { $0.number <= number }.map { $0 + 1 } ?? 0
         return numbered[start...].compactMap { $0.guild.number == $0.number ? $0.guild : nil }
+    }
+
+    /// The live sessions that may know of a channel's last event.
+    func viewers(of activity: ChannelActivity) -> [WatchedGuild] {
+        let all = sessions(above: 0, in: activity.audience)
+        return activity.audience.users == nil ? all.filter(activity.isVisible) : all
     }
 
     /// The sessions that are mentioned, some perhaps twice, whether or not they may view the channel.

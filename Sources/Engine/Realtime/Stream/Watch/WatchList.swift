@@ -67,6 +67,10 @@ final class WatchedGuild: Hashable {
     var joinedAt = MessageID(0)
     /// Its number in `index`, which grows with each that goes live; 0 until then.
     var number: UInt64 = 0
+    /// `WatchIndex.newest` when it went live. Its list has every mark that is later.
+    var liveAfter = MessageID(0)
+    /// The channels that have come into view and wait for the search for read marks; nil stands for all.
+    var revealed: Set<ChannelID>? = []
     /// The last delivery that reached it, so that none reaches it twice.
     var lastDelivery: UInt64 = 0
     /// The channels in whose `ChannelActivity.armed` it may be.
@@ -93,6 +97,9 @@ final class WatchedGuild: Hashable {
 
     func mayView(_ channel: ChannelID) -> Bool { subscription?.visibility?.contains(channel) ?? false }
 
+    /// The same, also for a thread whose last event the loop has seen.
+    func sees(_ channel: ChannelID) -> Bool { mayView(channel) || index.channels[channel]?.isVisible(to: self) == true }
+
     /// Whether it gets the joins, changes and departures of other members. In a large guild they would cost as much as messages.
     var hearsMembers: Bool { !isLarge || list.channels.contains(where: mayView) }
 
@@ -100,16 +107,9 @@ final class WatchedGuild: Hashable {
         subscription.map { mentioned.includes($0.subscriber.userID, roles: roles) } ?? false
     }
 
-    /// Forgets the recounts of channels that are out of view, and of private threads, whose readers only the owner knows (I7).
-    func dropUnsafeRecounts() {
-        guard !recounts.isEmpty else { return }
-        recounts = recounts.filter { channel, _ in
-            if case .viewers(let parent)? = index.channels[channel]?.audience {
-                mayView(parent)
-            } else {
-                mayView(channel)
-            }
-        }
+    /// The member may have lost a private thread, whose readers only the owner knows (I7).
+    func doubtThreads() {
+        for channel in recounts.keys { recounts[channel]?.isReader = false }
     }
 
     static func == (one: WatchedGuild, other: WatchedGuild) -> Bool { one === other }
@@ -135,6 +135,11 @@ package struct WatchOpening {
     package var recounts: [ChannelHead]
     /// READY's counts may include the messages up to this one, though they are after the snapshot.
     package var countedUpTo = MessageID(0)
+    /// As in `GuildMentions`, and the seq at which READY has looked at each.
+    var deletedTails: [ChannelHead] = []
+    var tailHeads: [ChannelID: SequenceNumber] = [:]
+    /// Whether the guild comes after READY, and so without read states.
+    package var isAfterReady = false
     /// The epoch of the snapshot.
     package var epoch: Epoch = 0
     /// Returns READY's read states, and is called only if they are needed. Nil for a guild that comes after READY.
@@ -154,6 +159,7 @@ package struct WatchOpening {
         self.init(
             roles: roles, isLarge: isLarge, joinedAt: mentions.since,
             recounts: (mentions.recent ?? []) + others.map(ChannelHead.start))
+        deletedTails = mentions.deletedTails
     }
 }
 
@@ -163,6 +169,8 @@ package struct ReadAck: Equatable {
     package var messageID: MessageID
     package var mentionCount: Int
     package var isManual: Bool
+    /// Nil in a DM, and from an owner of wire version 10 or less.
+    var guildID: GuildID?
 
     package init(channelID: ChannelID, messageID: MessageID, mentionCount: Int = 0, isManual: Bool = false) {
         self.channelID = channelID
@@ -173,11 +181,11 @@ package struct ReadAck: Equatable {
 
     /// Reads a MESSAGE_ACK, or an entry of READY's `read_state`.
     init?(_ body: JSON) {
-        guard let channelID = (body["channel_id"] ?? body["id"])?.snowflakeValue,
-            let messageID = (body["message_id"] ?? body["last_message_id"])?.snowflakeValue
-        else { return nil }
+        guard let channelID = (body["channel_id"] ?? body["id"])?.snowflakeValue else { return nil }
+        let messageID = (body["message_id"] ?? body["last_message_id"])?.snowflakeValue ?? MessageID(0)
         self.init(
             channelID: channelID, messageID: messageID, mentionCount: body["mention_count"]?.intValue ?? 0,
             isManual: body["manual"] == true)
+        guildID = body["guild_id"]?.snowflakeValue
     }
 }

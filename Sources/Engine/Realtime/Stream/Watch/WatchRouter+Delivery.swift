@@ -23,6 +23,7 @@ extension WatchRouter {
             switch event.kind {
             case .messageCreate: announce(event, in: activity, of: guildID, index, except: watched)
             case .messageDelete, .messageDeleteBulk: recount(after: event, in: activity, index)
+            case .channelHistoryUpdate: recountAll(event.head(in: channel), in: activity, index)
             default: break
             }
         }
@@ -34,7 +35,8 @@ extension WatchRouter {
         except watched: UInt64
     ) {
         guard let message = NewMessage(event, in: activity.id, of: guildID) else { return }
-        activity.created(message.id, mentionsAnybody: !message.mentioned.isEmpty || message.mentioned.isEdited)
+        activity.created(message.id, message.mentioned)
+        index.newest = max(index.newest, message.id)
         lastDelivery += 1
         let delivery = lastDelivery
         var readers = RunReaders(EventRun([event]))
@@ -88,7 +90,16 @@ extension WatchRouter {
 
     private func recount(after event: StreamEvent, in activity: ChannelActivity, _ index: WatchIndex) {
         let id = event.kind == .messageDeleteBulk ? nil : event.messageID
-        if event.kind == .messageDelete { activity.deleted(id) }
+        let head = event.head(in: activity.id)
+        activity.deleted(event.newestDeleted, at: head)
+        if activity.newest == nil {
+            // A private thread may lose a reader before the answer, so each is asked for singly.
+            if event.audience.users == nil {
+                recounts.checkTail(head, of: activity, in: index)
+            } else {
+                recountAll(head, in: activity, index)
+            }
+        }
         if event.mentioned == nil, let id, activity.hasNoMentions(from: id) { return }
         let changed = event.deletedMentions
         let own = changed.author.map { index.sessions(of: [$0]) } ?? []
@@ -96,6 +107,27 @@ extension WatchRouter {
         for guild in own + index.sessions(mentionedBy: changed, in: event.audience) {
             guard guild.subscription.flatMap({ readers.version(for: $0) }) != nil else { continue }
             recount(activity.id, after: event, for: guild)
+        }
+    }
+
+    private func recountAll(_ head: ChannelHead, in activity: ChannelActivity, _ index: WatchIndex) {
+        for guild in index.viewers(of: activity) { recounts.request(head, for: guild, checksUnread: true) }
+    }
+
+    /// Looks for deleted messages at the end of public threads that may have come into view, and for a forum's deleted last post.
+    func checkTails(after event: StreamEvent, _ index: WatchIndex) {
+        if event.kind == .threadDelete, case .viewers(let parent) = event.audience {
+            recounts.checkTail(.start(of: parent), of: index.activity(of: parent, audience: event.audience), in: index)
+        }
+        guard event.kind == .threadUpdate || event.kind == .threadListSync else { return }
+        for thread in event.kind == .threadUpdate ? [event.json] : event.json.elements("threads") {
+            guard thread["type"]?.intValue != ChannelKind.privateThread.rawValue,
+                let head = ChannelHead(ofUsed: thread),
+                thread["thread_metadata"]?["archived"] != true, let parent = thread["parent_id"]?.snowflakeValue
+            else { continue }
+            let activity = index.activity(of: head.channelID, audience: .viewers(of: parent))
+            activity.toldTail = nil
+            if activity.newest == nil { recounts.checkTail(head, of: activity, in: index) }
         }
     }
 
@@ -113,7 +145,16 @@ extension WatchRouter {
         guard event.kind == .guildMemberUpdate, event.subject == guild.subscription?.subscriber.userID,
             let roles = event.json["roles"]?.arrayValue
         else { return }
+        let former = Set(guild.roles)
         guild.index.update(guild) { guild.roles = roles.compactMap(\.snowflakeValue) }
+        // A message that was sent during the change's commit precedes it here, but follows it in Postgres.
+        let changed = former.symmetricDifference(guild.roles)
+        let raced = guild.index.channels.values.filter {
+            !changed.isDisjoint(with: $0.mentionedRoles) && $0.isVisible(to: guild)
+        }
+        for activity in raced.sorted(by: { $0.id < $1.id }) {
+            recounts.request(activity.head ?? .start(of: activity.id), for: guild)
+        }
     }
 
     /// Decides as `deliver` does, for a session in the event's audience that is not live yet.
@@ -122,7 +163,7 @@ extension WatchRouter {
         let user = guild.subscription?.subscriber.userID
         switch event.topic {
         case .other:
-            if event.mayEndThreadAccess { guild.dropUnsafeRecounts() }
+            if let change = ThreadViewChange(event) { follow(change, for: guild) }
             return event
         case .member:
             follow(event, for: guild)
@@ -149,6 +190,9 @@ extension WatchRouter {
                 if changed.author == user || guild.isMentioned(by: changed) {
                     recount(channel, after: event, for: guild)
                 }
+                fallthrough
+            case .channelHistoryUpdate:
+                recounts.request(event.head(in: channel), for: guild, checksUnread: true)
             default: break
             }
             return isWatched ? event : nil
@@ -179,8 +223,5 @@ private struct NewMessage {
 
 extension StreamEvent {
     /// The mentions that a deletion removes. If its owner did not say, they may be anybody's.
-    fileprivate var deletedMentions: Mentioned { mentioned ?? Mentioned(everyone: true) }
-
-    /// Whether its readers may have lost a private thread.
-    var mayEndThreadAccess: Bool { (kind == .threadDelete || kind == .threadListSync) && audience.users != nil }
+    fileprivate var deletedMentions: Mentioned { mentioned?.whenDeleted ?? Mentioned(everyone: true) }
 }

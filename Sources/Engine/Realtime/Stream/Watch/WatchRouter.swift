@@ -1,4 +1,5 @@
 import FluxCore
+import FluxStore
 
 /// One loop's watching sessions (protocol 10.7): their lists, and what their users read. `WatchRouter+Delivery` routes a channel's events.
 ///
@@ -11,11 +12,13 @@ package final class WatchRouter {
     var lastDelivery: UInt64 = 0
     /// How many times an event was handed to a subscriber here.
     var deliveries: UInt64 = 0
+    /// Called with an own message whose mark may have been lost with an owner.
+    var onLostMark: (UserID, SentMark) -> Void = { _, _ in }
 
     // MARK: Subscriptions
 
     func add(_ subscription: Subscription, of list: WatchList, to stream: StreamSubscribers) {
-        let index = stream.watchIndex ?? WatchIndex(stream: stream)
+        let index = stream.watchIndex ?? WatchIndex(subscription.key.id, stream: stream)
         stream.watchIndex = index
         index.count += 1
         if list.guilds.isEmpty { link(list, to: list.channels) }
@@ -39,22 +42,30 @@ package final class WatchRouter {
         guard let guild = list.guilds[guildID] else { return }
         (guild.roles, guild.isLarge) = (opening.roles, opening.isLarge)
         (guild.joinedAt, guild.countedUpTo) = (opening.joinedAt, opening.countedUpTo)
-        let counted = opening.recounts.map(\.channelID) + guild.earlyAcks.map(\.channelID)
+        if opening.isAfterReady {
+            guild.revealed = nil
+            recounts.search(.marked, for: guild)
+        }
+        let tails = opening.deletedTails.filter { opening.tailHeads[$0.channelID] != $0.sequence }
+        let counted = (opening.recounts + tails).map(\.channelID) + guild.earlyAcks.map(\.channelID)
         guard !counted.isEmpty || !guild.index.channels.isEmpty else { return }
         let states = opening.readStates?()
         // READY may have shown a mark that Postgres does not have yet.
         for channel in counted {
             if let id = states?[channel]?.messageID, id != MessageID(0) { list.mark(id, in: channel, by: .ack) }
         }
-        for head in opening.recounts {
-            recounts.request(head, for: guild, shown: states.map { $0[head.channelID]?.mentionCount ?? 0 })
+        let shortened = Set(opening.deletedTails.map(\.channelID))
+        for head in opening.recounts + tails {
+            recounts.request(
+                head, for: guild, shown: states.map { $0[head.channelID]?.mentionCount ?? 0 },
+                checksUnread: shortened.contains(head.channelID))
         }
         guard let states else { return }
         // The client has a channel's newest id from the snapshot, or gets a later one. It may not have a thread at all, nor what
         // another owner has shown.
         for (id, activity) in guild.index.channels where activity.audience == .viewers(of: id) {
-            guard let newest = activity.newest, activity.head?.epoch == opening.epoch,
-                newest > list.marks[id] ?? states[id]?.messageID ?? guild.joinedAt
+            guard let newest = activity.newest, activity.head?.epoch == opening.epoch, !shortened.contains(id),
+                newest > max(list.marks[id] ?? states[id]?.messageID ?? MessageID(0), guild.joinedAt)
             else { continue }
             guild.shownUnread[id] = newest
         }
@@ -69,20 +80,27 @@ package final class WatchRouter {
             (guild.roles, guild.isLarge) = (former.roles, former.isLarge)
             (guild.joinedAt, guild.countedUpTo) = (former.joinedAt, former.countedUpTo)
             for head in former.recounts {
-                recounts.request(head, for: guild, checksUnread: list.marks[head.channelID] != nil)
+                if head.channelID == MentionQuestion.Search.marked.id { guild.revealed = nil }
+                recounts.request(head, for: guild, checksUnread: true, isReader: false)
             }
         }
     }
 
     /// The subscription has its snapshot, so it knows which channels are its guild's.
     func takeEarlyAcks(of guild: WatchedGuild) {
-        for ack in exchange(&guild.earlyAcks, with: []) where has(guild, ack.channelID) { read(ack, in: guild) }
+        for ack in exchange(&guild.earlyAcks, with: []) where has(guild, ack) { read(ack, in: guild) }
     }
 
     /// The member's view has changed from `former`.
     func accessChanged(of guild: WatchedGuild, from former: ChannelVisibility?, _ change: AccessChange) {
-        if !change.hidden.isEmpty { guild.dropUnsafeRecounts() }
+        if !change.hidden.isEmpty { guild.doubtThreads() }
         guard !change.revealed.isEmpty else { return }
+        for event in change.revealed where event.kind == .channelCreate {
+            guard let head = ChannelHead(ofUsed: event.json) else { continue }
+            recounts.request(head, for: guild, checksUnread: true)
+            guild.revealed?.insert(head.channelID)
+            recounts.search(.marked, for: guild)
+        }
         for activity in guild.index.channels.values {
             guard let channel = activity.audience.channel, former?.contains(channel) != true, guild.mayView(channel)
             else { continue }
@@ -90,8 +108,23 @@ package final class WatchRouter {
         }
     }
 
+    func follow(_ change: ThreadViewChange, for guild: WatchedGuild) {
+        if change.mayEndAccess { guild.doubtThreads() }
+        guard change.leavers?.contains(where: { $0 == guild.subscription?.subscriber.userID }) != false else { return }
+        for head in change.heads { recounts.request(head, for: guild, checksUnread: true) }
+    }
+
+    /// An owner has died, perhaps with the marks of the user's last messages, which nobody waits for.
+    func repeatOwnMarks(of list: WatchList) {
+        guard let user = list.guilds.values.first?.subscription?.subscriber.userID else { return }
+        for mark in list.recentMarks.ownMessages where list.marks[mark.channelID] == mark.messageID {
+            onLostMark(user, mark)
+        }
+    }
+
     /// The user has a new owner, and an ack may have been lost with the former one.
     func forgetWhatWasTold(to list: WatchList) {
+        repeatOwnMarks(of: list)
         // Postgres has all that is left of the former owner's marks, perhaps also one that the session never got.
         list.recentMarks = RecentMarks()
         for guild in list.orderedGuilds where guild.isLive {
@@ -155,10 +188,20 @@ package final class WatchRouter {
 
     // MARK: The user's own events
 
-    /// Follows an event that the session has just got from its user's stream.
+    /// Follows an event of the user's stream, after the session has got it.
     func follow(_ event: StreamEvent, for list: WatchList) {
         switch event.kind {
-        case .messageAck: if let ack = ReadAck(event.json) { acknowledged(ack, for: list) }
+        case .messageAck:
+            guard let ack = ReadAck(event.json) else { break }
+            // A mark that only those sessions need which opened after its cause.
+            if event.audience == .nobody {
+                guard !list.hasRead(ack.messageID, in: ack.channelID) else { break }
+                list.guilds.values.first?.subscription?.subscriber.receive(
+                    StreamEvent(kind: event.kind, body: event.body))
+            }
+            acknowledged(ack, for: list)
+        case _ where event.changesBlock:
+            for guild in list.orderedGuilds { recounts.search(.mentioned, for: guild) }
         case .userGuildSettingsUpdate: setNotifications(event.json, for: list)
         default: break
         }
@@ -176,7 +219,7 @@ package final class WatchRouter {
         for guild in list.orderedGuilds {
             if guild.isBuffering {
                 if guild.earlyAcks.count < WatchedGuild.earlyAckLimit { guild.earlyAcks.append(ack) }
-            } else if has(guild, ack.channelID) {
+            } else if has(guild, ack) {
                 return read(ack, in: guild)
             }
         }
@@ -184,16 +227,15 @@ package final class WatchRouter {
         list.mark(ack.messageID, in: ack.channelID, by: ack.isManual ? .manualAck : .ack)
     }
 
-    /// An ack does not name its guild.
-    private func has(_ guild: WatchedGuild, _ channel: ChannelID) -> Bool {
-        guild.mayView(channel) || guild.index.channels[channel]?.isVisible(to: guild) == true
+    private func has(_ guild: WatchedGuild, _ ack: ReadAck) -> Bool {
+        ack.guildID == guild.id || guild.sees(ack.channelID)
     }
 
     /// The client now takes the channel for read and has the ack's count. Both are wrong if newer messages have come.
     private func read(_ ack: ReadAck, in guild: WatchedGuild) {
         let (channel, list) = (ack.channelID, guild.list)
         let mark = list.mark(ack.messageID, in: channel, by: ack.isManual ? .manualAck : .ack)
-        let activity = guild.index.channels[channel]
+        let activity = guild.sees(channel) ? guild.index.channels[channel] : nil
         // Until it is live, the session is elsewhere in the stream than the loop.
         let newest = guild.isLive ? activity?.newest : nil
         if !list.channels.contains(channel), let activity {
@@ -209,7 +251,7 @@ package final class WatchRouter {
         } else {
             recounts.request(
                 activity?.head ?? .start(of: channel), for: guild, shown: ack.mentionCount,
-                checksUnread: !isNewestKnown)
+                checksUnread: !isNewestKnown, isReader: activity != nil)
         }
     }
 }

@@ -27,10 +27,11 @@ extension WatchList {
         WatchState(
             channels: channels, rules: rules, marks: marks,
             guilds: guilds.mapValues { guild in
-                WatchState.Guild(
+                let tails = guild.index.channels.values.compactMap(\.tailCheck)
+                return WatchState.Guild(
                     roles: guild.roles, isLarge: guild.isLarge, joinedAt: guild.joinedAt,
                     countedUpTo: guild.countedUpTo,
-                    recounts: guild.recounts.values.map(\.needed).sorted { $0.channelID < $1.channelID })
+                    recounts: (tails + guild.recounts.values).map(\.needed).sorted { $0.channelID < $1.channelID })
             }, recentMarks: recentMarks)
     }
 }

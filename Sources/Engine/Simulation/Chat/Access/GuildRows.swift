@@ -31,6 +31,7 @@ struct GuildRows {
             },
             inviteCount: 1, banCount: 0, version: version)
         for channel in channels { loaded.newestMentions[channel.id] = log(channel.id).newestMention }
+        loaded.deletedTails = Set(channels.map(\.id).filter { log($0).deletedTail != nil })
         return loaded
     }
 

@@ -1,5 +1,6 @@
 import FluxCore
 import FluxRealtime
+import FluxStore
 
 /// A watching client's unread marks and mention counts, kept as protocol 10.7 says, and its checks of what it is sent.
 extension ChatClient {
@@ -31,6 +32,10 @@ extension ChatClient {
             return violate("I7: is sent \(event.kind) of channel \(channel), which it may not view")
         }
         switch event.kind {
+        case .channelUnread where body["deleted_up_to"]?.snowflakeValue != nil:
+            let id = body["last_message_id"]?.snowflakeValue ?? MessageID(0)
+            let upTo = body["deleted_up_to"]?.snowflakeValue ?? id
+            (badge.newest, badge.deletedTail) = (max(badge.newest, id), DeletedTail(after: id, upTo: upTo))
         case .channelUnread:
             guard let id = body["last_message_id"]?.snowflakeValue, world.ledger.creation(of: id, in: channel) != nil
             else { return violate("I5: CHANNEL_UNREAD names no message of channel \(channel)") }
@@ -39,6 +44,7 @@ extension ChatClient {
         case .mentionsUpdate:
             world.auditor.watch.recounts += 1
             badge.mentions = body["mention_count"]?.intValue ?? -1
+            badge.readMark = body["message_id"]?.snowflakeValue ?? MessageID(0)
         default:
             let id = body["message_id"]?.snowflakeValue ?? MessageID(0)
             badge.readMark = body["manual"] == true ? id : max(id, badge.readMark)
@@ -50,7 +56,8 @@ extension ChatClient {
     /// A channel has come into view.
     func resetBadge(of channel: ChannelID, newest: MessageID?) {
         guard let watch, let badge = watch.badges[channel] else { return }
-        (badge.newest, badge.mentions) = (newest ?? MessageID(0), nil)
+        (badge.newest, badge.readMark, badge.mentions) = (newest ?? MessageID(0), MessageID(0), 0)
+        badge.deletedTail = nil
         watch.lastMessages = [:]
     }
 
@@ -85,7 +92,7 @@ extension ChatClient {
         if message.authorID == userID {
             (badge.readMark, badge.mentions) = (max(badge.readMark, message.id), 0)
         } else if message.id > badge.readMark, message.mentions(userID, withRoles: watch.roles[guild.id] ?? []) {
-            badge.mentions? += 1
+            badge.mentions += 1
         }
         return isWatched
     }

@@ -19,7 +19,7 @@ extension ChatNode {
                     for index in batch.indices { answers?[index]?.head.seq = .max }
                 }
                 let relayed = heads.flatMap { relays.heads(reaching: $0.value, of: $0.key) }
-                for head in heads.values.joined() { recountedHeads[head.channelID] = head }
+                for (head, _) in heads.values.joined() { recountedHeads[head.channelID] = head }
                 recountMentions(in: registry.watching.recounts.finish(batch, with: answers, relayed: relayed))
             }
         }

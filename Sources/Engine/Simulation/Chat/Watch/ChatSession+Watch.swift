@@ -27,7 +27,7 @@ extension ChatSession {
     func countUnopened(_ snapshot: ReadySnapshot, _ completion: @escaping (ReadySnapshot) -> Void) {
         let questions = snapshot.guilds.values.flatMap { guild -> [MentionQuestion] in
             guild.mentions.channels.filter { snapshot.user.readStates[$0] == nil }.map {
-                MentionQuestion(userID: userID, channelID: $0, readUpTo: guild.mentions.since, joinedAt: MessageID(0))
+                MentionQuestion(userID: userID, channelID: $0, readUpTo: guild.mentions.since)
             }
         }
         guard !questions.isEmpty else { return completion(snapshot) }
@@ -51,6 +51,7 @@ extension ChatSession {
         guard let watchList else { return }
         var opening = WatchOpening(
             roles: guild.roles, isLarge: false, mentions: guild.mentions, isFresh: ready?.isFresh == true)
+        opening.isAfterReady = ready == nil
         opening.epoch = guild.position.epoch
         if let ready {
             opening.countedUpTo = ready.countedUpTo

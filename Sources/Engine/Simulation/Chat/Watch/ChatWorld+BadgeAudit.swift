@@ -10,8 +10,16 @@ extension ChatWorld {
             if !badge.isUnread, let message = messages.log(of: channel).messages(after: badge.readMark).first {
                 auditor.violate(now, "I6: \(name): shows as read at \(badge.readMark), before \(message.id)")
             }
-            guard let shown = badge.mentions, let member = messages.guilds.member(client.userID, around: channel)
+            let shown = badge.mentions
+            guard let member = messages.guilds.member(client.userID, around: channel)
             else { continue }
+            if badge.isUnread, badge.newest > .lowest(atMilliseconds: member.joinedAt.milliseconds),
+                messages.log(of: channel).rows[badge.newest] != nil,
+                messages.log(of: channel).messages(after: badge.readMark).isEmpty,
+                messages.readMarks[client.userID]?[channel]?.messageID ?? MessageID(0) == badge.readMark
+            {
+                auditor.violate(now, "I12: \(name): shows as unread by \(badge.newest), which is deleted")
+            }
             // The two marks differ if a mark or its event was lost with the user's owner, or the member's own message was retracted.
             let stored =
                 messages.readMarks[client.userID]?[channel]?.messageID

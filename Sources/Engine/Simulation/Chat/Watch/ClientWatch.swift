@@ -1,4 +1,5 @@
 import FluxCore
+import FluxStore
 
 /// What a client that uses `watch` keeps beside its views (protocol 10.7).
 final class ClientWatch {
@@ -7,12 +8,14 @@ final class ClientWatch {
         var readMark = MessageID(0)
         /// The newest message that it has heard of.
         var newest = MessageID(0)
-        /// Nil after a gain of access, which does not recount old messages.
-        var mentions: Int?
+        var deletedTail: DeletedTail?
+        var mentions = 0
         /// Whether a MESSAGE_ACK has come since the guild's last message. Its CHANNEL_UNREAD may wait for a recount.
         var wasAcknowledged = false
 
-        var isUnread: Bool { newest > readMark }
+        var isUnread: Bool {
+            if let deletedTail, newest <= deletedTail.upTo { deletedTail.newest > readMark } else { newest > readMark }
+        }
     }
 
     /// The last list that it asked for.

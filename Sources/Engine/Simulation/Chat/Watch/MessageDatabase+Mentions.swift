@@ -35,16 +35,26 @@ extension MessageDatabase {
     /// Returns what `ReadStates.count` reads.
     func count(_ question: MentionQuestion) -> MentionCount? {
         let (userID, channel) = (question.userID, question.channelID)
-        let mark = question.readUpTo ?? readMarks[userID]?[channel]?.messageID ?? question.joinedAt
+        guard question.search == nil else {
+            // Nobody blocks, so it is the search for read marks. Those of other guilds are not in the session's view there.
+            var answer = MentionCount(count: 0, head: LogHead())
+            for id in (readMarks[userID] ?? [:]).keys { answer.found[id] = id }
+            return answer
+        }
+        let mark = question.readUpTo ?? readMarks[userID]?[channel]?.messageID ?? MessageID(0)
+        guard let count = userID == UserID(0) ? 0 : mentions(of: userID, in: channel, after: mark) else { return nil }
         let log = log(of: channel)
         let head = LogHead(seq: log.head.sequence, epoch: log.head.epoch, lastMessageID: log.order.last)
-        return mentions(of: userID, in: channel, after: mark).map { MentionCount(count: $0, head: head) }
+        var answer = MentionCount(count: count, head: head)
+        (answer.mark, answer.deletedTail) = (mark, log.deletedTail)
+        return answer
     }
 
-    /// How many stored messages after an id mention a member; nil for somebody who is none.
+    /// How many stored messages after an id, and since a member joined, mention them; nil for somebody who is none.
     func mentions(of userID: UserID, in channel: ChannelID, after mark: MessageID) -> Int? {
-        guard let roles = guilds.member(userID, around: channel)?.roles else { return nil }
-        return log(of: channel).messages(after: mark).count { $0.mentions(userID, withRoles: roles) }
+        guard let member = guilds.member(userID, around: channel) else { return nil }
+        let start = max(mark, .lowest(atMilliseconds: member.joinedAt.milliseconds))
+        return log(of: channel).messages(after: start).count { $0.mentions(userID, withRoles: member.roles) }
     }
 }
 
@@ -52,6 +62,11 @@ extension MessageDatabase.Log {
     /// The messages after an id that are not deleted, as they were created, newest first.
     func messages(after mark: MessageID) -> [Message] {
         order.reversed().prefix { $0 > mark }.compactMap { rows[$0] }.filter { !$0.isDeleted }.map(\.original)
+    }
+
+    var deletedTail: DeletedTail? {
+        DeletedTail(
+            after: order.last { rows[$0]?.isDeleted == false } ?? MessageID(0), upTo: order.last ?? MessageID(0))
     }
 
     /// The newest message that mentions anybody.

@@ -29,6 +29,13 @@ extension UserOwner {
         emit(.messageAck, body: body.encoded(), version: version)
     }
 
+    /// Offers a mark to the sessions that have missed its cause.
+    func repeatMark(in channel: ChannelID) {
+        guard let mark = readMarks[channel] else { return }
+        let body: JSON = ["channel_id": JSON(channel), "message_id": JSON(mark.messageID)]
+        emit(.messageAck, body: body.encoded(), audience: .nobody, version: version)
+    }
+
     /// Moves a mark: only forward, unless by hand. - Returns: whether it has moved.
     @discardableResult
     func mark(_ ack: ReadAck) -> Bool {
@@ -54,8 +61,10 @@ extension UserOwner {
                 guard isActive, let stored else { return respond(nil) }
                 var snapshot = snapshot
                 snapshot.readStates = stored.mapValues(\.state)
-                for (channel, mark) in readMarks where mark.version > stored[channel]?.version ?? 0 {
+                for (channel, mark) in readMarks.sorted(by: { $0.key < $1.key })
+                where mark.version > stored[channel]?.version ?? 0 {
                     snapshot.readStates[channel] = ReadAck(channelID: channel, messageID: mark.messageID)
+                    repeatMark(in: channel)
                 }
                 respond(snapshot)
             }
@@ -64,13 +73,14 @@ extension UserOwner {
 }
 
 extension ChatNode {
-    /// A message is durable. A moment later it counts as its author's ack, of which nobody is told.
+    /// A message is durable. A moment later it counts as its author's ack. Production repeats that only soon after an opening.
     func noteSent(_ message: Message) {
         guard message.guildID != nil, world.clients[ChatClient.number(of: message.authorID)].watch != nil else {
             return
         }
         schedule(in: 100) { [unowned self] in
-            tell(message.authorID, { $0.mark(ReadAck(channelID: message.channelID, messageID: message.id)) }, { _ in })
+            let ack = ReadAck(channelID: message.channelID, messageID: message.id)
+            tell(message.authorID, { if $0.mark(ack) { $0.repeatMark(in: ack.channelID) } }, { _ in })
         }
     }
 }

@@ -14,7 +14,7 @@ enum ChannelRow {
     /// of the log, and the floor that the purge left. One probe of an index each.
     static let heads = """
         LEFT JOIN LATERAL (
-            SELECT id, seq, epoch FROM messages WHERE channel_id = c.id AND \(MessageSpans.bound(in: "c.id"))
+            SELECT id, seq, epoch, deleted_seq FROM messages WHERE channel_id = c.id AND \(MessageSpans.bound(in: "c.id"))
             ORDER BY id DESC LIMIT 1) newest ON true
         \(logHeads)
         """

@@ -5,7 +5,10 @@ extension Statement {
     public static func updateGroup(_ group: Channel) -> Statement {
         Statement(
             updateGroupQuery,
-            [.id(group.id), .text(group.name), .text(group.icon), .id(group.ownerID), .ids(group.recipients)])
+            [
+                .id(group.id), .text(group.name), .text(group.icon), .id(group.ownerID), .ids(group.recipients),
+                .id(group.lastMessageID),
+            ])
     }
 
     /// Removes a person's own rows about a group that they have left.
@@ -17,9 +20,12 @@ extension Statement {
         "groups.update",
         """
         UPDATE channels SET name = $2, icon = $3, owner_id = $4, recipients = $5,
+            joined_after = (
+                SELECT jsonb_object_agg(person, CASE WHEN person = ANY (recipients) THEN joined_after -> person::text ELSE to_jsonb($6) END)
+                FROM unnest($5) AS person),
             deleted_at = CASE WHEN cardinality($5) = 0 THEN now() END
         WHERE id = $1
-        """, [.int8, .text, .text, .int8, .int8Array])
+        """, [.int8, .text, .text, .int8, .int8Array, .int8])
 
     private static let forgetGroupQuery = PreparedQuery(
         "groups.forget",

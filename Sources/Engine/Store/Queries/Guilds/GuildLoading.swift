@@ -100,6 +100,7 @@ public struct GuildLoading: Sendable {
             loaded.absentMutes[try row.id(0)] = AbsentMute(
                 mute: try row.bool(1), deaf: try row.bool(2), leftAt: try row.timestamp(3))
         }
+        for row in rows(.deletedTails) { loaded.deletedTails.insert(try row.id(0)) }
         for row in rows(.mentions) { loaded.newestMentions[try row.id(0)] = try row.id(1) }
         loaded.threads = try ThreadRow.read(rows(.threads), members: rows(.threadMembers)).sorted { $0.id < $1.id }
         for row in rows(.rules) {

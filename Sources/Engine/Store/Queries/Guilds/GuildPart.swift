@@ -9,6 +9,7 @@ enum GuildPart: String, CaseIterable {
     case publications
     case sounds
     case retentions
+    case deletedTails
 
     /// Asks for at most `limit` rows of each guild.
     func statement(of ids: [GuildID], limit: Int) -> Statement {
@@ -30,7 +31,7 @@ enum GuildPart: String, CaseIterable {
         case .threads, .timeOuts, .absentMutes: 100_000
         case .overwrites: 200_000
         case .members: Guild.maximumMembers
-        case .mentions, .voids: Self.channels.limit + Self.threads.limit
+        case .mentions, .voids, .deletedTails: Self.channels.limit + Self.threads.limit
         case .guild, .threadMembers, .rules, .safety, .stages, .voiceStates: Int(Int32.max)
         }
     }
@@ -79,6 +80,8 @@ enum GuildPart: String, CaseIterable {
                 ORDER BY m.id DESC LIMIT 1) newest
             WHERE \(Self.isLoaded)
             """
+        case .deletedTails:
+            "SELECT c.id FROM channels c \(ChannelRow.heads) WHERE \(Self.isLoaded) AND \(DeletedTail.exists)"
         case .threads: ThreadRow.ofGuild
         case .threadMembers: ThreadRow.members
         case .rules: "SELECT body FROM moderation_rules WHERE guild_id = wanted.id"

@@ -24,6 +24,8 @@ public struct LoadedGuild: Sendable, Equatable {
     public var version: UInt64
     /// The newest message that mentions anybody, of the channels that have one.
     public var newestMentions: [ChannelID: MessageID]
+    /// The channels whose last message is deleted.
+    package var deletedTails: Set<ChannelID> = []
     /// By id, each with its members and the head of its log. Most archived ones are unloaded, and left out.
     public var threads: [Channel] = []
     /// By id.

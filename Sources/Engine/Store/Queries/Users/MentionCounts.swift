@@ -1,69 +1,148 @@
 import FluxCore
 
-/// Asks for a person's unread mentions in one channel of a guild.
-package struct MentionQuestion: Sendable, Equatable {
+/// Asks for a person's read state in one channel.
+package struct MentionQuestion: Sendable, Hashable {
+    /// Stands in for a channel's id, to ask in which channels of a guild a person must be recounted.
+    package enum Search: UInt64, Sendable {
+        /// Those with an unread mention, also by somebody blocked.
+        case mentioned
+        /// Those with a read mark.
+        case marked
+
+        package var id: ChannelID { ChannelID(rawValue) }
+    }
+
+    /// 0 asks only for the channel's head and newest message.
     package var userID: UserID
     package var channelID: ChannelID
     /// How far the person has read, if the caller knows: the stored read state may lag. Nil uses the stored one.
     package var readUpTo: MessageID?
-    /// Without any read state, the id after which messages count.
-    package var joinedAt: MessageID
+    /// Only a search needs it.
+    package var guildID: GuildID
 
-    package init(userID: UserID, channelID: ChannelID, readUpTo: MessageID?, joinedAt: MessageID) {
+    package var search: Search? { Search(rawValue: channelID.rawValue) }
+
+    package init(
+        userID: UserID = UserID(0), channelID: ChannelID, readUpTo: MessageID? = nil, guildID: GuildID = GuildID(0)
+    ) {
         self.userID = userID
         self.channelID = channelID
         self.readUpTo = readUpTo
-        self.joinedAt = joinedAt
+        self.guildID = guildID
     }
 }
 
-/// A count of unread mentions, with the head of the channel's log at the same moment.
+/// A count of unread mentions, with the state of the channel at the same moment.
 package struct MentionCount: Sendable, Equatable {
     package var count: Int
     package var head: LogHead
+    /// The read mark; 0 if there is none.
+    package var mark = MessageID(0)
+    package var deletedTail: DeletedTail?
+    /// The channel of a thread.
+    package var parentID: ChannelID?
+    /// Whether it is a private thread that the person has not joined.
+    package var isClosed = false
+    /// The number of the guild's last change.
+    package var guildVersion = UInt64.max
+    /// The channels and threads that a search has found, each with the channel that decides who may view it.
+    package var found: [ChannelID: ChannelID] = [:]
 
     package init(count: Int, head: LogHead) {
         self.count = count
         self.head = head
     }
-}
 
-extension ReadStates {
-    /// Counts as `list` and `unopened` do, in the order of the questions. Nil if the channel is gone or the person is no member.
-    package func count(_ questions: [MentionQuestion]) async throws(StoreError) -> [MentionCount?] {
-        let rows = try await database.lookUp(
-            Statement(
-                Queries.count,
-                [
-                    .ids(questions.map(\.userID)), .ids(questions.map(\.channelID)),
-                    .boolArray(questions.map { $0.readUpTo != nil }),
-                    .ids(questions.map { $0.readUpTo ?? $0.joinedAt }),
-                ]))
-        var counts = [MentionCount?](repeating: nil, count: questions.count)
-        for row in rows {
-            let position: Int = try row.integer(0)
-            counts[position - 1] = MentionCount(count: try row.integer(1), head: try LogHead.read(row, from: 2))
-        }
-        return counts
+    /// The deleted tail, for a caller who knows that a message is gone which may never have been stored.
+    package func deletedTail(including deleted: MessageID) -> DeletedTail? {
+        DeletedTail(
+            after: deletedTail?.newest ?? head.lastMessageID ?? MessageID(0),
+            upTo: max(deleted, deletedTail?.upTo ?? deleted))
     }
 }
 
+extension ReadStates {
+    /// Counts as `list` and `unopened` do, in the order of the questions. Nil if the channel is gone, the person is no member, or a
+    /// search finds nothing.
+    package func count(_ questions: [MentionQuestion]) async throws(StoreError) -> [MentionCount?] {
+        let asked: [SQLValue] = [.ids(questions.map(\.userID)), .ids(questions.map(\.channelID))]
+        let marks: [SQLValue] = [
+            .boolArray(questions.map { $0.readUpTo != nil }), .ids(questions.map { $0.readUpTo ?? MessageID(0) }),
+        ]
+        var counts = [MentionCount?](repeating: nil, count: questions.count)
+        for row in try await database.lookUp(Statement(Queries.count, asked + marks)) {
+            let position: Int = try row.integer(0)
+            var answer = MentionCount(count: try row.integer(1), head: try LogHead.read(row, from: 2))
+            answer.mark = try row.id(10)
+            answer.deletedTail = DeletedTail(after: try row.id(11), upTo: try row.id(12))
+            (answer.parentID, answer.isClosed) = (try row.optionalID(13), try row.bool(14))
+            answer.guildVersion = UInt64(bitPattern: try row.int(15))
+            counts[position - 1] = answer
+        }
+        guard questions.contains(where: { $0.search != nil }) else { return counts }
+        for row in try await database.lookUp(Statement(Queries.search, asked + [.ids(questions.map(\.guildID))])) {
+            let position: Int = try row.integer(0)
+            if counts[position - 1] == nil { counts[position - 1] = MentionCount(count: 0, head: LogHead()) }
+            counts[position - 1]?.found[try row.id(1)] = try row.id(2)
+        }
+        return counts
+    }
+
+    /// The same for several callers. A question that they share is asked once.
+    package func count(lists: [[MentionQuestion]]) async throws(StoreError) -> [[MentionQuestion]: [MentionCount?]] {
+        let questions = Array(Set(lists.joined()))
+        let answers = Dictionary(uniqueKeysWithValues: zip(questions, try await count(questions))).compactMapValues(
+            \.self)
+        return Dictionary(lists.map { list in (list, list.map { answers[$0] }) }) { first, _ in first }
+    }
+}
+
+// OFFSET 0 keeps each lookup a probe of its index.
 extension ReadStates.Queries {
-    // OFFSET 0 keeps each lookup a probe of its index.
     static let count = PreparedQuery(
         "readStates.count",
         """
-        SELECT asked.position, found.count,
-            newest.id, newest.seq, newest.epoch, logged.seq, logged.epoch, f.last_message_id, f.seq, f.epoch
+        SELECT asked.position,
+            CASE WHEN asked.user_id <> 0 AND (thread.id IS NULL OR mark.id IS NOT NULL OR thread.is_joined AND NOT thread.archived)
+                THEN \(badge(of: "asked.user_id", after: "coalesce(mark.id, 0)")) ELSE 0 END,
+            newest.id, newest.seq, newest.epoch, logged.seq, logged.epoch, f.last_message_id, f.seq, f.epoch,
+            coalesce(mark.id, 0), \(DeletedTail.columns), CASE WHEN thread.id IS NOT NULL THEN c.parent_id END,
+            c.kind = 12 AND thread.is_joined IS NOT TRUE, coalesce((SELECT version FROM guilds WHERE id = c.guild_id), 0)
         FROM unnest($1, $2, $3, $4) WITH ORDINALITY AS asked (user_id, channel_id, is_read, after_id, position)
-        CROSS JOIN LATERAL (SELECT id, guild_id FROM channels WHERE id = asked.channel_id AND deleted_at IS NULL OFFSET 0) c
-        CROSS JOIN LATERAL (SELECT * FROM members WHERE guild_id = c.guild_id AND user_id = asked.user_id OFFSET 0) member
+        CROSS JOIN LATERAL (SELECT * FROM channels WHERE id = asked.channel_id AND deleted_at IS NULL OFFSET 0) c
+        LEFT JOIN LATERAL (SELECT * FROM members WHERE guild_id = c.guild_id AND user_id = asked.user_id OFFSET 0) member ON true
         LEFT JOIN LATERAL (
-            SELECT last_message_id FROM read_states
-            WHERE user_id = asked.user_id AND channel_id = c.id AND NOT asked.is_read OFFSET 0) stored ON true
-        CROSS JOIN LATERAL
-            \(mentionCount(of: "asked.user_id", targets: targets, in: "c.id", after: "coalesce(stored.last_message_id, asked.after_id)"))
-            AS found (count)
+            SELECT id, archived, (SELECT true FROM thread_members WHERE thread_id = c.id AND user_id = asked.user_id) AS is_joined
+            FROM threads WHERE id = c.id OFFSET 0) thread ON true
+        CROSS JOIN LATERAL (
+            SELECT CASE WHEN asked.is_read THEN asked.after_id
+                ELSE (SELECT last_message_id FROM read_states WHERE user_id = asked.user_id AND channel_id = c.id) END
+            OFFSET 0) AS mark (id)
         \(ChannelRow.heads)
+        WHERE asked.user_id = 0 OR member.user_id IS NOT NULL OR asked.user_id = ANY (c.recipients)
         """, [.int8Array, .int8Array, .boolArray, .int8Array])
+
+    // `newest` steps through a target's channels, so it reads one mention of each.
+    static let search = PreparedQuery(
+        "readStates.search",
+        """
+        SELECT asked.position, c.id, CASE WHEN c.kind IN (10, 11, 12) THEN c.parent_id ELSE c.id END
+        FROM unnest($1, $2, $3) WITH ORDINALITY AS asked (user_id, search, guild_id, position)
+        CROSS JOIN LATERAL (SELECT * FROM members WHERE guild_id = asked.guild_id AND user_id = asked.user_id OFFSET 0) member
+        CROSS JOIN LATERAL (
+            WITH RECURSIVE newest (target, channel_id, message_id) AS (
+                SELECT DISTINCT unnest(\(allTargets)), \(Int64.max), 0::bigint
+                WHERE asked.search = \(MentionQuestion.Search.mentioned.rawValue)
+                UNION ALL
+                SELECT n.target, m.* FROM newest n CROSS JOIN LATERAL (
+                    SELECT channel_id, message_id FROM mentions WHERE target_id = n.target AND channel_id < n.channel_id
+                    ORDER BY channel_id DESC, message_id DESC LIMIT 1) m)
+            SELECT channel_id FROM newest n WHERE message_id > greatest(\(arrival),
+                (SELECT last_message_id FROM read_states WHERE user_id = asked.user_id AND channel_id = n.channel_id))
+            UNION
+            SELECT channel_id FROM read_states
+            WHERE user_id = asked.user_id AND asked.search = \(MentionQuestion.Search.marked.rawValue)) found
+        CROSS JOIN LATERAL (SELECT * FROM channels c WHERE id = found.channel_id AND \(isListed) OFFSET 0) c
+        WHERE c.guild_id = asked.guild_id
+        """, [.int8Array, .int8Array, .int8Array])
 }

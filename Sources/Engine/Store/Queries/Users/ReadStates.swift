@@ -11,6 +11,8 @@ public struct StoredReadState: Sendable, Equatable {
     /// Where the channel itself stands.
     public var head: LogHead
     public var lastPinAt: Timestamp?
+    /// Whether the channel's last message is unread and deleted.
+    package var hasDeletedTail = false
 
     public init(
         state: ReadState, guildID: GuildID? = nil, markedCount: Int, version: Int64, head: LogHead = LogHead(),
@@ -39,9 +41,6 @@ public struct ReadStates: Sendable {
     public init(_ database: Database) { self.database = database }
 
     /// All of a person's read states with their mention counts, and one for each open DM that was never read.
-    ///
-    /// In a guild a message counts that mentions the person, one of the person's roles there, or everyone; in a DM every
-    /// one does; one's own never do, nor those of people whom one has blocked.
     public func list(of userID: UserID) async throws(StoreError) -> [StoredReadState] {
         try await list(of: [userID])[userID] ?? []
     }
@@ -92,6 +91,7 @@ public struct ReadStates: Sendable {
             stored.head = try LogHead.read(row, from: 5)
             stored.lastPinAt = try row.optionalTimestamp(13)
             stored.guildID = try row.optionalID(14)
+            stored.hasDeletedTail = try row.bool(15)
             return stored
         }
     }
@@ -108,36 +108,65 @@ public struct ReadStates: Sendable {
             """
         }
 
-        /// The one definition of a badge in a guild: the messages after an id that name one of `targets`, up to `countLimit`.
-        static func mentionCount(of user: String, targets: String, in channel: String, after: String) -> String {
+        /// The one definition of a badge (protocol 9.2): the messages after an id in `channels c` that count, up to `countLimit`.
+        /// In a guild it needs `members member`.
+        static func badge(of user: String, after: String) -> String {
+            """
+            CASE WHEN c.guild_id IS NULL THEN (
+                SELECT count(*) FROM (
+                    SELECT FROM messages m
+                    WHERE m.channel_id = c.id AND m.id > greatest(\(after), (c.joined_after ->> \(user)::text)::bigint)
+                        AND \(MessageSpans.bound("m.id", in: "c.id"))
+                        AND m.author_id <> \(user) AND m.deleted_seq IS NULL AND \(isWelcome("m", user))
+                    LIMIT \(countLimit)) direct)
+            ELSE \(mentionCount(of: user, after: "greatest(\(after), \(arrival))")) END
+            """
+        }
+
+        /// A guild's half of `badge`. - Parameter condition: leaves out a `target` that is known to have no mention there.
+        private static func mentionCount(of user: String, after: String, where condition: String = "true") -> String {
             """
             (SELECT least(count(DISTINCT message_id), \(countLimit)) FROM (
                 SELECT message_id FROM (
-                    SELECT message_id, author_id FROM unnest(\(targets)) AS target CROSS JOIN LATERAL (
+                    SELECT message_id, author_id
+                    FROM unnest(\(allTargets), member.period_starts, member.period_ends) AS held (target, after, up_to)
+                    CROSS JOIN LATERAL (
                         SELECT message_id, author_id FROM mentions
-                        WHERE target_id = target AND channel_id = \(channel) AND message_id > \(after) OFFSET 0) named
-                    WHERE \(Backfill.mentions.hasPassed(channel))
+                        WHERE target_id = target AND channel_id = c.id AND message_id > greatest(\(after), held.after)
+                            AND message_id <= coalesce(held.up_to, \(Int64.max)) OFFSET 0) named
+                    WHERE \(condition) AND (held.after IS NOT NULL OR target <> ALL (member.period_roles))
+                        AND \(Backfill.mentions.hasPassed("c.id"))
                     UNION ALL
-                    SELECT * FROM unindexed_mentions(\(channel), \(targets), \(after)) WHERE \(channel) >= \(Backfill.mentions.position)
+                    SELECT * FROM unindexed_mentions(c.id, \(targets), \(after)) WHERE c.id >= \(Backfill.mentions.position)
                     OFFSET 0) m
                 WHERE m.author_id <> \(user) AND \(isWelcome("m", user))
-                LIMIT \(countLimit) * cardinality(\(targets))) mentioning)
+                LIMIT \(countLimit) * cardinality(\(allTargets))) mentioning)
             """
         }
 
         /// The targets in `mentions` that stand for `members member`.
         static let targets = "(member.roles || ARRAY[member.user_id, member.guild_id, 0])"
+        /// The same behind the roles of the member's periods, so some come twice.
+        static let allTargets = "(member.period_roles || \(targets))"
+        /// Below the ids of all messages since `members member` joined.
+        static let arrival = "((floor(date_part('epoch', member.joined_at) * 1000)::bigint - 1420070400000) << 22)"
+
+        /// Whether `channels c` is a channel, or a thread that READY still lists.
+        static let isListed = """
+            c.deleted_at IS NULL AND (c.kind NOT IN (10, 11, 12) OR (
+                SELECT archived AND changed_at < now() - interval '\(archivedDays) days' FROM threads WHERE id = c.id) IS NOT TRUE)
+            """
 
         /// Each of `asked.channels` with the targets that may be mentioned there. Most targets have so few mentions that reading them
         /// all is cheaper than a lookup in every channel.
         private static let targetsByChannel = """
-            SELECT place.id, array_agg(target) AS targets FROM members member CROSS JOIN LATERAL unnest(\(targets)) AS target
+            SELECT place.id, array_agg(target) AS targets FROM (SELECT DISTINCT unnest(\(allTargets))) AS own (target)
             CROSS JOIN LATERAL (
                 SELECT count(*) < \(countLimit) AND \(Backfill.mentions.position) IS NULL AS is_all,
                     array_agg(DISTINCT channel_id) FILTER (WHERE message_id > asked.after_id AND channel_id = ANY (asked.channels)) AS channels
                 FROM (SELECT channel_id, message_id FROM mentions WHERE target_id = target ORDER BY channel_id LIMIT \(countLimit)) m) seen
             CROSS JOIN LATERAL unnest(CASE WHEN seen.is_all THEN seen.channels ELSE asked.channels END) AS place (id)
-            WHERE member.guild_id = asked.guild_id AND member.user_id = asked.user_id GROUP BY place.id
+            GROUP BY place.id
             """
 
         static let marks = PreparedQuery.forEach(
@@ -160,22 +189,11 @@ public struct ReadStates: Sendable {
                     AND NOT EXISTS (SELECT FROM read_states r WHERE r.user_id = wanted.id AND r.channel_id = d.channel_id OFFSET 0)
             )
             SELECT k.channel_id, k.last_message_id, k.mention_count, k.version,
-                CASE WHEN (newest.id > k.last_message_id) IS NOT TRUE THEN 0
-                WHEN c.guild_id IS NULL THEN (
-                    SELECT count(*) FROM (
-                        SELECT FROM messages m
-                        WHERE m.channel_id = c.id AND m.id > k.last_message_id AND \(MessageSpans.bound("m.id", in: "c.id"))
-                            AND m.author_id <> wanted.id AND m.deleted_seq IS NULL AND \(isWelcome("m", "wanted.id"))
-                        LIMIT \(countLimit)) direct)
-                ELSE \(mentionCount(of: "wanted.id", targets: targets, in: "c.id", after: "k.last_message_id"))
-                END,
+                CASE WHEN newest.id > k.last_message_id THEN \(badge(of: "wanted.id", after: "k.last_message_id")) ELSE 0 END,
                 newest.id, newest.seq, newest.epoch, logged.seq, logged.epoch, f.last_message_id, f.seq, f.epoch,
-                c.last_pin_at, c.guild_id
-            FROM known k CROSS JOIN LATERAL (
-                SELECT * FROM channels WHERE id = k.channel_id AND deleted_at IS NULL AND (kind NOT IN (10, 11, 12) OR (
-                    SELECT archived AND changed_at < now() - interval '\(archivedDays) days' FROM threads WHERE id = k.channel_id)
-                    IS NOT TRUE)
-                OFFSET 0) c
+                c.last_pin_at, c.guild_id,
+                (greatest(newest.id, f.last_message_id) > k.last_message_id AND \(DeletedTail.exists)) IS TRUE
+            FROM known k CROSS JOIN LATERAL (SELECT * FROM channels c WHERE id = k.channel_id AND \(isListed) OFFSET 0) c
             \(ChannelRow.heads)
             LEFT JOIN LATERAL (SELECT * FROM members WHERE guild_id = c.guild_id AND user_id = wanted.id OFFSET 0) member ON true
             WHERE (c.guild_id IS NULL OR member.user_id IS NOT NULL) AND (k.is_open OR newest.id > k.closed_after)
@@ -188,8 +206,9 @@ public struct ReadStates: Sendable {
             SELECT asked.user_id, c.id, found.count FROM (
                 SELECT user_id, (SELECT guild_id FROM channels WHERE id = channel_id), after_id, array_agg(channel_id) AS channels
                 FROM unnest($1, $2, $3) AS given (user_id, channel_id, after_id) GROUP BY 1, 2, 3) asked
+            CROSS JOIN LATERAL (SELECT * FROM members WHERE guild_id = asked.guild_id AND user_id = asked.user_id OFFSET 0) member
             CROSS JOIN LATERAL (\(targetsByChannel)) c
-            CROSS JOIN LATERAL \(mentionCount(of: "asked.user_id", targets: "c.targets", in: "c.id", after: "asked.after_id"))
+            CROSS JOIN LATERAL \(mentionCount(of: "asked.user_id", after: "asked.after_id", where: "target = ANY (c.targets)"))
                 AS found (count)
             WHERE found.count > 0
             """, [.int8Array, .int8Array, .int8Array])

@@ -1,0 +1,145 @@
+import FluxCore
+import FluxStore
+
+/// The DMs whose counts a user's sessions are owed.
+struct DirectRecounts {
+    struct Entry {
+        /// The greatest id that was deleted.
+        var deleted = MessageID(0)
+        /// Whether it is in the running query, and nothing has changed since.
+        var isAsked = false
+    }
+
+    var entries: [ChannelID: Entry] = [:]
+    var isRunning = false
+}
+
+/// The user's part in badges (protocol 10.7). It recounts DMs, because it alone knows their marks, requests and order of events.
+extension UserActor {
+    /// In milliseconds. It is longer than an own message's mark takes to come.
+    private static var recountDelay: Int { 200 }
+    /// The most read marks that one opening repeats.
+    private static var repeatedMarkLimit: Int { 100 }
+
+    /// For the time that an opening may take, a session may miss one of the user's own messages.
+    func expectMissedMessages() { repeatsMarksUntil = services.clock.milliseconds + 15_000 }
+
+    /// Recounts what an event may change. - Returns: its body; that of an ack with its guild, where its sessions recount.
+    func followBadges(_ kind: EventKind, body: [UInt8]) -> [UInt8] {
+        switch kind {
+        case .messageAck:
+            guard let json = try? JSON.parse(body), let ack = ReadAck(json) else { break }
+            if let guildID = services.channels.known(ack.channelID)?.guildID {
+                return json.overlaid(with: ["guild_id": JSON(guildID)]).encoded()
+            }
+            if isUnread(ack.channelID) || ack.mentionCount > 0 {
+                recount(ack.channelID)
+            }
+        case .channelCreate, .channelUpdate:
+            if let head = (try? JSON.parse(body)).flatMap(ChannelHead.init(ofUsed:)) { recount(head.channelID) }
+        case .messageDelete, .messageDeleteBulk:
+            let event = StreamEvent(kind: kind, body: body)
+            if let id = event.json["channel_id"]?.snowflakeValue { recount(id, deleted: event.newestDeleted) }
+        case .relationshipAdd, .relationshipRemove:
+            if StreamEvent(kind: kind, body: body).changesBlock { recountUnreadDirects() }
+        default: break
+        }
+        return body
+    }
+
+    /// Makes up for what a READY may lack, because Postgres was behind this actor.
+    /// - Parameter hasUnstoredMarks: whether a mark was on its way to Postgres when `stored` was read.
+    func correctReady(_ stored: [StoredReadState], hasUnstoredMarks: Bool, hasMissedEvents: Bool) {
+        for entry in stored where entry.guildID == nil {
+            let id = entry.state.channelID
+            // A message that is both in READY and after it is counted twice.
+            if conversations.head(of: id)?.lastSequence ?? entry.head.seq != entry.head.seq
+                || hasMissedEvents && entry.state.mentionCount > 0
+            {
+                recount(id)
+            }
+        }
+        guard hasUnstoredMarks || openCounters > 0 else { return }
+        let versions = Dictionary(stored.map { ($0.state.channelID, $0.version) }, uniquingKeysWith: max)
+        let unstored = state.changedMarks.compactMap { state.readMarks[$0] }.filter {
+            $0.version > versions[$0.channelID] ?? 0
+        }
+        for mark in unstored.sorted(by: { $0.lastMessageID < $1.lastMessageID }).suffix(Self.repeatedMarkLimit) {
+            repeatMark(mark)
+        }
+    }
+
+    /// An own message has moved a mark. Sessions take that from the message, unless they may have missed it.
+    func announce(_ mark: ReadMark, former: ReadMark?) {
+        guard loop.relays.hasSubscribers(publisher.key) else { return }
+        // An ack by hand may have come between the message and its mark. So may a DM's recount.
+        if former?.isManual != false || services.clock.milliseconds < repeatsMarksUntil { repeatMark(mark) }
+    }
+
+    /// In a guild, `WatchRouter` passes it to the sessions that lack it.
+    private func repeatMark(_ mark: ReadMark) {
+        guard !openDirects.contains(mark.channelID) else { return recount(mark.channelID) }
+        emit(.messageAck, body: mark.event.body, audience: .nobody)
+    }
+
+    func recountUnreadDirects() {
+        for id in openDirects where isUnread(id) { recount(id) }
+    }
+
+    private func mark(in id: ChannelID) -> MessageID { state.readMarks[id]?.lastMessageID ?? MessageID(0) }
+
+    private func isUnread(_ id: ChannelID) -> Bool {
+        conversations.head(of: id)?.lastMessageID ?? MessageID(0) > mark(in: id)
+    }
+
+    private func recount(_ id: ChannelID, deleted: MessageID? = nil) {
+        guard !user.isBot, openDirects.contains(id) else { return }
+        let former = directRecounts.entries[id]?.deleted ?? MessageID(0)
+        directRecounts.entries[id] = DirectRecounts.Entry(deleted: max(former, deleted ?? former))
+        guard !exchange(&directRecounts.isRunning, with: true) else { return }
+        Task { await self.runRecounts() }
+    }
+
+    /// Asks until every answer holds, ever more slowly, and for as long as this actor has sessions.
+    private func runRecounts() async {
+        var delay = Self.recountDelay
+        while !directRecounts.entries.isEmpty {
+            try? await Task.sleep(for: .milliseconds(delay))
+            guard loop.userActors[userID] === self,
+                presence.sessionCount > 0 || loop.relays.hasSubscribers(publisher.key)
+            else { break }
+            let questions = directRecounts.entries.keys.map {
+                MentionQuestion(userID: userID, channelID: $0, readUpTo: mark(in: $0))
+            }
+            for question in questions { directRecounts.entries[question.channelID]?.isAsked = true }
+            let answers = try? await services.mentionCounts.value(of: questions)
+            guard loop.userActors[userID] === self else { break }
+            let owed = directRecounts.entries.count
+            for (question, answer) in zip(questions, answers ?? []) { finishRecount(question.channelID, with: answer) }
+            delay = directRecounts.entries.count < owed ? Self.recountDelay : min(delay + Self.recountDelay, 2_000)
+        }
+        directRecounts = DirectRecounts()
+    }
+
+    /// An answer holds if Postgres had exactly the events that the sessions have.
+    private func finishRecount(_ id: ChannelID, with answer: MentionCount?) {
+        guard let entry = directRecounts.entries[id], entry.isAsked else { return }
+        guard let answer, openDirects.contains(id) else {
+            directRecounts.entries[id] = nil
+            return
+        }
+        guard answer.mark == mark(in: id),
+            conversations.head(of: id)?.lastSequence ?? answer.head.seq == answer.head.seq
+        else { return }
+        directRecounts.entries[id] = nil
+        if let tail = answer.deletedTail(including: entry.deleted), tail.upTo > answer.mark {
+            emit(.channelUnread, body: StreamEvent.unread(tail, in: id, of: nil).body, audience: .users([userID]))
+        }
+        let count = state.isMessageRequest(id) ? 0 : answer.count
+        // One of the unread messages may be the user's own, whose mark is still on its way.
+        if isUnread(id) { expectMissedMessages() }
+        emit(
+            .mentionsUpdate, body: StreamEvent.mentions(count, after: answer.mark, in: id, of: nil).body,
+            audience: .users([userID]))
+    }
+}

@@ -1,0 +1,181 @@
+"""Every change of a badge, other than a new message, reaches an open session as a new READY would show it (protocol 9.2 and 10.7)."""
+import pytest
+from client import until
+from test_watch import FUTURE, VIEW, make_channel
+
+
+def ready(person):
+    session = person.connect(watch=[])
+    session.socket.close()
+    return session.ready
+
+
+def stored(person, channel):
+    entry = next((entry for entry in ready(person)["read_state"]["entries"] if entry["id"] == channel), {})
+    return entry.get("last_message_id", "0"), entry.get("mention_count", 0)
+
+
+class Tab:
+    def __init__(self, person):
+        self.person, self.session = person, person.connect(watch=[])
+
+    def shows(self, channel, count, mark="0"):
+        self.session.expect("MENTIONS_UPDATE", channel_id=channel, mention_count=count, message_id=mark)
+        assert stored(self.person, channel) == (mark, count)
+
+    def ends(self, channel, newest, deleted):
+        tail = {"channel_id": channel, "last_message_id": newest, "deleted_up_to": deleted}
+        self.session.expect("CHANNEL_UNREAD", **tail)
+        assert tail in ready(self.person)["deleted_tails"]
+
+
+def say(person, channel, *texts):
+    return [person.send(channel, text)["id"] for text in texts]
+
+
+def ack(person, channel, message, **body):
+    person.post(f"/channels/{channel}/messages/{message}/ack", body)
+
+
+def befriend(one, other):
+    for a, b in (one, other), (other, one):
+        a.put(f"/users/@me/relationships/{b.id}", {})
+
+
+def open_dm(one, other):
+    return one.post("/users/@me/channels", {"recipient_id": other.id})["id"]
+
+
+def test_a_dm(club):
+    owner, member = club.owner, club.member
+    dm = open_dm(owner, member)
+    first, second, third = say(owner, dm, *"abc")
+    assert stored(member, dm) == ("0", 0)
+    tab = Tab(member)
+    befriend(owner, member)
+    tab.shows(dm, 3)
+    ack(member, dm, second)
+    tab.shows(dm, 1, second)
+    ack(member, dm, first, manual=True)
+    tab.shows(dm, 2, first)
+    owner.delete(f"/channels/{dm}/messages/{third}")
+    tab.ends(dm, second, third)
+    tab.shows(dm, 1, first)
+    ack(member, dm, third)
+    member.delete(f"/channels/{dm}")
+    open_dm(member, owner)
+    tab.shows(dm, 0, third)
+
+
+def test_a_block_hides_counts_until_it_ends(club):
+    befriend(club.owner, club.member)
+    channels = [club.channel, open_dm(club.owner, club.member)]
+    for channel in channels:
+        say(club.owner, channel, f"<@{club.member.id}>")
+    tab = Tab(club.member)
+    for count, method, body in [(0, "PUT", {"type": 2}), (1, "DELETE", None)]:
+        club.member.call(method, f"/users/@me/relationships/{club.owner.id}", body)
+        for channel in channels:
+            tab.shows(channel, count)
+
+
+@pytest.mark.parametrize("absence", ["overwrite", "leave"])
+def test_what_comes_into_view_brings_its_read_state(club, absence):
+    owner, member, channel = club.owner, club.member, make_channel(club)
+    thread = owner.post(f"/channels/{channel}/threads", {"name": "t", "type": 11})["id"]
+    marks = {place: say(owner, place, "read", "@everyone")[0] for place in (channel, thread)}
+    for place, mark in marks.items():
+        ack(member, place, mark)
+    owner.patch(f"/channels/{thread}", {"archived": True})
+    if absence == "overwrite":
+        owner.put(f"/channels/{channel}/permissions/{member.id}", {"type": 1, "deny": VIEW})
+        for manual in True, False:
+            ack(member, channel, FUTURE, manual=manual)
+        tab = Tab(member)
+        owner.delete(f"/channels/{channel}/permissions/{member.id}")
+    else:
+        member.delete(f"/users/@me/guilds/{club.guild}")
+        say(owner, channel, "@everyone")
+        tab = Tab(member)
+        owner.invite(member, channel)
+    for place, mark in marks.items():
+        tab.shows(place, 1 if absence == "overwrite" else 0, mark)
+
+
+def test_a_thread_counts_while_it_is_followed_or_has_a_mark(club):
+    owner, member = club.owner, club.member
+    thread = owner.post(f"/channels/{club.channel}/threads", {"name": "t", "type": 11})["id"]
+    first, _ = say(owner, thread, "@everyone", "@everyone")
+    assert stored(member, thread) == ("0", 0)
+    tab = Tab(member)
+    member.put(f"/channels/{thread}/thread-members/@me")
+    tab.shows(thread, 2)
+    for archived in True, False:
+        owner.patch(f"/channels/{thread}", {"archived": archived})
+    tab.shows(thread, 2)
+    member.delete(f"/channels/{thread}/thread-members/@me")
+    tab.shows(thread, 0)
+    ack(member, thread, first)
+    tab.shows(thread, 1, first)
+
+
+def test_a_role_counts_for_those_who_held_it(club):
+    owner, member, channel = club.owner, club.member, make_channel(club)
+    role = owner.post(f"/guilds/{club.guild}/roles", {"name": "a"})["id"]
+    mentions = say(owner, channel, f"<@&{role}>")
+    for method, count in [("PUT", 1), ("DELETE", 1), ("PUT", 2), ("DELETE", 2)]:
+        owner.call(method, f"/guilds/{club.guild}/members/{member.id}/roles/{role}")
+        mentions += say(owner, channel, f"<@&{role}>")
+        assert stored(member, channel) == ("0", count)
+    tab = Tab(member)
+    owner.delete(f"/channels/{channel}/messages/{mentions[1]}")
+    tab.shows(channel, 1)
+
+
+def test_a_newcomer_to_a_group_has_only_the_notice(person):
+    owner, *others, newcomer = (person() for _ in range(4))
+    for friend in *others, newcomer:
+        befriend(owner, friend)
+    group = owner.post("/users/@me/channels", {"recipients": [other.id for other in others]})["id"]
+    say(owner, group, *"abc")
+    tab = Tab(newcomer)
+    owner.put(f"/channels/{group}/recipients/{newcomer.id}")
+    tab.shows(group, 1)
+    owner.patch(f"/channels/{group}", {"name": "new"})
+    assert [stored(one, group)[1] for one in (newcomer, others[0])] == [2, 5]
+
+
+def test_deleted_messages_and_posts_leave_nothing_unread(club):
+    owner, channel, forum = club.owner, make_channel(club), make_channel(club, type=15)
+    tab = Tab(club.member)
+    gone = say(owner, channel, *"ab")
+    owner.post(f"/channels/{channel}/messages/bulk-delete", {"messages": gone})
+    tab.ends(channel, "0", gone[1])
+    read, last = say(owner, channel, *"cd")
+    tab.session.expect("CHANNEL_UNREAD", last_message_id=read)
+    ack(club.member, channel, read)
+    owner.delete(f"/channels/{channel}/messages/{last}")
+    tab.ends(channel, read, last)
+    posts = [owner.post(f"/channels/{forum}/threads", {"name": name, "message": {"content": "?"}})["id"] for name in "ab"]
+    owner.delete(f"/channels/{posts[1]}")
+    tab.ends(forum, *posts)
+
+
+def test_the_end_of_a_poll_reads_nothing(club):
+    owner, channel, other = club.owner, club.channel, make_channel(club)
+    poll = owner.send(channel, "", poll={"question": {"text": "When?"}, "answers": [{"poll_media": {"text": "Friday"}}]})["id"]
+    mentions = say(club.member, channel, *[f"<@{owner.id}>"] * 2)
+    tab = Tab(owner)
+    owner.post(f"/channels/{channel}/polls/{poll}/expire")
+    [later] = say(owner, other, "marks are passed on in order")
+    until(lambda: stored(owner, other)[0] == later)
+    owner.delete(f"/channels/{channel}/messages/{mentions[0]}")
+    tab.shows(channel, 1, poll)
+
+
+def test_a_message_just_before_a_session_is_read_there(club):
+    for text in "abc":
+        [own] = say(club.owner, club.channel, text)
+        session = club.owner.connect(watch=[])
+        if own not in [entry["last_message_id"] for entry in session.ready["read_state"]["entries"]]:
+            session.expect("MESSAGE_ACK", message_id=own)
