@@ -32,7 +32,12 @@ export function keepFocus(): void {
     if (!layer) onPage = position;
   });
   // Not every browser sends an event for a removed element.
-  new MutationObserver(() => {
+  new MutationObserver((changes) => {
+    // A row that moves in its list is removed and inserted again.
+    const lost = isLost() ? last?.position[0]?.element : undefined;
+    if (lost && changes.some(({ addedNodes }) => [...addedNodes].some((node) => node.contains(lost)))) {
+      lost.focus({ preventScroll: true });
+    }
     if (last && !timer && isLost()) timer = setTimeout(check, delayMs);
   }).observe(document.body, { childList: true, subtree: true });
 }

@@ -73,6 +73,10 @@ export function SettingsLayout({ title, head, search, groups, open, pathOf, home
   useEffect(() => {
     // In braces: what newer browsers answer is none of React's business.
     main.current?.scrollTo(0, 0);
+    // The list follows the open page. `scrollIntoView` would also move the point where Tab starts.
+    const list = main.current?.previousElementSibling;
+    const link = list?.querySelector("[aria-current]")?.getBoundingClientRect();
+    if (link && (link.top < 0 || link.top > innerHeight)) list?.scrollBy(0, link.top - innerHeight / 2);
   }, [page?.id, page?.heading]);
 
   return (

@@ -9,6 +9,7 @@ from .people import Person
 # These would end the tour, hide a part of it, or wait for the browser's own dialogs.
 AVOIDED = re.compile(r"Log out|Sign out|Not you|Join|Listen|Start a call|Start a video|Record|Block$|Close|Back|Hide|Leave|Archive|Copy|Download|Upload|.*(with|Use) a passkey")
 SCRIPT = Path(__file__).with_suffix(".js")
+CATALOGUE = (Path(__file__).parents[2] / "locales/en.json").read_text()
 Step = Callable[[], object]
 
 
@@ -23,7 +24,6 @@ class Tour:
         self.person, self.page, self.pictures, self.only = person, person.page, pictures, only
         self.screens: list[str] = []
         self.faults: list[str] = []
-        # Usernames may look like keys.
         self.names: set[str] = set()
         self._seen: set[object] = set()
         self._links: list[str] = []
@@ -105,12 +105,16 @@ class Tour:
             step()
             self._settle()
 
+    def _is_name(self, word: str) -> bool:
+        """A username, or an invite's random code that happens to be in camel case."""
+        return word in self.names or bool(re.fullmatch("[a-z]+[A-Z][A-Za-z]+", word)) and f'"{word}' not in CATALOGUE
+
     def _check(self, name: str, is_layer: bool) -> None:
         self.screens.append(name)
         found = self.person.ask_axe(name, within="tour.layer()" if is_layer else "document")
         for theme in ("dark", "light") if self.pictures else ():
             self.page.emulate_media(color_scheme=theme)
             self.page.screenshot(path=self.pictures / f"{'-'.join(re.findall('[A-Za-z]+', name))}-{theme}.png", animations="disabled")
-        found += [f"{name}: {fault}" for fault in self.page.evaluate("tour.faults()") if fault.split()[-1] not in self.names]
+        found += [f"{name}: {fault}" for fault in self.page.evaluate("tour.faults()") if not self._is_name(fault.split()[-1])]
         print(name, *found, sep="\n    ", flush=True)
         self.faults += found

@@ -74,6 +74,7 @@ export function OwnershipPage({ guild }: { guild: Guild }) {
         <div className="start-line">
           <Button
             kind="plain"
+            className="danger"
             icon="delete"
             onClick={() => openDialog((close) => <DeleteGuild guild={guild} onClose={close} />)}
           >

@@ -73,7 +73,7 @@ export function AccountPage() {
         <h2>{t.deleteAccount}</h2>
         <p>{t.deleteText}</p>
         <div className="start-line">
-          <Button kind="plain" icon="delete" onClick={() => setDialog("delete")}>
+          <Button kind="plain" className="danger" icon="delete" onClick={() => setDialog("delete")}>
             {t.deleteAccount}
           </Button>
         </div>

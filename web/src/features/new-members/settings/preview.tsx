@@ -33,7 +33,9 @@ export function PromptsPreview({ prompts }: { prompts: readonly Prompt[] }) {
     .map((prompt, at) => ({
       ...prompt,
       id: `${at}`,
-      options: prompt.options.map((one, index) => ({ ...one, id: `${at}.${index}` })),
+      options: prompt.options
+        .filter(({ title }) => title.trim())
+        .map((one, index) => ({ ...one, id: `${at}.${index}` })),
     }))
     .map((prompt) => (
       <PromptOptions key={prompt.id} prompt={prompt} chosen={chosen} showsMissing={false} onChange={setChosen} />
