@@ -128,6 +128,12 @@ function MessageMenu({
   // Something has to be left of the message.
   const mayRemoveFile = isOwn && isEditable(message) && message.attachments.length > (message.content ? 0 : 1);
   const dangerous = contributed.filter((item) => item !== "separator" && item.danger);
+  const remove: MenuItems[number] = (isOwn || permissions.manage) && {
+    label: t.remove,
+    icon: "delete",
+    danger: true,
+    run: ({ shiftKey }) => (shiftKey ? client.outbox.remove(message) : confirmDelete(message)),
+  };
   const items: MenuItems = [
     permissions.write && { label: t.answer, icon: "answer", shortcut: "R", run: () => context.reply(message) },
     permissions.react && { label: t.react, icon: "emoji", shortcut: "+", run: onReact },
@@ -149,6 +155,8 @@ function MessageMenu({
         icon: "pin",
         run: () => togglePin(message),
       },
+    // A phone shows only the first half of the menu.
+    isTouch() && remove,
     "separator",
     message.content !== "" && {
       label: t.copyText,
@@ -175,12 +183,7 @@ function MessageMenu({
       run: () => openDialog((close) => <RemoveAttachment message={message} onClose={close} />),
     },
     ...dangerous,
-    (isOwn || permissions.manage) && {
-      label: t.remove,
-      icon: "delete",
-      danger: true,
-      run: ({ shiftKey }) => (shiftKey ? client.outbox.remove(message) : confirmDelete(message)),
-    },
+    !isTouch() && remove,
   ];
   const quick = permissions.react && <QuickReactions message={message} count={5} onCloseMenu={onClose} />;
   return <Menu label={t.message} at={at} side="end" head={quick} items={items} onClose={onClose} />;
