@@ -205,6 +205,11 @@ def run(browser: Browser, node: Node, wanted: list[str], widths: list[int], read
             last = nia.person.call("GET", f"{path}?limit=4")[-1]["id"]
             nia.person.call("POST", f"{path}/{last}/ack", {"manual": True})
             nia.talk("saturday tour")
+            # These load after the messages.
+            nia.page.get_by_role("button", name="Channels & Roles").wait_for()
+            faces = nia.page.get_by_role("complementary", name="Members").locator("img")
+            faces.first.wait_for()
+            faces.evaluate_all("all => Promise.all(all.map((one) => one.decode()))")
             for theme in THEMES:
                 path = picture(nia.page, "readme", 1280, theme)
                 (ROOT / f"docs/client-{theme}.webp").write_bytes(packed(browser, path))
