@@ -61,7 +61,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} lacks processor time. Add cores or a node."
       - alert: FluxOverloaded
-        expr: sum by (instance) (rate(flux_shed_total{kind!="job"}[1m])) > 0
+        expr: sum by (instance) (rate(flux_shed_total{kind!="job"}[2m])) > 0
         for: 3m
         labels: {severity: warning}
         annotations:

@@ -27,6 +27,7 @@ SERIES = [
     ("flux_certificate_lifetime_seconds", "", "7776000x20", "7776000x20"),
     ("flux_certificate_renewal_failures", "", "0x18 1 1", "1x20"),
     ("flux_lane_voids_total", "", "3x20", "0+1x20"),
+    ("flux_shed_total", 'kind="history"', "3x20", "0+1x20"),
     *((f"flux_{name}_seconds_bucket", f'le="{bound}"', "0+9x20", wrong) for name in ("lane_commit", "event_loop_lag")
       for bound, wrong in (("0.01", "0x20"), ("1", "0+9x20"), ("+Inf", "0+9x20"))),
     ("flux_http_requests_total", 'status="2xx"', "0+99x20", "0+9x20"),
