@@ -57,3 +57,34 @@ def test_a_staff_area_is_previewed_explained_and_viewed(server, people, screen):
     look(ada, "view-as-role")
     press(page, "Exit preview")
     expect(page.get_by_role("button", name="Delete role")).to_be_visible()
+
+
+def test_a_new_private_category_asks_who_has_access_and_its_channels_follow(server, people):
+    ada, guild, general = owner(server, people)
+    lin = people("lin", server.nodes[-1])
+    lin.make_account()
+    join(lin, ada, general)
+    ada.call("PATCH", f"/guilds/{guild}/members/@me", {"nick": f"not{lin.name}"})
+    page = ada.go(f"/channels/{guild}/{general}")
+    press(page, "Community menu")
+    page.get_by_role("menuitem", name="Create category").click()
+    page.get_by_label("Name", exact=True).fill("Staff")
+    page.get_by_role("switch", name="Private").check()
+    press(page, "Create category")
+
+    access = page.get_by_role("region", name="Who has access")
+    access.get_by_role("button", name="Remove").click()
+    access.get_by_role("searchbox").fill(f"@{lin.name}")
+    # The exact username comes before a name that only contains it.
+    expect(access.get_by_role("listitem")).to_have_text([lin.name, f"not{lin.name} (@{ada.name})"])
+    press(access, lin.name)
+    press(page, "Save")
+    expect(page.get_by_role("button", name="Save")).to_be_hidden()
+
+    go(page, f"/channels/{guild}/{general}")
+    press(page, "Create channel in Staff")
+    expect(page.get_by_role("switch", name="Private")).to_be_checked()
+    page.get_by_label("Name", exact=True).fill("plans")
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("heading", name="plans", exact=True)).to_be_visible()
+    assert overwrites(lin, page.url.split("/")[-1])[guild] == ("0", VIEW)

@@ -117,3 +117,20 @@ def test_conversations_beyond_the_first_thousand(server, people):
     expect(rows).to_have_count(1001)
     ada.go(f"/channels/@me/{int(me) - (1001 << 32)}")
     expect(page.locator("main h1")).to_contain_text("Group 1001")
+
+
+def test_a_bulk_ban_that_is_closed_midway_says_how_far_it_came(server, people):
+    ada, guild, channel = owner(server, people)
+    lin = people("lin", server.nodes[-1])
+    lin.make_account()
+    join(lin, ada, channel)
+    page = ada.go(f"/channels/{guild}/settings/members")
+    held = []
+    page.route("**/bulk-ban", lambda route: held.append(route))
+    page.get_by_label("Select all").check()
+    press(page, "Ban 1 member")
+    press(page, "Ban")
+    page.keyboard.press("Escape")
+    expect(page.get_by_role("dialog")).to_be_hidden()
+    held[0].abort()
+    expect(page.get_by_text("Banning stopped. Banned: 0 of 1.")).to_be_visible()

@@ -6,13 +6,13 @@ import { client } from "../../core/start";
 import type { MenuItem } from "../../ui/menu";
 import { navigate } from "../../ui/router";
 import { tryOrToast } from "../../ui/toast";
+import { overwritesOf } from "../category-sync/sync";
 
 const copied = [
   "type",
   "topic",
   "parent_id",
   "position",
-  "permission_overwrites",
   "nsfw",
   "rate_limit_per_user",
   "bitrate",
@@ -32,6 +32,7 @@ export function duplicateItem(channel: Channel): MenuItem {
     const copy = await client.api.post(`/guilds/${channel.guild_id}/channels`, {
       ...Object.fromEntries(copied.map((key) => [key, channel[key]])),
       name: channel.name ?? "",
+      permission_overwrites: overwritesOf(channel),
       available_tags: channel.available_tags?.map(({ id: _, ...tag }) => tag),
     });
     client.applyOptimistic("CHANNEL_CREATE", copy);

@@ -1,15 +1,18 @@
 import { useState } from "react";
 import { channelStrings } from "strings/channel";
 import { errorMessage } from "../../core/i18n/error-messages";
-import { Permission } from "../../core/model/permissions";
+import { withPrivacy } from "../../core/model/overwrites";
 import { ChannelType, type Id } from "../../core/model/types";
-import { channelPath } from "../../core/routes";
+import { channelPath, routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field, RadioGroup, Switch } from "../../ui/field";
 import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
+import { toast } from "../../ui/toast";
+import { useValue } from "../../ui/value";
+import { isPrivateChannel } from "../category-sync/sync";
 
 type Kind = "text" | "voice" | "forum" | "news" | "stage";
 
@@ -28,6 +31,8 @@ export function NewChannel({ guild, parent, kind, onClose }: NewChannelProps) {
   const [error, setError] = useState<string>();
   const [busy, setBusy] = useState(false);
   const isCategory = kind === "category";
+  // Overwrites of its own would shut out those whom the category lets in.
+  const inheritsPrivacy = useValue(() => isPrivateChannel(client.store.channels.get(parent ?? "")), [parent]);
   const make = async () => {
     if (busy) return;
     if (!name.trim()) {
@@ -35,12 +40,7 @@ export function NewChannel({ guild, parent, kind, onClose }: NewChannelProps) {
       return;
     }
     setBusy(true);
-    const me = client.store.me.get();
-    const view = String(Permission.viewChannel);
-    const hidden = [
-      { id: guild, type: 0, allow: "0", deny: view },
-      ...(me ? [{ id: me.id, type: 1, allow: view, deny: "0" }] : []),
-    ];
+    const hidden = withPrivacy([], guild, client.store.me.get()?.id ?? "", true);
     try {
       const channel = await client.api.post(`/guilds/${guild}/channels`, {
         name: name.trim(),
@@ -51,6 +51,8 @@ export function NewChannel({ guild, parent, kind, onClose }: NewChannelProps) {
       client.applyOptimistic("CHANNEL_CREATE", { ...channel, guild_id: guild });
       onClose();
       if (!isCategory) navigate(channelPath({ id: channel.id, guild_id: guild }));
+      else if (isPrivate) navigate(routePath({ at: "guild-settings", guild, page: "channels", item: channel.id }));
+      else toast(t.categoryMade);
     } catch (problem) {
       setError(`${t.notMade}: ${errorMessage(problem)}`);
       setBusy(false);
@@ -83,7 +85,13 @@ export function NewChannel({ guild, parent, kind, onClose }: NewChannelProps) {
         />
       )}
       <div className="options">
-        <Switch label={t.private} hint={t.privateHint} checked={isPrivate} onChange={setPrivate} />
+        <Switch
+          label={t.private}
+          hint={inheritsPrivacy ? t.inPrivateCategory : t.privateHint}
+          checked={isPrivate || inheritsPrivacy}
+          disabled={inheritsPrivacy}
+          onChange={setPrivate}
+        />
       </div>
       <div className="answers">
         <Button submit busy={busy}>

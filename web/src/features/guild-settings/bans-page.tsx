@@ -26,7 +26,7 @@ const heightOf = () => 60;
 export function BansPage({ guild }: { guild: Guild }) {
   const t = useStrings(guildSettingsStrings);
   const [query, setQuery] = useState("");
-  const filter = { query: useDebounced(query.trim()) };
+  const filter = { query: useDebounced(query.trim().replace(/^@/, "")) };
   const { data, error, isStale, page, turn } = usePagedSearch("bans", guild.id, filter, (range, signal) =>
     client.api.get(`/guilds/${guild.id}/bans/search`, { ...filter, ...range }, signal),
   );

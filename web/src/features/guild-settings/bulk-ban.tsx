@@ -54,6 +54,7 @@ export function BulkBan({ guild, members, onClose }: { guild: Id; members: reado
     const [send, size] = mayBatch ? [banBatch, batchSize] : [banOne, 1];
     const body = { delete_message_seconds: Number(seconds) };
     const refused: Member[] = [];
+    let banned = members.length - left.length;
     setError(undefined);
     try {
       for (let start = 0; start < left.length; start += size) {
@@ -61,6 +62,7 @@ export function BulkBan({ guild, members, onClose }: { guild: Id; members: reado
         const ids = batch.map(({ user }) => user.id);
         const failed = await retryRateLimited(() => send(guild, ids, body, reason), stop.signal);
         refused.push(...batch.filter(({ user }) => failed.includes(user.id)));
+        banned += batch.length - failed.length;
         setLeft([...refused, ...left.slice(start + size)]);
       }
     } catch (problem) {
@@ -68,6 +70,8 @@ export function BulkBan({ guild, members, onClose }: { guild: Id; members: reado
       return false;
     } finally {
       client.queries.invalidate(`bans/${guild}`);
+      // The closed dialog can no longer show who is left.
+      if (stop.signal.aborted && banned < members.length) toast(t.banStopped({ banned, total: members.length }));
     }
     if (refused.length > 0) setError(t.banRefused);
     else toast(t.banned(members.length));

@@ -143,6 +143,7 @@ export function RoleForm({ guild, role, tab: chosen, onTab }: RoleFormProps) {
               </div>
             </>
           )}
+          {tab === "permissions" && !isEveryone && <p>{t.rolesOnlyAdd}</p>}
           {tab === "permissions" && (
             <RolePermissions
               bits={bits}

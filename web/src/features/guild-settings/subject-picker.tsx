@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "react";
 import { guildSettingsStrings } from "strings/guildSettings";
-import { matcher } from "../../core/i18n/fold";
+import { foldText, matcher } from "../../core/i18n/fold";
 import { searchMembers } from "../../core/member-search";
 import type { Subject } from "../../core/model/overwrites";
 import type { Id } from "../../core/model/types";
@@ -36,22 +36,27 @@ export function SubjectPicker({ guild, label, picksOne, isOffered, onPick }: Sub
   const [query, setQuery] = useState<string>();
   const field = useRef<HTMLInputElement>(null);
   const roles = useRoles(guild);
-  useEffect(() => searchMembers(guild, query ?? "", 200), [guild, query]);
+  const typed = query?.trim().replace(/^@/, "");
+  useEffect(() => searchMembers(guild, typed ?? "", 200), [guild, typed]);
   const found = useValue(() => {
-    if (query === undefined) return undefined;
-    const matches = matcher(query);
-    const all: (Subject & { name: string })[] = roles
-      .map(({ id, name }) => ({ id, name, type: 0 as const }))
+    if (typed === undefined) return undefined;
+    const matches = matcher(typed);
+    const wanted = foldText(typed);
+    const all: (Subject & { name: string; rank: number })[] = roles
+      .map(({ id, name }) => ({ id, name, type: 0 as const, rank: 0 }))
       .filter((role) => matches(role.name) && isOffered(role));
     for (const { user, nick } of client.store.members(guild).values()) {
-      if (all.length >= maxShown) break;
+      if (!typed && all.length >= maxShown) break;
       if (!matches(nick, user.global_name, user.username) || !isOffered({ id: user.id, type: 1 })) continue;
       // Anybody can take another's display name.
       const name = nick || user.global_name;
-      all.push({ id: user.id, type: 1, name: name ? `${name} (@${user.username})` : user.username });
+      const begins = [user.username, name ?? ""].some((one) => foldText(one).startsWith(wanted));
+      const rank = user.username === wanted ? 1 : begins ? 2 : 3;
+      all.push({ id: user.id, type: 1, rank, name: name ? `${name} (@${user.username})` : user.username });
     }
-    return all.slice(0, maxShown);
-  }, [query, roles, guild, isOffered]);
+    // Roles stay first, because anybody can take a role's name.
+    return all.sort((a, b) => a.rank - b.rank).slice(0, maxShown);
+  }, [typed, roles, guild, isOffered]);
   const pick = ({ id, type }: Subject) => {
     field.current?.focus();
     setQuery(picksOne ? undefined : "");
