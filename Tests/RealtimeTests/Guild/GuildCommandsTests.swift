@@ -64,6 +64,15 @@ import Testing
         #expect(banned.plan.purge?.until == ahead.timestamp)
     }
 
+    @Test func aPurgeIsExtendedOnlyWhileItsBanStands() throws {
+        var world = GuildWorld()
+        let banned = try world.perform(.ban(GuildWorld.plain), ["delete_message_seconds": 60])
+        let (purge, later) = (try #require(banned.plan.purge), world.now.adding(seconds: 5))
+        #expect(world.state.extending(purge, to: later).map(\.until) == [later])
+        _ = try world.perform(.unban(GuildWorld.plain))
+        #expect(world.state.extending(purge, to: later) == [purge])
+    }
+
     @Test func unknownThingsAreToldApart() {
         var world = GuildWorld()
         #expect(world.refusal(.member(GuildWorld.stranger)) == 10007)

@@ -33,6 +33,12 @@ extension GuildActor {
     private func carryOut(_ purge: MessagePurge, _ entry: Snowflake) async throws {
         // Messages that were accepted while the ban was being committed are stored after this.
         try await commit([])
+        let now = try services.identifiers.next().timestamp
+        for part in home.state?.extending(purge, to: now) ?? [purge] { try await purgeChannels(part) }
+        try await commitInTurn([.takeFromOutbox(entry)])
+    }
+
+    private func purgeChannels(_ purge: MessagePurge) async throws {
         let recent = RecentAuthors(purge.authorIDs, since: purge.since, until: purge.until, services.database)
         for (channelID, first) in try await recent.channels(of: home.guildID) {
             do {
@@ -47,7 +53,6 @@ extension GuildActor {
                 continue
             }
         }
-        try await commitInTurn([.takeFromOutbox(entry)])
     }
 
     /// Commits the server's own changes. They get no audit entries, which would keep the texts that they remove.

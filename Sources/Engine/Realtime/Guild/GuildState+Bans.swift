@@ -78,13 +78,27 @@ extension GuildState {
             let ban = Ban(guildID: guild.id, userID: user.id, reason: request.reason, createdAt: now)
             return GuildChange.banAdded(ban, user: user, by: request.callerID)
         }
-        // Ids run ahead of the clock for minutes after a node's restart, and messages are found by theirs.
-        let newest = channelsAndThreads.compactMap(\.lastMessageID).max()
         let purge = MessagePurge(
-            authorIDs: ids, since: now.adding(seconds: -Int64(seconds)), until: max(now, newest?.timestamp ?? now))
+            authorIDs: ids, since: now.adding(seconds: -Int64(seconds)), until: endOfMessages(at: now))
         return GuildPlan(
             changes: added + departure(of: ids.filter(isMember), keepingRestrictionsFrom: now), reply: reply,
             purge: seconds > 0 ? purge : nil)
+    }
+
+    /// Ids run ahead of the clock for minutes after a node's restart, and messages are found by theirs.
+    private func endOfMessages(at now: Timestamp) -> Timestamp {
+        max(now, channelsAndThreads.compactMap(\.lastMessageID).max()?.timestamp ?? now)
+    }
+
+    /// A ban's cut-off is set before its commit, during which a raider goes on writing. So it moves to now for those who are still
+    /// under that ban.
+    func extending(_ purge: MessagePurge, to now: Timestamp) -> [MessagePurge] {
+        let banned = purge.authorIDs.filter { bans[$0].map { $0.createdAt <= purge.until } ?? false }
+        var unbanned = purge
+        unbanned.authorIDs.removeAll(where: Set(banned).contains)
+        let extended = MessagePurge(
+            authorIDs: banned, since: purge.since, until: endOfMessages(at: max(now, purge.until)))
+        return [extended, unbanned].filter { !$0.authorIDs.isEmpty }
     }
 
     func unban(_ userID: UserID, _ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {

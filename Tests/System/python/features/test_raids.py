@@ -1,4 +1,7 @@
 """What moderators need in a raid: the lockdown's event, searches of members and bans, and bans that remove reactions."""
+import time
+from concurrent.futures import ThreadPoolExecutor
+
 from machine import sql
 from test_member_removal import BAN, MANAGE_GUILD, fields, join, role
 from test_new_members import QUESTIONS, RULES, answers, new_invite, screen
@@ -30,6 +33,24 @@ def test_a_ban_removes_the_reactions_of_its_period(club, person, cluster):
     assert left == [[("👍", 1)], [], [("🤡", 1)]]
     removed = [session.expect("MESSAGE_REACTION_REMOVE", channel_id=quiet, user_id=raider.id) for _ in range(2)]
     assert {one["emoji"]["name"] for one in removed} == {"🤡", "❤️"}
+
+
+def test_a_ban_removes_what_was_sent_during_its_commit(club, person, cluster):
+    raider = join(club, person())
+    raider.send(club.channel, "spam")
+    sql(cluster.database, f"""
+        CREATE FUNCTION slow_ban() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN PERFORM pg_sleep(1.5); RETURN NEW; END $$;
+        CREATE TRIGGER slow_ban BEFORE INSERT ON bans FOR EACH ROW WHEN (NEW.user_id = {raider.id}) EXECUTE FUNCTION slow_ban()""")
+    try:
+        with ThreadPoolExecutor() as pool:
+            ban = pool.submit(club.owner.put, f"/guilds/{club.guild}/bans/{raider.id}", {"delete_message_seconds": 3600})
+            time.sleep(0.4)
+            # On a slow machine it may come after the ban, and is refused.
+            pool.submit(raider.send, club.channel, "spam")
+            ban.result()
+    finally:
+        sql(cluster.database, "DROP FUNCTION slow_ban CASCADE")
+    assert "spam" not in [one["content"] for one in club.owner.get(f"/channels/{club.channel}/messages")]
 
 
 def test_members_are_sorted_and_filtered(club, person):
@@ -90,3 +111,23 @@ def test_moderators_hear_of_a_lockdown(club, person):
     assert person().refusal("POST", f"/invites/{code}", {}) == (403, 40069)
     club.owner.delete(f"/guilds/{club.guild}/lockdown")
     assert session.expect("GUILD_SAFETY_UPDATE")["lockdown_from"] is None
+
+
+def test_the_moderators_routes_refuse_plain_blocked_kicked_and_banned_members(club, person):
+    owner, guild = club.owner, f"/guilds/{club.guild}"
+    blocked, kicked, banned = (join(club, person()) for _ in range(3))
+    admin = owner.post(f"{guild}/roles", {"permissions": "8"})["id"]
+    requests = [
+        ("get", f"{guild}/members-search"), ("get", f"{guild}/bans/search"),
+        ("get", f"/channels/{club.channel}/members/{owner.id}/permissions"), ("post", f"{guild}/permissions/view-as", {}),
+        ("post", f"{guild}/permissions/preview", {"channel": {"id": club.channel, "permission_overwrites": []}}),
+    ]
+    for who in kicked, banned:
+        owner.put(f"{guild}/members/{who.id}/roles/{admin}")
+        for method, *request in requests:
+            getattr(who, method)(*request)
+    owner.put(f"/users/@me/relationships/{blocked.id}", {"type": 2})
+    owner.delete(f"{guild}/members/{kicked.id}")
+    owner.put(f"{guild}/bans/{banned.id}", {})
+    for who, code in (club.member, 50013), (blocked, 50013), (kicked, 50001), (banned, 50001):
+        assert [who.refusal(method.upper(), *request) for method, *request in requests] == [(403, code)] * 5
