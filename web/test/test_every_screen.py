@@ -113,10 +113,13 @@ def test_every_screen(demo, people, size):
         tour.visit(name, places["channel"], lambda: page.keyboard.press(keys))
     tour.visit("message menu", places["channel"], lambda: page.get_by_role("article").last.click(button="right", position={"x": 4, "y": 4}))
     tour.visit("channel menu", places["channel list"], lambda: page.locator(".channels li a").first.click(button="right"))
+    # Last, because it takes the owner's permissions away.
+    role, view = page.get_by_role("link", name="Moderators"), page.get_by_role("button", name="View as role")
+    tour.visit("view as role", f"{places['community settings']}/roles", role.click, view.click)
 
     assert not tour.faults, "\n".join(tour.faults)
     # Nothing above names these: the tour has found them.
-    assert only or {"/channels/ID/settings/audit", "/admin/guilds/ID", "/settings/security > Set up"} <= set(tour.screens)
+    assert only or {"/channels/ID/settings/roles/ID > Permissions", "/admin/guilds/ID", "/settings/security > Set up"} <= set(tour.screens)
 
 
 def test_the_tour_finds_planted_faults(chromium):

@@ -21,7 +21,7 @@
     const row = !control.role && control.closest("li, article, tr, h3, [role=row], [role=listitem]");
     const icon = control.querySelector("path")?.getAttribute("d");
     if (!row) return nameOf(control).replace(/\d/g, "");
-    return `${row.localName} ${control.parentElement.className} ${control.className} ${icon} ${control.matches(".button") && control.innerText}`;
+    return `${row.localName} ${control.localName} ${control.parentElement.className} ${control.className} ${icon} ${control.matches(".button") && control.innerText}`;
   }
 
   /** The first control of each kind, by kind. */

@@ -7,7 +7,7 @@ from pathlib import Path
 from .people import Person
 
 # These would end the tour, hide a part of it, or wait for the browser's own dialogs.
-AVOIDED = re.compile(r"Log out|Sign out|Not you|Join|Listen|Start a call|Start a video|Record|Block$|Close|Back|Hide|Leave|Archive|Copy|Download|Upload|.*(with|Use) a passkey")
+AVOIDED = re.compile(r"Log out|Sign out|Not you|Join|Listen|Start a call|Start a video|Record|Block$|Close|Back|Hide|View as|Leave|Archive|Copy|Download|Upload|.*(with|Use) a passkey")
 SCRIPT = Path(__file__).with_suffix(".js")
 CATALOGUE = (Path(__file__).parents[2] / "locales/en.json").read_text()
 Step = Callable[[], object]
@@ -26,6 +26,7 @@ class Tour:
         self.faults: list[str] = []
         self.names: set[str] = set()
         self._seen: set[object] = set()
+        self._pressed: set[tuple[str, str]] = set()
         self._links: list[str] = []
         self._requests: set[object] = set()
         self.page.add_init_script(path=SCRIPT)
@@ -52,8 +53,8 @@ class Tour:
         # All channels have the same buttons around them, which are pressed once.
         page = pattern(address) if self.page.locator(".pages").count() else ""
         place = here["layer"] or page
-        openers = [one for one in self.page.evaluate("tour.openers()") if (place, one[0]) not in self._seen and not AVOIDED.match(one[1])]
-        self._seen.update((place, kind) for kind, _ in openers)
+        openers = [one for one in self.page.evaluate("tour.openers()") if (place, one[0]) not in self._pressed and not AVOIDED.match(one[1])]
+        self._pressed.update((place, kind) for kind, _ in openers)
         self._seen.add((place, here["parts"]))
         for kind, label in openers:
             if self._screen() != here:

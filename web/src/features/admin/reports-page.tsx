@@ -89,7 +89,7 @@ function Entry({ report, guild }: EntryProps) {
           ))}
           <details>
             <summary>{t.wholeCopy}</summary>
-            {JSON.stringify(message, null, 2)}
+            <code>{JSON.stringify(message, null, 2)}</code>
           </details>
         </blockquote>
       )}
