@@ -35,6 +35,9 @@ extension ChatClient {
         case .channelUnread where body["deleted_up_to"]?.snowflakeValue != nil:
             let id = body["last_message_id"]?.snowflakeValue ?? MessageID(0)
             let upTo = body["deleted_up_to"]?.snowflakeValue ?? id
+            if let kept = world.messages.log(of: channel).messages(after: id).last, kept.id <= upTo {
+                violate("I5: channel \(channel): is told that \(kept.id) is deleted")
+            }
             (badge.newest, badge.deletedTail) = (max(badge.newest, id), DeletedTail(after: id, upTo: upTo))
         case .channelUnread:
             guard let id = body["last_message_id"]?.snowflakeValue, world.ledger.creation(of: id, in: channel) != nil
@@ -123,7 +126,9 @@ extension ChatClient {
             world.auditor.watch.withheld += 1
             if isDue(message, in: guild, watch) {
                 violate("I6: channel \(other.channel): is not sent \(message.id), which concerns it")
-            } else if message.id > badge.readMark, !badge.isUnread, !badge.wasAcknowledged {
+            } else if message.id > badge.readMark, !badge.isUnread, !badge.wasAcknowledged,
+                message.id > badge.deletedTail?.upTo ?? MessageID(0)
+            {
                 violate("I6: channel \(other.channel): shows as read after \(message.id)")
             }
         }
