@@ -45,13 +45,18 @@ extension Session {
     }
 
     /// Prepares the subscription to a guild whose snapshot is here.
-    /// - Parameter ready: nil if the guild comes after READY.
-    func prepareWatching(_ id: GuildID, _ guild: GuildOpening, ready: ReadyCounts?) {
+    /// - Parameters:
+    ///   - ready: nil if the guild comes after READY.
+    ///   - outdated: the channels that need a recount, if Postgres was asked after the snapshot.
+    func prepareWatching(_ id: GuildID, _ guild: GuildOpening, ready: ReadyCounts?, outdated: Set<ChannelID>?) {
         guard let watchList else { return }
+        var mentions = guild.mentions
+        if let outdated, mentions.recent != nil { mentions.channels.removeAll { !outdated.contains($0) } }
         var opening = WatchOpening(
-            roles: guild.roles ?? roles(in: guild.body), isLarge: guild.hasLazyMembers, mentions: guild.mentions,
+            roles: guild.roles ?? roles(in: guild.body), isLarge: guild.hasLazyMembers, mentions: mentions,
             isFresh: ready?.isFresh == true)
         opening.isAfterReady = ready == nil
+        opening.outdated = outdated?.sorted()
         opening.epoch = guild.position.epoch
         if let ready {
             opening.countedUpTo = ready.countedUpTo
@@ -97,7 +102,7 @@ final class ReadyCounts {
 }
 
 extension UserOpening {
-    fileprivate func entries(of section: String) -> [JSON] {
+    func entries(of section: String) -> [JSON] {
         sections.first { $0.name == section }.flatMap { try? JSON.parse($0.json) }?["entries"]?.arrayValue ?? []
     }
 }

@@ -16,6 +16,8 @@ distributed actor SessionActor: KeyedActor {
     private let session: Session
     private let key: SessionKey
     private let loop: RealtimeLoop
+    /// The read marks that READY showed in its unavailable guilds, until these come.
+    private var shownMarks: [GuildID: [ChannelID: MessageID]] = [:]
 
     /// How many guilds are asked at a time while a session opens.
     private static let concurrentGuilds = 16
@@ -98,6 +100,12 @@ distributed actor SessionActor: KeyedActor {
             guilds = await withUnloadedThreads(guilds, among: opening.readStates)
             let countedUpTo = await completeReadStates(of: &opening, guilds)
             let tailHeads = await addDeletedTails(to: &opening, guilds)
+            var mentioned: Set<ChannelID>?
+            if session.watchList != nil, countedUpTo != nil, loop.now - start >= WatchOpening.freshness,
+                guilds.contains(where: { $0.answer.opening?.mentions.channels.isEmpty == false })
+            {
+                mentioned = await loop.services.mentionedChannels(of: session.userID)
+            }
             guard session.phase == .opening else {
                 for guild in guilds where guild.answer.opening != nil {
                     loop.users.stopWatching(guild.id, as: session.userID)
@@ -108,7 +116,7 @@ distributed actor SessionActor: KeyedActor {
             session.readNotificationSettings(in: opening)
             let counts = ReadyCounts(opening, age: loop.now - start, countedUpTo: countedUpTo, tailHeads: tailHeads)
             loop.registry.becomeLive(ownEvents, at: opening.position, visibility: nil)
-            for guild in guilds { takeIn(guild.answer, of: guild.id, ready: counts) }
+            for guild in guilds { takeIn(guild.answer, of: guild.id, ready: counts, outdated: mentioned) }
             if let request = session.earlyWatch.take() { session.watch(request) }
             for request in exchange(&session.earlyRequests, with: []) { session.answer(request) }
         } catch let error as APIError where error.code == APIError.unknownUser.code {
@@ -135,6 +143,12 @@ distributed actor SessionActor: KeyedActor {
             mayAsk = false
             guard wants(id, subscription) else { return }
             let answer = await ask(id, request: guildRequest)
+            var outdated: Set<ChannelID>?
+            if let guild = answer.opening, let marks = shownMarks.removeValue(forKey: id), wants(id, subscription),
+                session.watchList != nil, session.unavailableGuilds.contains(id)
+            {
+                outdated = await loop.services.outdatedChannels(of: userID, in: id, guild.mentions, shown: marks)
+            }
             guard wants(id, subscription) else {
                 // It has ended, or moved to another loop, where it asks for the guild itself.
                 if answer.opening != nil { loop.users.stopWatching(id, as: userID) }
@@ -145,7 +159,7 @@ distributed actor SessionActor: KeyedActor {
                 refusals += 1
                 continue
             }
-            return takeIn(answer, of: id, ready: nil)
+            return takeIn(answer, of: id, ready: nil, outdated: outdated)
         }
     }
 
@@ -292,15 +306,19 @@ distributed actor SessionActor: KeyedActor {
                 countedUpTo = nil
             }
         }
+        // Only its guild knows whether a channel is hidden. Without it, the user gets their own mark, but no count or head (I7).
+        shownMarks = opening.marks(in: guilds.filter { $0.answer.opening == nil }.map(\.id))
         let isHidden = { (span: ReadStateSpan) in
-            span.guildID.flatMap { openings[$0] }.map { !$0.showsReadState(of: span.channelID) } ?? false
+            span.guildID.map { openings[$0]?.showsReadState(of: span.channelID) != true } ?? false
         }
         guard !counts.isEmpty || opening.readStates.contains(where: isHidden) else { return countedUpTo }
+        var added = counts.map { (channel: $0.key, mark: MessageID(0), count: $0.value) }
+        for (channel, mark) in shownMarks.values.joined() { added.append((channel, mark, 0)) }
         opening.sections[index].json = opening.readStates.select(
             from: opening.sections[index].json, where: { !isHidden($0) },
-            adding: counts.sorted { $0.key < $1.key }.map { channel, count in
+            adding: added.sorted { $0.channel < $1.channel }.map { channel, mark, count in
                 let state = ReadState(
-                    userID: session.userID, channelID: channel, lastMessageID: Snowflake(0), mentionCount: count,
+                    userID: session.userID, channelID: channel, lastMessageID: mark, mentionCount: count,
                     updatedAt: .now())
                 var writer = JSONWriter()
                 state.write(to: &writer, lastSeq: nil, epoch: nil)
@@ -356,7 +374,7 @@ distributed actor SessionActor: KeyedActor {
 
     /// Shows the client a guild, unless READY has, and lets its events follow.
     /// - Parameter ready: nil if the guild comes after READY.
-    private func takeIn(_ answer: Answer, of id: GuildID, ready: ReadyCounts?) {
+    private func takeIn(_ answer: Answer, of id: GuildID, ready: ReadyCounts?, outdated: Set<ChannelID>?) {
         let sinceReady = ready == nil
         guard let subscription = session.subscriptions[.guild(id)] else {
             if answer.opening != nil { loop.users.stopWatching(id, as: session.userID) }
@@ -375,7 +393,7 @@ distributed actor SessionActor: KeyedActor {
             } else if sinceReady {
                 dispatchGuild(opening.body)
             }
-            session.prepareWatching(id, opening, ready: ready)
+            session.prepareWatching(id, opening, ready: ready, outdated: outdated)
             loop.registry.becomeLive(subscription, at: opening.position, visibility: opening.visibility)
         case .refused where sinceReady:
             session.leaveGuild(id)

@@ -177,7 +177,8 @@ package final class SubscriptionRegistry {
             }
         case .users(let users), .threadReaders(let users, _):
             let goesSingly = run.events.contains { $0.kind.mayNameSession || $0.kind.isOfBadge }
-            let changes = stream.watchIndex == nil ? [] : run.events.compactMap(ThreadViewChange.init)
+            let isWatched = stream.watchIndex != nil && users.contains { stream.byUser[$0] != nil }
+            let changes = isWatched ? run.events.compactMap(ThreadViewChange.init) : []
             for user in users {
                 for subscription in stream.byUser[user] ?? [] {
                     guard subscription.group?.filter.admits(topic, isOfCrowd: false) == true,

@@ -140,6 +140,8 @@ package struct WatchOpening {
     var tailHeads: [ChannelID: SequenceNumber] = [:]
     /// Whether the guild comes after READY, and so without read states.
     package var isAfterReady = false
+    /// If READY had its marks all the same, the channels whose badges differ from that. Some may be hidden.
+    var outdated: [ChannelID]?
     /// The epoch of the snapshot.
     package var epoch: Epoch = 0
     /// Returns READY's read states, and is called only if they are needed. Nil for a guild that comes after READY.

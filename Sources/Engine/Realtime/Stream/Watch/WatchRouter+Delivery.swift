@@ -120,6 +120,8 @@ extension WatchRouter {
             recounts.checkTail(.start(of: parent), of: index.activity(of: parent, audience: event.audience), in: index)
         }
         guard event.kind == .threadUpdate || event.kind == .threadListSync else { return }
+        // A change of access may send a long list to each of many members, most of them on other loops.
+        guard event.audience.users?.contains(where: { index.stream.byUser[$0] != nil }) != false else { return }
         for thread in event.kind == .threadUpdate ? [event.json] : event.json.elements("threads") {
             guard thread["type"]?.intValue != ChannelKind.privateThread.rawValue,
                 let head = ChannelHead(ofUsed: thread),

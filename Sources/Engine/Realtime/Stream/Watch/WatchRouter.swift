@@ -42,7 +42,9 @@ package final class WatchRouter {
         guard let guild = list.guilds[guildID] else { return }
         (guild.roles, guild.isLarge) = (opening.roles, opening.isLarge)
         (guild.joinedAt, guild.countedUpTo) = (opening.joinedAt, opening.countedUpTo)
-        if opening.isAfterReady {
+        if opening.isAfterReady, let outdated = opening.outdated {
+            for id in outdated { recounts.request(.start(of: id), for: guild, isReader: false) }
+        } else if opening.isAfterReady {
             guild.revealed = nil
             recounts.search(.marked, for: guild)
         }
