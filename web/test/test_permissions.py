@@ -88,3 +88,23 @@ def test_a_new_private_category_asks_who_has_access_and_its_channels_follow(serv
     page.keyboard.press("Enter")
     expect(page.get_by_role("heading", name="plans", exact=True)).to_be_visible()
     assert overwrites(lin, page.url.split("/")[-1])[guild] == ("0", VIEW)
+
+
+def test_saving_keeps_the_permissions_that_were_changed_elsewhere_meanwhile(server, people):
+    ada, guild, general = owner(server, people)
+    role = ada.call("POST", f"/guilds/{guild}/roles", {"name": "Crew", "permissions": VIEW})["id"]
+    page = ada.go(f"/channels/{guild}/settings/channels/{general}")
+    page.locator("summary", has_text="@everyone").click()
+    page.get_by_role("group", name="Send messages In channels").get_by_title("Deny").click()
+    ada.call("PUT", f"/channels/{general}/permissions/{guild}", {"type": 0, "deny": VIEW})
+    expect(page.get_by_role("switch", name="Private channel")).to_be_checked()
+    press(page, "Save")
+    ada.until(lambda: overwrites(ada, general), {guild: ("0", str(int(VIEW) | int(SEND)))})
+
+    go(page, f"/channels/{guild}/settings/roles/{role}")
+    page.get_by_role("tab", name="Permissions").click()
+    page.get_by_role("switch", name="Send messages", exact=True).check()
+    ada.call("PATCH", f"/guilds/{guild}/roles/{role}", {"permissions": "0"})
+    expect(page.get_by_role("switch", name="View channels")).not_to_be_checked()
+    press(page, "Save")
+    ada.until(lambda: ada.call("GET", f"/guilds/{guild}/roles/{role}")["permissions"], SEND)

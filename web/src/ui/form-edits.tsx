@@ -24,10 +24,19 @@ export interface FormEdits<T extends object> {
   readonly changes: Partial<T>;
 }
 
+/** For a field that holds many settings: applies the change from `base` to `edited` to what somebody else has saved since. */
+type Mergers<T> = { [K in keyof T]?: (base: T[K], edited: T[K], saved: T[K]) => T[K] };
+
 /** Tracks a form's unsaved changes. Leaving its page asks first. */
-export function useFormEdits<T extends object>(name: string, saved: T): FormEdits<T> {
+export function useFormEdits<T extends object>(name: string, saved: T, mergers?: NoInfer<Mergers<T>>): FormEdits<T> {
   const edited = useValue(() => edits.get()[name], [name]) as Partial<T> | undefined;
-  const changes = changedFields(edited ?? {}, saved);
+  const bases = useRef(new Map<string, T>()).current;
+  const merged: Partial<T> = { ...edited };
+  for (const key in merged) {
+    const [base, own, merge] = [bases.get(`${name} ${key}`), merged[key], mergers?.[key]];
+    if (merge && base && own !== undefined) merged[key] = merge(base[key], own, saved[key]) as T[typeof key];
+  }
+  const changes = changedFields(merged, saved);
   const put = (part: Partial<T> | undefined) =>
     edits.update((all) => {
       const { [name]: _, ...rest } = all;
@@ -36,10 +45,13 @@ export function useFormEdits<T extends object>(name: string, saved: T): FormEdit
   const count = Object.keys(changes).length;
   useUnsavedChanges(count > 0, () => put(undefined));
   return {
-    value: { ...saved, ...edited },
+    value: { ...saved, ...merged },
     count,
     changes,
-    change: (part) => put({ ...(edits.get()[name] as Partial<T> | undefined), ...part }),
+    change(part) {
+      for (const key in part) bases.set(`${name} ${key}`, saved);
+      put({ ...(edits.get()[name] as Partial<T> | undefined), ...part });
+    },
     markSaved: () => put(changedFields(edits.get()[name] ?? {}, edited ?? {})),
     forget: (...keys) =>
       put(

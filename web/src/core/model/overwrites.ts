@@ -63,3 +63,24 @@ export function sameOverwrites(a: readonly Overwrite[], b: readonly Overwrite[])
       .join();
   return key(a) === key(b);
 }
+
+const differingBits = (a: string, b: string) => BigInt(a) ^ BigInt(b);
+const withBits = (mask: bigint, from: string, to: string) => String((BigInt(from) & mask) | (BigInt(to) & ~mask));
+
+/** Applies the change from `base` to `edited` to `saved`. */
+export function mergePermissions(base: string, edited: string, saved: string): string {
+  return withBits(differingBits(base, edited), edited, saved);
+}
+
+/** The same for overwrites, so that saving one does not undo what another moderator has saved meanwhile. */
+export function mergeOverwrites(base: Overwrite[], edited: Overwrite[], saved: Overwrite[]): Overwrite[] {
+  if (sameOverwrites(base, saved)) return edited;
+  const subjects = new Map([...saved, ...edited].map((one) => [one.id, one]));
+  return [...subjects.values()].flatMap((one) => {
+    const [old, own, now] = [overwriteFor(base, one), overwriteFor(edited, one), overwriteFor(saved, one)];
+    const mask = differingBits(old.allow, own.allow) | differingBits(old.deny, own.deny);
+    const next = { ...now, allow: withBits(mask, own.allow, now.allow), deny: withBits(mask, own.deny, now.deny) };
+    const isRemoved = base.includes(old) && !(edited.includes(own) && saved.includes(now));
+    return isRemoved && !hasEffect(next) ? [] : next;
+  });
+}

@@ -2,6 +2,7 @@ import { useState } from "react";
 import { channelStrings } from "strings/channel";
 import { guildSettingsStrings } from "strings/guildSettings";
 import { deleteChannel } from "../../core/deletions";
+import { mergeOverwrites } from "../../core/model/overwrites";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType, type Guild, type Id, isForum, isVoice } from "../../core/model/types";
 import { routePath } from "../../core/routes";
@@ -39,7 +40,7 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
     () => client.store.channelsOf(guild.id).filter(({ type }) => type === ChannelType.category),
     [guild.id],
   );
-  const edit = useFormEdits(`channel ${channel.id}`, {
+  const saved = {
     name: channel.name ?? "",
     topic: channel.topic ?? "",
     parent_id: channel.parent_id ?? "",
@@ -50,7 +51,8 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
     type: channel.type,
     permission_overwrites: overwrites,
     ...forumValues(channel),
-  });
+  };
+  const edit = useFormEdits(`channel ${channel.id}`, saved, { permission_overwrites: mergeOverwrites });
   const { value } = edit;
   const isCategory = channel.type === ChannelType.category;
   const isText = channel.type === ChannelType.text || channel.type === ChannelType.news;

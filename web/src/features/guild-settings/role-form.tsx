@@ -2,6 +2,7 @@ import { copyIdStrings } from "strings/copyId";
 import { guildSettingsStrings } from "strings/guildSettings";
 import { permissionEntryStrings } from "strings/permissionEntry";
 import { deleteRole } from "../../core/deletions";
+import { mergePermissions } from "../../core/model/overwrites";
 import { Permission } from "../../core/model/permissions";
 import type { Guild, Role } from "../../core/model/types";
 import { routePath } from "../../core/routes";
@@ -43,7 +44,8 @@ export function RoleForm({ guild, role, tab: chosen, onTab }: RoleFormProps) {
   const rank = useRank(guild);
   const mine = useValue(() => client.store.permissions({ guild: guild.id }), [guild.id]);
   const { name, color, hoist, mentionable, permissions, icon = null } = role;
-  const edit = useFormEdits(`role ${role.id}`, { name, color, hoist, mentionable, permissions, icon });
+  const saved = { name, color, hoist, mentionable, permissions, icon };
+  const edit = useFormEdits(`role ${role.id}`, saved, { permissions: mergePermissions });
   const { value } = edit;
   const bits = BigInt(value.permissions);
   const isEveryone = role.id === guild.id;
