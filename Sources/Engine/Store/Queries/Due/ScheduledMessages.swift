@@ -184,10 +184,12 @@ public struct ScheduledMessages: Sendable {
             "remove",
             "DELETE FROM scheduled_messages WHERE id = $1 AND user_id = $2 AND NOT is_sending RETURNING \(columns)",
             [.int8, .int8])
+        // A row that was taken keeps its time. After a crash it would otherwise come behind the later messages that were taken with it.
         static let begin = query(
             "begin",
             """
-            UPDATE scheduled_messages SET is_sending = true, due = now() + interval '\(DueTable.retrySeconds) seconds'
+            UPDATE scheduled_messages SET is_sending = true,
+                due = CASE WHEN $2 IS NULL AND due > now() THEN due ELSE now() + interval '\(DueTable.retrySeconds) seconds' END
             WHERE id = $1 AND coalesce(user_id = $2, is_sending OR failure IS NULL AND send_at <= now()) RETURNING \(columns)
             """, [.int8, .int8])
         static let running = query(
