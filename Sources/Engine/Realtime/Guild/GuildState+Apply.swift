@@ -151,6 +151,7 @@ extension GuildState {
         let changed = changed.filter { channels[$0.id] != nil }
         let touched = changed.filter { channels[$0.id]?.overwrites != $0.overwrites }
         let former = touched.compactMap { channels[$0.id] }
+        let retagged = changed.filter { channels[$0.id]?.forum?.tags != $0.forum?.tags }
         return changingAccess(of: touched.isEmpty ? [] : memberIDs, listens: listens) { state in
             for channel in changed { state.replace(channel) }
             for channel in former + touched { state.refreshAccess(in: channel) }
@@ -159,7 +160,7 @@ extension GuildState {
             } else if let index = touched.first.flatMap({ state.slots.index(of: $0.id) }) {
                 state.recomputeAccess(at: index)
             }
-            return changed.map { state.channelEvent($0.id) }
+            return changed.map { state.channelEvent($0.id) } + retagged.flatMap { state.removeDeletedTags(of: $0) }
         }
     }
 
@@ -203,7 +204,7 @@ extension GuildState {
     private mutating func delete(role id: RoleID, _ listens: (UserID) -> Bool) -> [GuildEvent] {
         changingAccess(of: targets([id]), listens: listens) { state in
             state.removeRole(id)
-            state.removeOverwrites(of: id)
+            let channels = state.removeOverwrites(of: id)
             state.forgetAccess(ofRole: id)
             let event = GuildEvent(.guildRoleDelete) { writer in
                 writer.beginObject()
@@ -211,16 +212,19 @@ extension GuildState {
                 writer.field("role_id", id)
                 writer.endObject()
             }
-            return [event] + state.removeFromEmojis(id)
+            return [event] + channels + state.removeFromEmojis(id)
         }
     }
 
     /// Overwrites for what is gone mean nothing to anybody else: nobody's rights change by this.
-    private mutating func removeOverwrites(of target: Snowflake) {
-        for var channel in channels.values where channel.overwrites.contains(where: { $0.id == target }) {
+    private mutating func removeOverwrites(of target: Snowflake) -> [GuildEvent] {
+        var events: [GuildEvent] = []
+        for var channel in orderedChannels where channel.overwrites.contains(where: { $0.id == target }) {
             channel.overwrites.removeAll { $0.id == target }
             replace(channel)
+            events.append(channelEvent(channel.id))
         }
+        return events
     }
 
     func roleEvent(_ kind: EventKind, _ role: Role) -> GuildEvent {

@@ -222,7 +222,6 @@ extension GuildState {
             countOverwrites(of: old, by: -1)
             countOverwrites(of: new, by: 1)
         }
-        if old.forum?.tags != new.forum?.tags { threads.keepTags(of: new) }
         countChild(old, by: -1)
         countChild(new, by: 1)
         bodies.forgetChannel(channel.id)

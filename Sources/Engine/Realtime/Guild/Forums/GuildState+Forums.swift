@@ -26,6 +26,21 @@ extension GuildState {
         }
     }
 
+    /// Takes the tags that a forum no longer has from its posts. Clients hold only the active ones.
+    mutating func removeDeletedTags(of channel: Channel) -> [GuildEvent] {
+        guard let forum = channel.forum else { return [] }
+        var events: [GuildEvent] = []
+        for id in threads.posts.sorted() {
+            guard let old = threads[id], old.parentID == channel.id else { continue }
+            let post = old.keepingTags(of: forum)
+            guard post.post?.tags != old.post?.tags else { continue }
+            threads.modify(id) { $0 = post }
+            guard threads.active.contains(id) else { continue }
+            events.append(GuildEvent(.threadUpdate, audience: .viewers(of: channel.id)) { post.write(to: &$0) })
+        }
+        return events
+    }
+
     /// A custom emoji that has been deleted may stay, so that the rest can be edited.
     func check(_ emoji: ForumEmoji?, was old: ForumEmoji?, at path: [String], _ reader: inout BodyReader) {
         guard emoji != old else { return }

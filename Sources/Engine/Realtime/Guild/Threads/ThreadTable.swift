@@ -90,12 +90,6 @@ struct ThreadTable {
         posts.remove(id)
     }
 
-    /// Takes the tags that a forum has removed from its posts.
-    mutating func keepTags(of channel: Channel) {
-        guard let forum = channel.forum else { return }
-        for id in posts where all[id]?.parentID == channel.id { modify(id) { $0 = $0.keepingTags(of: forum) } }
-    }
-
     mutating func join(_ id: ChannelID, _ userID: UserID, at moment: Timestamp) {
         guard joined[userID, default: []].insert(id).inserted else { return }
         modify(id) { $0.thread?.members[userID] = moment }
