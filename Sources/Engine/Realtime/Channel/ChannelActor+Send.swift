@@ -18,6 +18,8 @@ struct PendingSend: Sendable {
     let countsAgainstLimit: Bool
     /// It was counted before it had to wait, for what it refers to or for room in the lane.
     var hasBeenCounted = false
+    /// The guild was asked to add those whom it mentions to its private thread.
+    var hasAddedMentioned = false
     /// The webhook or interaction that sends; nil for a member.
     var admitted: AdmittedSender?
     /// Its stickers, if they had to be looked up.
@@ -127,6 +129,7 @@ extension ChannelActor {
         try slowmode.check(caller.userID, seconds: pause, at: services.clock.milliseconds)
         composed.message.id = try services.identifiers.next(above: state.lastMessageID)
         composed.message.poll = draft.poll?.json(sentAt: composed.message.createdAt)
+        if waitForMentioned(in: composed.message, counted) { return }
         if let poll = Poll(composed.message.poll), !schedule(poll, of: composed.message.id) {
             throw APIError.notCommitted
         }
@@ -287,6 +290,7 @@ extension ChannelActor {
 
     /// Looks up all that a send refers to, so that it waits only once.
     private func resolve(_ draft: MessageDraft, for send: PendingSend) async {
+        var followers: [PendingSend]?
         do {
             let send = try await lookingUp(draft, for: send)
             var reference: ResolvedReference?
@@ -295,12 +299,13 @@ extension ChannelActor {
                     wanted.kind == .forward
                     ? try await forwarded(wanted, by: send.caller) : try await answered(wanted.messageID)
             }
+            // Taken out first, because the send may have to wait again.
+            followers = waitingSends.removeValue(forKey: send.caller.userID) ?? []
             try decide(send, reference: reference)
         } catch {
             send.answer(.failure(error is APIError || error is SlotLoss ? error : APIError.notCommitted))
         }
-        let followers = waitingSends.removeValue(forKey: send.caller.userID) ?? []
-        for follower in followers { accept(follower) }
+        for follower in followers ?? waitingSends.removeValue(forKey: send.caller.userID) ?? [] { accept(follower) }
     }
 
     /// The send with its stickers and its denied emoji.

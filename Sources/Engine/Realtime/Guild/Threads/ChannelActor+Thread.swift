@@ -19,14 +19,37 @@ extension ChannelActor {
             return false
         }
         waitingSends[author] = []
-        Task { await self.reopen(for: send, in: home.guildID) }
+        Task { await self.accept(send, after: .reopen, in: home.guildID) }
         return true
     }
 
-    private func reopen(for send: PendingSend, in guildID: GuildID) async {
+    /// Holds a send likewise until those whom it mentions have joined a private thread. Otherwise they would not get it.
+    func waitForMentioned(in message: Message, _ send: PendingSend) -> Bool {
+        let author = send.caller.userID
+        guard !message.mentions.isEmpty, !send.hasAddedMentioned, let home, let thread = home.state?.threads[channelID],
+            thread.kind == .privateThread, home.state?.sees(author, thread) == true
+        else { return false }
+        let outsiders = home.outsiders(namedIn: message)
+        // A message that will be refused adds nobody.
+        guard !outsiders.isEmpty, (try? home.state?.checkLock(of: channelID, for: author)) != nil,
+            home.state?.screen(message, isNew: true, at: .now()).refusal == nil
+        else { return false }
+        var send = send
+        send.hasAddedMentioned = true
+        waitingSends[author] = []
+        Task { [send] in
+            await self.accept(send, after: .gather, body: .array(outsiders.map { JSON($0) }), in: home.guildID)
+        }
+        return true
+    }
+
+    private func accept(_ send: PendingSend, after operation: ThreadOperation, body: JSON = .null, in guildID: GuildID)
+        async
+    {
         var failure: (any Error)?
         let command = GuildCommand(
-            caller: send.caller, idempotencyKey: .random(in: 1 ... .max), operation: .thread(.reopen, channelID))
+            caller: send.caller, idempotencyKey: .random(in: 1 ... .max), operation: .thread(operation, channelID),
+            body: body)
         do { _ = try await services.guild(guildID).perform(command) } catch { failure = error }
         let followers = waitingSends.removeValue(forKey: send.caller.userID) ?? []
         if let failure { send.answer(.failure(failure as? APIError ?? .notCommitted)) } else { accept(send) }

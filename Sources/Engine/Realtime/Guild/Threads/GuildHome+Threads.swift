@@ -61,11 +61,15 @@ extension GuildHome {
             state?.room(in: details) != 0,
             (message.mentions + [caller.userID]).contains(where: { details.members[$0] == nil })
         else { return }
-        let mentioned = message.mentions.filter { details.members[$0] == nil }
-        // A reply notifies without naming. It must not bring back somebody who was removed.
-        let named = Set(ScannedMentions(scanning: message.mentioningText).users)
         followUp(
-            .thread(.gather, message.channelID), by: caller,
-            body: .array(mentioned.filter(named.contains).map { JSON($0) }))
+            .thread(.gather, message.channelID), by: caller, body: .array(outsiders(namedIn: message).map { JSON($0) }))
+    }
+
+    /// Those whom a message in a thread mentions and who have not joined it.
+    func outsiders(namedIn message: Message) -> [UserID] {
+        let mentioned = message.mentions.filter { state?.threads.joined[$0]?.contains(message.channelID) != true }
+        guard !mentioned.isEmpty else { return [] }
+        // A reply notifies without naming. It must not bring back somebody who was removed.
+        return mentioned.filter(Set(ScannedMentions(scanning: message.mentioningText).users).contains)
     }
 }
