@@ -141,6 +141,15 @@ import Testing
         }
     }
 
+    @Test func crashesDoNotAddUp() {
+        var highWater: Int64 = 0
+        for now in stride(from: Int64(0), to: 300_000, by: 300) {
+            let floor = highWater
+            highWater = LeaseStore.highWater(above: floor, at: now)
+            #expect(highWater > floor && highWater == now + LeaseStore.reservation)
+        }
+    }
+
     @Test func aRestartStartsAboveEveryIdOfEarlierIncarnations() async throws {
         try await withDatabase { database in
             let leases = LeaseStore(database)
@@ -156,7 +165,7 @@ import Testing
             let second = try await leases.register(node: 1, name: "one", lanes: 2, at: now)
             #expect(second.identity.incarnation == first.identity.incarnation + 1)
             #expect(second.idFloorMilliseconds == reserved)
-            #expect(second.idHighWaterMilliseconds == reserved + LeaseStore.reservation)
+            #expect(second.idHighWaterMilliseconds == reserved + 54_250)
             #expect(
                 await storeError { _ = try await leases.heartbeat(first.identity, highWaterMilliseconds: 1) } == .fenced
             )

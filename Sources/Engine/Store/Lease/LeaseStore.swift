@@ -10,6 +10,16 @@ public struct LeaseStore: Sendable {
     /// Milliseconds that a node's ids may run ahead of what it has reserved.
     public static let reservation: Int64 = 5 * 60 * 1000
 
+    /// How far a node reserves ids that must be later than `floor`. All three are milliseconds since 1970.
+    ///
+    /// Ids that are ahead of the clock use up a millisecond for every 4,096, so a small margin lasts until the heartbeats reserve more.
+    /// A whole `reservation` would put them five more minutes ahead at each crash. If the clock was set back, the margin grows with the
+    /// wait: it holds 80,000 ids for each second.
+    package static func highWater(above floor: Int64, at now: Int64) -> Int64 {
+        let usual = now + reservation
+        return max(usual, floor + 250 + max(0, floor - usual) / 50)
+    }
+
     package let database: Database
     let timeouts: LeaseTimeouts
 
@@ -39,7 +49,7 @@ public struct LeaseStore: Sendable {
             let before = try transaction.run(Statement(LeaseStore.lockNode, [.int(node)])).first
             guard try before?.text("state") != NodeState.removed.rawValue else { throw .fenced }
             let floor = try before?.int("high_water_ms") ?? 0
-            let highWater = max(floor, nowMilliseconds) + LeaseStore.reservation
+            let highWater = LeaseStore.highWater(above: floor, at: nowMilliseconds)
             let incarnation = try (before?.int("incarnation") ?? 0) + 1
             try transaction.run([
                 Statement(
