@@ -49,8 +49,13 @@ export class SideEffects {
   async loadReceipts(channel: Id): Promise<void> {
     const place = this.#store.channels.peek(channel);
     if (!place || place.guild_id) return;
-    const receipts = await this.#api.get(`/channels/${channel}/receipts`).catch(() => []);
+    const table = this.#store.receipts(channel);
+    const known = [...table.entries()];
+    const receipts = await this.#api.get(`/channels/${channel}/receipts`).catch(() => undefined);
+    if (!receipts) return;
     batch(() => {
+      // Whoever turns receipts off withdraws theirs, and no event says so.
+      for (const [user] of known) if (!receipts.some(({ user_id }) => user_id === user)) table.delete(user);
       for (const receipt of receipts) putReceipt(this.#store, channel, receipt);
     });
   }

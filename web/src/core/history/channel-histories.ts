@@ -1,6 +1,7 @@
 import { type Api, ApiError } from "../api/api";
 import { serverNow } from "../clock";
 import { idAt, isAfter } from "../model/ids";
+import { Permission } from "../model/permissions";
 import type { Id, Message } from "../model/types";
 import { batch, Computed, type Value } from "../reactive";
 import { advanceHead, advanceLastMessage } from "../store/events";
@@ -49,6 +50,8 @@ type LogResponses = { channels: (({ id: Id } & LogResponse) | { id: Id; error: {
 
 /** The error codes of a server that cannot answer for the moment. Any other means that the channel is gone or hidden. */
 const transientCodes = [0, 130_000];
+/** The error code for somebody who may view a channel, but not its history. */
+const missingPermissions = 50_013;
 
 /**
  * The histories of all channels that were opened; asks the server for pages, and for what was missed. A history is *current* once it has
@@ -193,6 +196,7 @@ export class ChannelHistories implements Histories {
   handleEvent(t: string, d: unknown): void {
     this.ephemeral.handleEvent(t, d as Message);
     if (t === "WATCH_ACK") void this.#sync([...this.#histories.keys()]);
+    if (/^(WATCH_ACK|CHANNEL_UPDATE|GUILD_(ROLE_|MEMBER_UPDATE|UPDATE))/.test(t)) this.#reviewAccess();
     const event = asLogEvent(t, d);
     // Of an unwatched channel come single messages, and nothing that becomes of them.
     const history = event && this.#deps.subscription(event.d.channel_id) && this.#histories.get(event.d.channel_id);
@@ -268,8 +272,8 @@ export class ChannelHistories implements Histories {
 
   /** Keeps the end of each channel that was opened for the next visit, if it has changed. */
   save(): void {
-    for (const [channel, { block, position, isAhead }] of this.#histories) {
-      if (!block || block.hasNewer || isAhead || this.#saved.get(channel) === block) continue;
+    for (const [channel, { block, position, isAhead, isHidden }] of this.#histories) {
+      if (!block || block.hasNewer || isAhead || isHidden || this.#saved.get(channel) === block) continue;
       this.#saved.set(channel, block);
       const messages = block.messages.slice(-maxCachedMessages);
       const hasOlder = block.hasOlder || messages.length < block.messages.length;
@@ -342,7 +346,7 @@ export class ChannelHistories implements Histories {
       const history = this.#histories.get(channel);
       const subscription = this.#deps.subscription(channel);
       if (!history?.block || history.isBusy || !subscription || history.subscription === subscription) return false;
-      if (!subscription.isHeadKnown || !this.#isUpToDate(channel, history)) return true;
+      if (!(subscription.isHeadKnown || history.isHidden) || !this.#isUpToDate(channel, history)) return true;
       history.subscription = subscription;
       history.setBehind(false);
       history.forgetLoaded();
@@ -350,6 +354,14 @@ export class ChannelHistories implements Histories {
       return false;
     });
     return this.#catchUp(behind);
+  }
+
+  /** Reloads the channels in which the person has gained or lost the permission to read the history. */
+  #reviewAccess(): void {
+    for (const [channel, history] of this.#histories) {
+      const held = history.block && !history.isBusy && this.#deps.store.permissions({ channel });
+      if (held && Boolean(held & Permission.readHistory) === history.isHidden) void this.#restart(channel, history, {});
+    }
   }
 
   #onCaughtUp(channel: Id, history: ChannelHistory): void {
@@ -404,11 +416,17 @@ export class ChannelHistories implements Histories {
       const messages = await this.#fetchPage(channel, page);
       batch(() => {
         if (generation !== history.generation) return;
+        history.isHidden = false;
         history.markLoaded(messages);
         history.setBlock(join(history.block ?? emptyBlock, messages));
         history.retry = undefined;
       });
     } catch (error) {
+      if (error instanceof ApiError && error.code === missingPermissions && generation === history.generation) {
+        history.isHidden = true;
+        history.setBlock({ messages: [], hasOlder: false, hasNewer: false });
+        return;
+      }
       history.retry = () => this.#load(channel, history, loading, page, join);
       outcome = { loading: null, error: error instanceof Error ? error : new Error(String(error)) };
     } finally {
@@ -476,6 +494,8 @@ export class ChannelHistories implements Histories {
         if (one.generation !== one.history.generation) continue;
         if (!log || ("error" in log && transientCodes.includes(log.error.code)))
           fail(one, new ApiError(503, 130_000, ""));
+        else if ("error" in log && log.error.code === missingPermissions)
+          reloads.push(this.#restart(one.id, one.history, {}));
         else if ("error" in log) this.#evict(one.id);
         else {
           advanceHead(this.#deps.store, one.id, { epoch: log.epoch, seq: log.last_seq });

@@ -37,6 +37,8 @@ export class ChannelHistory {
   following = true;
   /** The messages come from an earlier visit's cache. If they cannot be caught up, the newest page replaces them. */
   isCached = false;
+  /** The server has refused the history. Only live messages show, and gaps between them stay. */
+  isHidden = false;
   /** The log was asked for missing events and did not answer. */
   isBehind = false;
   /** The subscription in which the messages were last found to be current. */
@@ -211,7 +213,7 @@ export class ChannelHistory {
     const order = comparePositions(this.#position, { epoch, seq });
     if (order === "known") return false;
     const hasGap = order === "gap" || (this.isBehind && epoch !== this.#position.epoch);
-    if (hasGap && !step.isLog) return true;
+    if (hasGap && !step.isLog && !this.isHidden) return true;
     this.#position = { epoch, seq };
     if (this.#block) this.setBlock(applyEvent(this.#block, step.event, me, this.following));
     return false;

@@ -240,6 +240,7 @@ const reducers: { [Name in keyof GatewayEvents]?: (store: MemoryStore, d: Gatewa
   RELATIONSHIP_ADD: putRelationship,
   RELATIONSHIP_UPDATE: putRelationship,
   RELATIONSHIP_REMOVE(store, d: Relationship) {
+    dropFriendPresence(store, d.id);
     store.relationships.delete(d.id);
   },
 };
@@ -462,7 +463,13 @@ function putStage(store: MemoryStore, d: StageInstance): void {
 
 function putRelationship(store: MemoryStore, relationship: Relationship): void {
   putUser(store, relationship.user);
+  if (relationship.type !== RelationshipType.friend) dropFriendPresence(store, relationship.id);
   store.relationships.put(relationship.id, relationship);
+}
+
+/** A friend's presence ends with the friendship, because no event keeps it current. */
+function dropFriendPresence(store: MemoryStore, user: Id): void {
+  if (store.relationships.peek(user)?.type === RelationshipType.friend) store.presences.delete(user);
 }
 
 /** Makes the table hold these, and nothing else. */

@@ -1,6 +1,6 @@
 import { subscribe } from "../../core/event-bus";
 import { Op } from "../../core/gateway/payloads";
-import type { Id } from "../../core/model/types";
+import { type Id, RelationshipType } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Table } from "../../core/store/table";
 import type { MemberListUpdate } from "../../core/store/wire";
@@ -48,10 +48,19 @@ function sendAgain(): void {
   requests.request();
 }
 
+/** The store drops a former friend's presence. A new range brings all its rows' presences again. */
+function reload(): void {
+  if (!sent.range) return;
+  client.send({ op: Op.memberList, d: nothing });
+  sendAgain();
+}
+
 document.addEventListener("visibilitychange", () => requests.request());
 subscribe({
   READY: sendAgain,
   RESUMED: sendAgain,
+  RELATIONSHIP_REMOVE: ({ type }) => type === RelationshipType.friend && reload(),
+  RELATIONSHIP_ADD: ({ type }) => type === RelationshipType.blocked && reload(),
   MEMBER_LIST_UPDATE: (d: MemberListUpdate) =>
     memberPages.put(d.guild_id, applyUpdate(memberPages.peek(d.guild_id), d)),
   GUILD_DELETE: ({ id }: { id: Id }) => memberPages.delete(id),

@@ -1,6 +1,7 @@
 import { serverNow } from "../../core/clock";
 import type { Timeline } from "../../core/history/histories";
 import { compareIds, isAfter } from "../../core/model/ids";
+import { Permission } from "../../core/model/permissions";
 import { type Id, isPost, type Message } from "../../core/model/types";
 import { Cell, Computed } from "../../core/reactive";
 import { client } from "../../core/start";
@@ -206,7 +207,14 @@ export class ChannelSession {
     const read = this.#readTracker.read(shown, this.#readUpTo());
     const isMentioned = (client.store.readStates.peek(this.channel)?.mention_count ?? 0) > 0;
     const seen = read ?? (isAtEnd && isMentioned ? shown.ids.at(-1) : undefined);
-    if (seen) client.histories.markRead(this.channel, seen);
+    const { channel } = this;
+    if (seen) client.histories.markRead(channel, seen);
+    else if (
+      isHistoryHidden(channel) &&
+      shown.ids.length === 0 &&
+      (isMentioned || client.store.unread({ channel }).unread)
+    )
+      client.histories.markAllRead([channel]);
   }
 
   #updateUnread(
@@ -295,4 +303,10 @@ function covers({ messages, hasOlder, hasNewer }: Timeline, id: Id): boolean {
 /** A background tab or an unfocused window marks nothing as read. */
 export function isPageFocused(): boolean {
   return document.visibilityState === "visible" && document.hasFocus();
+}
+
+/** Whether the person sees only the messages that arrive while they look. */
+export function isHistoryHidden(channel: Id): boolean {
+  const held = client.store.permissions({ channel });
+  return held !== 0n && !(held & Permission.readHistory);
 }

@@ -24,7 +24,7 @@ import { useWatch } from "../message-card/use-watch";
 import { Slot } from "../slots/slots";
 import { blockedUsers } from "./author";
 import { ChannelContext, type ChannelContextValue } from "./channel-context";
-import { ChannelSession } from "./channel-session";
+import { ChannelSession, isHistoryHidden } from "./channel-session";
 import { DateDivider } from "./day";
 import { MessageView } from "./message";
 import { cancelToDraft, PendingView } from "./pending";
@@ -222,7 +222,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
               }}
             />
           ) : (
-            <ChannelIntro name={name} isDirect={!guild}>
+            <ChannelIntro channel={channel} name={name} isDirect={!guild}>
               {isEmpty && beginning}
               <Slot name="beginning" props={{ channel, guild }} />
             </ChannelIntro>
@@ -330,8 +330,20 @@ function UnreadDivider() {
   );
 }
 
-function ChannelIntro({ name, isDirect, children }: { name: string; isDirect: boolean; children: ReactNode }) {
+function ChannelIntro({
+  channel,
+  name,
+  isDirect,
+  children,
+}: {
+  channel: Id;
+  name: string;
+  isDirect: boolean;
+  children: ReactNode;
+}) {
   const t = useStrings(messageStrings);
+  const isHidden = useValue(() => isHistoryHidden(channel), [channel]);
+  if (isHidden) return <p className="beginning">{t.historyHidden}</p>;
   return (
     <>
       {children}

@@ -10,8 +10,9 @@ const debounceMs = 200;
 const fetchedAt = new Map<Id, number | undefined>();
 
 /**
- * Brings the message counts and last messages of a channel's threads into the store, in one request. They stand still while a thread is
- * not watched; from then on its events count. Read it inside `useValue`.
+ * Brings the message counts and last messages of a channel's threads into the store: one request for the active ones, and one for each
+ * archived one in view. They stand still while a thread is not watched; from then on its events count.
+ * Read it inside `useValue`.
  */
 export function fetchSizes(parent: Id): void {
   const fetch = async (signal: AbortSignal) => {
@@ -24,7 +25,16 @@ export function fetchSizes(parent: Id): void {
 /** Returns false if an event has overtaken the response. */
 async function load(parent: Id, signal: AbortSignal): Promise<boolean> {
   const { threads } = await client.api.get(`/channels/${parent}/threads/active`, {}, signal);
-  const changed = threads.filter(({ id, last_seq }) => !fetchedAt.has(id) || fetchedAt.get(id) !== last_seq);
+  const archived = await Promise.all(
+    client.store
+      .threadsOf(parent)
+      .filter(({ id, thread_metadata }) => thread_metadata?.archived && client.watch.channels.get().includes(id))
+      .filter(({ id }) => fetchedAt.get(id) !== client.store.lastSeq(id))
+      .map(({ id }) => client.api.get(`/channels/${id}`, {}, signal)),
+  );
+  const changed = [...threads, ...archived].filter(
+    ({ id, last_seq }) => !fetchedAt.has(id) || fetchedAt.get(id) !== last_seq,
+  );
   batch(() => {
     for (const { id, message_count, last_message_id, last_seq, epoch } of changed) {
       fetchedAt.set(id, last_seq);
