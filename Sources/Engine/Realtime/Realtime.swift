@@ -75,7 +75,7 @@ public final class Realtime: SessionService, Sendable {
         services.moves.register()
         services.rollCalls.register()
         services.voiceRelay.register()
-        services.registerDeletedAccounts()
+        services.registerChangedAccounts()
         for loop in loops {
             try await loop.executor.eventLoop.submit { loop.install() }.get()
         }

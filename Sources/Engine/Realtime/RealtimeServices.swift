@@ -42,6 +42,7 @@ public final class RealtimeServices: Sendable {
     let mentionCounts: BatchLoader<[MentionQuestion], [MentionCount?]>
     /// People's conversations, open and closed.
     let conversationLists: BatchLoader<UserID, [DirectMessage]>
+    let recentReceipts: BatchLoader<UserID, [Receipt]>
     /// Tells an owner whether it still is one, before it answers from memory.
     let leaseEpochs: BatchLoader<Slot, Epoch>
     let outbox: Outbox
@@ -112,6 +113,9 @@ public final class RealtimeServices: Sendable {
             return Dictionary(uniqueKeysWithValues: questions.map { ($0, counts[$0.userID] ?? [:]) })
         }
         conversationLists = BatchLoader(gathers: true) { ids throws(StoreError) in try await loading.directMessages(ids)
+        }
+        recentReceipts = BatchLoader(gathers: true) { ids throws(StoreError) in
+            try await DirectMessages(database).recentReceipts(for: ids)
         }
         leaseEpochs = BatchLoader(gathers: true) { slots throws(StoreError) in
             try await LeaseStore(database).epochs(of: slots)
@@ -219,7 +223,8 @@ extension RealtimeServices {
         do {
             identifiers.raiseHighWater(
                 to: try await LeaseStore(database).reserve(
-                    identity, upTo: floor.timestampMilliseconds + LeaseStore.reservation))
+                    identity, upTo: LeaseStore.highWater(above: floor.timestampMilliseconds, at: clock.wallMilliseconds)
+                ))
         } catch {
             logger.warning("ids cannot be reserved: \(error)")
             throw .notCommitted

@@ -169,6 +169,10 @@ struct WireSample {
                 conversations: [channel: DirectHead(lastSequence: 4, epoch: 1)])
         ]
         add(handover)
+        handover.users[0].friends = [MemberPresence(.offline(user))]
+        add(handover.users[0])
+        add(StreamMark.direct(head, version: 4))
+        add(UserNotice.peerChanged(user, [channel]))
         return samples
     }
 

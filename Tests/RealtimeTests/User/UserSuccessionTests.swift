@@ -29,6 +29,29 @@ struct UserSuccessionTests {
         return next.replayed.isEmpty && !next.needsResend
     }
 
+    @Test func onlyMissedEventsOfDMsAreGaps() {
+        func head(_ id: UInt64, _ sequence: SequenceNumber) -> ChannelHead {
+            ChannelHead(channelID: ChannelID(id), sequence: sequence, epoch: 1)
+        }
+        func view(_ heads: [ChannelHead], state: UInt64) -> RelayView {
+            RelayView(heads: heads, version: heads.map { ConversationLogs.digest($0) }.reduce(state, &+))
+        }
+        var succession = UserSuccession(epoch: 5, start: start)
+        succession.inheritedHeads = [head(1, 5), head(2, 3)]
+        succession.inheritedVersion = view(succession.inheritedHeads, state: 7).version
+        func gaps(_ heads: [ChannelHead], state: UInt64 = 7) -> [DirectGap] {
+            succession.gaps(after: StreamPosition(epoch: 4, number: 9), view(heads, state: state))
+        }
+        #expect(gaps([head(1, 5), head(2, 3)]).isEmpty)
+        #expect(gaps([head(1, 4), head(2, 3)]) == [DirectGap(shown: head(1, 4), inherited: head(1, 5))])
+        #expect(gaps([head(1, 2)]).map(\.shown.sequence) == [2, 0])
+        let closed = 7 &- StableHash.of(.openConversation, ChannelID(2))
+        #expect(gaps([head(1, 4), head(2, 2)], state: closed).map(\.reopens) == [false, true])
+        // It has also missed another change, or shown something that is not stored.
+        #expect(gaps([head(1, 4), head(2, 3)], state: 8).isEmpty)
+        #expect(gaps([head(1, 4), head(2, 4)]).isEmpty)
+    }
+
     @Test func aRelayOfThisOwnerIsSentWhatItMissed() {
         let next = next(after: StreamPosition(epoch: 5, number: 102), shown: 8)
         guard case .goesOn = next.continuation else {

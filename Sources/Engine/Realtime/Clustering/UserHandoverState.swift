@@ -40,6 +40,8 @@ package struct UserHandoverState: WireCodable, Equatable {
     var sessions: [Session]
     /// How far each of the user's conversations was shown.
     package var conversations: [ChannelID: DirectHead]
+    /// The friends who were shown online; nil if that is not known.
+    var friends: [MemberPresence]?
 
     package init(
         userID: UserID, position: StreamPosition, version: UInt64, sessions: [Session],
@@ -60,6 +62,7 @@ package struct UserHandoverState: WireCodable, Equatable {
             fields.list(sessions)
             fields.list(conversations.keys.sorted())
             for channelID in conversations.keys.sorted() { fields.optional(conversations[channelID]) }
+            if fields.version >= .v11, let friends { fields.list(friends) }
         }
     }
 
@@ -71,6 +74,7 @@ package struct UserHandoverState: WireCodable, Equatable {
             for channelID in try fields.list(of: ChannelID.self) {
                 memory.conversations[channelID] = try fields.optional()
             }
+            if fields.version >= .v11, !fields.isAtEnd { memory.friends = try fields.list(of: MemberPresence.self) }
             return memory
         }
     }

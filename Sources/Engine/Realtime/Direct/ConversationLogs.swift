@@ -93,6 +93,11 @@ package struct ConversationLogs {
     /// How far the sessions were shown each conversation: for the user's next owner.
     package var memory: [ChannelID: DirectHead] { logs.mapValues(\.head) }
 
+    /// The same for relays, without the empty logs.
+    package var heads: [ChannelHead] {
+        logs.compactMap { $1.head.lastSequence > 0 ? ChannelHead($1.head, of: $0) : nil }
+    }
+
     /// Whether one of the conversations is in one of these slots.
     package func touches(_ slots: Set<Slot>) -> Bool { logs.keys.contains { slots.contains(Slot(of: $0)) } }
 
@@ -310,20 +315,20 @@ package struct ConversationLogs {
 
     private mutating func place(_ head: DirectHead, of channelID: ChannelID, isFinal: Bool) {
         var log = logs[channelID] ?? Log()
-        digest &-= Self.digest(log.head, of: channelID)
+        digest &-= Self.digest(ChannelHead(log.head, of: channelID))
         log.head = head
         log.isFinal = isFinal
         log.epoch = max(log.epoch, head.epoch)
-        digest &+= Self.digest(head, of: channelID)
+        digest &+= Self.digest(ChannelHead(head, of: channelID))
         logs[channelID] = log
     }
 
     /// Nothing for a log that is empty.
-    private static func digest(_ head: DirectHead, of channelID: ChannelID) -> UInt64 {
-        guard head.lastSequence > 0 else { return 0 }
+    static func digest(_ head: ChannelHead) -> UInt64 {
+        guard head.sequence > 0 else { return 0 }
         var hash = StableHash()
-        hash.add(channelID.rawValue)
-        hash.add(UInt64(bitPattern: head.lastSequence))
+        hash.add(head.channelID.rawValue)
+        hash.add(UInt64(bitPattern: head.sequence))
         hash.add(UInt64(bitPattern: head.epoch))
         return hash.value
     }

@@ -29,3 +29,9 @@ package struct DirectHead: WireCodable, Equatable, Sendable {
             lastMessageID: try reader.optional(), lastSequence: try reader.signed(), epoch: try reader.signed())
     }
 }
+
+extension ChannelHead {
+    init(_ head: DirectHead, of channelID: ChannelID) {
+        self.init(channelID: channelID, sequence: head.lastSequence, epoch: head.epoch)
+    }
+}

@@ -16,12 +16,12 @@ extension UserActor {
     func perform(_ steps: [ConversationLogs.Step]) {
         for step in steps {
             switch step {
-            case .show(let event, let digest): show(event, digest.map(Shown.conversations) ?? .part)
+            case .show(let event, let digest): show(event, digest: digest)
             case .retract(let messageID, let channelID, let digest):
                 emit(
                     .messageDelete, body: StreamEvent.retraction(of: messageID, in: channelID),
                     intents: EventKind.messageDelete.directIntent ?? [],
-                    shown: digest.map(Shown.conversations) ?? .part)
+                    shown: digest.map { .marked(.version(stateDigest() &+ $0)) } ?? .part)
             case .passOver: passOver()
             case .ask(let question): ask(question)
             case .breakOff: emit(.sessionsReplace, body: [], audience: .nobody, control: .broken)
@@ -30,12 +30,13 @@ extension UserActor {
     }
 
     /// An event of a DM. The first message of one that is not open opens it (protocol 7.9).
-    private func show(_ event: DirectEvent, _ shown: Shown) {
+    private func show(_ event: DirectEvent, digest: UInt64?) {
         // It would be on the list again.
         if event.kind == .channelUpdate, !openDirects.contains(event.channelID) { return }
         if event.kind == .messageCreate { openIfClosed(event.channelID, body: event.opening, shown: .part) }
         let body = event.kind == .channelUpdate ? state.markingRequest(event.body, of: event.channelID) : event.body
-        emit(event.kind, body: body, intents: event.kind.directIntent ?? [], shown: shown)
+        let mark = event.mark(version: digest.map { stateDigest() &+ $0 })
+        emit(event.kind, body: body, intents: event.kind.directIntent ?? [], shown: .marked(mark))
     }
 
     /// Puts a DM on the user's list. - Parameter body: the `d` of its CHANNEL_CREATE.
@@ -95,10 +96,17 @@ extension UserActor {
 
     /// These slots have other owners.
     func slotsMoved(_ slots: Set<Slot>) {
-        if conversations.touches(slots) { compareSoon() }
+        let hasMoved = { @Sendable (id: UserID) in slots.contains(Slot(of: id)) }
+        // Receipts come from the readers' owners. The recipients of a DM that was opened since the activation may be unknown.
+        let mayLackReceipts =
+            !user.isBot && openDirects.contains { directs[$0]?.recipients.contains(where: hasMoved) ?? true }
+        if mayLackReceipts || conversations.touches(slots) { compareSoon() }
+        guard friends.isLearned || presence.sessionCount > 0 else { return }
+        // An owner that has died together with a friend's sessions reports nothing.
+        askFriends(state.friendIDs.filter(hasMoved), after: services.limits.offlineDelay)
     }
 
-    /// Compares the conversations with what is stored, soon: an owner may have died with something that it had committed and
+    /// Compares the conversations and their receipts with what is stored, soon: an owner may have died with something that it had committed and
     /// told nobody, or had told and not committed (I5, I6).
     func compareSoon() {
         guard comparison == nil else { return }
@@ -117,6 +125,13 @@ extension UserActor {
         do {
             for direct in try await services.conversationLists.value(of: userID) ?? [] {
                 perform(conversations.compared(DirectHead(direct.channel), of: direct.channel.id))
+            }
+            guard !user.isBot, !openDirects.isEmpty else { return }
+            for receipt in try await services.recentReceipts.value(of: userID) ?? []
+            where receipt.seq > shownReceipts[receipt.channelID]?[receipt.userID] ?? 0
+                && openDirects.contains(receipt.channelID)
+            {
+                receive(receipt)
             }
         } catch { compareSoon() }
     }

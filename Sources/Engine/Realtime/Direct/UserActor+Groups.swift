@@ -44,7 +44,8 @@ extension UserActor {
         guard openDirects.insert(channel.id).inserted else { return }
         var writer = JSONWriter()
         channel.write(to: &writer, recipients: others)
-        emit(.channelCreate, body: writer.bytes)
+        let head = ChannelHead(conversations.head(of: channel.id) ?? DirectHead(), of: channel.id)
+        emit(.channelCreate, body: writer.bytes, shown: .marked(.direct(head, version: version)))
     }
 
     /// The others in a conversation.
@@ -107,6 +108,7 @@ extension UserActor {
         try await commit([.takeFromOutbox(entry), .forgetGroup(channelID, userID: userID)])
         let group = directs.removeValue(forKey: channelID) ?? Channel(id: channelID, kind: .groupDirectMessage)
         conversations.forget(channelID)
+        shownReceipts[channelID] = nil
         state.forgetReadMark(in: channelID)
         guard openDirects.remove(channelID) != nil else { return }
         var writer = JSONWriter()

@@ -17,6 +17,7 @@ extension GuildActor {
         guard home.succession.succeeds(request.position) else {
             return respond(welcome(request, home.continuation(after: request.position)))
         }
+        if request.hearsPresences { home.repeatOfflineMembers() }
         Task { respond(await self.succeed(request)) }
     }
 

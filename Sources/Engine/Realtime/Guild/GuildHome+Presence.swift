@@ -3,14 +3,25 @@ import NIOCore
 
 /// How members' presences enter the guild's stream: the shell around `PresenceBacklog`.
 extension GuildHome {
-    /// A member's presence changed. It goes only where somebody listens.
+    /// A member's presence changed. It is published even if nobody listens, because a relay may be about to return.
     func receive(_ presence: Presence, isLearned: Bool = false) {
-        guard state?.apply(presence) == true, loop.relays.hasSubscribers(publisher.key) else { return }
+        guard state?.apply(presence) == true else { return }
         if presenceBacklog.admit(presence.userID, isLearned: isLearned, memberCount: state?.members.count ?? 0) {
             publishPresence(of: presence.userID)
         } else {
             hasUnpublishedPresence = true
             scheduleBacklog()
+        }
+    }
+
+    /// Sessions of an owner that has died may show members who have gone since, and nobody knows which. So a small guild repeats who is
+    /// offline, once the others have had time to return.
+    func repeatOfflineMembers() {
+        guard !exchange(&knowsShownPresences, with: true) else { return }
+        loop.executor.eventLoop.scheduleTask(in: loop.services.limits.offlineDelay) { [weak self, weak loop] in
+            guard let self, loop != nil, isCurrent, let ids = state?.memberIDs, ids.count <= PresenceBacklog.smallGuild
+            else { return }
+            for id in ids where state?.presences[id] == nil { publishPresence(of: id) }
         }
     }
 

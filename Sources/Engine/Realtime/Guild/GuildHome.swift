@@ -36,6 +36,8 @@ final class GuildHome: Conversation, @unchecked Sendable {
     /// They wait while the members are sorted. `CallLimits.runningPerActor` bounds them.
     var memberListRequests: [(MemberListRequest, Responder<MemberListPage>)] = []
     var presenceBacklog: PresenceBacklog
+    /// Whether the former owner has handed its presences over, or `repeatOfflineMembers` makes up for that.
+    var knowsShownPresences: Bool
     var isBacklogScheduled = false
     /// Whether a presence has joined the backlog since the stream last said so.
     var hasUnpublishedPresence = false
@@ -47,6 +49,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
         self.version = version
         watchers = GuildWatchers()
         presenceBacklog = PresenceBacklog(at: loop.now)
+        knowsShownPresences = state?.presences.isEmpty == false
         self.epoch = epoch
         self.state = state
         self.loop = loop
@@ -106,7 +109,10 @@ final class GuildHome: Conversation, @unchecked Sendable {
         let sights = state?.threadSights(before: plan.changes, listens: watchers.contains) ?? [:]
         var events = state?.apply(plan.changes, at: .now(), listens: watchers.contains) ?? []
         events += state?.threadSyncs(since: sights) ?? []
-        for event in events + plan.events { publish(event, .version(version)) }
+        events += plan.events
+        // A relay continues under the next owner only if it has seen the stored version.
+        if events.isEmpty { events = [GuildEvent(.guildUpdate, body: [], audience: .nobody)] }
+        for event in events { publish(event, .version(version)) }
         changedAt = publisher.position
         for change in plan.changes {
             if case .memberRemoved(let userID) = change { watchers.forget(userID) }

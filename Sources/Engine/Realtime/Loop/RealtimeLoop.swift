@@ -61,6 +61,8 @@ final class RealtimeLoop: @unchecked Sendable {
 
     /// The slots that have got another owner since the last tick.
     private var movedSlots: Set<Slot> = []
+    /// The nodes to which a link has broken, until it is back.
+    var lostLinks: Set<NodeID> = []
     private var ticks = 0
     /// A stream whose owner has lost sight of this node is silent for so many seconds at most.
     private static let ticksBetweenClaims = 5
@@ -315,11 +317,17 @@ final class RealtimeLoop: @unchecked Sendable {
     func slotsMoved(_ slots: Set<Slot>) { movedSlots.formUnion(slots) }
 
     private func tellOfMovedSlots() {
+        // A broken link loses presences and receipts as an owner's death does.
+        for node in lostLinks where services.system.reaches(node) {
+            lostLinks.remove(node)
+            movedSlots.formUnion(Slot.all.filter { services.system.assignment(of: $0).node == node })
+        }
         guard !movedSlots.isEmpty else { return }
         let slots = movedSlots
         movedSlots = []
         for user in userActors.values { user.assumeIsolated { $0.slotsMoved(slots) } }
         for direct in directs.values { direct.slotsMoved(slots) }
+        for guild in guilds.values { guild.presenceQuestions.slotsMoved(slots) }
     }
 
     /// Once a second.

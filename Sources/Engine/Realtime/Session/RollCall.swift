@@ -21,6 +21,7 @@ final class RollCall {
     /// The node may have died. Its clients get as long to return as any whose connection breaks, so that they are not all shown
     /// offline and online again.
     func linkLost(to node: NodeID) {
+        loop.lostLinks.insert(node)
         let limits = loop.services.limits
         doubt(node, at: loop.now + min(limits.offlineMilliseconds, limits.resumeMilliseconds))
     }

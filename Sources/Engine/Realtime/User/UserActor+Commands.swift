@@ -84,7 +84,7 @@ extension UserActor {
             announcePresence()
         }
         for case .relationship(let side, _) in plan.changes where side.kind != .friend {
-            friendPresences[side.peerID] = nil
+            friends.forget(side.peerID)
         }
         for peerID in outcome.newFriends { exchangePresence(with: peerID) }
         sendReceipts()
@@ -257,6 +257,7 @@ extension UserActor {
     /// Somebody else of a DM has read.
     func receive(_ receipt: Receipt) {
         guard let event = state.receiptEvent(receipt) else { return }
+        shownReceipts[receipt.channelID, default: [:]][receipt.userID] = receipt.seq
         emit(event.kind, body: event.body)
     }
 }

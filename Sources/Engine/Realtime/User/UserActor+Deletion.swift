@@ -83,7 +83,7 @@ extension UserActor {
         state = UserState(LoadedUser(user: left, settings: UserSettings.closed(to: guildIDs).json.encoded()))
         directs = [:]
         openDirects = []
-        friendPresences = [:]
+        friends = FriendPresences()
         refreshChosenPresence()
         setAlarm()
     }

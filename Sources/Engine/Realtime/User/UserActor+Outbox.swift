@@ -25,6 +25,10 @@ extension UserActor: OutboxReader {
             case .joinRequest(let kind, let body)?:
                 try await commit([.takeFromOutbox(entry.id)])
                 emit(kind, body: body.encoded())
+            case .peerChanged(let peerID, let channelIDs)?:
+                // Before the commit: no digest shows a lost update, but the next owner finds the notice.
+                try await showProfile(of: peerID, in: channelIDs)
+                try await commit([.takeFromOutbox(entry.id)])
             case .peer?, nil: try await take(entry)
             }
         }

@@ -8,6 +8,9 @@ import struct NIOCore.TimeAmount
 extension UserActor {
     /// How long READY waits for a friend to say how they look.
     private static var questionDeadline: TimeAmount { .seconds(1) }
+    /// How long a new owner waits before it asks the friends, whose owners may have changed too.
+    static var friendsDelay: TimeAmount { .seconds(2) }
+    private static var retryDelay: TimeAmount { .seconds(5) }
 
     /// Takes over what the user chose for all sessions, as far as it holds now.
     func refreshChosenPresence() {
@@ -31,10 +34,27 @@ extension UserActor {
         for friendID in state.friendIDs { tell(merged, toFriend: friendID) }
     }
 
+    /// Retried with the presence of that moment, because a large guild may load for longer than the call waits.
     func tell(_ presence: Presence, to guildID: GuildID) {
         services.system.invoke(
             GuildCalls.presence, on: .guild(guildID), MemberPresence(presence), replyOn: loop.index
-        ) { _ in }
+        ) { [weak self] result in
+            switch result {
+            case .success: break
+            case .failure(.refused(let failure as APIError)) where failure.status == 404: break
+            case .failure: self?.assumeIsolated { $0.retryPresence(in: guildID) }
+            }
+        }
+    }
+
+    private func retryPresence(in guildID: GuildID) {
+        guard isCurrent, untoldGuilds.insert(guildID).inserted else { return }
+        loop.executor.eventLoop.scheduleTask(in: Self.retryDelay) { [weak self] in
+            self?.assumeIsolated { user in
+                user.untoldGuilds.remove(guildID)
+                if user.isCurrent, user.guildIDs.contains(guildID) { user.tell(user.shownPresence, to: guildID) }
+            }
+        }
     }
 
     /// Only friends who are here hear it; others ask when they come.
@@ -48,33 +68,15 @@ extension UserActor {
     /// early, or what comes twice, shows nothing.
     func exchangePresence(with friendID: UserID) {
         if shownPresence.status != .offline { tell(shownPresence, toFriend: friendID) }
-        services.system.invoke(
-            UserCalls.presence, on: .user(friendID), PresenceRequest(asker: userID), replyOn: loop.index
-        ) { [weak self] result in
-            guard let self, case .success(let answer) = result else { return }
-            self.assumeIsolated { $0.receive(answer.presence) }
-        }
+        askFriends([friendID], after: .zero)
     }
 
     /// A friend's presence changed.
     func receive(_ presence: Presence) {
-        guard state.isFriend(presence.userID), remember(presence) else { return }
-        show(presence)
-    }
-
-    /// Shows the user's sessions how a friend looks.
-    func show(_ presence: Presence) {
+        guard state.isFriend(presence.userID), friends.update(presence) else { return }
         var writer = JSONWriter()
         presence.write(to: &writer, guildID: nil)
         emit(.presenceUpdate, body: writer.bytes)
-    }
-
-    /// - Returns: whether it is news.
-    private func remember(_ presence: Presence) -> Bool {
-        let shown = presence.status == .offline ? nil : presence
-        guard friendPresences[presence.userID] != shown else { return false }
-        friendPresences[presence.userID] = shown
-        return true
     }
 
     /// How the user looks to somebody who asks: offline to all but friends.
@@ -89,35 +91,73 @@ extension UserActor {
 
     /// Returns when it is known how the friends look. Asks those who are here; the others are offline.
     func learnFriendPresences() async {
-        guard !knowsFriendPresences else { return }
+        guard !friends.isLearned else { return }
         if let friendsAsked { return await friendsAsked.value }
         guard !state.friendIDs.isEmpty else {
-            knowsFriendPresences = true
+            friends.isLearned = true
             return
         }
-        let asking = Task { await self.askFriends() }
+        let asking = Task { await self.askFriends(self.state.friendIDs, isForReady: true) }
         friendsAsked = asking
         await asking.value
         // A finished task keeps its three kilobytes.
         friendsAsked = nil
-        knowsFriendPresences = true
+        friends.isLearned = true
     }
 
-    private func askFriends() async {
-        let (services, question) = (services, PresenceRequest(asker: userID))
-        let answers = await withTaskGroup(of: Presence?.self) { group in
-            for friendID in state.friendIDs {
+    /// Takes over the friends' presences at a hand-over. Reports and questions did not reach the user in between, so both are repeated.
+    func recallFriends(_ presences: [Presence]?) {
+        guard presence.sessionCount > 0 else { return }
+        announcePresence(anew: true)
+        if let presences {
+            for presence in presences where state.isFriend(presence.userID) { friends.update(presence) }
+        } else {
+            friends.uncertain = Set(state.friendIDs)
+        }
+        friends.isLearned = presences != nil
+        askFriends(state.friendIDs, after: Self.friendsDelay, mayBeMoving: true)
+    }
+
+    /// Asks friends for their presences, until they answer, and shows what has changed.
+    /// - Parameter mayBeMoving: a friend who is shown online and has no actor is asked again later, instead of being shown offline.
+    func askFriends(_ ids: [UserID], after delay: TimeAmount, mayBeMoving: Bool = false) {
+        guard !ids.isEmpty else { return }
+        loop.executor.eventLoop.scheduleTask(in: delay) { [weak self] in
+            self?.assumeIsolated { user in
+                guard user.isCurrent else { return }
+                Task { await user.askFriends(ids, mayBeMoving: mayBeMoving) }
+            }
+        }
+    }
+
+    private func askFriends(_ ids: [UserID], isForReady: Bool = false, mayBeMoving: Bool = false) async {
+        let (services, question, ids) = (services, PresenceRequest(asker: userID), ids.filter(state.isFriend))
+        let deadline = isForReady ? Self.questionDeadline : Self.retryDelay
+        friends.awaited.formUnion(ids)
+        await withTaskGroup(of: Presence?.self) { group in
+            for id in ids {
+                let withoutActor: Presence? = mayBeMoving && friends.online[id] != nil ? nil : .offline(id)
                 group.addTask {
-                    try? await services.system.invoke(
-                        UserCalls.presence, on: .user(friendID), question, deadline: Self.questionDeadline
-                    ).presence
+                    do {
+                        return try await services.system.invoke(
+                            UserCalls.presence, on: .user(id), question, deadline: deadline
+                        ).presence
+                    } catch CallError.noSuchActor { return withoutActor } catch { return nil }
                 }
             }
-            var answers: [Presence] = []
-            for await case let answer? in group { answers.append(answer) }
-            return answers
+            for await case let answer? in group where isCurrent && friends.awaited.contains(answer.userID) {
+                if isForReady, !friends.uncertain.contains(answer.userID) {
+                    friends.update(answer)
+                } else {
+                    receive(answer)
+                }
+            }
         }
-        // A presence that a friend has sent meanwhile is newer than the answer.
-        for presence in answers where friendPresences[presence.userID] == nil { _ = remember(presence) }
+        askFriends(ids.filter(friends.awaited.contains), after: Self.retryDelay)
     }
+}
+
+extension SessionLimits {
+    /// How long the clients of a dead node have to return before others see them offline.
+    var offlineDelay: TimeAmount { .milliseconds(Int64(min(offlineMilliseconds, resumeMilliseconds))) }
 }

@@ -6,7 +6,7 @@ import FluxStore
 
 /// The account's own face.
 extension UserActor {
-    /// Body: the partial own user. The user's sessions hear it at once, members of their guilds through the guilds.
+    /// Body: the partial own user. The user's sessions hear it at once, and others through the outbox.
     func updateProfile(_ command: UserCommand) async throws -> CommandReply {
         guard await turns.enter() else { throw APIError.notCommitted }
         defer { turns.leave() }
@@ -14,7 +14,8 @@ extension UserActor {
         let changed = try ProfileEdit.apply(command.body, to: user)
         let reply = CommandReply.ok { changed.writeOwn(to: &$0) }
         if changed != user {
-            let notices = try guildNotices()
+            let isVisible = JSON.written { changed.write(to: &$0) } != JSON.written { user.write(to: &$0) }
+            let notices = try await guildNotices() + (isVisible ? peerNotices() : [])
             let statements = [Statement.updateUser(changed)] + (notices.isEmpty ? [] : [.insertOutbox(notices)])
             switch await outcome(of: statements, record(of: command, answered: reply)) {
             case .refused(.constraint("users_username_key", _)):
@@ -26,6 +27,7 @@ extension UserActor {
             case let result: try result.get()
             }
             showProfile(changed)
+            services.announceChanged(changed)
             let (services, targets) = (services, notices.compactMap(\.target))
             Task.detached { await services.hint(targets) }
         } else {
@@ -39,7 +41,8 @@ extension UserActor {
         do {
             guard let changed = try await services.userReads.find(userID) else { return }
             showProfile(changed)
-            let notices = try guildNotices()
+            services.announceChanged(changed)
+            let notices = try await guildNotices() + peerNotices()
             guard !notices.isEmpty else { return }
             try await commit([.insertOutbox(notices)])
             await services.hint(notices.compactMap(\.target))
@@ -61,6 +64,44 @@ extension UserActor {
         var writer = JSONWriter()
         user.writeOwn(to: &writer)
         emit(.userUpdate, body: writer.bytes, shown: shown)
+    }
+
+    /// Shows the user's sessions the stored profile of somebody else, wherever they hold it outside of guilds.
+    func showProfile(of peerID: UserID, in channelIDs: [ChannelID]) async throws {
+        guard !user.isBot, let peer = try await services.users.reload(peerID) else { return }
+        if let relationship = state.relationships[peerID]?.relationship {
+            let event = UserEvent(.relationshipUpdate) { relationship.write(to: &$0, peer: peer) }
+            emit(event.kind, body: event.body)
+        }
+        guard channelIDs.contains(where: openDirects.contains) else { return }
+        for var channel in try await services.channelReads.batch(channelIDs).values {
+            guard openDirects.contains(channel.id), channel.recipients.contains(userID) else { continue }
+            let others = try await people(in: channel)
+            conversations.bringUp(&channel)
+            let event = UserEvent(.channelUpdate) { channel.write(to: &$0, recipients: others) }
+            emit(event.kind, body: state.markingRequest(event.body, of: channel.id))
+        }
+    }
+
+    /// Tells those who have a relationship with the user, or one of the user's most recent DMs, that the account looks different.
+    private func peerNotices() async throws(APIError) -> [OutboxEntry] {
+        await settleOpenings()
+        let list: [DirectMessage]
+        do { list = try await services.conversationLists.value(of: userID) ?? [] } catch { throw .notCommitted }
+        var shared: [UserID: [ChannelID]] = [:]
+        for side in state.relationships.values where side.kind != nil || side.isBlockedEitherWay {
+            shared[side.peerID] = []
+        }
+        for direct in list {
+            for id in direct.channel.recipients where id != userID { shared[id, default: []].append(direct.channel.id) }
+        }
+        var entries: [OutboxEntry] = []
+        for (peerID, channelIDs) in shared {
+            entries.append(
+                UserNotice.peerChanged(userID, channelIDs).entry(
+                    id: try services.identifiers.next(), to: peerID, at: .now()))
+        }
+        return entries
     }
 
     /// Tells the user's guilds that the account looks different.

@@ -49,7 +49,7 @@ extension UserActor {
             section("relationships") { state.writeRelationships(peers, to: &$0) },
             section("presences") { writer in
                 writer.beginArray()
-                for friendID in state.friendIDs { friendPresences[friendID]?.write(to: &writer, guildID: nil) }
+                for friendID in state.friendIDs { friends.online[friendID]?.write(to: &writer, guildID: nil) }
                 writer.endArray()
             },
             section("read_state") { writer in

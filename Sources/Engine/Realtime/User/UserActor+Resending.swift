@@ -2,32 +2,20 @@ import FluxCluster
 import FluxCore
 import FluxStore
 
-import struct NIOCore.TimeAmount
-
 /// Events that a user's owner sends again on behalf of an owner that died.
 extension UserActor {
-    /// How soon the friends are asked how they look.
-    private static var friendsDelay: TimeAmount { .seconds(2) }
-
     /// Tells again what the owner before this one may have told in vain, and what does not show in `version`.
     func resendAfterFailover() {
         guard !isMadeUpFor else { return }
         isMadeUpFor = true
-        for mark in lateMarks {
+        // A mark that has changed since is in this owner's part of the stream.
+        for mark in lateMarks where state.readMarks[mark.channelID] == mark {
             let event = mark.event
             emit(event.kind, body: event.body)
         }
         compareSoon()
-        // Those whose owner has died, too, are told of their sessions meanwhile.
-        loop.executor.eventLoop.scheduleTask(in: Self.friendsDelay) { [weak self] in
-            guard let self else { return }
-            Task { await self.whenLocal { (user: isolated UserActor) in await user.showFriends() } }
-        }
-    }
-
-    private func showFriends() async {
-        await learnFriendPresences()
-        for friendID in state.friendIDs { show(friendPresences[friendID] ?? .offline(friendID)) }
+        friends.uncertain = Set(state.friendIDs)
+        askFriends(state.friendIDs, after: Self.friendsDelay)
     }
 
     /// How long before a death something may have been told in vain.

@@ -41,6 +41,8 @@ distributed actor UserActor: KeyedActor {
     var leftGroups: [ChannelID] = []
     /// How far the conversations were shown.
     var conversations: ConversationLogs
+    /// The seq of the last receipt that was shown, by conversation and reader.
+    var shownReceipts: [ChannelID: [UserID: SequenceNumber]] = [:]
     /// When the conversations are compared with what is stored, if that is due.
     @Boxed var comparison: Scheduled<Void>?
     /// Conversations of `openDirects` that are not stored as open yet, and who waits for that.
@@ -52,11 +54,11 @@ distributed actor UserActor: KeyedActor {
     var presence: PresenceTable
     /// The presence last sent to others.
     var shownPresence: Presence
-    /// The friends' presences, for READY; those who are offline are missing.
-    var friendPresences: [UserID: Presence] = [:]
+    /// The guilds that did not get it, until the retry.
+    var untoldGuilds: Set<GuildID> = []
+    var friends = FriendPresences()
     /// Asking the friends how they look, once in the actor's life; later they tell by themselves.
     var friendsAsked: Task<Void, Never>?
-    var knowsFriendPresences = false
     /// Changes are planned, committed and applied one after the other.
     let turns = AsyncLock()
     /// The edge's keys of changes that may come again.
@@ -121,6 +123,7 @@ distributed actor UserActor: KeyedActor {
         shownPresence = presence.merged(userID)
         // The former owner may have owed a count.
         recountUnreadDirects()
+        recallFriends(memory.friends?.map(\.presence))
         return steps
     }
 
@@ -129,12 +132,19 @@ distributed actor UserActor: KeyedActor {
 
     /// The unstored state that the user's next owner needs.
     var memory: UserHandoverState {
-        UserHandoverState(
+        var memory = UserHandoverState(
             userID: userID, position: publisher.position, version: version, sessions: presence.memory,
             conversations: conversations.memory)
+        if friends.isLearned, friends.uncertain.isEmpty {
+            memory.friends = friends.online.values.map { MemberPresence($0) }
+        }
+        return memory
     }
 
     var services: RealtimeServices { loop.services }
+
+    /// False once it is deactivated.
+    var isCurrent: Bool { loop.userActors[userID] === self }
 
     var canPassivate: Bool {
         presence.sessionCount == 0 && turns.isIdle && openCounters == 0 && unsettledOpenings == 0
@@ -150,7 +160,7 @@ distributed actor UserActor: KeyedActor {
         for waiter in openingWaiters { waiter.resume() }
         openingWaiters = []
         loop.endStream(publisher.key, view, reason)
-        if loop.userActors[userID] === self { loop.userActors[userID] = nil }
+        if isCurrent { loop.userActors[userID] = nil }
     }
 
     /// Makes the actor of a user from what is stored.
@@ -179,6 +189,7 @@ distributed actor UserActor: KeyedActor {
             actor.loop.userActors[actor.userID] = actor
             let steps = memory.map { actor.recall($0) } ?? []
             actor.succession.inheritedVersion = actor.version
+            actor.succession.inheritedHeads = actor.conversations.heads
             actor.perform(steps)
         }
     }
@@ -248,8 +259,8 @@ distributed actor UserActor: KeyedActor {
     enum Shown {
         /// All of it.
         case all
-        /// All of it, with the conversations' logs as this digest says.
-        case conversations(UInt64)
+        /// What this mark says.
+        case marked(StreamMark)
         /// Another event follows that belongs to it.
         case part
     }
@@ -265,7 +276,7 @@ distributed actor UserActor: KeyedActor {
         let mark: StreamMark? =
             switch shown {
             case .all: .version(version)
-            case .conversations(let digest): .version(stateDigest() &+ digest)
+            case .marked(let mark): mark
             case .part: nil
             }
         loop.publish(
@@ -279,9 +290,10 @@ distributed actor UserActor: KeyedActor {
     var version: UInt64 { stateDigest() &+ conversations.digest }
 
     /// The view of a relay that is fully up to date.
-    var view: RelayView { RelayView(version: version) }
+    var view: RelayView { RelayView(heads: conversations.heads, version: version) }
 
-    private func stateDigest() -> UInt64 {
+    /// `version` without the conversations' logs.
+    func stateDigest() -> UInt64 {
         if let ownDigest { return ownDigest &+ state.digest }
         var writer = JSONWriter()
         user.writeOwn(to: &writer)

@@ -6,7 +6,7 @@ import Synchronization
 
 /// The node's copy of people's public faces, for messages of those who are not in the conversation (any more).
 ///
-/// Bounded; an entry is asked for again after a minute, so that a change of name on another node shows within that time.
+/// Bounded; an entry is asked for again after a minute, in case the node has missed the announcement of a change.
 final class UserCache: Sendable {
     static let capacity = 100_000
     static let lifetime: Duration = .seconds(60)
@@ -48,17 +48,26 @@ final class UserCache: Sendable {
         guard !missing.isEmpty else { return found }
         // One alone may be one of many that are asked for at this moment; several are a batch already.
         let read: [UserID: User]
+        let start = ContinuousClock.now
         if missing.count == 1, let id = missing.first {
             read = try await lookups.value(of: id).map { [id: $0] } ?? [:]
         } else {
             read = try await store.batch(Array(missing))
         }
-        remember(read.values)
+        remember(read.values, asOf: start)
         found.merge(read) { _, newer in newer }
         return found
     }
 
     func user(_ id: UserID) async throws(StoreError) -> User? { try await users([id])[id] }
+
+    /// Reads an account that is known to have changed.
+    func reload(_ id: UserID) async throws(StoreError) -> User? {
+        let start = ContinuousClock.now
+        guard let user = try await lookups.value(of: id) else { return nil }
+        remember([user], asOf: start)
+        return cached(id) ?? user
+    }
 
     /// An import may have given them pictures.
     func forgetPlaceholders() {
@@ -66,14 +75,14 @@ final class UserCache: Sendable {
         changes.wrappingAdd(1, ordering: .relaxed)
     }
 
-    /// Takes in what is known to be the newest state.
-    func remember(_ users: some Sequence<User>) {
-        let now = ContinuousClock.now
+    /// Takes in what is known to be the newest state at a moment, unless a later one is cached.
+    func remember(_ users: some Sequence<User>, asOf moment: ContinuousClock.Instant = .now) {
         entries.withLockedValue { entries in
             for user in users {
                 // A read that began before a deletion may end after it.
                 if entries[user.id]?.user.isDeleted == true, !user.isDeleted { continue }
-                let former = entries.updateValue(Entry(user: user, readAt: now), forKey: user.id)
+                if let known = entries[user.id], known.readAt > moment { continue }
+                let former = entries.updateValue(Entry(user: user, readAt: moment), forKey: user.id)
                 if let former, former.user != user { changes.wrappingAdd(1, ordering: .relaxed) }
             }
             // The oldest quarter goes at once, so that a full directory does not shift its entries for every new one.

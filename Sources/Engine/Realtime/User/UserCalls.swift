@@ -31,7 +31,7 @@ enum UserCalls {
 
     /// Tells the actor system what each call does.
     static func register(in system: ClusterActorSystem) {
-        system.register(register) { user, request, respond in respond(user.register(request)) }
+        system.register(register) { user, request, respond in user.register(request, respond) }
         system.register(session) { user, news, respond in
             user.heard(news)
             respond(Nothing())

@@ -14,6 +14,8 @@ enum UserNotice: WireCodable, Equatable {
     case conversation(ChannelID)
     /// An event about the user's application to a guild, whose stream they do not get.
     case joinRequest(EventKind, JSON)
+    /// Somebody who shares a relationship or these DMs with the user has another name or picture. An older node drops it.
+    case peerChanged(UserID, [ChannelID])
 
     /// Reads the payload of an outbox entry; nil for one that is none of ours.
     init?(_ entry: OutboxEntry) {
@@ -42,6 +44,10 @@ enum UserNotice: WireCodable, Equatable {
             writer.byte(4)
             writer.byte(kind.rawValue)
             writer.value(body)
+        case .peerChanged(let peerID, let channelIDs):
+            writer.byte(5)
+            writer.value(peerID)
+            writer.list(channelIDs)
         }
     }
 
@@ -52,6 +58,7 @@ enum UserNotice: WireCodable, Equatable {
         case 2: self = .membership(try reader.value())
         case 3: self = .conversation(try reader.value())
         case 4: self = .joinRequest(try reader.eventKind(), try reader.value())
+        case 5: self = .peerChanged(try reader.value(), try reader.list())
         default: throw .unknownCase(UInt64(number))
         }
     }

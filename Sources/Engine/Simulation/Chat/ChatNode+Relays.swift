@@ -43,7 +43,10 @@ extension ChatNode {
             owner(of: guild) { owner in
                 if let owner { owner.register(request, respond) } else { respond(nil) }
             }
-        case .user: user(key.id) { respond($0?.register(request)) }
+        case .user:
+            user(key.id) { owner in
+                if let owner { owner.register(request, respond) } else { respond(nil) }
+            }
         }
     }
 

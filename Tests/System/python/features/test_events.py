@@ -2,6 +2,7 @@
 import base64
 import itertools
 import json
+from contextlib import suppress
 from datetime import datetime, timedelta, timezone
 from zoneinfo import ZoneInfo
 
@@ -14,6 +15,7 @@ from dateutil.rrule import rrulestr
 from machine import sql
 from test_moving import PNG, bring, flux
 from test_push import device  # noqa: F401
+from websockets.exceptions import ConnectionClosed
 
 VIEW_CHANNEL, CONNECT, MANAGE_EVENTS, CREATE_EVENTS = 1 << 10, 1 << 20, 1 << 33, 1 << 44
 SCHEDULED, ACTIVE, COMPLETED, CANCELED = 1, 2, 3, 4
@@ -352,17 +354,18 @@ def test_reminders_come_once_when_a_node_dies(own_cluster):
         patience = now() + timedelta(seconds=25)
         until(lambda: now() > patience)
         for session in sessions:
-            session.send(1, None)
+            with suppress(ConnectionClosed):
+                session.send(1, None)
     assert sql(cluster.database, "SELECT count(*) FROM pending_reminders") == "0"
     for one, session in zip(people, sessions):
         assert sorted(reminder["id"] for reminder in one.get("/users/@me/reminders")) == sorted(ids)
         heard = []
-        with pytest.raises(TimeoutError):
+        with pytest.raises((TimeoutError, ConnectionClosed)):
             while True:
                 heard.append(json.loads(session.socket.recv(1)))
-        # A session that had to start anew reads the list instead.
+        # If the node dies between a commit and its event, the session ends (I6). The next one reads the list instead.
         reminded = [frame["d"]["id"] for frame in heard if frame["t"] == "REMINDER_CREATE"]
-        assert len(reminded) == len(set(reminded)) and (set(reminded) == ids or any(frame["op"] in (7, 9) for frame in heard))
+        assert len(reminded) == len(set(reminded)) and (set(reminded) == ids or session.socket.close_code == 4000)
 
 
 @pytest.mark.long

@@ -87,7 +87,7 @@ extension GuildHome {
         commitInBackground(.loadThread(id))
     }
 
-    /// The view without the heads of unloaded threads that stand as it has shown them. They need no correction, however many they are.
+    /// The view without the heads of deleted channels, and of unloaded threads that stand as it has shown them. They need no correction.
     /// - Returns: nil if the relay has missed events of an earlier owner in such a thread, or that cannot be ruled out.
     func withoutUnloadedThreads(_ view: RelayView, isolation: isolated (any Actor)? = #isolation) async -> RelayView? {
         var heads = view.heads
@@ -95,6 +95,7 @@ extension GuildHome {
         for start in stride(from: 0, to: unknown.count, by: Channels.batchLimit) {
             let ids = Array(unknown[start...].prefix(Channels.batchLimit))
             guard let stored = try? await loop.services.channelReads.batch(ids) else { return nil }
+            for id in ids where stored[id] == nil { heads[id] = nil }
             for (id, thread) in stored {
                 if heads[id] == ChannelHead(channelID: id, sequence: thread.lastSeq, epoch: thread.epoch) {
                     heads[id] = nil

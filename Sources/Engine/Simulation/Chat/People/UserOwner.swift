@@ -46,6 +46,7 @@ final class UserOwner {
         let memory = node.memories.take(user: userID, at: epoch)
         let steps = memory.map { conversations.recall($0.conversations) } ?? []
         succession.inheritedVersion = version
+        succession.inheritedHeads = conversations.heads
         if let memory, memory.version == version { succession.inherited = memory.position }
         perform(steps)
     }
@@ -62,7 +63,7 @@ final class UserOwner {
     var position: StreamPosition { publisher.position }
     /// Stands for all durable things that the user's sessions are shown.
     var version: UInt64 { state.digest &+ conversations.digest }
-    private var view: RelayView { RelayView(version: version) }
+    private var view: RelayView { RelayView(heads: conversations.heads, version: version) }
     /// Whether no call is in flight.
     var isQuiet: Bool { turns.isIdle && waitingLooks.isEmpty }
     /// Whether nothing is in flight.
@@ -87,11 +88,28 @@ final class UserOwner {
     }
 
     /// A node's relay wants the stream.
-    func register(_ request: RelayRegistration) -> RelayWelcome {
+    func register(
+        _ request: RelayRegistration, corrections: [ChannelCorrection] = [],
+        _ respond: @escaping (RelayWelcome?) -> Void
+    ) {
+        let gaps = world.bug == .staleUserViewKept ? [] : succession.gaps(after: request.position, request.view)
+        guard let gap = gaps.dropFirst(corrections.count).first else { return respond(welcome(request, corrections)) }
+        fetch(DirectLogRequest(recipientID: userID, head: gap.shown)) { [self] answer in
+            guard isActive else { return respond(nil) }
+            guard let answer, let correction = gap.correction(from: answer, for: state) else {
+                return respond(welcome(request, []))
+            }
+            register(request, corrections: corrections + [correction], respond)
+        }
+    }
+
+    private func welcome(_ request: RelayRegistration, _ corrections: [ChannelCorrection]) -> RelayWelcome {
         node.leases.grant(to: request.node, at: node.now)
         var shown = request.view
         if world.bug == .staleUserViewKept { shown = RelayView(version: succession.inheritedVersion) }
-        let next = succession.next(after: request.position, shown, last: publisher.position, view: view) {
+        let next = succession.next(
+            after: request.position, shown, corrections: corrections, last: publisher.position, view: view
+        ) {
             node.relays.emitted(key, after: $0)
         }
         node.relays.attach(
@@ -176,7 +194,10 @@ final class UserOwner {
             trace("\(step)")
             switch step {
             case .show(let event, let digest):
-                emit(event.kind, body: event.body, version: digest.map { state.digest &+ $0 })
+                let mark = event.mark(version: digest.map { state.digest &+ $0 })
+                node.relays.publish(
+                    publisher.next(event.kind, body: event.body, audience: .everyone, control: nil, mark: mark), of: key
+                )
             case .retract(let message, let channel, let digest):
                 guard world.bug != .conversationNotRetracted else { continue }
                 emit(
@@ -194,16 +215,24 @@ final class UserOwner {
         }
     }
 
-    private func ask(_ question: DirectLogRequest) {
-        let channel = question.head.channelID
-        guard let direct = world.society.directs.first(where: { $0.id == channel }) else { return }
-        asked += 1
+    private func fetch(_ question: DirectLogRequest, _ completion: @escaping (DirectCorrection?) -> Void) {
+        guard let direct = world.society.directs.first(where: { $0.id == question.head.channelID }) else {
+            return completion(nil)
+        }
         node.call(direct.slot, deadline: .seconds(5)) {
             (owner: ChatNode, respond: @escaping (DirectCorrection?) -> Void) in
             owner.conversation(direct) { owner in
                 if let owner { owner.missed(question, respond) } else { respond(nil) }
             }
-        } _: { [self] correction in
+        } _: {
+            completion($0)
+        }
+    }
+
+    private func ask(_ question: DirectLogRequest) {
+        let channel = question.head.channelID
+        asked += 1
+        fetch(question) { [self] correction in
             guard isActive else { return }
             if let correction {
                 asked -= 1

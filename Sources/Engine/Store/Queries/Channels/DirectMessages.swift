@@ -112,14 +112,24 @@ public struct DirectMessages: Sendable {
 
     /// How far the people of a DM let each other know that they have read.
     public func receipts(in channelID: ChannelID) async throws(StoreError) -> [Receipt] {
-        var receipts: [Receipt] = []
-        for row in try await database.run(Statement(Queries.receipts, [.id(channelID)])) {
-            receipts.append(
-                Receipt(
-                    channelID: channelID, userID: try row.id(0), messageID: try row.id(1), seq: try row.int(2),
-                    readAt: try row.timestamp(3)))
+        try await database.run(Statement(Queries.receipts, [.id(channelID)])).map { row throws(StoreError) in
+            try Self.receipt(row, in: channelID)
+        }
+    }
+
+    /// The receipts that others have left in each person's conversations in the last two minutes, at most 100.
+    package func recentReceipts(for userIDs: [UserID]) async throws(StoreError) -> [UserID: [Receipt]] {
+        var receipts: [UserID: [Receipt]] = [:]
+        for (id, rows) in try await database.lookUp(Statement(Queries.recentReceipts, [.ids(userIDs)])).byWanted() {
+            receipts[id] = try rows.map { row throws(StoreError) in try Self.receipt(row, in: row.id(4)) }
         }
         return receipts
+    }
+
+    private static func receipt(_ row: Row, in channelID: ChannelID) throws(StoreError) -> Receipt {
+        Receipt(
+            channelID: channelID, userID: try row.id(0), messageID: try row.id(1), seq: try row.int(2),
+            readAt: try row.timestamp(3))
     }
 
     private func existing(_ low: UserID, _ high: UserID) async throws(StoreError) -> ChannelID? {
@@ -208,6 +218,16 @@ public struct DirectMessages: Sendable {
             ORDER BY \(order) LIMIT $3
             """
         }
+
+        static let recentReceipts = PreparedQuery.forEach(
+            "receipts.recent", order: nil, [],
+            """
+            SELECT r.user_id, r.message_id, r.seq, r.read_at, r.channel_id FROM dm_members d CROSS JOIN LATERAL (
+                SELECT * FROM receipts WHERE channel_id = d.channel_id AND user_id <> wanted.id
+                    AND read_at > now() - interval '2 minutes' OFFSET 0) r
+            WHERE d.user_id = wanted.id AND (SELECT wanted.id = ANY (recipients) FROM channels WHERE id = r.channel_id)
+            ORDER BY r.read_at DESC LIMIT 100
+            """)
 
         static let receipts = PreparedQuery(
             "receipts.list",

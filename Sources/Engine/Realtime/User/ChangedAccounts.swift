@@ -2,12 +2,20 @@ import FluxCluster
 import FluxCommands
 import FluxCore
 
-/// Replaces a deleted account in the caches of every node. A node that misses the event reads the account again within a minute.
+/// Replaces a changed or deleted account in the caches of every node. A node that misses the event reads the account again within a minute.
 extension RealtimeServices {
     private static let accountDeleted = ClusterEvent(number: 25, since: .v5)
+    private static let accountChanged = ClusterEvent(number: 27, since: .v11)
 
     /// Before the system starts.
-    func registerDeletedAccounts() {
+    func registerChangedAccounts() {
+        system.register(event: Self.accountChanged) { [weak self] peer, reader in
+            guard let self else { return }
+            guard let id = try? reader.value(UserID.self) else {
+                return logger.error("a changed account from node \(peer) cannot be read")
+            }
+            Task { if let user = try? await self.users.reload(id) { self.replaceInConversations(user) } }
+        }
         system.register(event: Self.accountDeleted) { [weak self] peer, reader in
             do throws(WireError) {
                 let id: UserID = try reader.value()
@@ -17,6 +25,12 @@ extension RealtimeServices {
                 self?.logger.error("a deleted account from node \(peer) cannot be read: \(error)")
             }
         }
+    }
+
+    /// - Parameter user: as it has been committed.
+    func announceChanged(_ user: User) {
+        replaceCached(user)
+        for peer in peers { system.send(event: Self.accountChanged, to: peer, over: .control) { $0.value(user.id) } }
     }
 
     /// - Parameter user: what is left of the account.
@@ -32,6 +46,10 @@ extension RealtimeServices {
 
     private func replaceCached(_ user: User) {
         users.remember([user])
+        replaceInConversations(user)
+    }
+
+    private func replaceInConversations(_ user: User) {
         for index in 0..<mesh.count {
             run(on: index) { loop in
                 for conversation in loop.directs.values { conversation.replace(user) }

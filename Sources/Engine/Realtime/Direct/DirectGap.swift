@@ -1,0 +1,28 @@
+import FluxCore
+
+/// The entries of a DM that were committed before a user's owner began, and that a relay of the former owner has not shown.
+package struct DirectGap: Equatable, Sendable {
+    /// The last entry that the relay has shown; of sequence 0 if none.
+    package let shown: ChannelHead
+    /// The entry after which the new owner's stream continues.
+    let inherited: ChannelHead
+    /// Whether the user had closed the DM, and a missed message has opened it.
+    var reopens = false
+
+    /// Builds the relay's correction from the DM's answer.
+    /// - Returns: nil if the answer does not fill the gap, or the relay has shown something that was never committed.
+    package func correction(from answer: DirectCorrection, for user: UserState) -> ChannelCorrection? {
+        guard !answer.isTruncated, answer.standsUpTo ?? shown.sequence >= shown.sequence,
+            answer.head.lastSequence >= inherited.sequence
+        else { return nil }
+        let missed = answer.missed.filter { $0.head.lastSequence <= inherited.sequence }
+        var events = missed.map { StreamEvent(kind: $0.kind, body: $0.body, intents: $0.kind.directIntent ?? []) }
+        if reopens {
+            guard let opening = missed.first(where: { $0.kind == .messageCreate })?.opening else { return nil }
+            events.insert(
+                StreamEvent(kind: .channelCreate, body: user.markingRequest(opening, of: shown.channelID)), at: 0)
+        }
+        if user.isBot { events.removeAll(where: \.kind.isForPeopleOnlyInDirect) }
+        return ChannelCorrection(channelID: shown.channelID, standsUpTo: shown.sequence, missed: events)
+    }
+}

@@ -1,0 +1,196 @@
+"""A session that follows its events ends up with what a new session is told (I12), also when owners change."""
+import signal
+import time
+from datetime import datetime, timedelta
+
+import pytest
+from client import Client, until
+from machine import new_channel, run, sql
+from test_events import now, picnic
+
+VIEW_CHANNEL = 1 << 10
+
+
+def befriend(one, other):
+    one.put(f"/users/@me/relationships/{other.id}", {})
+    other.put(f"/users/@me/relationships/{one.id}", {})
+    for a, b in (one, other), (other, one):
+        until(lambda a=a, b=b: any(side["id"] == b.id and side["type"] == 1 for side in a.get("/users/@me/relationships")))
+
+
+def ack(person, message):
+    person.post(f"/channels/{message['channel_id']}/messages/{message['id']}/ack", {})
+
+
+def slot(id):
+    mixed = int(id)
+    for shift, factor in (30, 0xBF58476D1CE4E5B9), (27, 0x94D049BB133111EB):
+        mixed = (mixed ^ mixed >> shift) * factor % 2**64
+    return (mixed ^ mixed >> 31) % 1024
+
+
+def owns(node, id):
+    return sql(node.cluster.database, f"SELECT name FROM leases JOIN nodes ON id = node WHERE slot = {slot(id)}") == node.name
+
+
+def person_on(node):
+    """Somebody whose actor this node owns. Their requests go to the first node."""
+    return until(lambda: owns(node, (one := Client(node.cluster.nodes[0].url).register()).id) and one)
+
+
+def guild_on(node, owner):
+    guild = until(lambda: owns(node, id := owner.post("/guilds", {"name": "Club"})["id"]) and id)
+    return guild, owner.post(f"/guilds/{guild}/channels", {"name": "talk"})["id"]
+
+
+def test_a_deleted_role_leaves_its_channels(club):
+    role = club.owner.post(f"/guilds/{club.guild}/roles", {"name": "old"})["id"]
+    club.owner.put(f"/guilds/{club.guild}/members/{club.member.id}/roles/{role}")
+    closed = {"id": club.guild, "type": 0, "allow": "0", "deny": str(VIEW_CHANNEL)}
+    club.owner.patch(f"/channels/{club.channel}", {"permission_overwrites": [closed, {"id": role, "type": 0, "allow": str(VIEW_CHANNEL)}]})
+    owner, member = club.owner.connect(), club.member.connect()
+    club.owner.delete(f"/guilds/{club.guild}/roles/{role}")
+    assert owner.expect("CHANNEL_UPDATE", id=club.channel)["permission_overwrites"] == [closed]
+    club.owner.patch(f"/guilds/{club.guild}", {"name": "Later"})
+    member.expect("GUILD_UPDATE")
+    assert [event["t"] for event in member.passed if event["t"].startswith("CHANNEL")] == ["CHANNEL_DELETE"]
+
+
+def test_a_deleted_tag_leaves_its_posts(club):
+    forum = club.owner.post(f"/guilds/{club.guild}/channels", {"name": "help", "type": 15, "available_tags": [{"name": "a"}, {"name": "b"}]})
+    old, kept = forum["available_tags"]
+    post = club.owner.post(f"/channels/{forum['id']}/threads", {"name": "why", "message": {"content": "?"}, "applied_tags": [old["id"], kept["id"]]})
+    session = club.member.connect()
+    club.owner.patch(f"/channels/{forum['id']}", {"available_tags": [kept]})
+    assert session.expect("THREAD_UPDATE", id=post["id"])["applied_tags"] == [kept["id"]]
+
+
+def test_the_mention_that_adds_to_a_private_thread_arrives(club):
+    thread = club.member.post(f"/channels/{club.channel}/threads", {"name": "ticket", "type": 12})["id"]
+    club.owner.invite(guest := Client(club.owner.url).register(), club.channel)
+    club.owner.post(f"/guilds/{club.guild}/auto-moderation/rules", {
+        "name": "words", "event_type": 1, "trigger_type": 1, "trigger_metadata": {"keyword_filter": ["rude"]},
+        "actions": [{"type": 1}], "enabled": True})
+    session = guest.connect(watch=[])
+    club.member.refusal("POST", f"/channels/{thread}/messages", {"content": f"<@{guest.id}> rude"})
+    guest.refusal("GET", f"/channels/{thread}")
+    session.expect("MESSAGE_CREATE", id=club.member.send(thread, f"<@{guest.id}> please look")["id"])
+    assert "THREAD_CREATE" in [event["t"] for event in session.passed]
+
+
+def test_a_new_name_reaches_those_who_share_no_guild(person):
+    ada, friend, other = person(), person(), person()
+    befriend(ada, friend)
+    befriend(friend, other)
+    group = friend.post("/users/@me/channels", {"recipients": [ada.id, other.id]})["id"]
+    ada.send(group, "before")
+    until(lambda: ada.get("/users/@me/channels"))
+    of_friend, of_other = friend.connect(), other.connect()
+    ada.patch("/users/@me", {"global_name": "New"})
+    assert of_friend.expect("RELATIONSHIP_UPDATE", id=ada.id)["user"]["global_name"] == "New"
+    until(lambda: "New" in [one["global_name"] for one in of_other.expect("CHANNEL_UPDATE", id=group)["recipients"]])
+    for one in friend, other:
+        assert "New" in [user["global_name"] for user in one.connect().ready["users"]]
+    until(lambda: ada.send(group, "after")["author"]["global_name"] == "New")
+
+
+@pytest.mark.long
+def test_a_drain_loses_nothing(own_cluster):
+    cluster = own_cluster(2)
+    staying, leaving = cluster.nodes
+    ada, bob = person_on(leaving), person_on(staying)
+    befriend(ada, bob)
+    guild, channel = guild_on(leaving, ada)
+    of_bob, session = bob.connect(), ada.connect()
+    thread = ada.post(f"/channels/{channel}/threads", {"name": "spam", "type": 11})["id"]
+    ada.delete(f"/channels/{thread}/messages/{ada.send(thread, 'one')['id']}")
+    ada.delete(f"/channels/{thread}")
+    until(lambda: sql(cluster.database, f"SELECT count(*) FROM channels WHERE id = {thread}") == "0")
+    # Sending an event's reminders changes the guild, but nothing that a client sees of it.
+    event = ada.post(f"/guilds/{guild}/scheduled-events", picnic(now() + timedelta(minutes=15, seconds=5)))["id"]
+    ada.put(f"/guilds/{guild}/scheduled-events/{event}/users/@me")
+    session.expect("REMINDER_CREATE", id=event)
+    run(cluster.program, "node", "drain", "--admin", leaving.admin_url)
+    cluster.wait_until_whole([staying.name])
+    session.expect("MESSAGE_CREATE", id=ada.send(channel, "still there")["id"])
+    of_bob.socket.close(1000)
+    session.expect("PRESENCE_UPDATE", status="offline")
+
+
+@pytest.mark.long
+def test_a_death_loses_no_dm_receipt_or_presence(own_cluster):
+    cluster = own_cluster(2)
+    staying, dying = cluster.nodes
+    ada, gone = person_on(dying), person_on(dying)
+
+    def pen_pal():
+        befriend(ada, one := person_on(staying))
+        return owns(staying, channel := one.direct(ada)) and (one, channel)
+
+    (bob, opened), (eve, closed) = until(pen_pal), until(pen_pal)
+    befriend(bob, gone)
+    guilds = dict(guild_on(node, bob) for node in cluster.nodes)
+    for channel in guilds.values():
+        bob.invite(gone, channel)
+    bob.send(opened, "hello")
+    eve.send(closed, "hello")
+    question = ada.send(opened, "seen?")
+    ada.delete(f"/channels/{closed}")
+    Client(dying.url, gone.token).connect()
+    session, of_bob = ada.connect(), bob.connect()
+
+    # As if its call had gone to the dying owner.
+    sql(cluster.database, f"INSERT INTO receipts VALUES ({opened}, {bob.id}, {question['id']}, {question['seq']}, now())")
+    dying.process.send_signal(signal.SIGSTOP)
+    missed = [bob.send(opened, "one"), bob.send(opened, "two"), eve.send(closed, "three")]
+    dying.end(signal.SIGKILL)
+    session.expect("CHANNEL_CREATE", id=closed)
+    for message in missed:
+        session.expect("MESSAGE_CREATE", id=message["id"])
+    session.expect("READ_RECEIPT", message_id=question["id"])
+    bob.send(opened, "four")
+    assert session.expect("MESSAGE_CREATE")["content"] == "four"
+    # Their session and their owner have died together.
+    for place in None, *guilds:
+        of_bob.expect("PRESENCE_UPDATE", user={"id": gone.id}, status="offline", guild_id=place)
+
+
+@pytest.mark.long
+def test_a_node_that_thaws_moves_no_read_mark_back(own_cluster):
+    staying, frozen = own_cluster(2).nodes
+    ada, bob = person_on(frozen), person_on(staying)
+    befriend(ada, bob)
+    _, channel = guild_on(staying, bob)
+    bob.invite(ada, channel)
+    Client(frozen.url, ada.token).connect()
+    ack(ada, bob.send(channel, "old"))
+    frozen.process.send_signal(signal.SIGSTOP)
+    try:
+        until(lambda: owns(staying, ada.id))
+        session = ada.connect()
+        ack(ada, new := bob.send(channel, "new"))
+        session.expect("MESSAGE_ACK", message_id=new["id"])
+    finally:
+        frozen.process.send_signal(signal.SIGCONT)
+    staying.cluster.wait_until_whole()
+    ada.patch("/users/@me", {"global_name": "Later"})
+    session.expect("USER_UPDATE")
+    assert {event["d"]["message_id"] for event in session.passed if event["t"] == "MESSAGE_ACK"} <= {new["id"]}
+
+
+@pytest.mark.long
+def test_reading_and_times_after_crashes(own_cluster):
+    node = own_cluster(1).nodes[0]
+    ada, bob = (Client(node.url).register() for _ in range(2))
+    ada.invite(bob, channel := new_channel(ada))
+    for _ in range(3):
+        ack(bob, ada.send(channel, "read"))
+    bob.delete(f"/users/@me/guilds/{ada.get(f'/channels/{channel}')['guild_id']}")
+    for _ in range(3):
+        node.end(signal.SIGKILL)
+        node.start()
+        assert datetime.fromisoformat(ada.send(channel, "now")["timestamp"]).timestamp() < time.time() + 301
+    bob.connect()
+    ada.invite(bob, channel)
+    ack(bob, mention := ada.send(channel, f"<@{bob.id}>"))
+    assert sql(node.cluster.database, f"SELECT last_message_id FROM read_states WHERE user_id = {bob.id}") == mention["id"]
