@@ -11,7 +11,7 @@ final class LoopGuildOpenings {
     /// A session that gives up on a slow owner frees its place in `OpeningQueue` and retries. Two calls and a relay's registration stay
     /// below the 30 s for which the web client waits for READY.
     static let timeout: TimeAmount = .seconds(10)
-    private static let batchSize = 64
+    private static let batchSize = 128
 
     private unowned let loop: RealtimeLoop
     /// The first ones of each guild are in flight.

@@ -12,8 +12,9 @@ public struct SessionLimits: Sendable {
     public var replayBytes = 8 << 20
     /// How many bytes of events the whole node may hold; beyond, the oldest of the waiting sessions go first.
     public var heldEventBytes = 512 << 20
-    /// How many sessions may be opening at a time on one loop. In a reconnect storm the others wait their turn.
-    public var concurrentOpenings = 64
+    /// How many sessions may be opening at a time on one loop. In a reconnect storm the others wait their turn. An opening takes a dozen
+    /// turns of busy loops and little of their time, so with fewer places a storm is limited by waiting.
+    public var concurrentOpenings = 256
     /// How many sessions may wait for their turn on one loop; beyond, clients are told to come back.
     public var waitingOpenings = 20_000
 

@@ -18,8 +18,8 @@ package final class LoopArrivals<Host: SessionMoveHost> {
 
     /// How many sessions may be on their way to one loop; beyond, clients are told to try again.
     static var maximum: Int { 4_096 }
-    /// How many users' actors are asked for sessions at a time. Each may have to be read from Postgres.
-    static var concurrentSearches: Int { 24 }
+    /// How many users' actors are asked for sessions at a time. Each may have to be read from Postgres, and this fills one batch.
+    static var concurrentSearches: Int { 128 }
     /// How long an owner is waited for that cannot be asked now, before it is asked again, in milliseconds.
     private static var backoff: Int64 { 100 }
 
