@@ -135,12 +135,13 @@ extension PlantedBug {
         case .sequenceRestarts, .deliveredTwiceAfterResume, .acknowledgedBeforeCommit, .nonceForgotten, .noRetraction,
             .accessTakenBeforeConfirmation, .outboxForgotten:
             1
-        case .watchListLostInMove, .acksBypassRouter: 1
+        case .watchListLostInMove: 1
         case .outdatedFillCached: 1
-        case .conversationGapIgnored: 2
+        case .conversationGapIgnored, .acksBypassRouter: 2
         case .noFencing, .frozenTooEarly: 3
         case .sendsOvertake, .snapshotBeforeRegistering: 4
-        case .outboxUnswept, .recountBeforeCommit: 5
+        case .outboxUnswept: 5
+        case .recountBeforeCommit: 17
         case .staleUserViewKept: 6
         case .guildsShareQueue, .readsNeverShed: 1
         case .votesOfTheDead: 10
