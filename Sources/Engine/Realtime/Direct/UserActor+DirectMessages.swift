@@ -46,11 +46,12 @@ extension UserActor {
             }
         } catch is StoreError { throw APIError.notCommitted }
         services.channels.learn(channelID, ChannelLocation(guildID: nil))
-        try await commit([.openDirectMessage(channelID, userID: userID)])
         var reply = try await services.channel(channelID).perform(
             ChannelCommand(caller: command.caller, operation: .get))
         // The other one has opened it too, but asked for nothing yet.
         if try ChannelReply(reply).lastMessageID == nil { await acceptMessageRequest(channelID) }
+        // Last, so that a close cannot come between the commit and the event.
+        try await commit([.openDirectMessage(channelID, userID: userID)])
         reply = CommandReply(status: reply.status, body: state.markingRequest(reply.body, of: channelID))
         let wasOmitted = directActivity.takeOmitted(channelID)
         if openDirects.insert(channelID).inserted || wasOmitted { emit(.channelCreate, body: reply.body) }
@@ -71,6 +72,11 @@ extension UserActor {
                 record(of: command, answered: reply))
             openDirects.remove(channelID)
             emit(.channelDelete, body: reply.body)
+            // A message that came during the commit found it still open.
+            if let last = conversations.head(of: channelID)?.lastMessageID, last > newest ?? MessageID(0) {
+                let body = try JSON.parse(reply.body).overlaid(with: ["last_message_id": JSON(last)])
+                openIfClosed(channelID, body: body.encoded(), shown: .all)
+            }
         } else {
             try await commitNothing()
         }
