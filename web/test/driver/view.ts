@@ -1,4 +1,5 @@
 // All that a tab holds, in a form that is equal for an open tab and a new one (I12). A new table of the store is compared by itself.
+import { Permission } from "../../src/core/model/permissions";
 import type { Channel, Id, Message } from "../../src/core/model/types";
 import { Cell } from "../../src/core/reactive";
 import { client } from "../../src/core/start";
@@ -31,11 +32,10 @@ export function view(open: Id | undefined): object {
       // No record and an empty one mean the same. `badges` has marks and counts.
       "readStates",
     ),
-    // Views take names and pictures from `users`, so the copies in other rows count as ids.
     users: Object.fromEntries(knownUsers().map((id) => [id, store.users.peek(id)])),
-    relationships: rows(store.relationships, (one) => without(one, "user", "should_notify")),
+    relationships: rows(store.relationships, (one) => without(one, "should_notify")),
     members: rows(store.guilds, ({ id }) =>
-      rows(store.members(id), (one) => ({ ...one, user: one.user.id, roles: sorted(one.roles) })),
+      rows(store.members(id), (one) => ({ ...one, roles: sorted(one.roles) })),
     ),
     roles: rows(store.guilds, ({ id }) => rows(store.roles(id))),
     channels: rows(store.channels, channel),
@@ -77,7 +77,6 @@ function channel(row: Channel): object {
     ),
     is_message_request: Boolean(row.is_message_request),
     member: row.member && without(row.member, "guild_id", "member"),
-    recipients: row.recipients?.map(({ id }) => id),
   };
 }
 
@@ -87,7 +86,8 @@ function history(id: Id): object {
     channel: id,
     error: timeline?.error?.message,
     hasOlder: timeline?.hasOlder,
-    messages: timeline?.messages.map(message),
+    // Without the permission, a tab has the messages that it saw arrive, and a new one must not get them.
+    messages: store.permissions({ channel: id }) & Permission.readHistory ? timeline?.messages.map(message) : [],
   };
 }
 
@@ -95,6 +95,7 @@ function message(row: Message): object {
   return {
     // Only events have these.
     ...without(row, "guild_id", "member", "nonce", "seq", "epoch"),
+    // Views take names and pictures from `users`.
     author: row.webhook_id ? row.author : row.author.id,
     mentions: row.mentions.map(({ id }) => id),
     reactions: row.reactions?.map(({ emoji, count, me }) => ({ emoji, count, me })),
