@@ -14,6 +14,9 @@ def differences(old, new, path=""):
     if isinstance(old, dict) and isinstance(new, dict):
         return [line for key in sorted({*old, *new}) for line in differences(old.get(key), new.get(key), f"{path}.{key}")]
     if isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
+        # The order of overwrites has no meaning. A guild appends new ones, and loads them by id.
+        if path.endswith("_overwrites"):
+            old, new = (sorted(rows, key=lambda row: row["id"]) for rows in (old, new))
         return [line for index, pair in enumerate(zip(old, new)) for line in differences(*pair, f"{path}.{index}")]
     return [f"{path}: {json.dumps(old)[:300]}, but new {json.dumps(new)[:300]}"]
 
