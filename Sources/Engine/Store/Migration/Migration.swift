@@ -80,5 +80,6 @@ public struct Migration: Sendable {
         Migration(56, "orphaned_entries", PackageResources._056_orphaned_entries_sql, oldestReader: 11),
         Migration(57, "member_invites", PackageResources._057_member_invites_sql, oldestReader: 11),
         Migration(58, "mention_periods", PackageResources._058_mention_periods_sql, oldestReader: 11),
+        Migration(59, "role_periods", PackageResources._059_role_periods_sql, oldestReader: 11),
     ]
 }
