@@ -129,6 +129,8 @@ final class SlotDriver: @unchecked Sendable {
             for slot in slots.keys { pauseEnded(slot, .lost) }
             for slot in slots.keys { transfers.cancel(slot) }
             services.system.giveUp(slots)
+            // The others took this node for dead, so it has missed changes of accounts.
+            services.users.forgetAll()
         case .copy(let slot, let epoch, _):
             // The successor reads what is stored; the rest is small and goes when it has come to rest.
             happen { $0.copied(slot, epoch, succeeded: true, at: $1) }

@@ -18,10 +18,14 @@ extension UserActor: OutboxReader {
     /// - Returns: whether the user has other guilds than before.
     func take(waiting: [OutboxEntry]) async throws -> Bool {
         var memberships: [(entry: Snowflake, guildID: GuildID)] = []
+        var hasNewGroup = false
         for entry in waiting {
             switch UserNotice(entry) {
             case .membership(let guildID)?: memberships.append((entry.id, guildID))
-            case .conversation(let channelID)?: try await take(entry.id, group: channelID)
+            case .conversation(let channelID)?:
+                let wasListed = openDirects.contains(channelID)
+                try await take(entry.id, group: channelID)
+                hasNewGroup = hasNewGroup || !wasListed && openDirects.contains(channelID)
             case .joinRequest(let kind, let body)?:
                 try await commit([.takeFromOutbox(entry.id)])
                 emit(kind, body: body.encoded())
@@ -34,6 +38,7 @@ extension UserActor: OutboxReader {
         }
         if !memberships.isEmpty { try await take(memberships) }
         isCaughtUp = true
+        try await repeatProfile(toGuilds: memberships.map(\.guildID), toPeers: hasNewGroup)
         return !memberships.isEmpty
     }
 

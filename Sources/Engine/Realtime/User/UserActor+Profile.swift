@@ -27,6 +27,7 @@ extension UserActor {
             case let result: try result.get()
             }
             showProfile(changed)
+            profileChangedAt = services.clock.milliseconds
             services.announceChanged(changed)
             let (services, targets) = (services, notices.compactMap(\.target))
             Task.detached { await services.hint(targets) }
@@ -41,6 +42,7 @@ extension UserActor {
         do {
             guard let changed = try await services.userReads.find(userID) else { return }
             showProfile(changed)
+            profileChangedAt = services.clock.milliseconds
             services.announceChanged(changed)
             let notices = try await guildNotices() + peerNotices()
             guard !notices.isEmpty else { return }
@@ -82,6 +84,22 @@ extension UserActor {
             emit(event.kind, body: state.markingRequest(event.body, of: channel.id))
         }
     }
+
+    /// Repeats a recent change of the profile. A guild or group that was adding the user just then has read the old one, and was not told.
+    func repeatProfile(toGuilds guilds: [GuildID], toPeers: Bool) async throws {
+        guard let profileChangedAt, services.clock.milliseconds < profileChangedAt + Self.joinMilliseconds else {
+            return
+        }
+        var notices = try guildNotices().filter { $0.target.map { guilds.contains($0.id) } ?? false }
+        if toPeers { notices += try await peerNotices() }
+        guard !notices.isEmpty else { return }
+        try await commit([.insertOutbox(notices)])
+        let (services, targets) = (services, notices.compactMap(\.target))
+        Task.detached { await services.hint(targets) }
+    }
+
+    /// How long a join may take, as any call.
+    private static var joinMilliseconds: UInt64 { 30_000 }
 
     /// Tells those who have a relationship with the user, or one of the user's most recent DMs, that the account looks different.
     private func peerNotices() async throws(APIError) -> [OutboxEntry] {

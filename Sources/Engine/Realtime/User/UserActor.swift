@@ -20,6 +20,8 @@ distributed actor UserActor: KeyedActor {
     let loop: RealtimeLoop
     var publisher: StreamPublisher
     var user: User { didSet { ownDigest = nil } }
+    /// When the profile last changed here, in milliseconds of the engine's clock.
+    var profileChangedAt: UInt64?
     /// Relationships, read states, settings and notes.
     var state: UserState
     /// Oldest first.

@@ -69,6 +69,11 @@ final class UserCache: Sendable {
         return cached(id) ?? user
     }
 
+    func forgetAll() {
+        entries.withLockedValue { $0.removeAll() }
+        changes.wrappingAdd(1, ordering: .relaxed)
+    }
+
     /// An import may have given them pictures.
     func forgetPlaceholders() {
         entries.withLockedValue { $0.removeAll { $0.value.user.isPlaceholder } }
