@@ -1,6 +1,7 @@
 // All that a tab holds, in a form that is equal for an open tab and a new one (I12). A new table of the store is compared by itself.
+import { subscribe } from "../../src/core/event-bus";
 import { Permission } from "../../src/core/model/permissions";
-import type { Channel, Id, Message } from "../../src/core/model/types";
+import { type Channel, ChannelType, type Id, type Message, RelationshipType } from "../../src/core/model/types";
 import { Cell } from "../../src/core/reactive";
 import { client } from "../../src/core/start";
 import type { MemoryStore } from "../../src/core/store/memory-store";
@@ -15,6 +16,19 @@ const without = (row: object, ...keys: string[]) =>
 const byId = <V extends { id: Id }>(list: readonly V[], shape: (row: V) => unknown = (row) => row) =>
   Object.fromEntries(list.map((row) => [row.id, shape(row)]));
 const sorted = (ids: readonly Id[]) => [...ids].sort();
+
+/** Members whom the tab has asked for. Their presences came along, and a view that shows one asks again (`useFreshPresence`). */
+const asked = new Set<Id>();
+/** A known limit: until a DM has a message, its other person may not know of it, and sends it no change of their profile. */
+export const cameEmpty = new Set<Id>();
+const noteEmpty = (one: Channel) => one.type === ChannelType.direct && !one.last_message_id && cameEmpty.add(one.id);
+subscribe({
+  READY: ({ private_channels }) => private_channels.map(noteEmpty),
+  CHANNEL_CREATE: noteEmpty,
+  GUILD_MEMBERS_CHUNK({ members }) {
+    for (const { user } of members) asked.add(user.id);
+  },
+});
 
 export function view(open: Id | undefined): object {
   const fields = Object.entries(store).flatMap(([name, field]) =>
@@ -34,8 +48,9 @@ export function view(open: Id | undefined): object {
     ),
     users: Object.fromEntries(knownUsers().map((id) => [id, store.users.peek(id)])),
     relationships: rows(store.relationships, (one) => without(one, "should_notify")),
-    members: rows(store.guilds, ({ id }) =>
-      rows(store.members(id), (one) => ({ ...one, roles: sorted(one.roles) })),
+    members: rows(store.guilds, ({ id }) => rows(store.members(id), (one) => ({ ...one, roles: sorted(one.roles) }))),
+    presences: rows(store.presences, (row, id) =>
+      asked.has(id) && store.relationships.peek(id)?.type !== RelationshipType.friend ? undefined : row,
     ),
     roles: rows(store.guilds, ({ id }) => rows(store.roles(id))),
     channels: rows(store.channels, channel),
@@ -57,7 +72,7 @@ export function view(open: Id | undefined): object {
 function knownUsers(): Id[] {
   return [
     ...[...store.guilds.values()].flatMap(({ id }) => [...store.members(id).values()].map(({ user }) => user)),
-    ...[...store.channels.values()].flatMap(({ recipients = [] }) => recipients),
+    ...[...store.channels.values()].flatMap((one) => (cameEmpty.has(one.id) ? [] : (one.recipients ?? []))),
     ...store.relationships.values(),
   ].map(({ id }) => id);
 }
@@ -75,6 +90,7 @@ function channel(row: Channel): object {
       // Only watched channels are told (protocol 10.7).
       row.guild_id ? "last_pin_timestamp" : "",
     ),
+    recipients: row.recipients?.map((user) => (cameEmpty.has(row.id) ? user.id : user)),
     is_message_request: Boolean(row.is_message_request),
     member: row.member && without(row.member, "guild_id", "member"),
   };

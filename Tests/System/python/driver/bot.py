@@ -66,8 +66,22 @@ class Bot(discord.Client):
     def __init__(self, world, number):
         connector = aiohttp.TCPConnector(resolver=Balancer(world, number), use_dns_cache=False, force_close=True)
         super().__init__(intents=discord.Intents.all(), connector=connector, guild_ready_timeout=0.05)
+        self._connection.parsers.update(
+            GUILD_MEMBER_ADD=self.renewing("GUILD_MEMBER_ADD", lambda data: [data]),
+            GUILD_CREATE=self.renewing("GUILD_CREATE", lambda data: data.get("members", [])))
         self.replaced, self.interactions = -1, []
         self.task = LOOP.create_task(self.start(world.bot.token.removeprefix("Bot ")))
+
+    def renewing(self, event, members):
+        """For somebody who returns, the library prefers a user that an old message still holds to the one in the event."""
+        parse = self._connection.parsers[event]
+
+        def renew(data):
+            for member in members(data):
+                if (user := self.get_user(int(member["user"]["id"]))) and not user.mutual_guilds:
+                    user._update(member["user"])
+            parse(data)
+        return renew
 
     async def before_identify_hook(self, shard_id, *, initial=False):
         """By default it waits 5 s."""

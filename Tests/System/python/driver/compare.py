@@ -33,13 +33,16 @@ def between(old, new):
     return differences(old, new)
 
 
-def compare_once(world, host, users, turn):
+def compare_once(world, host, users, turn, pause):
     """The differences of each user's client. New clients take the nodes in turn."""
     people = [one for one in users if one is not world.bot]
     bot = Bot.open(world, turn) if world.bot in users else None
     places = host.run([[one.tab.id, "ask", "place"] for one in people])
     tabs = [Tab(host, one, world.serving[(turn + index) % len(world.serving)]) for index, one in enumerate(people)]
-    new = host.run([[tab.id, "ask", "visit", place] for tab, place in zip(tabs, places)])
+    host.run([[tab.id, "ask", "visit", place] for tab, place in zip(tabs, places)])
+    # Calls follow READY as events.
+    time.sleep(pause)
+    new = host.run([[tab.id, "ask", "view"] for tab in tabs])
     old = host.run([[one.tab.id, "ask", "view"] for one in people])
     host.run([[tab.id, "close"] for tab in tabs])
     found = {one: between(*map(json.loads, views)) for one, *views in zip(people, old, new)}
@@ -52,11 +55,11 @@ def compare_once(world, host, users, turn):
 
 def lasting(attempt, subjects, timeout):
     """Nothing says that a cluster is quiet, so `attempt` is repeated for the subjects that differ. Returns what outlasts the timeout."""
-    end, pause = time.monotonic() + timeout, 0.3
+    end, pause = time.monotonic() + timeout, 0
     while True:
         is_last = time.monotonic() >= end
-        subjects = attempt(list(subjects))
+        subjects = attempt(list(subjects), pause)
         if not subjects or is_last:
             return subjects
-        time.sleep(max(0, min(pause, end - time.monotonic())))
-        pause = min(2 * pause, 5)
+        pause = min(2 * pause or 0.2, 2)
+        time.sleep(pause)

@@ -109,7 +109,7 @@ class Play:
         self.host.run([[tab.id, "ask", "wake"] for tab in world.tabs()])
         # A new tab would end its person's idleness for the others.
         users, turn = [world.bot, *(tab.person for tab in world.tabs() if not tab.is_idle)], next(self.turns)
-        found = lasting(lambda users: compare_once(world, self.host, users, turn), users, self.options.timeout)
+        found = lasting(lambda users, pause: compare_once(world, self.host, users, turn, pause), users, self.options.timeout)
         world.note("compared")
         self.tally.comparisons += len(users)
         lines = [f"{user}{line}" for user, lines in found.items() for line in lines]
@@ -139,7 +139,7 @@ class Play:
         questions = answers.questions(world, self.routes, Random(f"{self.seed} {self.count}"))
         before = answers.ask(world, questions)
         yield
-        found = lasting(lambda questions: answers.changed(world, before, questions), questions, self.options.timeout)
+        found = lasting(lambda questions, pause: answers.changed(world, before, questions), questions, self.options.timeout)
         self.tally.answers += sum(one["status"] == 200 for one in before.values())
         self.fail([f"{who}{line}" for (who, _), lines in found.items() for line in lines])
 
