@@ -62,7 +62,9 @@ package struct UserHandoverState: WireCodable, Equatable {
             fields.list(sessions)
             fields.list(conversations.keys.sorted())
             for channelID in conversations.keys.sorted() { fields.optional(conversations[channelID]) }
-            if fields.version >= .v11, let friends { fields.list(friends) }
+            guard fields.version >= .v11 else { return }
+            fields.bool(friends != nil)
+            if let friends { fields.list(friends) }
         }
     }
 
@@ -74,7 +76,7 @@ package struct UserHandoverState: WireCodable, Equatable {
             for channelID in try fields.list(of: ChannelID.self) {
                 memory.conversations[channelID] = try fields.optional()
             }
-            if fields.version >= .v11, !fields.isAtEnd { memory.friends = try fields.list(of: MemberPresence.self) }
+            if fields.version >= .v11, try fields.bool() { memory.friends = try fields.list(of: MemberPresence.self) }
             return memory
         }
     }
