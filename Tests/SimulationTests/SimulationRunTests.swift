@@ -75,7 +75,7 @@ import Testing
         case .reactionVoidsForgotten: crowded
         case .sendsOvertake: restless
         case .sendsOutliveOwner: SimulationConfiguration(seconds: 7)
-        case .readWithoutLease: SimulationConfiguration(seconds: 29)
+        case .readWithoutLease: reading
         case .watchListLostInMove, .recountBeforeCommit, .acksBypassRouter: watched
         default: eventful
         }
@@ -94,6 +94,15 @@ import Testing
         configuration.seconds = 30
         configuration.guilds = 1
         configuration.clients = 4
+        configuration.faultInterval = 1
+        return configuration
+    }()
+
+    /// Watching clients read at every switch, and the guild changes hands often.
+    private static let reading: SimulationConfiguration = {
+        var configuration = eventful
+        configuration.guilds = 1
+        configuration.watchingClients = 5
         configuration.faultInterval = 1
         return configuration
     }()
@@ -140,7 +149,7 @@ extension PlantedBug {
         case .conversationGapIgnored, .acksBypassRouter: 2
         case .noFencing, .frozenTooEarly: 3
         case .sendsOvertake, .snapshotBeforeRegistering: 4
-        case .outboxUnswept: 5
+        case .outboxUnswept: 7
         case .recountBeforeCommit: 17
         case .staleUserViewKept: 6
         case .guildsShareQueue, .readsNeverShed: 1
@@ -149,7 +158,7 @@ extension PlantedBug {
         case .conversationNotRetracted: 53
         case .reactionVoidsForgotten: 195
         case .sendsOutliveOwner: 26
-        case .readWithoutLease: 2_109_821_065
+        case .readWithoutLease: 3
         }
     }
 }

@@ -179,6 +179,7 @@ final class ChannelOwner {
     ) {
         guard home.permits(.readMessageHistory, to: userID, in: id) else { return respond(nil) }
         fillCache()
+        let hadSuccessor = world.isOver(state.epoch, of: id)
         whenSettled { [unowned self] in
             world.read(for: node) { [self] in
                 let lease = world.bug == .readWithoutLease ? nil : world.cluster.database.lease(of: home.slot)
@@ -186,6 +187,10 @@ final class ChannelOwner {
             } _: { [self] stored in
                 guard let stored, stored.epoch <= state.epoch, home.permits(.readMessageHistory, to: userID, in: id)
                 else { return respond(nil) }
+                // A client notices only if the successor's first commit is in flight just now, which few seeds bring about.
+                if hadSuccessor {
+                    world.auditor.violate(world.now, "I6: a former owner of channel \(id) serves a read")
+                }
                 respond(stored.value)
             }
         }
