@@ -46,6 +46,7 @@ extension ChatClient {
             badge.newest = max(badge.newest, id)
         case .mentionsUpdate:
             world.auditor.watch.recounts += 1
+            badge.droppedMark = MessageID(0)
             badge.mentions = body["mention_count"]?.intValue ?? -1
             badge.readMark = body["message_id"]?.snowflakeValue ?? MessageID(0)
         default:
@@ -59,6 +60,7 @@ extension ChatClient {
     /// A channel has come into view.
     func resetBadge(of channel: ChannelID, newest: MessageID?) {
         guard let watch, let badge = watch.badges[channel] else { return }
+        badge.droppedMark = max(badge.droppedMark, badge.readMark)
         (badge.newest, badge.readMark, badge.mentions) = (newest ?? MessageID(0), MessageID(0), 0)
         badge.deletedTail = nil
         watch.lastMessages = [:]
@@ -126,7 +128,7 @@ extension ChatClient {
             world.auditor.watch.withheld += 1
             if isDue(message, in: guild, watch) {
                 violate("I6: channel \(other.channel): is not sent \(message.id), which concerns it")
-            } else if message.id > badge.readMark, !badge.isUnread, !badge.wasAcknowledged,
+            } else if message.id > max(badge.readMark, badge.droppedMark), !badge.isUnread, !badge.wasAcknowledged,
                 message.id > badge.deletedTail?.upTo ?? MessageID(0)
             {
                 violate("I6: channel \(other.channel): shows as read after \(message.id)")

@@ -45,6 +45,7 @@ extension ChatClient {
                 guard let badge = watch.badges[channel] else { continue }
                 let state = snapshot.user.readStates[channel]
                 badge.readMark = state?.messageID ?? MessageID(0)
+                badge.droppedMark = MessageID(0)
                 badge.deletedTail = nil
                 badge.mentions = state?.mentionCount ?? 0
                 badge.newest = snapshot.guilds[guild.id]?.newestMessages[channel] ?? MessageID(0)

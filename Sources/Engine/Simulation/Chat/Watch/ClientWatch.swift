@@ -6,6 +6,8 @@ final class ClientWatch {
     /// What the client shows of a channel in its list of channels.
     final class Badge {
         var readMark = MessageID(0)
+        /// The mark that it dropped when the channel came into view, until MENTIONS_UPDATE or READY brings one.
+        var droppedMark = MessageID(0)
         /// The newest message that it has heard of.
         var newest = MessageID(0)
         var deletedTail: DeletedTail?
