@@ -29,6 +29,16 @@ struct UserSuccessionTests {
         return next.replayed.isEmpty && !next.needsResend
     }
 
+    @Test func aRelayOfAnEarlierActivationInTheSameEpochBeginsAnew() {
+        let earlier = StreamPosition(epoch: 5, number: 40)
+        #expect(begins(next(after: earlier, shown: 7)))
+        let guild = StreamSuccession(epoch: 5, start: start, inherited: RelayView())
+        #expect(
+            guild.continuation(after: earlier, last: last, view: RelayView()) { _ in [] }.0
+                == .begins(last, RelayView()))
+        #expect(guild.continuation(after: start, last: last, view: RelayView()) { _ in [] }.0 == .goesOn)
+    }
+
     @Test func onlyMissedEventsOfDMsAreGaps() {
         func head(_ id: UInt64, _ sequence: SequenceNumber) -> ChannelHead {
             ChannelHead(channelID: ChannelID(id), sequence: sequence, epoch: 1)

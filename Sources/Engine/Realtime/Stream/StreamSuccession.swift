@@ -34,7 +34,8 @@ package struct StreamSuccession {
         after position: StreamPosition?, last: StreamPosition, view: @autoclosure () -> RelayView,
         emitted: (StreamPosition) -> [StreamEvent]?
     ) -> (RelayWelcome.Continuation, replayed: [StreamEvent]) {
-        if let position, position.epoch == epoch, position <= last, let missed = emitted(position) {
+        // An earlier activation in this epoch numbered its events lower. A relay that went on from there would see a gap for ever.
+        if let position, position.epoch == epoch, position >= start, position <= last, let missed = emitted(position) {
             return (.goesOn, missed)
         }
         return (.begins(last, view()), [])

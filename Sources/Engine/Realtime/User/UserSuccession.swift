@@ -78,7 +78,8 @@ package struct UserSuccession {
     ) -> Next {
         let begins = Next(continuation: .begins(last, view()), replayed: [], needsResend: false)
         if let gap, let position, position <= gap { return begins }
-        if let position, position.epoch == epoch, let missed = emitted(position) {
+        // Not from an earlier activation in this epoch, as in `StreamSuccession`.
+        if let position, position.epoch == epoch, position >= start, let missed = emitted(position) {
             return Next(continuation: .goesOn, replayed: missed, needsResend: false)
         }
         if let position, succeeds(position, shown) || !corrections.isEmpty, let since = emitted(start) {
