@@ -63,7 +63,7 @@ export function view(open: Id | undefined): object {
     permissions: rows(store.channels, ({ id }) => String(store.permissions({ channel: id }))),
     badges: rows(store.channels, ({ id }) => ({ ...store.unread({ channel: id }), readUpTo: store.readUpTo(id) })),
     directOrder: store.directChannels().map(({ id }) => id),
-    receipts: open && rows(store.receipts(open)),
+    // Read receipts are left out for a known limit: no event says that a block or a setting has hidden or revealed them.
     history: open && history(open),
   };
 }
@@ -114,6 +114,7 @@ function message(row: Message): object {
     // Views take names and pictures from `users`.
     author: row.webhook_id ? row.author : row.author.id,
     mentions: row.mentions.map(({ id }) => id),
+    message_snapshots: row.message_snapshots?.map((one) => without(one.message, "mentions")),
     reactions: row.reactions?.map(({ emoji, count, me }) => ({ emoji, count, me })),
     // Votes are in no log, so a poll's view keeps them by itself.
     poll: "poll" in row && without(row.poll as object, "results"),
