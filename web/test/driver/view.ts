@@ -61,7 +61,11 @@ export function view(open: Id | undefined): object {
     threads: rows(store.threads, sorted),
     events: rows(store.events, (events) => byId(events)),
     permissions: rows(store.channels, ({ id }) => String(store.permissions({ channel: id }))),
-    badges: rows(store.channels, ({ id }) => ({ ...store.unread({ channel: id }), readUpTo: store.readUpTo(id) })),
+    badges: rows(store.channels, ({ id, thread_metadata }) => ({
+      // A known limit: a new session may not know that an archived thread ends in deleted messages.
+      ...without(store.unread({ channel: id }), thread_metadata?.archived ? "unread" : ""),
+      readUpTo: store.readUpTo(id),
+    })),
     directOrder: store.directChannels().map(({ id }) => id),
     // Read receipts are left out for a known limit: no event says that a block or a setting has hidden or revealed them.
     history: open && history(open),
@@ -78,6 +82,7 @@ function knownUsers(): Id[] {
 }
 
 function channel(row: Channel): object {
+  const tags = store.channels.peek(row.parent_id ?? "")?.available_tags ?? [];
   return {
     ...without(
       row,
@@ -91,6 +96,10 @@ function channel(row: Channel): object {
       row.guild_id ? "last_pin_timestamp" : "",
     ),
     recipients: row.recipients?.map((user) => (cameEmpty.has(row.id) ? user.id : user)),
+    // Only active posts are told that a tag was deleted. Views leave out the tags that a forum lacks.
+    applied_tags: row.applied_tags?.filter(
+      (tag) => !row.thread_metadata?.archived || tags.some(({ id }) => id === tag),
+    ),
     is_message_request: Boolean(row.is_message_request),
     member: row.member && without(row.member, "guild_id", "member"),
   };
@@ -115,6 +124,8 @@ function message(row: Message): object {
     author: row.webhook_id ? row.author : row.author.id,
     mentions: row.mentions.map(({ id }) => id),
     message_snapshots: row.message_snapshots?.map((one) => without(one.message, "mentions")),
+    interaction: row.interaction && { ...row.interaction, user: row.interaction.user.id },
+    interaction_metadata: "interaction_metadata" in row && without(row.interaction_metadata as object, "user"),
     reactions: row.reactions?.map(({ emoji, count, me }) => ({ emoji, count, me })),
     // Votes are in no log, so a poll's view keeps them by itself.
     poll: "poll" in row && without(row.poll as object, "results"),
