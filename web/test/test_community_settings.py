@@ -76,7 +76,7 @@ def test_channels_are_synced_with_a_private_category(server, people):
     page.get_by_role("group", name=re.compile("^Send messages")).first.get_by_label("Deny").check()
     press(page, "Save")
     ada.until(lambda: overwrites(ada, general), {**closed, muted: ("0", SEND)})
-    # Syncing a private channel may open it to more people, so it asks.
+    # Syncing drops the override for good, so it asks.
     press(page, "Sync now")
     press(page, "Sync permissions")
     ada.until(lambda: overwrites(ada, general), closed)

@@ -13,7 +13,7 @@ import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { confirmSync } from "../category-sync/confirm";
 import { SyncPreview } from "../category-sync/preview";
-import { categoryOf, isExposed, isPrivateChannel, isUnsynced, syncWithCategory } from "../category-sync/sync";
+import { categoryOf, isExposed, isUnsynced, syncWithCategory } from "../category-sync/sync";
 import { UnsyncedList } from "../category-sync/unsynced-list";
 import { openPermissionCheck } from "./permissions/entries";
 import { SubjectPicker, useSubjectName } from "./subject-picker";
@@ -95,7 +95,7 @@ function SyncState({ channel, disabled, onSynced }: ChannelAccessProps) {
   if (!category) return null;
   const name = category.name ?? "";
   const differs = isUnsynced(channel);
-  const mayOpen = changesSaved && isPrivateChannel(client.store.channels.peek(channel.id));
+  const dropsOverwrites = changesSaved && !!client.store.channels.peek(channel.id)?.permission_overwrites?.length;
   const sync = () =>
     tryOrToast(t.failed, async () => {
       await syncWithCategory(channel);
@@ -116,7 +116,7 @@ function SyncState({ channel, disabled, onSynced }: ChannelAccessProps) {
         </small>
       </span>
       {differs && (
-        <Button kind="plain" disabled={disabled} onClick={mayOpen ? () => confirmSync(channel, sync) : sync}>
+        <Button kind="plain" disabled={disabled} onClick={dropsOverwrites ? () => confirmSync(channel, sync) : sync}>
           {t.syncNow}
         </Button>
       )}
