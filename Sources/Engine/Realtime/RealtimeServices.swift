@@ -230,6 +230,14 @@ extension RealtimeServices {
             throw .notCommitted
         }
     }
+
+    /// Makes this node's later ids greater than one that another node has minted, whose ids may run ahead after a crash.
+    /// Mentions count by comparing ids across a guild's channels.
+    func advanceIdentifiers(past floor: Snowflake?) async throws(APIError) {
+        guard let floor, floor.timestampMilliseconds >= clock.wallMilliseconds else { return }
+        try await reserveIdentifiers(above: floor)
+        _ = try identifiers.next(above: floor)
+    }
 }
 
 extension LoopMesh {

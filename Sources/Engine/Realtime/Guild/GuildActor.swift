@@ -67,6 +67,7 @@ distributed actor GuildActor: KeyedActor {
             services.logger.warning("guild \(id) could not be read: \(error)")
             throw APIError.notCommitted
         }
+        try await services.advanceIdentifiers(past: stored.state?.channelsAndThreads.compactMap(\.lastMessageID).max())
         let loop = try RealtimeLoop.requireCurrent()
         try services.requireOwned(address.slot, at: epoch)
         for channel in stored.state?.channels.keys ?? [:].keys {
