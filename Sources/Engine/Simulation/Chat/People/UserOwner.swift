@@ -117,7 +117,10 @@ final class UserOwner {
             now: node.now)
         perform(conversations.followed())
         if next.needsResend { compareSoon() }
-        trace("node \(request.node), that stands at \(request.position.map { "\($0)" } ?? "-"): \(next.continuation)")
+        // Only the case's name, because a view's heads print in another order each time.
+        trace(
+            "node \(request.node), that stands at \(request.position.map { "\($0)" } ?? "-"): "
+                + "\(next.continuation)".prefix { $0 != "(" })
         return RelayWelcome(owner: node.id, continuation: next.continuation)
     }
 
