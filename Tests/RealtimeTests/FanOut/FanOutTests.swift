@@ -40,8 +40,9 @@ import Testing
     private func audience(_ node: TestNode) async throws -> (GuildID, ChannelID, Caller, Listeners) {
         let owner = try await node.person("owner")
         let guild = try await node.guild(of: owner)
-        var callers = [owner]
-        for number in 1..<20 {
+        // The author has no session: one that has just opened also gets the read mark, in a batch of the user's stream.
+        var callers: [Caller] = []
+        for number in 1...20 {
             let member = try await node.person("member\(number)")
             try await node.join(member, guild, by: owner)
             callers.append(member)

@@ -119,6 +119,11 @@ struct PlanTests {
             """,
             "INSERT INTO performed_commands SELECT n % 500, n, now(), 200, '' FROM generate_series(1, 20000) n",
             "INSERT INTO threads (id, created_at, changed_at) SELECT n, now(), now() FROM generate_series(1, 2000) n",
+            "INSERT INTO thread_members SELECT n % 2000 + 1, n, now() FROM generate_series(1, 20000) n",
+            """
+            INSERT INTO posts (id, forum_id, last_message_id, is_pinned, tags)
+            SELECT n, n % 100 + 1, n, false, '{}' FROM generate_series(1, 2000) n
+            """,
             "INSERT INTO channel_floors SELECT n, 1, 1, 1 FROM generate_series(1, 10000) n",
             """
             INSERT INTO read_states (user_id, channel_id, last_message_id) SELECT n % 1000 + 1, n, 1
