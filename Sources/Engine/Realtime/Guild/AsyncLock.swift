@@ -20,7 +20,12 @@ final class AsyncLock: @unchecked Sendable {
             return true
         }
         guard waiting.count < Self.maximumWaiting else { return false }
-        await withCheckedContinuation { waiting.append($0) }
+        await withCheckedContinuation { continuation in
+            // The call may suspend before it runs this, and the holder may have left meanwhile.
+            guard !isTaken else { return waiting.append(continuation) }
+            isTaken = true
+            continuation.resume()
+        }
         return true
     }
 
