@@ -1,4 +1,3 @@
-import DequeModule
 import FluxCore
 
 /// Names one activation of one actor; a call that runs holds it until it is answered.
@@ -37,14 +36,12 @@ struct ActorDirectory<Resident, Work> {
         case discard
     }
 
-    private enum Phase {
-        case activating(Deque<Work>)
-        case active(Resident)
-    }
-
     private struct Entry {
         let activation: UInt64
-        var phase: Phase
+        /// Nil while the actor is being made.
+        var resident: Resident?
+        /// Calls that wait for that. In an enum's payload, each append would copy them all.
+        var waiting: [Work] = []
         /// Calls that run and are not answered.
         var running = 0
         /// The round of `idle` in which the actor was last called.
@@ -74,68 +71,54 @@ struct ActorDirectory<Resident, Work> {
     func holds(_ address: ActorAddress) -> Bool { entries[address] != nil }
 
     /// The actor at the address, if it is active.
-    func resident(at address: ActorAddress) -> Resident? {
-        guard case .active(let resident)? = entries[address]?.phase else { return nil }
-        return resident
-    }
+    func resident(at address: ActorAddress) -> Resident? { entries[address]?.resident }
 
     /// The active actors that the condition holds for.
     func residents(where condition: (ActorAddress) -> Bool) -> [Resident] {
-        entries.compactMap { address, entry in
-            guard condition(address), case .active(let resident) = entry.phase else { return nil }
-            return resident
-        }
+        entries.compactMap { condition($0.key) ? $0.value.resident : nil }
     }
 
     /// A call for the address came.
     mutating func admit(_ work: Work, at address: ActorAddress) -> Admission {
         guard let index = entries.index(forKey: address) else {
             let ticket = ActorTicket(address: address, activation: mintActivation())
-            entries[address] = Entry(
-                activation: ticket.activation, phase: .activating([work]), lastRound: round)
+            entries[address] = Entry(activation: ticket.activation, waiting: [work], lastRound: round)
             return .activate(ticket)
         }
-        switch entries.values[index].phase {
-        case .active(let resident):
-            guard entries.values[index].running < runningBound else { return .refuse }
-            entries.values[index].running += 1
-            entries.values[index].lastRound = round
-            return .run(resident, ActorTicket(address: address, activation: entries.values[index].activation))
-        case .activating(var waiting):
-            guard waiting.count < waitingBound else { return .refuse }
-            // The queue is taken out of the entry while it grows, so that it is not copied.
-            entries.values[index].phase = .activating([])
-            waiting.append(work)
-            entries.values[index].phase = .activating(waiting)
+        guard let resident = entries.values[index].resident else {
+            guard entries.values[index].waiting.count < waitingBound else { return .refuse }
+            entries.values[index].waiting.append(work)
             return .wait
         }
+        guard entries.values[index].running < runningBound else { return .refuse }
+        entries.values[index].running += 1
+        entries.values[index].lastRound = round
+        return .run(resident, ActorTicket(address: address, activation: entries.values[index].activation))
     }
 
     /// Puts an actor in place that somebody made without a call; false if the address is taken.
     mutating func host(_ resident: Resident, at address: ActorAddress) -> Bool {
         guard entries[address] == nil else { return false }
         entries[address] = Entry(
-            activation: mintActivation(), phase: .active(resident), lastRound: round, isHosted: true)
+            activation: mintActivation(), resident: resident, lastRound: round, isHosted: true)
         return true
     }
 
     /// The actor of an activation is ready.
     mutating func activated(_ resident: Resident, as ticket: ActorTicket) -> Settlement {
-        guard let entry = entries[ticket.address], entry.activation == ticket.activation,
-            case .activating(let waiting) = entry.phase
+        guard let entry = entries[ticket.address], entry.activation == ticket.activation, entry.resident == nil
         else { return .discard }
         entries[ticket.address] = Entry(
-            activation: ticket.activation, phase: .active(resident), running: waiting.count, lastRound: round)
-        return .run(Array(waiting), ticket)
+            activation: ticket.activation, resident: resident, running: entry.waiting.count, lastRound: round)
+        return .run(entry.waiting, ticket)
     }
 
     /// An activation failed; who waited for it.
     mutating func failed(_ ticket: ActorTicket) -> [Work] {
-        guard let entry = entries[ticket.address], entry.activation == ticket.activation,
-            case .activating(let waiting) = entry.phase
+        guard let entry = entries[ticket.address], entry.activation == ticket.activation, entry.resident == nil
         else { return [] }
         entries[ticket.address] = nil
-        return Array(waiting)
+        return entry.waiting
     }
 
     /// A call that ran in this activation has been answered; whether the activation is still here.
@@ -156,10 +139,9 @@ struct ActorDirectory<Resident, Work> {
     /// Takes out the calls that wait for activations of actors that the condition holds for; the activations go on.
     mutating func takeWaiting(where condition: (ActorAddress) -> Bool) -> [Work] {
         var taken: [Work] = []
-        for (address, entry) in entries where condition(address) {
-            guard case .activating(let waiting) = entry.phase else { continue }
-            taken += waiting
-            entries[address]?.phase = .activating([])
+        for (address, entry) in entries where entry.resident == nil && condition(address) {
+            taken += entry.waiting
+            entries[address]?.waiting = []
         }
         return taken
     }
@@ -168,7 +150,7 @@ struct ActorDirectory<Resident, Work> {
     mutating func idle(rounds: UInt64) -> [(ActorTicket, Resident)] {
         round += 1
         return entries.compactMap { address, entry in
-            guard case .active(let resident) = entry.phase, entry.running == 0, !entry.isHosted,
+            guard let resident = entry.resident, entry.running == 0, !entry.isHosted,
                 round - entry.lastRound > rounds
             else { return nil }
             return (ActorTicket(address: address, activation: entry.activation), resident)
@@ -186,11 +168,8 @@ struct ActorDirectory<Resident, Work> {
 
     /// Lets go of one actor: the active one, and the calls that waited for it.
     mutating func remove(_ address: ActorAddress) -> (resident: Resident?, waiting: [Work]) {
-        switch entries.removeValue(forKey: address)?.phase {
-        case .active(let resident)?: (resident, [])
-        case .activating(let queue)?: (nil, Array(queue))
-        case nil: (nil, [])
-        }
+        let entry = entries.removeValue(forKey: address)
+        return (entry?.resident, entry?.waiting ?? [])
     }
 
     /// Lets go of all actors that the condition holds for: the active ones, and the calls that waited for others.
@@ -198,10 +177,8 @@ struct ActorDirectory<Resident, Work> {
         var residents: [Resident] = []
         var waiting: [Work] = []
         for (address, entry) in entries where condition(address) {
-            switch entry.phase {
-            case .active(let resident): residents.append(resident)
-            case .activating(let queue): waiting.append(contentsOf: queue)
-            }
+            if let resident = entry.resident { residents.append(resident) }
+            waiting += entry.waiting
             entries[address] = nil
         }
         return (residents, waiting)
