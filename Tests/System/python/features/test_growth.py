@@ -16,15 +16,20 @@ pytestmark = pytest.mark.standalone
 FACTOR, SLACK = 2, 400
 # A guild holds all its members, and has 4,500 more of them.
 ALLOWANCES = {"load the guild": 3 * 4500}
+# Badges are recounted a moment after the action that changed them, and so during some later action. They get a row of their own.
+RECOUNT = r"^SELECT asked\.position"
+
+
+def buffers_so_far(cluster):
+    return Counter(json.loads(sql(cluster.database, """SELECT json_object_agg(query, buffers) FROM (
+        SELECT query, sum(shared_blks_hit + shared_blks_read) AS buffers FROM pg_stat_statements GROUP BY 1) counted""")))
 
 
 def buffers_of(cluster, action, ignored="pg_stat_statements"):
     """The buffers of each query that runs meanwhile."""
-    sql(cluster.database, "SELECT pg_stat_statements_reset()")
+    before = buffers_so_far(cluster)
     action()
-    rows = json.loads(sql(cluster.database, """SELECT coalesce(json_object_agg(query, buffers), '{}') FROM (
-        SELECT query, sum(shared_blks_hit + shared_blks_read) AS buffers FROM pg_stat_statements GROUP BY 1) counted"""))
-    return Counter({query: count for query, count in rows.items() if not re.search(ignored, query)})
+    return Counter({query: count for query, count in (buffers_so_far(cluster) - before).items() if not re.search(f"{ignored}|{RECOUNT}", query)})
 
 
 def cost_of(cluster, name, action):
@@ -40,7 +45,8 @@ def measure(flags):
         # All jobs run when a node starts.
         wait_for("the jobs to rest", lambda: cost_of(cluster, "idle", lambda: time.sleep(1)).total() < SLACK / 2
                  and not workshop.column("SELECT pid FROM pg_stat_progress_create_index"), 300)
-        return {name: cost_of(cluster, name, action) for name, action in workshop.everyday()}
+        costs = {name: cost_of(cluster, name, action) for name, action in workshop.everyday()}
+        return costs | {"recount badges": Counter({query: count for query, count in buffers_so_far(cluster).items() if re.search(RECOUNT, query)})}
 
 
 def test_no_everyday_action_grows_with_the_history():
@@ -52,7 +58,7 @@ def test_no_everyday_action_grows_with_the_history():
         print(f"{before:7} {after:7}  {name}")
         if after > FACTOR * before + SLACK + ALLOWANCES.get(name, 0):
             grown.append(f"{name}: from {before} to {after} buffers, most of them in\n{old[name].most_common(1)[0][0]}")
-    assert old["open a channel"].total() > 0
+    assert old["open a channel"].total() > 0 and old["recount badges"].total() > 0
     assert not grown, "\n".join(grown)
 
 
