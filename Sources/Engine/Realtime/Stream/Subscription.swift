@@ -32,7 +32,7 @@ extension StreamSubscriber {
 package final class Subscription {
     package enum Phase {
         /// Registered; events gather until the snapshot, or the replay of a session that moved, is here.
-        case buffering([StreamEvent])
+        case buffering
         /// The snapshot is newer than what has reached this loop: events up to the position are part of it already.
         case ahead(of: StreamPosition)
         /// Every event that reaches the loop is passed on.
@@ -47,7 +47,9 @@ package final class Subscription {
     /// Held strongly, for speed; the cycle ends when the subscription is removed from the registry.
     package let subscriber: any StreamSubscriber
     package let key: StreamKey
-    package var phase: Phase = .buffering([])
+    package var phase: Phase = .buffering
+    /// What has gathered while it buffers. In the phase's payload, each append would copy it.
+    var buffered: [StreamEvent] = []
     package var visibility: ChannelVisibility?
     /// The epoch of the owner that gave the snapshot; of a session that moved, of the place from which it goes on.
     package var snapshotEpoch: Epoch = 0

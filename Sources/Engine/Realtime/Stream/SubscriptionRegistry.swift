@@ -41,6 +41,7 @@ package final class SubscriptionRegistry {
         stream.leaveGroup(subscription)
         if let guild = subscription.watched { watching.remove(guild, from: stream) }
         subscription.phase = .ended
+        subscription.buffered = []
         if stream.isEmpty { streams[subscription.key] = nil }
         return stream.isEmpty
     }
@@ -50,7 +51,7 @@ package final class SubscriptionRegistry {
     ///   - position: where in the stream the snapshot was taken.
     ///   - visibility: the channels the member may view at that point; nil for a user's stream.
     package func becomeLive(_ subscription: Subscription, at position: StreamPosition, visibility: ChannelVisibility?) {
-        guard case .buffering(let buffered) = subscription.phase, let stream = streams[subscription.key] else { return }
+        guard case .buffering = subscription.phase, let stream = streams[subscription.key] else { return }
         subscription.visibility = visibility
         subscription.snapshotEpoch = position.epoch
         subscription.phase = .ahead(of: position)
@@ -58,7 +59,7 @@ package final class SubscriptionRegistry {
             return subscription.subscriber.subscriptionBroken(subscription.key)
         }
         if let guild = subscription.watched { watching.takeEarlyAcks(of: guild) }
-        for event in buffered { offer(event, to: subscription, in: stream) }
+        for event in exchange(&subscription.buffered, with: []) { offer(event, to: subscription, in: stream) }
         settle(subscription, in: stream)
     }
 
@@ -67,7 +68,7 @@ package final class SubscriptionRegistry {
         _ events: [StreamEvent], to subscription: Subscription, from position: StreamPosition,
         visibility: ChannelVisibility?
     ) {
-        guard case .buffering(let buffered) = subscription.phase, let stream = streams[subscription.key] else { return }
+        guard case .buffering = subscription.phase, let stream = streams[subscription.key] else { return }
         subscription.visibility = visibility
         subscription.snapshotEpoch = position.epoch
         subscription.continuesFrom = nil
@@ -75,7 +76,7 @@ package final class SubscriptionRegistry {
         if let guild = subscription.watched { watching.takeEarlyAcks(of: guild) }
         for event in events { offer(event, to: subscription, in: stream) }
         if let last = events.last, case .ahead = subscription.phase { subscription.phase = .ahead(of: last.position) }
-        for event in buffered { offer(event, to: subscription, in: stream) }
+        for event in exchange(&subscription.buffered, with: []) { offer(event, to: subscription, in: stream) }
         settle(subscription, in: stream)
     }
 
@@ -258,14 +259,13 @@ package final class SubscriptionRegistry {
             && !subscription.subscriber.hearsCrowd(of: subscription.key):
             // It would never get them, and a large guild's would soon fill the buffer.
             break
-        case .buffering(var buffered):
-            subscription.phase = .buffering([])
-            guard buffered.count < Subscription.maximumBuffered else {
+        case .buffering:
+            guard subscription.buffered.count < Subscription.maximumBuffered else {
+                subscription.buffered = []
                 subscription.subscriber.subscriptionBroken(subscription.key)
                 return
             }
-            buffered.append(event)
-            subscription.phase = .buffering(buffered)
+            subscription.buffered.append(event)
         case .ahead(let position):
             guard event.position > position else { return }
             subscription.phase = .ahead(of: event.position)
