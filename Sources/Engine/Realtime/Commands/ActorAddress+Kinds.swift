@@ -16,7 +16,7 @@ extension ActorAddress {
 
     /// A session's address is its id, with the node where it lives now in place of its first one. The slot only names its loop.
     init(session key: SessionKey, on nodeID: UInt16, loop index: Int, of mesh: LoopMesh) {
-        let slot = Slot.all.first { mesh.index(of: $0) == index }
+        let slot = (0..<UInt16(Slot.count)).lazy.compactMap(Slot.init(rawValue:)).first { mesh.index(of: $0) == index }
         precondition(slot != nil, "every loop has slots as long as there are fewer loops than slots")
         let here = SessionKey(nodeID: nodeID, random: key.rawValue)
         self.init(kind: .session, key: here.rawValue, slot: slot ?? Slot(of: Snowflake(0)))

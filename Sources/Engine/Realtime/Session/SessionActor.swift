@@ -63,7 +63,7 @@ distributed actor SessionActor: KeyedActor {
     }
 
     func beginOpening() {
-        Task { await self.open() }
+        Task(executorPreference: loop.executor) { await self.open() }
     }
 
     /// Takes up a guild that the session has subscribed to since READY, or moved here with.
