@@ -145,6 +145,22 @@ class LargeGuild(ExitStack):
         print(f"with watch against without: CPU {seconds[0] / seconds[1]:.3f}, bytes to a hidden tab {hidden[0] / hidden[1]:.4f}")
         return audit(reports)
 
+    def switch(self) -> int:
+        """The watchers change channels every 10 s, against every ten minutes."""
+        reports = []
+        for name, seconds in (("staying", "600"), ("switching", "10")):
+            reports.append(self.start("community", self.people, "--looking", str(self.watchers / len(self.lines)), "--rate", "20",
+                                      "--switch", seconds, "--duration", "30", "--loops", "1", *self.options).report())
+            step = reports[-1]["steps"][0]
+            print(f"{name}: {cpu(step):.2f} s of CPU, of which Postgres {step['server_cpu_seconds']['postgres']:.2f}, for "
+                  f"{step['counters']['sends']} messages and {step['counters']['switches']} switches; deliveries {latency(step)}", flush=True)
+        staying, switching = (report["steps"][0] for report in reports)
+        switches = switching["counters"]["switches"] - staying["counters"]["switches"]
+        median, slow = (reports[1]["figures"].get(f"switch_{name}_ms", math.nan) for name in ("p50", "p99"))
+        print(f"switching against staying: CPU {cpu(switching) / cpu(staying):.2f} times, or "
+              f"{(cpu(switching) - cpu(staying)) * 1e3 / (switches or math.nan):.2f} ms a switch; a switch takes p50 {median:.1f} ms, p99 {slow:.1f} ms")
+        return audit(reports)
+
     def hidden(self) -> int:
         """The watchers beside the hidden tabs against the watchers alone."""
         # The warm-up covers the one CHANNEL_UNREAD of each tab. In a channel that is still empty, the audit requires it.
