@@ -205,7 +205,9 @@ distributed actor UserActor: KeyedActor {
         let hasUnstoredMarks = openCounters > 0
         expectMissedMessages()
         var parts = try await readyParts(isBot: attachment.isBot)
-        if !parts.outbox.isEmpty {
+        if parts.outbox.isEmpty {
+            isCaughtUp = true
+        } else {
             // READY lists no guild that the user has been put out of, though the guild's hint may be lost.
             await takeFromOutbox()
             position = publisher.position

@@ -131,8 +131,9 @@ extension LeaseStore {
     static let allLeases = PreparedQuery(
         "leases.all", "SELECT slot, node, incarnation, epoch FROM leases ORDER BY slot")
 
+    // Without the limit, Postgres joins by reading every lease.
     static let epochs = PreparedQuery.forEach(
-        "leases.epochs", order: 1, [], "SELECT slot, epoch FROM leases WHERE slot = wanted.id")
+        "leases.epochs", order: 1, [], "SELECT slot, epoch FROM leases WHERE slot = wanted.id LIMIT 1")
 
     static let raiseEpochs = PreparedQuery("leases.raise", "UPDATE leases SET epoch = epoch + 1000000")
 

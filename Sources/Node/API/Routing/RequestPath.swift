@@ -12,8 +12,11 @@ struct RequestPath {
     init(_ target: String) {
         let end = target.firstIndex(of: "?") ?? target.endIndex
         var path = target[..<end]
-        if path.contains("//") { path = "/" + path.split(separator: "/").joined(separator: "/")[...] }
-        if path.contains("%40me") {
+        // Foundation's search for a text costs as much as the routing.
+        if zip(path.utf8, path.utf8.dropFirst()).contains(where: { $0 == UInt8(ascii: "/") && $0 == $1 }) {
+            path = "/" + path.split(separator: "/").joined(separator: "/")[...]
+        }
+        if path.utf8.contains(UInt8(ascii: "%")) {
             let segments = path.split(separator: "/", omittingEmptySubsequences: false)
             path = segments.map { $0 == "%40me" ? "@me" : $0 }.joined(separator: "/")[...]
         }

@@ -15,8 +15,8 @@ package struct CachedTexts: Sendable {
     }
 }
 
-/// An entry of a channel's log, encoded.
-package struct CachedEvent: Sendable {
+/// An entry of a channel's log, encoded. A class, because every catch-up copies up to hundreds.
+package final class CachedEvent: Sendable {
     package let seq: SequenceNumber
     package let epoch: Epoch
     /// Nil for a void.
@@ -38,7 +38,7 @@ package struct CachedEvent: Sendable {
 }
 
 /// A message of the newest page, encoded for every reader.
-package struct CachedMessage: Sendable {
+package final class CachedMessage: Sendable {
     /// The most reactions of a message whose people are kept.
     static let reactionLimit = 1_000
 
@@ -51,26 +51,41 @@ package struct CachedMessage: Sendable {
     let shown: CachedTexts
     /// The message itself if it has to be rendered for each reader: it has a poll, or too many reactions. An array keeps the value small.
     let personal: [Message]
+    /// With reactions, for a reader who made none of them.
+    private let common: [UInt8]
 
     package init(_ message: Message, body: [UInt8], reactions: [Reaction]) {
         (id, self.body, self.reactions, shown) = (message.id, body, reactions, CachedTexts(message))
         personal = message.poll != nil || !Self.keepsPeople(of: reactions.map(\.count)) ? [message] : []
+        common = Self.encode(body, reactions, for: nil)
     }
 
     static func keepsPeople(of counts: [ReactionCount]) -> Bool { counts.reduce(0) { $0 + $1.count } <= reactionLimit }
 
-    var bytes: Int { reactions.reduce(body.capacity * (1 + personal.count) + 256) { $0 + 128 + 16 * $1.users.count } }
+    var bytes: Int {
+        reactions.reduce(body.capacity * (1 + personal.count) + (reactions.isEmpty ? 0 : common.capacity) + 256) {
+            $0 + 128 + 16 * $1.users.count
+        }
+    }
 
     func write(to writer: inout JSONWriter, for reader: UserID) {
-        guard !reactions.isEmpty else { return writer.raw(body) }
+        writer.raw(
+            reactions.contains { $0.users.contains(reader) } ? Self.encode(body, reactions, for: reader) : common)
+    }
+
+    private static func encode(_ body: [UInt8], _ reactions: [Reaction], for reader: UserID?) -> [UInt8] {
+        guard !reactions.isEmpty else { return body }
+        var writer = JSONWriter(capacity: body.count + 16 + 200 * reactions.count)
         writer.beginObject()
         writer.rawMembers(Array(body.dropFirst().dropLast()))
         writer.key("reactions")
         writer.beginArray()
         for (count, users) in reactions {
-            ReactionCount(emoji: count.emoji, count: count.count, me: users.contains(reader)).write(to: &writer)
+            ReactionCount(emoji: count.emoji, count: count.count, me: reader.map(users.contains) ?? false).write(
+                to: &writer)
         }
         writer.endArray()
         writer.endObject()
+        return writer.bytes
     }
 }
