@@ -260,7 +260,7 @@ package struct Relay {
     }
 
     /// The events that undo what the relay showed of a channel beyond what stands, newest first. The relay does not know how a message
-    /// was before an edit or a reaction, so for those one event makes clients reload the channel.
+    /// was before an edit, a reaction or a deletion, so for those one event makes clients reload the channel.
     private func retractions(in channel: ChannelCorrection) -> [StreamEvent]? {
         guard let shown = view.heads[channel.channelID]?.sequence, shown > channel.standsUpTo else { return [] }
         var retracted: [StreamEvent] = []
@@ -275,7 +275,8 @@ package struct Relay {
             switch (kind, messageID) {
             case (.messageCreate, let id?): retracted.append(event.retracting(id, of: channel.channelID))
             case (.messageUpdate, _), (.messageReactionAdd, _), (.messageReactionRemove, _),
-                (.messageReactionRemoveAll, _), (.messageReactionRemoveEmoji, _):
+                (.messageReactionRemoveAll, _), (.messageReactionRemoveEmoji, _), (.messageDelete, _),
+                (.messageDeleteBulk, _):
                 changes.append(event)
             default: return nil
             }

@@ -1,4 +1,4 @@
-"""A guild's owner dies after it has announced an edit, and before Postgres has it (protocol 10.5)."""
+"""A guild's owner dies after it has announced an edit or a deletion, and before Postgres has it (protocol 10.5)."""
 import re
 import signal
 from concurrent.futures import ThreadPoolExecutor
@@ -11,11 +11,12 @@ from websockets.exceptions import ConnectionClosed
 VIEW_CHANNEL = 1 << 10
 HOLD_EDITS = """
     CREATE FUNCTION hold() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(60); RETURN NEW; END';
-    CREATE TRIGGER hold BEFORE UPDATE ON messages FOR EACH ROW WHEN (NEW.content = 'never stored') EXECUTE FUNCTION hold()"""
+    CREATE TRIGGER hold BEFORE UPDATE ON messages FOR EACH ROW WHEN (NEW.content <> OLD.content) EXECUTE FUNCTION hold()"""
 HELD = "FROM pg_stat_activity WHERE wait_event = 'PgSleep'"
 
 
-def test_only_the_readers_of_the_channel_notice(own_cluster):
+@pytest.mark.parametrize(("method", "event"), [("PATCH", "MESSAGE_UPDATE"), pytest.param("DELETE", "MESSAGE_DELETE", marks=pytest.mark.long)])
+def test_only_the_readers_of_the_channel_notice(own_cluster, method, event):
     cluster = own_cluster(2)
     sql(cluster.database, HOLD_EDITS)
     ada, bob = (Client(cluster.nodes[0].url).register() for _ in range(2))
@@ -32,8 +33,8 @@ def test_only_the_readers_of_the_channel_notice(own_cluster):
 
     with ThreadPoolExecutor() as pool:
         # Through the owner, so that no node retries it.
-        pool.submit(Client(owner.url, ada.token).request, "PATCH", f"/channels/{staff}/messages/{message['id']}", {"content": "never stored"})
-        edit = reader.expect("MESSAGE_UPDATE", content="never stored")
+        pool.submit(Client(owner.url, ada.token).request, method, f"/channels/{staff}/messages/{message['id']}", {"content": "never stored"})
+        edit = reader.expect(event, id=message["id"])
         until(lambda: sql(cluster.database, f"SELECT count(*) {HELD}") != "0")
         owner.end(signal.SIGKILL)
         sql(cluster.database, f"SELECT pg_terminate_backend(pid) {HELD}")

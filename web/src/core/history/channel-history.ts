@@ -179,7 +179,7 @@ export class ChannelHistory {
   }
 
   /**
-   * Removes a message that was shown and never stored. Without an id it was an edit or a reaction. Returns true when the log has to say
+   * Removes a message that was shown and never stored. Without an id it was another change. Returns true when the log has to say
    * where the channel stands.
    */
   retract(id: Id | undefined, me: Id): boolean {

@@ -60,6 +60,8 @@ export class ChannelWatch implements Watch {
   }
 
   handleEvent(t: string, d: unknown): void {
+    // Pins, previews and a thread's count may show what was never stored, and are fetched anew as after a pause.
+    if (t === "CHANNEL_ROLLBACK") emit("CHANNEL_WATCHED", (d as { channel_id: Id }).channel_id);
     const wasEmpty = this.channels.get().length === 0;
     let added: Id[] = [];
     if (t === "READY") {

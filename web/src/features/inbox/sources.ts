@@ -21,6 +21,7 @@ const limit = 25;
 /** After these the person may be able to read other messages. Only the server knows which. */
 export const accessEvents: (keyof Handlers)[] = [
   "READY",
+  "CHANNEL_ROLLBACK",
   "CHANNEL_UPDATE",
   "CHANNEL_DELETE",
   "THREAD_DELETE",

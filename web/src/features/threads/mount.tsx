@@ -52,6 +52,10 @@ const forget = ({ id, parent_id }: Channel) => {
 };
 subscribe({
   CHANNEL_WATCHED: onWatched,
+  CHANNEL_ROLLBACK: ({ channel_id }: { channel_id: Id }) => {
+    forgetSizes();
+    onWatched(channel_id);
+  },
   READY: forgetSizes,
   RESUMED: forgetSizes,
   THREAD_UPDATE: forget,
