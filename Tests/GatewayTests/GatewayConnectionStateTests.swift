@@ -26,7 +26,7 @@ import Testing
         #expect(state.admit(opcode: 1, at: start) == .perform(.heartbeat))
     }
 
-    @Test(arguments: [3, 4, 8, 100, 102]) func whatNeedsASessionWaitsForIt(opcode: Int) {
+    @Test(arguments: [3, 4, 8, 100, 102, 103]) func whatNeedsASessionWaitsForIt(opcode: Int) {
         var state = opened()
         #expect(state.admit(opcode: opcode, at: start) == .close(.notIdentified))
         let known = GatewayOpcode(rawValue: opcode)!
@@ -51,7 +51,7 @@ import Testing
         #expect(state.admit(opcode: second, at: start) == .close(.alreadyIdentified))
     }
 
-    @Test(arguments: [-1, 0, 5, 7, 9, 10, 11, 12, 13, 15, 30, 32, 42, 44, 99, 101, 103, .max, .min])
+    @Test(arguments: [-1, 0, 5, 7, 9, 10, 11, 12, 13, 15, 30, 32, 42, 44, 99, 101, 104, 105, .max, .min])
     func unknownOpcodes(opcode: Int) {
         var state = attached()
         #expect(state.admit(opcode: opcode, at: start) == .close(.unknownOpcode))

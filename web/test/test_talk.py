@@ -317,6 +317,7 @@ def test_new_messages_lead_to_the_first_of_them(server, people):
     # A window without the focus reads nothing, but the line has its place.
     ada.context.add_init_script("window.looks = false; document.hasFocus = () => window.looks;")
     acks: list[str] = []
+    ada.page.on("websocket", lambda socket: socket.on("framesent", lambda frame: acks.extend(re.findall(r'"ack".*"message_id":"(\d+)"', frame))))
     ada.page.on("request", lambda request: acks.append(request.url.split("/")[-2]) if request.url.endswith("/ack") else None)
     ada.go(place["address"])
     expect(log(ada.page).get_by_text("New", exact=True)).to_be_visible()
@@ -326,8 +327,8 @@ def test_new_messages_lead_to_the_first_of_them(server, people):
     assert acks == []
 
     # With the focus, what shows is read, and not what lies further down.
-    with ada.page.expect_request(re.compile("/ack$")):
-        ada.page.evaluate("window.looks = true; window.dispatchEvent(new Event('focus'))")
+    ada.page.evaluate("window.looks = true; window.dispatchEvent(new Event('focus'))")
+    ada.until(lambda: bool(acks), True)
     assert 99 < ids.index(acks[-1]) < 150
     expect(above).to_contain_text("m100 ")
 
@@ -653,6 +654,8 @@ def test_enter_picks_an_emoji_whose_name_comes_late(server, people):
 def test_a_message_that_cannot_be_drawn_fails_alone(server, people):
     # Past the worker a test could not answer in the server's place.
     ada = people("ada", server.nodes[0], service_workers="block")
+    # As with an older node, the page reads over REST.
+    ada.context.add_init_script("WebSocket = class extends WebSocket { constructor(url) { super(url.replace('&requests=1', '')); } }")
     ada.register()
     guild = club(ada)["guild"]
     other = ada.call("POST", f"/guilds/{guild}/channels", {"name": "other", "type": 0})["id"]

@@ -156,12 +156,14 @@ def test_an_unchanged_channel_needs_no_request(scene):
     it.forget_gear()
     requests: list[str] = []
     it.page.on("request", lambda request: requests.append(request.url))
-    acks = len(it.received("WATCH_ACK"))
+    acks, sent = len(it.received("WATCH_ACK")), len(it.sent)
     it.open("gear")
     it.ada.until(lambda: len(it.received("WATCH_ACK")) > acks, True)
     say(it.ben, it.gear, "axes")
     expect(it.texts()).to_have_text(["ropes", "axes"])
     assert [url for url in requests if re.search(r"/events|/messages\?", url)] == []
+    reads = [index for index, payload in enumerate(it.sent) if payload["op"] == 103 and payload["d"]["type"] != "ack"]
+    assert reads and reads[-1] < sent
 
 
 def test_marking_as_read_covers_what_was_not_announced(scene):

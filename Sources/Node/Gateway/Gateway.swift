@@ -30,6 +30,8 @@ public struct GatewayConfiguration: Sendable {
     public var isBanned: @Sendable (ClientAddress) -> Bool = { _ in false }
     /// The limit on a connection's payloads; asked for when it opens.
     public var payloadLimit: @Sendable () -> RateWindow.Rule = { GatewayConnectionState.Limits().payloads }
+    /// Answers a request over the socket (protocol 10.9). It throws `APIError`, and runs on the connection's loop.
+    package var respond: @Sendable (JSON, Caller) async throws -> CommandReply = { _, _ in throw APIError.notFound }
 
     public init(publicOrigin: String) {
         self.publicOrigin = PublicOrigin(url: publicOrigin)
@@ -59,7 +61,7 @@ public final class Gateway: Sendable {
             uniqueKeysWithValues: mesh.executors.map { executor in
                 (
                     ObjectIdentifier(executor.eventLoop),
-                    GatewayLoop(eventLoop: executor.eventLoop, mesh: mesh, pace: configuration.pace)
+                    GatewayLoop(executor: executor, mesh: mesh, pace: configuration.pace)
                 )
             })
     }

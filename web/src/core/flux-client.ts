@@ -92,6 +92,7 @@ export class FluxClient implements Client {
 
   readonly histories: ChannelHistories = new ChannelHistories({
     api: this.api,
+    socket: (request) => this.#gateway.request(request),
     store: this.store,
     subscription: (channel) => this.watch.subscription(channel),
     overlay: (channel, messages) => this.outbox.overlay(channel, messages),

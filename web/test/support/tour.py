@@ -4,6 +4,8 @@ import re
 from collections.abc import Callable
 from pathlib import Path
 
+from playwright.sync_api import WebSocket
+
 from .people import Person
 
 # These would end the tour, hide a part of it, or wait for the browser's own dialogs.
@@ -33,7 +35,17 @@ class Tour:
         self.page.on("request", lambda request: self._requests.add(request))
         for event in ("requestfinished", "requestfailed"):
             self.page.on(event, lambda request: self._requests.discard(request))
+        self.page.on("websocket", self._follow)
         self.page.on("dialog", lambda dialog: dialog.accept())
+
+    def _follow(self, socket: WebSocket) -> None:
+        """Requests over the socket are awaited like the others."""
+        def requests(frame: str | bytes) -> set[object]:
+            return {(socket, number) for number in re.findall(r'"nonce":"request (\d+)"', str(frame))}
+
+        socket.on("framesent", lambda frame: self._requests.update(requests(frame)))
+        socket.on("framereceived", lambda frame: self._requests.difference_update(requests(frame)))
+        socket.on("close", lambda _: self._requests.difference_update([one for one in self._requests if isinstance(one, tuple) and socket in one]))
 
     def visit(self, name: str, address: str, *steps: Step) -> None:
         """Checks a screen, all that its buttons open, and the settings pages that it links to."""

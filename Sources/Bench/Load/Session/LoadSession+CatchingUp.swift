@@ -13,12 +13,28 @@ extension LoadSession {
         let slots = page.map { [$0] } ?? Array(pendingLogs.prefix(100))
         let (asked, isEarly) = (generation, openChannels.awaited != nil)
         isAsking = true
-        loop.rest.send(page.map { get("?limit=\(Self.pageSize)", in: $0) } ?? logRequest(slots), to: loop.nextTarget())
-            .assumeIsolated().whenComplete { [weak self] result in
-                guard let self, asked == self.generation else { return }
-                let take: () -> Void = { [unowned self] in self.answered(slots, result, isEarly: isEarly) }
-                if self.openChannels.awaited == nil { take() } else { self.earlyAnswer = take }
+        let afterWatchAck = { [weak self] (take: @escaping (LoadSession) -> Void) in
+            guard let self, asked == generation else { return }
+            if openChannels.awaited == nil { take(self) } else { earlyAnswer = { [unowned self] in take(self) } }
+        }
+        let rest = { [weak self] in
+            guard let self, asked == generation else { return }
+            loop.rest.send(
+                page.map { get("?limit=\(Self.pageSize)", in: $0) } ?? logRequest(slots), to: loop.nextTarget()
+            )
+            .assumeIsolated().whenComplete { result in
+                afterWatchAck { $0.answered(slots, result, isEarly: isEarly) }
             }
+        }
+        guard person.usesWatch, slots.count == 1 else { return rest() }
+        let channel = JSON(Snowflake(id(of: slots[0])))
+        request(
+            page == nil ? "events" : "messages", page == nil ? cursor(slots[0]) : ["limit": JSON(Self.pageSize)],
+            in: slots[0],
+            onSuccess: { body in
+                let json: JSON = page == nil ? ["channels": [body.overlaid(with: ["id": channel])]] : body
+                afterWatchAck { $0.take(json, for: slots, isEarly: isEarly) }
+            }, orElse: rest)
     }
 
     private func id(of slot: Int) -> UInt64 { loop.channels.ids[channelNumbers[slot]] }
@@ -28,14 +44,13 @@ extension LoadSession {
             method: .GET, path: "/api/v10/channels/\(id(of: slot))/messages\(rest)", token: person.token, body: nil)
     }
 
+    private func cursor(_ slot: Int) -> JSON {
+        let cursor: JSON = ["after_seq": JSON(views[slot].head.seq), "epoch": JSON(views[slot].head.epoch)]
+        return person.usesWatch ? cursor.overlaid(with: ["or_newest": JSON(Self.pageSize)]) : cursor
+    }
+
     private func logRequest(_ slots: [Int]) -> RESTRequest {
-        let channels = slots.map { slot -> JSON in
-            let head = views[slot].head
-            let cursor: JSON = [
-                "id": JSON(Snowflake(id(of: slot))), "after_seq": JSON(head.seq), "epoch": JSON(head.epoch),
-            ]
-            return person.usesWatch ? cursor.overlaid(with: ["or_newest": JSON(Self.pageSize)]) : cursor
-        }
+        let channels = slots.map { cursor($0).overlaid(with: ["id": JSON(Snowflake(id(of: $0)))]) }
         let body: JSON = ["channels": .array(channels)]
         return RESTRequest(method: .POST, path: "/api/v10/channels/events", token: person.token, body: body.encoded())
     }
@@ -45,24 +60,7 @@ extension LoadSession {
         isAsking = false
         switch result {
         case .success(let answer) where answer.status == 200:
-            let json = answer.json
-            for slot in slots {
-                var isDone = true
-                if let messages = json.arrayValue {
-                    takeNewest(messages, upTo: views[slot].head, slot)
-                    isDone = views[slot].hasReachedLive
-                } else if let page = json.elements("channels").first(where: {
-                    $0["id"]?.snowflakeValue?.rawValue == id(of: slot)
-                }),
-                    page["events"] != nil
-                {
-                    isDone = takePage(page, slot, isEarly: isEarly) && (!isEarly || views[slot].hasReachedLive)
-                } else {
-                    loop.violations.note(.refused, "\(person.name): no log of a channel in \(answer.summary)")
-                }
-                if isDone { finishCatchUp(slot) }
-            }
-            askForLogs()
+            take(answer.json, for: slots, isEarly: isEarly)
         case .success(let answer) where answer.status < 500 && answer.status != 429:
             loop.violations.note(.refused, "\(person.name): the logs of channels: \(answer.summary)")
             for slot in slots { finishCatchUp(slot) }
@@ -74,6 +72,27 @@ extension LoadSession {
             if failure as? RESTFailure == .unanswered, switchedAt == nil { loop.counters.failures += 1 }
             askAgain(after: 0.1)
         }
+    }
+
+    private func take(_ json: JSON, for slots: [Int], isEarly: Bool) {
+        isAsking = false
+        for slot in slots {
+            var isDone = true
+            if let messages = json.arrayValue {
+                takeNewest(messages, upTo: views[slot].head, slot)
+                isDone = views[slot].hasReachedLive
+            } else if let page = json.elements("channels").first(where: {
+                $0["id"]?.snowflakeValue?.rawValue == id(of: slot)
+            }),
+                page["events"] != nil
+            {
+                isDone = takePage(page, slot, isEarly: isEarly) && (!isEarly || views[slot].hasReachedLive)
+            } else {
+                loop.violations.note(.refused, "\(person.name): no log of a channel in \(LoadLoop.short(json))")
+            }
+            if isDone { finishCatchUp(slot) }
+        }
+        askForLogs()
     }
 
     private func askAgain(after seconds: Double) {

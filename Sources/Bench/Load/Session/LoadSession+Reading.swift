@@ -187,10 +187,12 @@ extension LoadSession {
             if mode.isBatched, body["batch"]?.boolValue != true {
                 loop.violations.note(.refused, "\(person.name): batch mode was not granted")
             }
+            takesRequests = body["requests"] == true
             beat(every: interval)
             perform(machine.hello())
         case 11: heartbeatAnswered()
         case 101: acknowledgement(body)
+        case 104: responded(body)
         default: loop.violations.note(.malformed, "\(person.name): a payload of op \(opcode)")
         }
     }

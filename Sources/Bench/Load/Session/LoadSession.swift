@@ -12,7 +12,12 @@ final class LoadSession {
     unowned let loop: LoadLoop
 
     var machine = SessionMachine()
-    private(set) var connection: GatewayConnection?
+    private(set) var connection: GatewayConnection? { didSet { abandonRequests() } }
+    /// Whether the connection's node takes op 103.
+    var takesRequests = false
+    /// What takes the responses that are still to come, by nonce.
+    var requests: [String: (JSON) -> Void] = [:]
+    var lastRequest = 0
     private var targetIndex: Int
     /// Holds a place of the pacer.
     private var isOpening = false
@@ -120,6 +125,7 @@ final class LoadSession {
     func stop() {
         isStopped = true
         machine.end()
+        requests = [:]
         connection?.close(code: 1_000)
         connection = nil
     }

@@ -19,8 +19,14 @@ extension LoadSession {
         else { return }
         for slot in openChannels.wanted where badges[slot].isUnread {
             let message = badges[slot].newest
-            loop.request(.POST, "messages/\(message)/ack", ["token": .null], in: channelNumbers[slot], by: self) {
-                [self] in badges[slot].marked = max(badges[slot].marked, message)
+            let marked = { [self] in badges[slot].marked = max(badges[slot].marked, message) }
+            request("ack", ["message_id": JSON(Snowflake(message))], in: slot) { [self] _ in
+                loop.counters.requests += 1
+                marked()
+            } orElse: { [self] in
+                loop.request(
+                    .POST, "messages/\(message)/ack", ["token": .null], in: channelNumbers[slot], by: self,
+                    onSuccess: marked)
             }
         }
         openChannels.replace(with: activity.channels(among: channelNumbers.count, using: &loop.random))

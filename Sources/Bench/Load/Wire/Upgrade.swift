@@ -15,7 +15,7 @@ enum Upgrade {
 
     static func request(to target: Target, _ mode: WireMode) -> String {
         """
-        GET /?v=10&encoding=json\(mode.query) HTTP/1.1\r
+        GET /?v=10&encoding=json&requests=1\(mode.query) HTTP/1.1\r
         Host: \(target.authority)\r
         Upgrade: websocket\r
         Connection: Upgrade\r

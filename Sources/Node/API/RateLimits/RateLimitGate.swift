@@ -64,6 +64,17 @@ public struct RateLimitGate: Sendable {
         return .admitted(Admission(bucket: bucket, decision: decision))
     }
 
+    /// Counts a person's request over the gateway under the same keys. Throws 429.
+    func admit(_ user: UserID, bucket: RateLimitBucket?, major: UInt64) async throws(APIError) {
+        let configuration = configuration()
+        guard configuration.isOn else { return }
+        let global = await limiter.take(RateLimitKey(bucket: nil, subject: .user(user)), rule: configuration.global)
+        guard global.isAllowed else { throw .rateLimited(retryAfter: global.resetAfter, isGlobal: true) }
+        guard let bucket, let rule = configuration.rules[bucket] else { return }
+        let own = await limiter.take(RateLimitKey(bucket: bucket, subject: .user(user), major: major), rule: rule)
+        guard own.isAllowed else { throw .rateLimited(retryAfter: own.resetAfter) }
+    }
+
     /// Counts something at a bucket of addresses beside the call's own. - Returns: when it may be tried again, if not now, in seconds.
     func refuses(_ bucket: RateLimitBucket, _ address: ClientAddress) async -> Double? {
         let configuration = configuration()

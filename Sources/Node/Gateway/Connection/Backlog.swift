@@ -46,6 +46,11 @@ struct Backlog {
         heldBackByteCount = 0
     }
 
+    /// Whether an answer leaves room for dispatches, and keeps the client well below the limit.
+    func hasRoom(forAnswer byteCount: Int, unsent: Int) -> Bool {
+        unsent + byteCount <= Self.room && answerByteCount + byteCount <= limit / 2
+    }
+
     /// An answer waits that no session holds.
     mutating func answered(_ byteCount: Int) {
         answerByteCount += byteCount

@@ -71,20 +71,21 @@ struct GatewayConnectionState: Sendable {
             phase = .establishing(held: 0)
             return .perform(opcode)
         case .presenceUpdate, .voiceStateUpdate, .requestGuildMembers, .soundboardRequest, .channelInfoRequest,
-            .messageSend, .watch:
+            .messageSend, .watch, .request:
             return admitToSession(opcode)
         case .lazyRequest:
             // Only the session knows whether it means anything, and for most it does not.
             return phase == .attached ? .perform(opcode) : .ignore
-        case .dispatch, .reconnect, .invalidSession, .hello, .heartbeatAcknowledgement, .messageSendAcknowledgement:
+        case .dispatch, .reconnect, .invalidSession, .hello, .heartbeatAcknowledgement, .messageSendAcknowledgement,
+            .response:
             return .close(.unknownOpcode)
         }
     }
 
     private mutating func isWithinBudget(_ opcode: GatewayOpcode, at now: UInt64) -> Bool {
         switch opcode {
-        // Heartbeats are owed, and messages have a budget of their own (protocol 3.6).
-        case .heartbeat, .messageSend: true
+        // Heartbeats are owed, and messages and requests have the budgets of their routes (protocol 3.6).
+        case .heartbeat, .messageSend, .request: true
         case .watch: watchBudget.take(limits.watchChanges, at: now).isAllowed
         default: budget.take(limits.payloads, at: now).isAllowed
         }

@@ -131,6 +131,7 @@ extension GatewayHandler {
         case .soundboardRequest: isDecodable = session?.requestSounds(body) ?? true
         case .channelInfoRequest: isDecodable = session?.requestChannelInfo(body) ?? true
         case .watch: isDecodable = session?.watch(body) ?? true
+        case .request: isDecodable = request(body)
         case .messageSend: isDecodable = session?.send(body) ?? true
         default: return
         }
@@ -169,7 +170,7 @@ extension GatewayHandler {
     }
 
     /// Finds out who the token, or else the cookie, belongs to, and goes on with it on the loop if the connection still
-    /// waits for it. The one task of a connection's life.
+    /// waits for it.
     private func authenticate(_ token: String?, then next: @escaping (GatewayIdentity) -> Void) {
         guard
             let token = token
@@ -190,7 +191,9 @@ extension GatewayHandler {
                 let (handler, next) = continuation.value
                 guard case .none = handler.ending else { return }
                 switch result {
-                case .success(let identity?): next(identity)
+                case .success(let identity?):
+                    handler.caller = Caller(userID: identity.userID, isBot: identity.isBot)
+                    next(identity)
                 case .success(nil): handler.close(WebSocketCloseCode(.authenticationFailed))
                 case .failure: handler.close(WebSocketCloseCode(.unknownError))
                 }

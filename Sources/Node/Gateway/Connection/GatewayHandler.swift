@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 import FluxRealtime
 import NIOCore
@@ -49,6 +50,9 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
     var unparsed: ByteBuffer?
     var state: GatewayConnectionState
     var session: (any SessionHandle)?
+    /// Whose session it is.
+    var caller: Caller?
+    var openRequests: UInt8 = 0
     /// Payloads that came between IDENTIFY and READY.
     var heldBack: [(opcode: GatewayOpcode, body: JSON)] = []
 
@@ -128,7 +132,8 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
         }
         let interval = gateway.configuration.heartbeatInterval.nanoseconds / 1_000_000
         let batch = isBatched ? ",\"batch\":true" : ""
-        frames.append(.hello, body: "{\"heartbeat_interval\":\(interval)\(batch)}".utf8)
+        let requests = upgrade.query.asksForRequests ? ",\"requests\":true" : ""
+        frames.append(.hello, body: "{\"heartbeat_interval\":\(interval)\(batch)\(requests)}".utf8)
         flushSoon()
         watch()
     }

@@ -15,6 +15,7 @@ final class GatewayLoop: @unchecked Sendable {
     private static let tick = TimeAmount.seconds(1)
 
     let eventLoop: any EventLoop
+    let executor: LoopExecutor
     private let mesh: LoopMesh
     private let metrics = GatewayMetrics()
     var counters = GatewayCounters()
@@ -31,8 +32,9 @@ final class GatewayLoop: @unchecked Sendable {
     private var wheel = ConnectionWheel<GatewayHandler>()
     private var isTicking = false
 
-    init(eventLoop: any EventLoop, mesh: LoopMesh, pace: Pace) {
-        self.eventLoop = eventLoop
+    init(executor: LoopExecutor, mesh: LoopMesh, pace: Pace) {
+        self.executor = executor
+        eventLoop = executor.eventLoop
         self.mesh = mesh
         schedule = FlushSchedule(pace: pace, now: .now())
     }

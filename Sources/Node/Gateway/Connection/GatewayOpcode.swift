@@ -20,4 +20,8 @@ enum GatewayOpcode: Int, Sendable {
     case messageSendAcknowledgement = 101
     /// Extension: the channels that the client watches (protocol 10.7).
     case watch = 102
+    /// Extension: a read or an ack over the socket (protocol 10.9).
+    case request = 103
+    /// Extension: its response.
+    case response = 104
 }

@@ -16,6 +16,8 @@ struct GatewayQuery: Equatable, Sendable {
     var version: APIVersion?
     var compression = Compression.none
     var isBatched = false
+    /// Whether HELLO is to say that the node takes requests (protocol 10.9).
+    var asksForRequests = false
     /// Set when the connection has to be closed at once.
     var refusal: GatewayCloseCode?
 
@@ -44,6 +46,8 @@ struct GatewayQuery: Equatable, Sendable {
             if value == "zlib-stream" { compression = .zlibStream }
         case "batch":
             isBatched = value == "1"
+        case "requests":
+            asksForRequests = value == "1"
         default:
             break
         }

@@ -93,10 +93,9 @@ package struct NodeEdge: Sendable {
             administration: administration, copier: copier, readiness: readiness, webClient: webClient,
             importSpool: importSpool, group: group,
             logger: logger)
-        let routes = RouteTable(
-            authenticator: accounts.authenticator,
-            limits: RateLimitGate(
-                configuration: shared.current(\.rateLimits), limiter: RealtimeRateLimiter(realtime: realtime)))
+        let limits = RateLimitGate(
+            configuration: shared.current(\.rateLimits), limiter: RealtimeRateLimiter(realtime: realtime))
+        let routes = RouteTable(authenticator: accounts.authenticator, limits: limits)
         routes.admission = admission
         for feature in features { routes.add(feature.routes, tag: feature.tag) }
         var answers = APIResponder.Configuration(bodyLimit: shared.current(\.uploads.totalBytes), logger: logger)
@@ -112,6 +111,7 @@ package struct NodeEdge: Sendable {
         settings.unsentByteLimit = configuration.limits.slowConsumerBytes
         settings.isBanned = answers.isBanned
         settings.payloadLimit = { shared.current(\.gatewayPayloads) }
+        settings.respond = SocketRequests(services: services, limits: limits, logger: logger).respond
         gateway = Gateway(
             configuration: settings, mesh: engine.system.mesh, sessions: realtime,
             authenticator: accounts.authenticator,

@@ -86,6 +86,8 @@ ENTRIES = [
         entry(f"GET {C}/messages", HISTORY),
         entry(f"GET {C}/messages/search", HISTORY, query="content=old"),
         entry(f"GET {C}/events", HISTORY, query="after_seq=0"),
+        *(entry(103, HISTORY, {"type": kind, "channel_id": "{channel}", "after_seq": 0, "nonce": kind + "{channel}"},
+                answer=f'op:104 ."nonce": "{kind}{{channel}}", "status": 200') for kind in ("messages", "events")),
         entry("POST /channels/events", HISTORY, {"channels": [{"id": "{channel}", "after_seq": 0}]}, filters=True),
         entry(f"GET {C}/pins", HISTORY),
         entry(f"GET {C}/messages/pins", HISTORY),
@@ -388,7 +390,7 @@ EXEMPT = {
         /applications/{application}/role-connections/metadata /soundboard-default-sounds /sticker-packs /voice/regions""",
     "It answers the caller's own request, which has an entry.": """
         INTERACTION_CREATE INTERACTION_SUCCESS INTERACTION_FAILURE INTERACTION_MODAL_CREATE APPLICATION_COMMAND_AUTOCOMPLETE_RESPONSE
-        VOICE_REFUSAL op:101""",
+        VOICE_REFUSAL op:101 op:104""",
     "It keeps the connection and carries no data of its own.": "op:0 op:1 op:7 op:9 op:10 op:11",
     "test_access.py opens and resumes a session after each loss.": "op:2 op:6 READY RESUMED",
     "It needs a node's death. test_rollback.py tries it with a member who may not view the channel.": "CHANNEL_ROLLBACK",

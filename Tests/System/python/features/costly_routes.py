@@ -552,12 +552,13 @@ GATEWAY = {
     "requestGuildMembers": (8, lambda w: {"guild_id": w.guild, "query": "p", "limit": 1, "user_ids": [w.user]}),
     "messageSend": (100, lambda w: {"channel_id": w.channel, "nonce": fresh(), **MESSAGE}),
     "watch": (102, lambda w: {"channels": [w.channel], "nonce": "n"}),
+    "request": (103, lambda w: {"type": "events", "channel_id": w.channel, "after_seq": 0, "epoch": 0, "or_newest": 50, "nonce": "n"}),
     "heartbeat": (1, None),
     "lazyRequest": (14, lambda w: {"guild_id": w.guild, "channel_id": w.channel, "range": [0, 199]}),
     "soundboardRequest": (31, lambda w: {"guild_ids": [w.guild]}),
     "channelInfoRequest": (43, lambda w: {"guild_id": w.guild, "fields": ["status"]}),
 }
-GATEWAY_DOWN = {"dispatch", "reconnect", "invalidSession", "hello", "heartbeatAcknowledgement", "messageSendAcknowledgement"}
+GATEWAY_DOWN = {"dispatch", "reconnect", "invalidSession", "hello", "heartbeatAcknowledgement", "messageSendAcknowledgement", "response"}
 
 
 def offer(sections):

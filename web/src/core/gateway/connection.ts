@@ -67,6 +67,7 @@ export class Connection {
   #state: State = { at: "idle" };
   #socket = 0;
   #session: { id: string; s: number } | undefined;
+  #takesRequests = false;
   #failures = 0;
   #needsRefresh = false;
   #online = true;
@@ -83,6 +84,11 @@ export class Connection {
 
   get state(): State {
     return this.#state;
+  }
+
+  /** Whether op 103 may be sent now. An older node would close the connection. */
+  get takesRequests(): boolean {
+    return this.#takesRequests && this.#state.at === "open";
   }
 
   get isOnline(): boolean {
@@ -141,7 +147,8 @@ export class Connection {
   #onPayload(payload: Payload, now: number): Action[] {
     switch (payload.op) {
       case Op.hello: {
-        const every = (payload.d as { heartbeat_interval: number }).heartbeat_interval;
+        const { heartbeat_interval: every, requests } = payload.d as { heartbeat_interval: number; requests?: true };
+        this.#takesRequests = requests === true;
         // Not all clients of a restarted server beat at once.
         this.#heartbeat = { at: now + every * this.#random(), every, answerBy: noDeadline };
         return [this.#identifyOrResume()];

@@ -4,7 +4,7 @@ import type { ConnectionStatus, MemberFilter } from "../client";
 import type { Id } from "../model/types";
 import { batch, Cell } from "../reactive";
 import { type Action, Connection, type Input } from "./connection";
-import { Op, type Payload, parsePayloads } from "./payloads";
+import { Op, type Payload, parsePayloads, type SocketResponse } from "./payloads";
 
 /** The server's confirmation that a message sent over the gateway is stored. */
 export interface SendAck {
@@ -92,6 +92,15 @@ export class Gateway {
     await this.#request({ op: Op.members, d }, nonce);
   }
 
+  /** Makes a request (docs/api/protocol.md, "Requests over the socket"). Resolves to undefined if no response can come. */
+  async request(request: object): Promise<SocketResponse | undefined> {
+    if (!this.#connection.takesRequests || !this.#connection.isOnline) return undefined;
+    this.#nonces += 1;
+    const nonce = `request ${this.#nonces}`;
+    const response = this.#request({ op: Op.request, d: { ...request, nonce } }, nonce) as Promise<SocketResponse>;
+    return response.catch(() => undefined);
+  }
+
   /** Sends a payload that has no response. It is dropped while there is no session. */
   send(payload: Payload): void {
     if (this.isOpen) this.#post(payload);
@@ -156,9 +165,12 @@ export class Gateway {
       case "dispatch":
         this.#events.push(action);
         return;
-      case "forward":
-        if (action.payload.op === Op.sent) this.#onSendAck(action.payload.d as { nonce: string });
+      case "forward": {
+        const response = action.payload.d as { nonce: string };
+        if (action.payload.op === Op.sent) this.#onSendAck(response);
+        if (action.payload.op === Op.response) this.#pending.get(response.nonce)?.resolve(response);
         return;
+      }
     }
   }
 
@@ -173,7 +185,9 @@ export class Gateway {
       return;
     }
     if (this.#currentSocket !== number) return;
-    const socket = new WebSocket(`${location.origin.replace(/^http/, "ws")}/gateway?v=10&encoding=json&batch=1`);
+    const socket = new WebSocket(
+      `${location.origin.replace(/^http/, "ws")}/gateway?v=10&encoding=json&batch=1&requests=1`,
+    );
     this.#socket = socket;
     socket.onmessage = ({ data }) => {
       if (this.#currentSocket !== number) return;

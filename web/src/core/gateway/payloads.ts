@@ -6,6 +6,13 @@ export interface Payload {
   t?: string | null;
 }
 
+/** The response to a request over the socket. `retry_after` is in seconds. */
+export interface SocketResponse {
+  status: number;
+  body?: unknown;
+  retry_after?: number;
+}
+
 export const Op = {
   dispatch: 0,
   heartbeat: 1,
@@ -22,6 +29,8 @@ export const Op = {
   send: 100,
   sent: 101,
   watch: 102,
+  request: 103,
+  response: 104,
 } as const;
 
 /** Parses a frame, which in batch mode has many payloads. Invalid ones are dropped. */

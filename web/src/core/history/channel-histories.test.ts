@@ -242,6 +242,20 @@ test("a rollback reloads the channel", async () => {
   assert.deepEqual(shown(), ["a"]);
 });
 
+test("a rollback brings a deleted first message back", async () => {
+  const { channel, histories, ready, deliver, shown } = setup();
+  for (const content of ["a", "b"]) channel.write(content);
+  await ready();
+  await histories.open(channel.id);
+  const stored = channel.messages;
+  deliver(channel.remove(stored[0]?.id ?? ""));
+  assert.deepEqual(shown(), ["b"]);
+  Object.assign(channel, { messages: stored, log: channel.log.slice(0, -1), epoch: 2 });
+  histories.handleEvent("CHANNEL_ROLLBACK", { channel_id: channel.id, rolled_back_to: 2 });
+  await flushPromises();
+  assert.deepEqual(shown(), ["a", "b"]);
+});
+
 test("a new owner's events do not hide a rollback that could not be asked about", async () => {
   const { channel, histories, deliver, shown } = await afterDeath();
   channel.fail = 1;

@@ -1,18 +1,18 @@
-import type { Api } from "../api/api";
 import { ApiError } from "../api/api";
 import { compareIds } from "../model/ids";
 import type { Id } from "../model/types";
+import type { HistoryRequests } from "./history-requests";
 
 const throttleMs = 1000;
 
 /** Sends read acks: the first at once, then at most one request a second. Those that fail for a transient reason are retried. */
 export class ReadAcks {
-  readonly #api: Api;
+  readonly #requests: HistoryRequests;
   readonly #pending = new Map<Id, Id>();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(api: Api) {
-    this.#api = api;
+  constructor(requests: HistoryRequests) {
+    this.#requests = requests;
   }
 
   mark(channel: Id, message: Id): void {
@@ -35,13 +35,7 @@ export class ReadAcks {
 
   async #send(marks: [Id, Id][]): Promise<void> {
     try {
-      const [first] = marks;
-      if (first && marks.length === 1) {
-        await this.#api.post(`/channels/${first[0]}/messages/${first[1]}/ack`, {});
-        return;
-      }
-      const states = marks.map(([channel_id, message_id]) => ({ channel_id, message_id, read_state_type: 0 }));
-      await this.#api.post("/read-states/ack-bulk", { read_states: states });
+      await this.#requests.ack(marks);
     } catch (error) {
       // A transient failure is retried with the next ack, or after a reconnect.
       if (!(error instanceof ApiError) || (error.status !== 0 && error.status < 500 && error.status !== 429)) return;
