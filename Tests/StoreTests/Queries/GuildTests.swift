@@ -227,6 +227,9 @@ struct GuildTests {
             #expect(try await memberships.member(Fixture.id(4), guildID: guildID) == nil)
             let page = try await memberships.members(of: guildID, after: Fixture.id(1), limit: 5)
             #expect(page.map(\.user.username) == ["person2", "person3"])
+            try await database.apply(.insertMember(Fixture.member(4, guildID: Fixture.id(703))))
+            let commonest = try await memberships.commonestGuilds(of: [person, Fixture.id(4), Fixture.id(99)])
+            #expect(commonest == [person: Fixture.id(703), Fixture.id(4): Fixture.id(703)])
         }
     }
 }

@@ -2,6 +2,7 @@ import DequeModule
 import FluxCluster
 import FluxCommands
 import FluxCore
+import FluxStore
 import Metrics
 
 /// The sessions of one event loop: begins, resumes, moves and ends them. Confined to its loop.
@@ -17,6 +18,7 @@ final class LoopSessions {
     private var openings: OpeningQueue<SessionKey>
     /// The sessions that have a place among the openings, and since when.
     private var places: [SessionKey: UInt64] = [:]
+    private var isSortingOpenings = false
     private let shedOpenings = Counter(label: "flux_shed_total", dimensions: [("kind", "opening")])
     /// Callbacks that wait for sessions on their way to this loop.
     private var arrivals: [SessionKey: [(Session?) -> Void]] = [:]
@@ -73,6 +75,30 @@ final class LoopSessions {
             }
             places[key] = loop.now
             actor.assumeIsolated { $0.beginOpening() }
+        }
+        sortOpenings()
+    }
+
+    /// Asks Postgres for the guilds of a long queue's new sessions, at most five times a second. If that fails, they keep their order.
+    private func sortOpenings() {
+        guard openings.isLong, !isSortingOpenings else { return }
+        let waiting = openings.unsorted(atMost: 4_096).map { (key: $0, user: sessions[$0]?.userID) }
+        guard !waiting.isEmpty else { return }
+        isSortingOpenings = true
+        Task { [services, index = loop.index] in
+            let users = Array(Set(waiting.compactMap(\.user)))
+            if let guilds = try? await Memberships(services.database).commonestGuilds(of: users) {
+                // People without a guild share a line.
+                let lines = waiting.reduce(into: [SessionKey: GuildID]()) { lines, session in
+                    lines[session.key] = session.user.flatMap { guilds[$0] } ?? GuildID(0)
+                }
+                services.run(on: index) { loop in loop.sessions.openings.sort { lines[$0] } }
+            }
+            try? await Task.sleep(for: .milliseconds(200))
+            services.run(on: index) { loop in
+                loop.sessions.isSortingOpenings = false
+                loop.sessions.sortOpenings()
+            }
         }
     }
 

@@ -26,6 +26,15 @@ public struct Memberships: Sendable {
         Statement(Queries.guildIDs, [.ids(userIDs)])
     }
 
+    /// For each of these people who has a guild, the one that they share with most of the others.
+    package func commonestGuilds(of userIDs: [UserID]) async throws(StoreError) -> [UserID: GuildID] {
+        var guilds: [UserID: GuildID] = [:]
+        for row in try await database.lookUp(Statement(Queries.commonestGuilds, [.ids(userIDs)])) {
+            guilds[try row.id(0)] = try row.id(1)
+        }
+        return guilds
+    }
+
     /// Reserves a place for a membership that is about to be committed. The limit holds however many guilds ask at once.
     /// - Returns: false if the account has `limit` other guilds.
     public func reserve(_ guildID: GuildID, for userID: UserID, limit: Int) async throws(StoreError) -> Bool {
@@ -118,6 +127,14 @@ public struct Memberships: Sendable {
             WHERE m.user_id = wanted.id AND (SELECT g.deleted_at IS NULL FROM guilds g WHERE g.id = m.guild_id)
             ORDER BY m.guild_id
             """)
+
+        static let commonestGuilds = PreparedQuery(
+            "memberships.commonestGuilds",
+            """
+            SELECT DISTINCT ON (u.id) u.id, m.guild_id
+            FROM unnest($1) u(id), LATERAL (SELECT guild_id FROM members WHERE user_id = u.id LIMIT \(personLimit)) m
+            ORDER BY u.id, count(*) OVER (PARTITION BY m.guild_id) DESC, m.guild_id
+            """, [.int8Array], repeatable: true)
 
         static let reserve = PreparedQuery(
             "memberships.reserve", "SELECT reserve_guild($1, $2, $3)", [.int8, .int8, .int4], repeatable: true)
