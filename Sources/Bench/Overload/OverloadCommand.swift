@@ -66,16 +66,20 @@ struct OverloadCommand: LoadSubcommand {
         }
     }
 
-    /// The highest rate that the server keeps up with, to about a tenth. A rate has two tries, because a hiccup is no limit.
+    /// The highest rate that the server keeps up with, to about a twentieth. A rate has two tries, because a hiccup is no limit.
     private static func findCapacity(of mix: OfferedLoad.Mix, _ run: LoadRun) async throws -> Double {
+        func share(of rate: Double, seconds: Int) async throws -> Double {
+            let last = try await OfferedLoad.run(mix, rates: Array(repeating: rate, count: seconds), on: run).suffix(2)
+            let useful = OfferedSecond(sum: last).useful / last.count
+            Notices.say("\(Int(rate)) requests a second: \(useful) useful")
+            // A node sheds more readily for a second after an overload, which would lower the next result.
+            if last.contains(where: { $0.failed > 0 }) { try await Task.sleep(for: .seconds(1)) }
+            return Double(useful) / rate
+        }
+        // One second shows that a rate is easy. Otherwise the second try leaves out the time in which the queues fill.
         func keepsUp(with rate: Double) async throws -> Bool {
-            for _ in 0..<2 {
-                let sum = OfferedSecond(
-                    sum: try await OfferedLoad.run(mix, rates: [rate, rate, rate], on: run).dropFirst())
-                Notices.say("\(Int(rate)) requests a second: \(sum.useful / 2) useful")
-                if Double(sum.useful) >= 0.97 * 2 * rate { return true }
-            }
-            return false
+            if try await share(of: rate, seconds: 1) >= 0.97 { return true }
+            return try await share(of: rate, seconds: 3) >= 0.97
         }
         var low = 25.0
         while low < 1e6, try await keepsUp(with: 2 * low) { low *= 2 }
@@ -83,7 +87,7 @@ struct OverloadCommand: LoadSubcommand {
             throw RunFailure("the server does not serve 50 requests a second: are its rate limits off?")
         }
         var high = 2 * low
-        for _ in 0..<3 {
+        for _ in 0..<4 {
             let middle = (low * high).squareRoot()
             if try await keepsUp(with: middle) { low = middle } else { high = middle }
         }
