@@ -46,6 +46,35 @@ struct OverloadTests {
         #expect(start(&queue, at: 1_000) == [quiet])
     }
 
+    @Test func stalledSearchesHoldUpOnlyTheirOwnGuilds() {
+        var queue = queue((8, busy, .search), (8, GuildID(3), .search), (1, quiet, .search))
+        #expect(start(&queue) == [busy, GuildID(3)])
+        _ = queue.shed(at: 1_000)
+        #expect(start(&queue, at: 1_000) == [quiet])
+    }
+
+    @Test func aStandingQueueRefusesLongLinesAtOnceUntilTheyEase() {
+        var queue = queue((5, quiet, .history), (100, busy, .history))
+        for now: UInt64 in [200, 700] { _ = queue.shed(at: now) }
+        let added = [busy, busy, quiet].map { queue.add($0, of: $0, .history, at: 700) }
+        #expect(added == [true, false, true])
+        let refused = [1_500, 2_400, 3_400].map { queue.refuses(busy, at: $0) }
+        #expect(refused == [true, true, false])
+    }
+
+    @Test func onlyALaneThatCommitsAndFallsBehindIsOverloaded() {
+        var lane = CommitBacklog(batchRows: 512, rule: .init())
+        // Slow commits, an outage, and its backlog.
+        for now: UInt64 in [0, 400, 800] { lane.committed(after: 800, waiting: 100, at: now) }
+        #expect(!lane.isOverloaded(waiting: 5_000, at: 900))
+        lane.committed(after: 9_000, waiting: 5_000, at: 10_000)
+        #expect(!lane.isOverloaded(waiting: 5_000, at: 10_000))
+        lane.committed(after: 9_000, waiting: 5_000, at: 10_500)
+        #expect(lane.isOverloaded(waiting: 512, at: 10_500) && !lane.isOverloaded(waiting: 511, at: 10_500))
+        lane.committed(after: 50, waiting: 512, at: 11_400)
+        #expect(lane.isOverloaded(waiting: 512, at: 12_000) && !lane.isOverloaded(waiting: 512, at: 12_400))
+    }
+
     @Test func oneGuildCannotFillTheQueue() {
         var queue = queue((10_000, busy, .history))
         let added = [busy, quiet].map { queue.add($0, of: $0, .history, at: 0) }

@@ -56,6 +56,31 @@ import Testing
         }
     }
 
+    @Test func shedReadsKeepTheirPlaceAndTheConnection() async throws {
+        try await RunningPort.run { port, _ in
+            port.shedsRead = { $0 != "/hello" }
+        } _: { port in
+            let client = try await RawClient(port: port.port, group: port.group)
+            let shed = "GET /large HTTP/1.1\r\nHost: a\r\n"
+            try await client.send(
+                [
+                    shed + "\r\n", "GET /hello HTTP/1.1\r\nHost: a\r\n\r\n", shed + "Content-Length: 2\r\n\r\nab",
+                    "POST /length HTTP/1.1\r\nHost: a\r\nContent-Length: 5\r\n\r\n12345",
+                    shed + "Connection: close\r\n\r\n",
+                ].joined())
+            for body in [nil, "hello 127.0.0.1", nil, "5", nil] {
+                let response = try await client.response()
+                if let body {
+                    #expect(response.body == body)
+                } else {
+                    #expect(response.head.hasPrefix("HTTP/1.1 503 ") && response.head.contains("retry-after: 1"))
+                    #expect(response.body.contains("130000"))
+                }
+            }
+            try await client.waitForClose()
+        }
+    }
+
     @Test func aLastResponseLargerThanTheSocketArrivesWhole() async throws {
         try await RunningPort.run { port in
             let client = try await RawClient(port: port.port, group: port.group)

@@ -29,7 +29,13 @@ package struct SendThrottle: Sendable {
     package func needsRoom(at now: UInt64) -> Bool { allowance != nil || slightLag.isStanding(at: now) }
 
     package func allows(_ guild: GuildID, at now: UInt64) -> Bool {
-        guard let allowance else { return true }
+        allowance.map { isBelow($0, guild, at: now) } ?? true
+    }
+
+    /// Whether the guild has sent too little to be the cause of an overload.
+    package func isQuiet(_ guild: GuildID, at now: UInt64) -> Bool { isBelow(Self.quietRate, guild, at: now) }
+
+    private func isBelow(_ allowance: Double, _ guild: GuildID, at now: UInt64) -> Bool {
         // A late measurement gives a busy guild little more, so that the backlog goes quickly. A quiet one keeps its rate.
         let sends =
             max(allowance * Double(Self.period), min(allowance, Self.quietRate) * Double(now - windowStart)) / 1_000

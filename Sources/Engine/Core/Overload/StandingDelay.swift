@@ -27,6 +27,11 @@ package struct StandingDelay: Sendable {
     /// Shedding itself brings the delay down, so the state lasts for two intervals after the last long delay.
     package func isStanding(at now: UInt64) -> Bool { now < standsUntil }
 
+    /// Keeps a standing state, for a queue that is short only because it refuses new work.
+    package mutating func renew(at now: UInt64) {
+        if isStanding(at: now) { standsUntil = now + 2 * rule.interval }
+    }
+
     package mutating func observe(_ delay: UInt64, at now: UInt64) {
         guard delay > rule.target else {
             aboveSince = nil

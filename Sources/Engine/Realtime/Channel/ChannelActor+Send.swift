@@ -114,7 +114,7 @@ extension ChannelActor {
             throw APIError.rateLimited(retryAfter: Double(wait) / 1000)
         }
         // Behind the check for a repeat, because the refusal says that nothing is stored.
-        try loop.load.admitSend(in: state.guildID ?? channelID)
+        try loop.load.admitSend(in: state.guildID ?? channelID, slot: slot)
         var counted = send
         if send.countsAgainstLimit, !send.hasBeenCounted { try takeBudget(.messageCreate, of: caller.userID) }
         counted.hasBeenCounted = true

@@ -1,5 +1,6 @@
 import FluxCluster
 import FluxCore
+import FluxStore
 import Metrics
 import NIOCore
 
@@ -8,15 +9,21 @@ final class LoopLoad {
     private unowned let loop: RealtimeLoop
     private var throttle = SendThrottle(rule: .node)
     private var isMeasuring = false
+    private var laneIsLateUntil: UInt64 = 0
     private let shedSends = Counter(label: "flux_shed_total", dimensions: [("kind", "send")])
 
     init(loop: RealtimeLoop) { self.loop = loop }
 
-    var sendsNeedRoom: Bool { throttle.needsRoom(at: loop.now) }
+    var sendsNeedRoom: Bool { throttle.needsRoom(at: loop.now) || loop.now < laneIsLateUntil }
 
+    /// Refuses a busy guild's send if this loop or the slot's lane cannot keep up.
     /// - Parameter guild: or a DM.
-    func admitSend(in guild: GuildID) throws(APIError) {
-        guard !throttle.allows(guild, at: loop.now) else { return }
+    func admitSend(in guild: GuildID, slot: Slot) throws(APIError) {
+        let now = loop.now
+        if throttle.allows(guild, at: now) {
+            guard !throttle.isQuiet(guild, at: now), loop.services.lanes.isOverloaded(slot) else { return }
+            laneIsLateUntil = now + StandingDelay.Rule.node.interval
+        }
         shedSends.increment()
         throw .overloaded
     }

@@ -49,7 +49,7 @@ struct OverloadWorld {
     static func run(seed: UInt64, planting bug: PlantedBug?) -> String? {
         var world = OverloadWorld(seed: seed, bug: bug)
         world.run()
-        return world.violation
+        return world.violation ?? QueueFloods.run(seed: seed)
     }
 
     private init(seed: UInt64, bug: PlantedBug?) {

@@ -93,6 +93,8 @@ public struct Lane: ~Copyable {
     /// Memory that they hold.
     public private(set) var byteCount = 0
     public private(set) var statistics = Statistics()
+    /// Mutations that wait for a batch, without the coalesced values.
+    var pendingCount: Int { pending.count }
 
     public init(limits: LaneLimits) {
         self.limits = limits

@@ -70,6 +70,9 @@ public final class LanePool: Sendable {
     /// Whether Postgres has lately refused a batch for lack of disk space.
     public var isDiskFull: Bool { writers.contains(where: \.isDiskFull) }
 
+    /// Whether the slot's lane gets more than Postgres commits, and has a full batch waiting.
+    package func isOverloaded(_ slot: Slot) -> Bool { writers[lane(of: slot)].isOverloaded }
+
     /// How many lanes there are.
     public var count: Int { writers.count }
 

@@ -7,6 +7,7 @@ final class LaneWriter: Sendable {
     private let configuration: DatabaseConfiguration
     private let fence: LaneFence
     private let lane: Locked<Lane>
+    private let backlog: Locked<CommitBacklog>
     private let wakeup: Wakeup
     private let origin: ContinuousClock.Instant
     private let onOutcomes: LanePool.OutcomeHandler
@@ -33,6 +34,7 @@ final class LaneWriter: Sendable {
         self.configuration = configuration
         fence = LaneFence(identity: identity, lane: number)
         lane = Locked(Lane(limits: limits))
+        backlog = Locked(CommitBacklog(batchRows: limits.batchRows, rule: .node))
         drainTime = limits.drain
         wakeup = try Wakeup()
         metrics = LaneMetrics(lane: number)
@@ -83,6 +85,11 @@ final class LaneWriter: Sendable {
     /// Whether the server has lacked room in the last 30 s. Small writes may succeed in between.
     var isDiskFull: Bool { lastFullDisk.withLock { $0 }.map { now - $0 < .seconds(30) } ?? false }
 
+    var isOverloaded: Bool {
+        let (waiting, now) = (lane.withLock { $0.pendingCount }, Self.milliseconds(now))
+        return backlog.withLock { $0.isOverloaded(waiting: waiting, at: now) }
+    }
+
     func takeChangedChannels() -> Set<ChannelID> {
         changedChannels.withLock { channels in
             defer { channels = [] }
@@ -93,6 +100,17 @@ final class LaneWriter: Sendable {
     // MARK: The thread
 
     private var now: Duration { ContinuousClock.now - origin }
+
+    private static func milliseconds(_ time: Duration) -> UInt64 {
+        let (seconds, attoseconds) = time.components
+        return UInt64(clamping: seconds * 1_000 + attoseconds / 1_000_000_000_000_000)
+    }
+
+    private func noteBacklog() {
+        let (wait, now) = (Self.milliseconds(load.age), Self.milliseconds(now))
+        let waiting = lane.withLock { $0.pendingCount }
+        backlog.withLock { $0.committed(after: wait, waiting: waiting, at: now) }
+    }
 
     private func work() {
         var connection: Connection?
@@ -213,6 +231,7 @@ final class LaneWriter: Sendable {
         do throws(StoreError) {
             let result = try live.run(pipeline, until: begun + LaneWriter.timeout, cancelling: false)
             guard let failure = result.failure else {
+                noteBacklog()
                 metrics.recordCommit(rows: batch.count, took: .now - begun)
                 step { lane, _ in lane.committed() }
                 return noteChannels(of: batch)

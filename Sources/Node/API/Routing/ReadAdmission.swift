@@ -35,6 +35,26 @@ package final class ReadAdmission: Sendable {
 
     private static var now: UInt64 { NIODeadline.now().uptimeNanoseconds / 1_000_000 }
 
+    /// Whether a GET of a channel's or a guild's data is refused by its path alone, and counts it. The client port asks before it
+    /// hands a request to the router, because a flood's refusals would otherwise take most of the node's time.
+    package func sheds(path: String) -> Bool {
+        guard state.withLockedValue({ $0.queue.isShedding(at: Self.now) }),
+            let guild = Self.id(in: path, after: "/api/v10/channels/").flatMap(guildOfChannel)
+                ?? Self.id(in: path, after: "/api/v10/guilds/"),
+            state.withLockedValue({ $0.queue.refuses(guild, at: Self.now) })
+        else { return false }
+        shedCounts[ReadPriority.history.rawValue].increment()
+        Counter(label: "flux_http_requests_total", dimensions: [("status", "5xx")]).increment()
+        return true
+    }
+
+    private static func id(in path: String, after prefix: String) -> Snowflake? {
+        guard path.utf8.starts(with: prefix.utf8) else { return nil }
+        return String(path.utf8.dropFirst(prefix.utf8.count).prefix { $0 != UInt8(ascii: "/") }).flatMap {
+            Snowflake($0)
+        }
+    }
+
     /// Runs a read in its guild's turn. Without a known guild, the caller has a line of their own.
     func run<Value>(
         _ priority: ReadPriority, guild: GuildID? = nil, channel: ChannelID?, caller: UserID,

@@ -19,6 +19,8 @@ public struct ClientPortConfiguration: Sendable {
     public var headerListSize = 32 * 1024
     /// Header fields of a request; beyond, 431.
     public var headerFieldCount = 100
+    /// Whether a GET of this path gets 503 without reaching the router. Called on the connection's loop.
+    package var shedsRead: @Sendable (String) -> Bool = { _ in false }
 
     /// The protocols for `tls` to offer, the preferred one first.
     public static let applicationProtocols = ["h2", "http/1.1"]
@@ -98,7 +100,7 @@ struct ClientPort: HTTPChannelHandler {
     func makeGuard(router: EventLoopPromise<RouterChannel?>) -> HTTPConnectionHandler {
         HTTPConnectionHandler(
             gateway: gateway, trustedProxies: configuration.trustedProxies, limits: configuration.limits,
-            isSecure: configuration.tls != nil, router: router)
+            isSecure: configuration.tls != nil, shedsRead: configuration.shedsRead, router: router)
     }
 
     func handle(value: Value, logger: Logger) async {

@@ -1,4 +1,5 @@
 import DequeModule
+import FluxCore
 import FluxSecurity
 import NIOCore
 import NIOHTTP1
@@ -9,6 +10,7 @@ import NIOHTTPTypesHTTP1
 ///
 /// - One exchange at a time; pipelined requests wait here, a stated number of them, and the socket is not read meanwhile.
 /// - Malformed heads are answered 400, oversize ones 431, slow ones 408; then the connection closes after lingering.
+/// - A read that an overloaded node sheds is answered 503 here, and the connection stays open.
 /// - The router sees exactly one `X-Forwarded-For`: the client's address as ``TrustedProxies`` found it.
 /// - A request that is cut off ends in an error, so that half a body is never taken for a whole one.
 /// - An upgrade on any request of the connection, not just the first (aiohttp reuses the connection of its last REST
@@ -28,9 +30,20 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
         case connectionClosing
     }
 
+    private static let overloaded: (head: HTTPResponseHead, body: ByteBuffer) = {
+        let error = APIError.overloaded
+        let body = ByteBuffer(bytes: error.encoded())
+        let headers: HTTPHeaders = [
+            "content-type": "application/json", "content-length": String(body.readableBytes),
+            "retry-after": String(Int(error.retryAfter ?? 1)), "via": "1.1 flux",
+        ]
+        return (HTTPResponseHead(version: .http1_1, status: .serviceUnavailable, headers: headers), body)
+    }()
+
     private let trustedProxies: TrustedProxies
     private let limits: HTTPConnectionState.Limits
     private let isSecure: Bool
+    private let shedsRead: (String) -> Bool
     private let gateway: Gateway
     private let router: EventLoopPromise<RouterChannel?>
 
@@ -39,6 +52,8 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
     private var isUpgraded = false
     /// An accepted handshake whose request has not ended yet.
     private var handshake: (head: HTTPRequestHead, key: String)?
+    /// Whether the request that is being received is shed at its end.
+    private var isShed = false
     private var waiting: Deque<HTTPServerRequestPart> = []
     private var waitingRequests = 0
     /// The status for a malformed request queued behind the current one, sent when its turn comes.
@@ -55,8 +70,9 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
     ///   - isSecure: TLS stands in front, which cannot close one direction alone.
     init(
         gateway: Gateway, trustedProxies: TrustedProxies, limits: HTTPConnectionState.Limits, isSecure: Bool,
-        router: EventLoopPromise<RouterChannel?>
+        shedsRead: @escaping (String) -> Bool, router: EventLoopPromise<RouterChannel?>
     ) {
+        self.shedsRead = shedsRead
         self.gateway = gateway
         self.trustedProxies = trustedProxies
         self.limits = limits
@@ -179,26 +195,30 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
             }
         case .body(let bytes):
             state.body(bytes: bytes.readableBytes)
-            if handshake == nil { context.fireChannelRead(wrapInboundOut(part)) }
+            if handshake == nil, !isShed { context.fireChannelRead(wrapInboundOut(part)) }
         case .end:
             if let handshake {
                 upgrade(context, handshake.head, key: handshake.key)
                 return
             }
             let isOver = state.requestEnd(at: .now())
+            if exchange(&isShed, with: false) { return answerOverloaded(context) }
             context.fireChannelRead(wrapInboundOut(part))
             if isOver { processWaiting(context) }
         }
     }
 
     private func begin(_ context: ChannelHandlerContext, _ head: HTTPRequestHead) {
-        guard prepareRouter(context) else {
+        // For a peer that reads no responses, the router waits. They would pile up here (I8).
+        isShed = head.method == .GET && context.channel.isWritable && shedsRead(head.uri)
+        guard isShed || prepareRouter(context) else {
             close(context)
             return
         }
         // After an upgrade that is none of ours (`Upgrade: h2c`) the decoder reads no further request.
         let asksForUpgrade = head.headers.contains(name: "upgrade")
         state.head(isLast: !head.isKeepAlive || head.version != .http1_1 || asksForUpgrade, at: .now())
+        guard !isShed else { return }
 
         var head = head
         // Whether a body is asked for by `100 Continue` is said by the router, which knows how long it may be.
@@ -282,6 +302,12 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
             if handler.isClosingWhenWritten, handler.unwrittenResponses == 0 { handler.linger(context) }
         }
         context.writeAndFlush(data, promise: promise)
+    }
+
+    private func answerOverloaded(_ context: ChannelHandlerContext) {
+        write(context: context, data: wrapOutboundOut(.head(Self.overloaded.head)), promise: nil)
+        write(context: context, data: wrapOutboundOut(.body(.byteBuffer(Self.overloaded.body))), promise: nil)
+        write(context: context, data: wrapOutboundOut(.end(nil)), promise: nil)
     }
 
     /// Answers in place of the router, and closes.

@@ -122,6 +122,7 @@ package struct NodeEdge: Sendable {
     func server(quietLogger: Logger, onListening: @escaping @Sendable () -> Void) throws -> any Service {
         var port = ClientPortConfiguration()
         port.tls = tls
+        port.shedsRead = { [admission] in admission.sheds(path: $0) }
         port.trustedProxies = trustedProxies
         port.limits.idle = TimeAmount(idle)
         return try HTTPServerBuilder.clientPort(gateway: gateway, configuration: port).buildServer(
