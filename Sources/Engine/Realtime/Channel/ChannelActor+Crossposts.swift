@@ -80,20 +80,32 @@ extension ChannelActor {
     }
 
     private func createCopy(of source: Message, at origin: MessageReference, by webhook: Webhook) async throws {
-        guard !isOver else { throw SlotLoss.notBegun }
-        var copy = Message(
-            id: try services.identifiers.next(above: state.lastMessageID), channelID: channelID, guildID: state.guildID,
-            authorID: webhook.id, reference: origin, seq: 0, epoch: state.epoch)
-        WebhookSender(face: webhook.face).sign(&copy)
-        copy.mirror(source)
-        guard home?.blocks(copy) != true else { return }
-        let author = ChatPerson(stranger: webhook.face.user(webhook.id))
-        _ = try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<Message, any Error>) in
+        try await showRelayed(by: ChatPerson(stranger: webhook.face.user(webhook.id))) { id in
+            var copy = Message(
+                id: id, channelID: channelID, guildID: state.guildID, authorID: webhook.id, reference: origin, seq: 0,
+                epoch: state.epoch)
+            WebhookSender(face: webhook.face).sign(&copy)
+            copy.mirror(source)
+            return home?.blocks(copy) == true ? nil : copy
+        }
+    }
+
+    /// Shows a message that was written elsewhere, and returns when it is durable. No other message comes between its id and its seq (I2).
+    /// - Parameter make: builds the message with this id; nil drops it.
+    func showRelayed(
+        by author: ChatPerson, mentions: [User] = [], referenced: Message.Referenced = .absent,
+        key: NonceTable.Key? = nil, _ make: (MessageID) throws -> Message?
+    ) async throws {
+        try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<Void, any Error>) in
             do {
+                guard !isOver else { throw SlotLoss.notBegun }
+                guard let message = try make(services.identifiers.next(above: state.lastMessageID)) else {
+                    return continuation.resume()
+                }
                 try show(
-                    copy, by: author, mentions: [], referenced: .absent, nonce: nil,
-                    answers: [{ continuation.resume(with: $0) }])
-            } catch { continuation.resume(throwing: APIError.notCommitted) }
+                    message, by: author, mentions: mentions, referenced: referenced, nonce: nil, key: key,
+                    answers: [{ continuation.resume(with: $0.map { _ in }) }])
+            } catch { continuation.resume(throwing: error is CommitRefusal ? APIError.notCommitted : error) }
         }
     }
 

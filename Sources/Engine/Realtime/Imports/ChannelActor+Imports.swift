@@ -66,20 +66,16 @@ extension ChannelActor {
         let author = try await author(of: source)
         let mentions = try await services.users.users(source.mentions)
         let referenced = await referencedBody(of: source)
-        guard !isOver else { throw SlotLoss.notBegun }
-        guard state.timeUntilRoomForNonce(at: services.clock.wallMilliseconds) == nil else {
-            throw APIError.notCommitted
-        }
-        guard home?.blocks(source) == false else { return }
-        var message = source
-        (message.id, message.epoch) = (try services.identifiers.next(above: state.lastMessageID), state.epoch)
-        _ = try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<Message, any Error>) in
-            do {
-                try show(
-                    message, by: author, mentions: source.mentions.compactMap { mentions[$0] }, referenced: referenced,
-                    nonce: nil, key: NonceTable.Key(authorID: source.authorID, idempotencyKey: source.id.rawValue),
-                    answers: [{ continuation.resume(with: $0) }])
-            } catch { continuation.resume(throwing: APIError.notCommitted) }
+        try await showRelayed(
+            by: author, mentions: source.mentions.compactMap { mentions[$0] }, referenced: referenced,
+            key: NonceTable.Key(authorID: source.authorID, idempotencyKey: source.id.rawValue)
+        ) { id in
+            guard state.timeUntilRoomForNonce(at: services.clock.wallMilliseconds) == nil else {
+                throw APIError.notCommitted
+            }
+            var message = source
+            (message.id, message.epoch) = (id, state.epoch)
+            return home?.blocks(source) == false ? message : nil
         }
     }
 

@@ -21,6 +21,6 @@ final class PendingCounters {
     /// Returns the combined outcome, once it is known: `.committed` if all are durable. Asked once.
     func outcome(isolation: isolated (any Actor)? = #isolation) async -> LaneOutcome.Result {
         guard open > 0 else { return result }
-        return await withCheckedContinuation { waiting = $0 }
+        return await withCheckedContinuation { if open > 0 { waiting = $0 } else { $0.resume(returning: result) } }
     }
 }

@@ -97,28 +97,39 @@ extension UserActor {
         let former = directRecounts.entries[id]?.deleted ?? MessageID(0)
         directRecounts.entries[id] = DirectRecounts.Entry(deleted: max(former, deleted ?? former))
         guard !exchange(&directRecounts.isRunning, with: true) else { return }
-        Task { await self.runRecounts() }
+        scheduleRecounts(after: Self.recountDelay)
     }
 
-    /// Asks until every answer holds, ever more slowly, and for as long as this actor has sessions.
-    private func runRecounts() async {
-        var delay = Self.recountDelay
-        while !directRecounts.entries.isEmpty {
-            try? await Task.sleep(for: .milliseconds(delay))
-            guard loop.userActors[userID] === self,
-                presence.sessionCount > 0 || loop.relays.hasSubscribers(publisher.key)
-            else { break }
-            let questions = directRecounts.entries.keys.map {
-                MentionQuestion(userID: userID, channelID: $0, readUpTo: mark(in: $0))
+    /// Asks until every answer holds, ever more slowly, and for as long as this actor has sessions. Unlike a sleeping task, the timer
+    /// ends with its loop.
+    private func scheduleRecounts(after delay: Int) {
+        loop.executor.eventLoop.scheduleTask(in: .milliseconds(Int64(delay))) { [weak self] in
+            self?.assumeIsolated { user in
+                if user.isCurrent, user.presence.sessionCount > 0 || user.loop.relays.hasSubscribers(user.publisher.key)
+                {
+                    Task { await user.runRecounts(after: delay) }
+                } else {
+                    user.directRecounts = DirectRecounts()
+                }
             }
-            for question in questions { directRecounts.entries[question.channelID]?.isAsked = true }
-            let answers = try? await services.mentionCounts.value(of: questions)
-            guard loop.userActors[userID] === self else { break }
-            let owed = directRecounts.entries.count
-            for (question, answer) in zip(questions, answers ?? []) { finishRecount(question.channelID, with: answer) }
-            delay = directRecounts.entries.count < owed ? Self.recountDelay : min(delay + Self.recountDelay, 2_000)
         }
-        directRecounts = DirectRecounts()
+    }
+
+    private func runRecounts(after delay: Int) async {
+        let questions = directRecounts.entries.keys.map {
+            MentionQuestion(userID: userID, channelID: $0, readUpTo: mark(in: $0))
+        }
+        for question in questions { directRecounts.entries[question.channelID]?.isAsked = true }
+        let answers = try? await services.mentionCounts.value(of: questions)
+        guard isCurrent else { return }
+        let owed = directRecounts.entries.count
+        for (question, answer) in zip(questions, answers ?? []) { finishRecount(question.channelID, with: answer) }
+        if directRecounts.entries.isEmpty {
+            directRecounts = DirectRecounts()
+        } else {
+            scheduleRecounts(
+                after: directRecounts.entries.count < owed ? Self.recountDelay : min(delay + Self.recountDelay, 2_000))
+        }
     }
 
     /// An answer holds if Postgres had exactly the events that the sessions have.

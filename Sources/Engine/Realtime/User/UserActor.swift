@@ -343,7 +343,7 @@ distributed actor UserActor: KeyedActor {
     /// Returns when every conversation that was opened so far is stored as open, as far as it will ever be.
     func settleOpenings() async {
         guard unsettledOpenings > 0 else { return }
-        await withCheckedContinuation { openingWaiters.append($0) }
+        await withCheckedContinuation { unsettledOpenings > 0 ? openingWaiters.append($0) : $0.resume() }
     }
 
     /// Hands a coalesced value to the lane.
@@ -371,7 +371,7 @@ distributed actor UserActor: KeyedActor {
     /// Returns when the fate of every coalesced value is known.
     func settleCounters() async {
         guard openCounters > 0 else { return }
-        await withCheckedContinuation { countersSettled.append($0) }
+        await withCheckedContinuation { openCounters > 0 ? countersSettled.append($0) : $0.resume() }
     }
 
     // MARK: The alarm

@@ -26,7 +26,11 @@ actor PeerFiles {
     }
 
     private func piece(of key: ObjectKey, on node: UInt16, at offset: Int) async throws(StorageError) -> [UInt8] {
-        if freePlaces > 0 { freePlaces -= 1 } else { await withCheckedContinuation { waiting.append($0) } }
+        await withCheckedContinuation { turn in
+            guard freePlaces > 0 else { return waiting.append(turn) }
+            freePlaces -= 1
+            turn.resume()
+        }
         defer { if let next = waiting.popFirst() { next.resume() } else { freePlaces += 1 } }
         // No file is larger than 4 GiB (`limits.attachment_size`).
         return try await ask(node) { try await $0.piece(of: key.description, at: UInt32(clamping: offset)).bytes }
