@@ -102,7 +102,7 @@ distributed actor GuildActor: KeyedActor {
     /// The unstored state that the guild's next owner needs.
     var memory: GuildHandoverState {
         GuildHandoverState(
-            guildID: home.guildID, presences: home.state?.presences.values.map(MemberPresence.init) ?? [])
+            guildID: home.guildID, presences: home.presencesToHandOver)
     }
 
     /// Does nothing but bring the guild into memory.

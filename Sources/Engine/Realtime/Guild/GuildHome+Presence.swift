@@ -5,24 +5,34 @@ import NIOCore
 extension GuildHome {
     /// A member's presence changed. It is published even if nobody listens, because a relay may be about to return.
     func receive(_ presence: Presence, isLearned: Bool = false) {
-        guard state?.apply(presence) == true else { return }
-        if presenceBacklog.admit(presence.userID, isLearned: isLearned, memberCount: state?.members.count ?? 0) {
-            publishPresence(of: presence.userID)
+        if state?.apply(presence) == true { announce(presence.userID, isLearned: isLearned) }
+    }
+
+    private func announce(_ userID: UserID, isLearned: Bool) {
+        if presenceBacklog.admit(userID, isLearned: isLearned, memberCount: state?.members.count ?? 0) {
+            publishPresence(of: userID)
         } else {
             hasUnpublishedPresence = true
             scheduleBacklog()
         }
     }
 
-    /// Sessions of an owner that has died may show members who have gone since, and nobody knows which. So a small guild repeats who is
+    /// Sessions of an owner that has died may show members who have gone since, and nobody knows which. So the guild repeats who is
     /// offline, once the others have had time to return.
     func repeatOfflineMembers() {
         guard !exchange(&knowsShownPresences, with: true) else { return }
+        owesOfflineMembers = true
         loop.executor.eventLoop.scheduleTask(in: loop.services.limits.offlineDelay) { [weak self, weak loop] in
-            guard let self, loop != nil, isCurrent, let ids = state?.memberIDs, ids.count <= PresenceBacklog.smallGuild
-            else { return }
-            for id in ids where state?.presences[id] == nil { publishPresence(of: id) }
+            guard let self, loop != nil, isCurrent else { return }
+            owesOfflineMembers = false
+            for id in state?.memberIDs ?? [] where state?.presences[id] == nil { announce(id, isLearned: true) }
         }
+    }
+
+    /// The presences for the next owner. None while sessions may show others, so that it goes on as after a death.
+    var presencesToHandOver: [MemberPresence] {
+        if owesOfflineMembers || presenceBacklog.isHeard && presenceBacklog.isPending { return [] }
+        return state?.presences.values.map(MemberPresence.init) ?? []
     }
 
     private func publishPresence(of userID: UserID) {

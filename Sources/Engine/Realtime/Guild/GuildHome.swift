@@ -38,6 +38,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
     var presenceBacklog: PresenceBacklog
     /// Whether the former owner has handed its presences over, or `repeatOfflineMembers` makes up for that.
     var knowsShownPresences: Bool
+    var owesOfflineMembers = false
     var isBacklogScheduled = false
     /// Whether a presence has joined the backlog since the stream last said so.
     var hasUnpublishedPresence = false
