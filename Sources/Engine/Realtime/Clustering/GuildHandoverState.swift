@@ -6,6 +6,8 @@ package struct GuildHandoverState: Sendable, Equatable {
     var guildID: GuildID
     /// Members who are not offline.
     var presences: [MemberPresence]
+    /// The members whom changes of access must name, as in `GuildWatchers`.
+    var watchers: [UserID] = []
 }
 
 extension GuildHandoverState: WireCodable {
@@ -13,12 +15,15 @@ extension GuildHandoverState: WireCodable {
         writer.record { fields in
             fields.value(guildID)
             fields.list(presences)
+            if fields.version >= .v11 { fields.list(watchers) }
         }
     }
 
     package init(from reader: inout WireReader) throws(WireError) {
         self = try reader.record { fields throws(WireError) in
-            GuildHandoverState(guildID: try fields.value(), presences: try fields.list())
+            GuildHandoverState(
+                guildID: try fields.value(), presences: try fields.list(),
+                watchers: fields.version >= .v11 ? try fields.list(of: UserID.self) : [])
         }
     }
 }

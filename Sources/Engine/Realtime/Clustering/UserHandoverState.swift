@@ -42,6 +42,8 @@ package struct UserHandoverState: WireCodable, Equatable {
     package var conversations: [ChannelID: DirectHead]
     /// The friends who were shown online; nil if that is not known.
     var friends: [MemberPresence]?
+    /// The guilds that the sessions were told of; nil if that is not known.
+    var guildIDs: [GuildID]?
 
     package init(
         userID: UserID, position: StreamPosition, version: UInt64, sessions: [Session],
@@ -65,6 +67,8 @@ package struct UserHandoverState: WireCodable, Equatable {
             guard fields.version >= .v11 else { return }
             fields.bool(friends != nil)
             if let friends { fields.list(friends) }
+            fields.bool(guildIDs != nil)
+            if let guildIDs { fields.list(guildIDs) }
         }
     }
 
@@ -77,6 +81,7 @@ package struct UserHandoverState: WireCodable, Equatable {
                 memory.conversations[channelID] = try fields.optional()
             }
             if fields.version >= .v11, try fields.bool() { memory.friends = try fields.list(of: MemberPresence.self) }
+            if fields.version >= .v11, try fields.bool() { memory.guildIDs = try fields.list(of: GuildID.self) }
             return memory
         }
     }

@@ -73,11 +73,12 @@ distributed actor GuildActor: KeyedActor {
         for channel in stored.state?.channels.keys ?? [:].keys {
             services.channels.learn(channel, ChannelLocation(guildID: id))
         }
-        for entry in services.slotMemories.take(guild: id, at: epoch)?.presences ?? []
-        where stored.state?.isMember(entry.presence.userID) == true {
+        let memory = services.slotMemories.take(guild: id, at: epoch)
+        for entry in memory?.presences ?? [] where stored.state?.isMember(entry.presence.userID) == true {
             stored.state?.setPresence(entry.presence)
         }
         let home = GuildHome(guildID: id, epoch: epoch, state: stored.state, version: stored.version, loop: loop)
+        if let memory { home.inherit(watchers: memory.watchers) }
         if !stored.voiceRows.isEmpty {
             home.voiceCoordinator.restore(stored.voiceRows.compactMap(VoiceState.init(stored:)))
         }
@@ -102,7 +103,7 @@ distributed actor GuildActor: KeyedActor {
     /// The unstored state that the guild's next owner needs.
     var memory: GuildHandoverState {
         GuildHandoverState(
-            guildID: home.guildID, presences: home.presencesToHandOver)
+            guildID: home.guildID, presences: home.presencesToHandOver, watchers: home.watchers.all)
     }
 
     /// Does nothing but bring the guild into memory.

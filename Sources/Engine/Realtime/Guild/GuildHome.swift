@@ -23,6 +23,8 @@ final class GuildHome: Conversation, @unchecked Sendable {
     /// Where the stream stood after the last of them, or when this owner began.
     private(set) var changedAt: StreamPosition
     private(set) var watchers: GuildWatchers
+    /// Until then inherited watchers look absent only because their relays have yet to register.
+    private var keepsWatchersUntil: UInt64 = 0
     var threadUses = ThreadUses()
     /// Whether a step of `cleanUp` is scheduled or being committed.
     var isCleaningUp = false
@@ -79,10 +81,18 @@ final class GuildHome: Conversation, @unchecked Sendable {
 
     func unwatch(_ userID: UserID, on node: NodeID) {
         watchers.end(userID, on: node)
-        guard watchers.hasManyAbsent, state?.isDeleted == false, loop.services.system.everyOwnerSpeaks(.v10) else {
+        guard watchers.hasManyAbsent, loop.now >= keepsWatchersUntil, state?.isDeleted == false,
+            loop.services.system.everyOwnerSpeaks(.v10)
+        else {
             return
         }
         publish(GuildEvent(.channelUpdate, body: [], audience: .nobody, control: .forgotten(watchers.forgetAbsent())))
+    }
+
+    /// Call it before the first event.
+    func inherit(watchers users: [UserID]) {
+        watchers.inherit(users, at: publisher.position)
+        keepsWatchersUntil = loop.now + PresenceBacklog.gracePeriod
     }
 
     /// All who listen on a node, each session once.

@@ -50,6 +50,14 @@ package struct GuildWatchers {
         for userID in all.keys where firstCounted[userID] == nil { firstCounted[userID] = position }
     }
 
+    /// Everybody whom `contains` finds.
+    var all: [UserID] { Array(firstCounted.keys) }
+
+    /// Takes over the former owner's, because a change of access may come before their relays do.
+    mutating func inherit(_ users: [UserID], at position: StreamPosition) {
+        for userID in users { firstCounted[userID] = position }
+    }
+
     /// Whether so many have stopped listening that they make changes of access dearer.
     var hasManyAbsent: Bool { firstCounted.count - onlineCount > max(500, onlineCount / 4) }
 

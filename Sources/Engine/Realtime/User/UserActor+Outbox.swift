@@ -67,6 +67,13 @@ extension UserActor: OutboxReader {
         }
     }
 
+    /// Brings the sessions from the guilds that a former owner had shown to the stored ones.
+    func showMemberships(_ stored: [GuildID]) {
+        guard stored != guildIDs else { return }
+        for id in Set(guildIDs).subtracting(stored) { left(id) }
+        for id in Set(stored).subtracting(guildIDs) { joined(id) }
+    }
+
     /// Also where the user left and joined again since: the sessions have left the guild's stream then.
     private func joined(_ guildID: GuildID) {
         if !guildIDs.contains(guildID) { guildIDs.append(guildID) }

@@ -115,6 +115,8 @@ distributed actor UserActor: KeyedActor {
     /// Takes over what the former owner has left; before the first call. - Returns: what is to be done about the conversations.
     private func recall(_ memory: UserHandoverState) -> [ConversationLogs.Step] {
         let steps = conversations.recall(memory.conversations)
+        // Guilds store joins and departures by themselves, also during the hand-over.
+        if let shown = memory.guildIDs, shown != guildIDs { guildIDs = shown }
         // Changes stored since then, by any owner, were shown to nobody.
         if version == memory.version { succession.inherited = memory.position }
         presence.recall(memory.sessions)
@@ -137,6 +139,7 @@ distributed actor UserActor: KeyedActor {
         var memory = UserHandoverState(
             userID: userID, position: publisher.position, version: version, sessions: presence.memory,
             conversations: conversations.memory)
+        memory.guildIDs = guildIDs
         if friends.isLearned, friends.uncertain.isEmpty {
             memory.friends = friends.online.values.map { MemberPresence($0) }
         }
@@ -189,10 +192,12 @@ distributed actor UserActor: KeyedActor {
     private static func begin(_ actor: UserActor, with memory: UserHandoverState?) {
         actor.assumeIsolated { actor in
             actor.loop.userActors[actor.userID] = actor
+            let storedGuilds = actor.guildIDs
             let steps = memory.map { actor.recall($0) } ?? []
             actor.succession.inheritedVersion = actor.version
             actor.succession.inheritedHeads = actor.conversations.heads
             actor.perform(steps)
+            actor.showMemberships(storedGuilds)
         }
     }
 
