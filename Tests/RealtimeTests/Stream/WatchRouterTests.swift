@@ -248,6 +248,20 @@ import Testing
         #expect(questions().count == 2)
     }
 
+    @Test func aDeletedRoleMentionRecountsOnlyThoseWhoMayHaveHeldTheRole() throws {
+        let role = Mentioned(roles: [RoleID(9)])
+        var watchers = try (1...100).map { try join($0, WatchOpening(roles: $0 <= 2 ? role.roles : [], isLarge: true)) }
+        publish(.messageCreate, 1, role)
+        registry.deliver(
+            StreamEvent(
+                position: StreamPosition(epoch: 1, number: 2), kind: .guildMemberUpdate,
+                body: Array(#"{"roles":[]}"#.utf8), subject: UserID(2)), of: key)
+        answer(recounts.take(), 1, upTo: 1)
+        watchers.append(try join(101))
+        publish(.messageDelete, 3, about: 1, role)
+        #expect(questions().map(\.userID) == [0, 1, 100].map { watchers[$0].userID })
+    }
+
     @Test func aRecountInFlightMovesWithItsSession() throws {
         let watcher = try join(1, WatchOpening(roles: [RoleID(9)], isLarge: true))
         let list = try #require(watcher.watchList)

@@ -69,6 +69,12 @@ final class ChannelActivity {
         return tail.newest >= first && tail.newest > guild.liveAfter
     }
 
+    /// Whether a session can have counted the messages from this id on only as they came, and by roles that it still has.
+    func wasCountedLive(from id: MessageID, by guild: WatchedGuild) -> Bool {
+        guard let first, !guild.hasLostRole, guild.recounts[self.id] == nil else { return false }
+        return id >= first && id > guild.liveAfter && id > guild.countedUpTo
+    }
+
     func hasNoMentions(from id: MessageID) -> Bool { mentionsUpTo.map { $0 < id } ?? false }
     func hasNoMentions(after id: MessageID) -> Bool { mentionsUpTo.map { $0 <= id } ?? false }
 

@@ -76,10 +76,12 @@ package final class RecountQueue {
         var question: MentionQuestion {
             switch self {
             case .session(let guild, let channel):
-                MentionQuestion(
+                var question = MentionQuestion(
                     userID: guild.subscription?.subscriber.userID ?? UserID(0), channelID: channel,
                     readUpTo: guild.list.marks[channel], guildID: guild.id)
-            case .viewers(let activity, _): MentionQuestion(channelID: activity.id)
+                if question.search == .marked { question.parents = guild.revealed?.sorted() ?? [] }
+                return question
+            case .viewers(let activity, _): return MentionQuestion(channelID: activity.id)
             }
         }
     }

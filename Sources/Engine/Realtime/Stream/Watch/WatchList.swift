@@ -61,6 +61,8 @@ final class WatchedGuild: Hashable {
     /// Nil once it has ended.
     var subscription: Subscription?
     var roles: [RoleID] = []
+    /// Whether it has lost a role on this loop.
+    var hasLostRole = false
     /// Whether the guild came without its members.
     var isLarge = false
     /// Below the ids of all messages since the member joined.

@@ -104,7 +104,13 @@ extension WatchRouter {
         let changed = event.deletedMentions
         let own = changed.author.map { index.sessions(of: [$0]) } ?? []
         var readers = RunReaders(EventRun([event]))
-        for guild in own + index.sessions(mentionedBy: changed, in: event.audience) {
+        var concerned = index.sessions(mentionedBy: changed, in: event.audience)
+        if let mentioned = event.mentioned, !mentioned.roles.isEmpty, !mentioned.isEdited,
+            let oldest = id ?? event.json.elements("ids").compactMap(\.snowflakeValue).min()
+        {
+            concerned.removeAll { activity.wasCountedLive(from: oldest, by: $0) && !$0.isMentioned(by: mentioned) }
+        }
+        for guild in own + concerned {
             guard guild.subscription.flatMap({ readers.version(for: $0) }) != nil else { continue }
             recount(activity.id, after: event, for: guild)
         }
@@ -149,6 +155,7 @@ extension WatchRouter {
         else { return }
         let former = Set(guild.roles)
         guild.index.update(guild) { guild.roles = roles.compactMap(\.snowflakeValue) }
+        if !former.isSubset(of: guild.roles) { guild.hasLostRole = true }
         // A message that was sent during the change's commit precedes it here, but follows it in Postgres.
         let changed = former.symmetricDifference(guild.roles)
         let raced = guild.index.channels.values.filter {

@@ -19,6 +19,8 @@ package struct MentionQuestion: Sendable, Hashable {
     package var readUpTo: MessageID?
     /// Only a search needs it.
     package var guildID: GuildID
+    /// If there are any, a search for marks may leave out all but the threads of these channels.
+    package var parents: [ChannelID] = []
 
     package var search: Search? { Search(rawValue: channelID.rawValue) }
 
@@ -80,7 +82,11 @@ extension ReadStates {
             counts[position - 1] = answer
         }
         guard questions.contains(where: { $0.search != nil }) else { return counts }
-        for row in try await database.lookUp(Statement(Queries.search, asked + [.ids(questions.map(\.guildID))])) {
+        let places: [SQLValue] = [
+            .ids(questions.map(\.guildID)), .boolArray(questions.map(\.parents.isEmpty)),
+            .ids(Array(Set(questions.flatMap(\.parents)))),
+        ]
+        for row in try await database.lookUp(Statement(Queries.search, asked + places)) {
             let position: Int = try row.integer(0)
             if counts[position - 1] == nil { counts[position - 1] = MentionCount(count: 0, head: LogHead()) }
             counts[position - 1]?.found[try row.id(1)] = try row.id(2)
@@ -122,12 +128,19 @@ extension ReadStates.Queries {
         WHERE asked.user_id = 0 OR member.user_id IS NOT NULL OR asked.user_id = ANY (c.recipients)
         """, [.int8Array, .int8Array, .boolArray, .int8Array])
 
+    /// The most threads that a search lists, to spare it the channel of every read mark.
+    private static let threadLimit = 5_000
+
     // `newest` steps through a target's channels, so it reads one mention of each.
     static let search = PreparedQuery(
         "readStates.search",
         """
+        WITH below AS (
+            SELECT t.id FROM unnest($5) AS parent (id) CROSS JOIN LATERAL (
+                SELECT id FROM channels WHERE parent_id = parent.id AND deleted_at IS NULL AND kind IN (10, 11, 12) OFFSET 0) t
+            LIMIT \(threadLimit))
         SELECT asked.position, c.id, CASE WHEN c.kind IN (10, 11, 12) THEN c.parent_id ELSE c.id END
-        FROM unnest($1, $2, $3) WITH ORDINALITY AS asked (user_id, search, guild_id, position)
+        FROM unnest($1, $2, $3, $4) WITH ORDINALITY AS asked (user_id, search, guild_id, is_anywhere, position)
         CROSS JOIN LATERAL (SELECT * FROM members WHERE guild_id = asked.guild_id AND user_id = asked.user_id OFFSET 0) member
         CROSS JOIN LATERAL (
             WITH RECURSIVE newest (target, channel_id, message_id) AS (
@@ -141,8 +154,10 @@ extension ReadStates.Queries {
                 (SELECT last_message_id FROM read_states WHERE user_id = asked.user_id AND channel_id = n.channel_id))
             UNION
             SELECT channel_id FROM read_states
-            WHERE user_id = asked.user_id AND asked.search = \(MentionQuestion.Search.marked.rawValue)) found
+            WHERE user_id = asked.user_id AND asked.search = \(MentionQuestion.Search.marked.rawValue)
+                AND (asked.is_anywhere OR EXISTS (SELECT FROM below))
+                AND (asked.is_anywhere OR (SELECT count(*) FROM below) = \(threadLimit) OR channel_id IN (SELECT id FROM below))) found
         CROSS JOIN LATERAL (SELECT * FROM channels c WHERE id = found.channel_id AND \(isListed) OFFSET 0) c
-        WHERE c.guild_id = asked.guild_id
-        """, [.int8Array, .int8Array, .int8Array])
+        WHERE c.guild_id = asked.guild_id AND (asked.is_anywhere OR c.parent_id = ANY ($5))
+        """, [.int8Array, .int8Array, .int8Array, .boolArray, .int8Array])
 }
