@@ -5,7 +5,7 @@ import type { Payload } from "../../src/core/gateway/payloads";
 import type { Id } from "../../src/core/model/types";
 import { Computed } from "../../src/core/reactive";
 import { client } from "../../src/core/start";
-import { cameEmpty, view } from "./view";
+import { view } from "./view";
 
 const { store, histories, watch } = client;
 /** The channel in the address bar. */
@@ -86,16 +86,14 @@ const page = {
   /** What a new tab has to open to hold the same. READY has no archived threads. */
   place: () => ({
     channel: wanted,
-    empty: [...cameEmpty],
     archived: [...store.channels.values()].filter((one) => one.thread_metadata?.archived).map(({ id }) => id),
   }),
 
-  async visit({ channel, empty, archived }: { empty: Id[]; channel: Id | null; archived: Id[] }): Promise<void> {
+  async visit({ channel, archived }: { channel: Id | null; archived: Id[] }): Promise<void> {
     await settle();
     for (const thread of await Promise.all(archived.map((id) => client.api.get(`/channels/${id}`).catch(() => {})))) {
       if (thread && !store.channels.peek(thread.id)) client.applyOptimistic("THREAD_CREATE", thread);
     }
-    for (const id of empty) cameEmpty.add(id);
     page.show(channel);
     await settle();
   },

@@ -1,7 +1,7 @@
 // All that a tab holds, in a form that is equal for an open tab and a new one (I12). A new table of the store is compared by itself.
 import { subscribe } from "../../src/core/event-bus";
 import { Permission } from "../../src/core/model/permissions";
-import { type Channel, ChannelType, type Id, type Message, RelationshipType } from "../../src/core/model/types";
+import { type Channel, type Id, type Message, RelationshipType } from "../../src/core/model/types";
 import { Cell } from "../../src/core/reactive";
 import { client } from "../../src/core/start";
 import type { MemoryStore } from "../../src/core/store/memory-store";
@@ -19,12 +19,7 @@ const sorted = (ids: readonly Id[]) => [...ids].sort();
 
 /** Members whom the tab has asked for. Their presences came along, and a view that shows one asks again (`useFreshPresence`). */
 const asked = new Set<Id>();
-/** A known limit: until a DM has a message, its other person may not know of it, and sends it no change of their profile. */
-export const cameEmpty = new Set<Id>();
-const noteEmpty = (one: Channel) => one.type === ChannelType.direct && !one.last_message_id && cameEmpty.add(one.id);
 subscribe({
-  READY: ({ private_channels }) => private_channels.map(noteEmpty),
-  CHANNEL_CREATE: noteEmpty,
   GUILD_MEMBERS_CHUNK({ members }) {
     for (const { user } of members) asked.add(user.id);
   },
@@ -76,7 +71,7 @@ export function view(open: Id | undefined): object {
 function knownUsers(): Id[] {
   return [
     ...[...store.guilds.values()].flatMap(({ id }) => [...store.members(id).values()].map(({ user }) => user)),
-    ...[...store.channels.values()].flatMap((one) => (cameEmpty.has(one.id) ? [] : (one.recipients ?? []))),
+    ...[...store.channels.values()].flatMap((one) => one.recipients ?? []),
     ...store.relationships.values(),
   ].map(({ id }) => id);
 }
@@ -95,7 +90,6 @@ function channel(row: Channel): object {
       // Only watched channels are told (protocol 10.7).
       row.guild_id ? "last_pin_timestamp" : "",
     ),
-    recipients: row.recipients?.map((user) => (cameEmpty.has(row.id) ? user.id : user)),
     // Only active posts are told that a tag was deleted. Views leave out the tags that a forum lacks.
     applied_tags: row.applied_tags?.filter(
       (tag) => !row.thread_metadata?.archived || tags.some(({ id }) => id === tag),

@@ -52,7 +52,12 @@ extension UserActor {
         if try ChannelReply(reply).lastMessageID == nil { await acceptMessageRequest(channelID) }
         // Last, so that a close cannot come between the commit and the event.
         try await commit([.openDirectMessage(channelID, userID: userID)])
-        reply = CommandReply(status: reply.status, body: state.markingRequest(reply.body, of: channelID))
+        var body = reply.body
+        // A new name that was announced meanwhile found the DM closed.
+        if let peer = services.users.cached(peerID) {
+            body = try JSON.parse(body).overlaid(with: ["recipients": [JSON.written { peer.write(to: &$0) }]]).encoded()
+        }
+        reply = CommandReply(status: reply.status, body: state.markingRequest(body, of: channelID))
         let wasOmitted = directActivity.takeOmitted(channelID)
         if openDirects.insert(channelID).inserted || wasOmitted { emit(.channelCreate, body: reply.body) }
         return reply

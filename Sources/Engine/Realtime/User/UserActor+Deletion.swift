@@ -25,11 +25,14 @@ extension UserActor {
         await settleCounters()
         let channels: [Channel]
         let restricting: [GuildID]
+        let unlisted: [UserID: [ChannelID]]
         do {
             restricting = try await services.memberships.guildIDs(restricting: userID)
+            unlisted = try await services.directMessages.unlisted(for: userID)
             channels = try await services.directMessages.all(of: userID)
         } catch { throw APIError.notCommitted }
-        let notices = try guildNotices(and: Set(restricting)) + relationshipEndings()
+        var notices = try guildNotices(and: Set(restricting)) + relationshipEndings()
+        notices += try self.notices(unlisted.mapValues { .peerChanged(userID, $0) })
         let left = try await commitDeletion(notices, record(of: command, answered: .nothing))
         await vanish(into: left)
         let (services, targets) = (services, notices.compactMap(\.target))

@@ -13,6 +13,15 @@ extension UserActor: OutboxReader {
 
     var outboxKey: StreamKey { .user(userID) }
 
+    /// The outbox entries for these people.
+    func notices(_ notices: [UserID: UserNotice]) throws(APIError) -> [OutboxEntry] {
+        var entries: [OutboxEntry] = []
+        for (id, notice) in notices {
+            entries.append(notice.entry(id: try services.identifiers.next(), to: id, at: .now()))
+        }
+        return entries
+    }
+
     func followUpOutbox() async { await tellConversationsOfAdmissions() }
 
     /// - Returns: whether the user has other guilds than before.

@@ -105,21 +105,19 @@ extension UserActor {
     private func peerNotices() async throws(APIError) -> [OutboxEntry] {
         await settleOpenings()
         let list: [DirectMessage]
-        do { list = try await services.conversationLists.value(of: userID) ?? [] } catch { throw .notCommitted }
-        var shared: [UserID: [ChannelID]] = [:]
+        var shared: [UserID: [ChannelID]]
+        do {
+            // In this order, a DM that gets its first message in between is not missed.
+            shared = try await services.directMessages.unlisted(for: userID)
+            list = try await services.conversationLists.value(of: userID) ?? []
+        } catch { throw .notCommitted }
         for side in state.relationships.values where side.kind != nil || side.isBlockedEitherWay {
-            shared[side.peerID] = []
+            shared[side.peerID] = shared[side.peerID] ?? []
         }
         for direct in list {
             for id in direct.channel.recipients where id != userID { shared[id, default: []].append(direct.channel.id) }
         }
-        var entries: [OutboxEntry] = []
-        for (peerID, channelIDs) in shared {
-            entries.append(
-                UserNotice.peerChanged(userID, channelIDs).entry(
-                    id: try services.identifiers.next(), to: peerID, at: .now()))
-        }
-        return entries
+        return try notices(shared.mapValues { .peerChanged(userID, $0) })
     }
 
     /// Tells the user's guilds that the account looks different.

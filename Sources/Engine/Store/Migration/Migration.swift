@@ -81,5 +81,6 @@ public struct Migration: Sendable {
         Migration(57, "member_invites", PackageResources._057_member_invites_sql, oldestReader: 11),
         Migration(58, "mention_periods", PackageResources._058_mention_periods_sql, oldestReader: 11),
         Migration(59, "role_periods", PackageResources._059_role_periods_sql, oldestReader: 11),
+        Migration(60, "pairs_by_user", PackageResources._060_pairs_by_user_sql, oldestReader: 11),
     ]
 }

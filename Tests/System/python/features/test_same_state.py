@@ -94,6 +94,15 @@ def test_a_new_name_reaches_those_who_share_no_guild(person):
     until(lambda: ada.send(group, "after")["author"]["global_name"] == "New")
 
 
+def test_a_new_name_reaches_an_empty_dm(person):
+    earlier, ada, later = person(), person(), person()
+    dms = [(one.direct(ada), one.connect()) for one in (earlier, later)]
+    ada.patch("/users/@me", {"global_name": "New"})
+    for dm, session in dms:
+        assert session.expect("CHANNEL_UPDATE", id=dm)["recipients"][0]["global_name"] == "New"
+    assert ada.get("/users/@me/channels") == []
+
+
 @pytest.mark.long
 def test_a_drain_loses_nothing(own_cluster):
     cluster = own_cluster(2)

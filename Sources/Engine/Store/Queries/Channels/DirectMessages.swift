@@ -70,6 +70,17 @@ public struct DirectMessages: Sendable {
         return try rows.map { row throws(StoreError) in try row.id(0) }
     }
 
+    /// The newest DMs that were never on a person's list, by the other person.
+    package func unlisted(for userID: UserID) async throws(StoreError) -> [UserID: [ChannelID]] {
+        try Self.byPeer(try await database.lookUp(Statement(Queries.unlisted, [.id(userID)])))
+    }
+
+    private static func byPeer(_ rows: some Sequence<Row>) throws(StoreError) -> [UserID: [ChannelID]] {
+        var channels: [UserID: [ChannelID]] = [:]
+        for row in rows { channels[try row.id(0), default: []].append(try row.id(1)) }
+        return channels
+    }
+
     /// Whether a person's list shows a conversation.
     public func isOpen(_ channelID: ChannelID, for userID: UserID) async throws(StoreError) -> Bool {
         try await !database.run(Statement(Queries.findOpen, [.id(userID), .id(channelID)])).isEmpty
@@ -171,6 +182,16 @@ public struct DirectMessages: Sendable {
             WHERE NOT EXISTS (SELECT FROM messages WHERE channel_id = asked.id OFFSET 0)
                 AND NOT EXISTS (SELECT FROM dm_members WHERE user_id = $2 AND channel_id = asked.id)
             """, [.int8Array, .int8])
+
+        static let unlisted = PreparedQuery(
+            "directMessages.unlisted",
+            """
+            SELECT * FROM (
+                SELECT high_user_id, channel_id FROM dm_pairs WHERE low_user_id = $1
+                UNION ALL SELECT low_user_id, channel_id FROM dm_pairs WHERE high_user_id = $1) p
+            WHERE NOT EXISTS (SELECT FROM dm_members WHERE user_id = $1 AND channel_id = p.channel_id OFFSET 0)
+            ORDER BY channel_id DESC LIMIT \(pageLimit)
+            """, [.int8])
 
         static let makePair = PreparedQuery(
             "directMessages.makePair",
