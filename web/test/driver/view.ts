@@ -56,11 +56,7 @@ export function view(open: Id | undefined): object {
     threads: rows(store.threads, sorted),
     events: rows(store.events, (events) => byId(events)),
     permissions: rows(store.channels, ({ id }) => String(store.permissions({ channel: id }))),
-    badges: rows(store.channels, ({ id, thread_metadata }) => ({
-      // A known limit: a new session may not know that an archived thread ends in deleted messages.
-      ...without(store.unread({ channel: id }), thread_metadata?.archived ? "unread" : ""),
-      readUpTo: store.readUpTo(id),
-    })),
+    badges: rows(store.channels, ({ id }) => ({ ...store.unread({ channel: id }), readUpTo: store.readUpTo(id) })),
     directOrder: store.directChannels().map(({ id }) => id),
     // Read receipts are left out for a known limit: no event says that a block or a setting has hidden or revealed them.
     history: open && history(open),

@@ -200,6 +200,19 @@ test("a thread calls only those who joined it, survives a snapshot, and goes wit
   assert.equal(next.channels.get("41"), undefined);
 });
 
+test("an archived thread is unread only after a mark", () => {
+  const store = setup();
+  const isUnread = () => store.unread({ channel: "40" }).unread;
+  const [read, last] = [message("40").id, message("40").id];
+  const thread_metadata = { ...details, archived: true };
+  applyEvent(store, "THREAD_CREATE", thread("40", { last_message_id: last, thread_metadata }));
+  assert.equal(isUnread(), false);
+  applyEvent(store, "MESSAGE_ACK", { channel_id: "40", message_id: read });
+  assert.equal(isUnread(), true);
+  applyEvent(store, "CHANNEL_UNREAD", { channel_id: "40", last_message_id: read, deleted_up_to: last });
+  assert.equal(isUnread(), false);
+});
+
 test("a thread has its channel's permissions, and its own for sending", () => {
   const store = setup();
   const maySend = () => Boolean(store.permissions({ channel: "40" }) & Permission.sendMessages);

@@ -281,6 +281,8 @@ export class MemoryStore extends LiveTables implements Store {
     if (!channel || channel.is_message_request || !(this.permissions({ channel: id }) & Permission.viewChannel))
       return unreadState(false, 0);
     const state = this.readStates.get(id);
+    // READY leaves out the marks of old threads, so a missing one does not mean unread (protocol 9.2).
+    if (channel.thread_metadata?.archived && !state?.last_message_id) return unreadState(false, 0);
     const mentions = state?.mention_count ?? 0;
     const last = this.lastMessage(id);
     const tail = this.deletedTails.get(id);
