@@ -161,7 +161,7 @@ struct WireSample {
                 readStates: [ReadStateSpan(channelID: channel, guildID: GuildID(9), length: 4)]))
         add(Mentioned(author: user, users: [UserID(8)], roles: [RoleID(5)], everyone: true))
         var handover = HandoverState()
-        handover.guilds = [GuildHandoverState(guildID: GuildID(9), presences: [online])]
+        handover.guilds = [GuildHandoverState(guildID: GuildID(9), presences: [online], watchers: [user])]
         handover.users = [
             UserHandoverState(
                 userID: user, position: position, version: 4,
@@ -170,9 +170,11 @@ struct WireSample {
         ]
         add(handover)
         handover.users[0].friends = [MemberPresence(.offline(user))]
+        handover.users[0].guildIDs = [GuildID(9)]
         add(handover.users[0])
         add(StreamMark.direct(head, version: 4))
         add(UserNotice.peerChanged(user, [channel]))
+        add(UserNotice.receiptsWithdrawn([channel]))
         return samples
     }
 

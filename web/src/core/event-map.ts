@@ -89,6 +89,7 @@ export interface GatewayEvents {
   MESSAGE_UPDATE: Message;
   PRESENCE_UPDATE: WirePresence;
   READ_RECEIPT: OfChannel<Receipt>;
+  READ_RECEIPTS_UPDATE: { channel_id: Id };
   READY: Ready;
   RECENT_MENTION_DELETE: { message_id: Id };
   RELATIONSHIP_ADD: Relationship;

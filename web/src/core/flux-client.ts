@@ -386,6 +386,11 @@ export class FluxClient implements Client {
         }
         return;
       }
+      case "READ_RECEIPT":
+      case "READ_RECEIPTS_UPDATE":
+      case "USER_SETTINGS_UPDATE":
+        this.#sideEffects.refreshReceipts(t, d as { channel_id?: Id });
+        return;
       case "TYPING_START": {
         const { channel_id, user_id } = d as { channel_id: Id; user_id: Id };
         this.#sideEffects.typing(channel_id, user_id);

@@ -1,4 +1,4 @@
-import type { Api } from "./api/api";
+import type { Api, ApiError } from "./api/api";
 import type { Id, Message } from "./model/types";
 import { isByWebhook } from "./model/types";
 import { batch } from "./reactive";
@@ -7,6 +7,7 @@ import type { MemoryStore } from "./store/memory-store";
 import type { MissingMembers } from "./store/missing-members";
 
 const typingTimeoutMs = 10_000;
+const retryMs = 5000;
 
 /** The requests and timers that follow from an event or from newly loaded messages. */
 export class SideEffects {
@@ -15,6 +16,8 @@ export class SideEffects {
   readonly #missing: MissingMembers;
   /** When each who writes counts as having stopped. */
   readonly #typing = new Map<string, ReturnType<typeof setTimeout>>();
+  /** The channels whose receipts were asked for, each with its request while that is under way. */
+  readonly #receipts = new Map<Id, Promise<unknown> | null>();
 
   constructor(api: Api, store: MemoryStore, missing: MissingMembers) {
     this.#api = api;
@@ -49,15 +52,28 @@ export class SideEffects {
   async loadReceipts(channel: Id): Promise<void> {
     const place = this.#store.channels.peek(channel);
     if (!place || place.guild_id) return;
-    const table = this.#store.receipts(channel);
-    const known = [...table.entries()];
-    const receipts = await this.#api.get(`/channels/${channel}/receipts`).catch(() => undefined);
-    if (!receipts) return;
-    batch(() => {
-      // Whoever turns receipts off withdraws theirs, and no event says so.
-      for (const [user] of known) if (!receipts.some(({ user_id }) => user_id === user)) table.delete(user);
-      for (const receipt of receipts) putReceipt(this.#store, channel, receipt);
-    });
+    const request = this.#api.get(`/channels/${channel}/receipts`).catch((error: ApiError) => error);
+    this.#receipts.set(channel, request);
+    const result = await request;
+    const isLatest = () => this.#receipts.get(channel) === request;
+    if (!Array.isArray(result)) {
+      if (result.status === 0 || result.status >= 429)
+        setTimeout(() => isLatest() && this.loadReceipts(channel), retryMs);
+    } else if (isLatest()) {
+      this.#receipts.set(channel, null);
+      batch(() => {
+        this.#store.receipts(channel).clear();
+        for (const receipt of result) putReceipt(this.#store, channel, receipt);
+      });
+    }
+  }
+
+  /** Fetches the receipts again that an event has hidden or revealed, or that a response under way may lack. */
+  refreshReceipts(t: string, d: { channel_id?: Id }): void {
+    for (const [channel, request] of this.#receipts) {
+      const isOutdated = d.channel_id === channel && (request || t === "READ_RECEIPTS_UPDATE");
+      if (isOutdated || "read_receipts" in d) void this.loadReceipts(channel);
+    }
   }
 
   /** Somebody writes; each word of it counts for some seconds. */

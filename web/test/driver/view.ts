@@ -58,7 +58,7 @@ export function view(open: Id | undefined): object {
     permissions: rows(store.channels, ({ id }) => String(store.permissions({ channel: id }))),
     badges: rows(store.channels, ({ id }) => ({ ...store.unread({ channel: id }), readUpTo: store.readUpTo(id) })),
     directOrder: store.directChannels().map(({ id }) => id),
-    // Read receipts are left out for a known limit: no event says that a block or a setting has hidden or revealed them.
+    receipts: open && rows(store.receipts(open)),
     history: open && history(open),
   };
 }

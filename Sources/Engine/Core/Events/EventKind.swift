@@ -106,6 +106,7 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case channelHistoryUpdate = 103
     case guildSafetyUpdate = 115
     case channelRollback = 120
+    case readReceiptsUpdate = 121
 
     /// The `t` of the dispatch, such as `MESSAGE_CREATE`.
     public var name: String {
@@ -228,6 +229,7 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
         case .voiceChannelEffectSend: "VOICE_CHANNEL_EFFECT_SEND"
         case .channelHistoryUpdate: "CHANNEL_HISTORY_UPDATE"
         case .channelRollback: "CHANNEL_ROLLBACK"
+        case .readReceiptsUpdate: "READ_RECEIPTS_UPDATE"
         }
     }
 }
@@ -286,7 +288,7 @@ extension EventKind {
             .interactionFailure, .channelRecipientAdd, .channelRecipientRemove, .applicationCommandAutocompleteResponse,
             .interactionModalCreate, .reportUpdate, .announcementUpdate, .voiceRefusal, .callCreate, .callUpdate,
             .callDelete, .recentMentionDelete, .savedMessageCreate, .savedMessageDelete, .reminderCreate,
-            .reminderDelete, .guildSafetyUpdate,
+            .reminderDelete, .guildSafetyUpdate, .readReceiptsUpdate,
             .scheduledMessageUpdate, .channelHistoryUpdate:
             true
         default: false

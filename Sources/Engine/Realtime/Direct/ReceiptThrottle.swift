@@ -25,6 +25,7 @@ struct ReceiptThrottle: Sendable {
     /// Takes a receipt in; `take` gives it out when it may go.
     mutating func offer(_ outgoing: Outgoing) {
         let channelID = outgoing.receipt.channelID
+        guard outgoing.receipt.seq >= channels[channelID]?.waiting?.receipt.seq ?? 0 else { return }
         channels[channelID, default: Entry(opensAt: Timestamp(microseconds: .min))].waiting = outgoing
     }
 
@@ -46,5 +47,5 @@ struct ReceiptThrottle: Sendable {
     var nextOpening: Timestamp? { channels.values.filter { $0.waiting != nil }.map(\.opensAt).min() }
 
     /// Forgets what waits: the user does not want to let others know any more.
-    mutating func withdraw() { channels = channels.mapValues { Entry(opensAt: $0.opensAt, waiting: nil) } }
+    mutating func withdraw(from ids: [ChannelID]) { for id in ids { channels[id]?.waiting = nil } }
 }

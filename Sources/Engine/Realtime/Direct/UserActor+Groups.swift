@@ -104,8 +104,11 @@ extension UserActor {
         leftGroups = leftGroups.suffix(Self.leftGroupLimit - 1) + [channelID]
         // Writes in flight would bring the rows back.
         await settleOpenings()
-        await settleCounters()
-        try await commit([.takeFromOutbox(entry), .forgetGroup(channelID, userID: userID)])
+        let notices = try await withdrawReceipts(from: [channelID])
+        try await commit(
+            [.takeFromOutbox(entry), .forgetGroup(channelID, userID: userID)]
+                + (notices.isEmpty ? [] : [.insertOutbox(notices)]))
+        Task.detached { [services] in await services.hint(notices.compactMap(\.target)) }
         let group = directs.removeValue(forKey: channelID) ?? Channel(id: channelID, kind: .groupDirectMessage)
         conversations.forget(channelID)
         shownReceipts[channelID] = nil

@@ -34,27 +34,26 @@ extension UserActor {
         guard !user.isBot else { throw APIError.onlyPeople }
         guard await turns.enter() else { throw APIError.notCommitted }
         let pending = PendingCounters()
-        let reply: CommandReply
+        let plan: UserPlan
         do {
             defer { turns.leave() }
             if let reply = try await replyToEarlierTry(of: command) { return reply }
-            let plan = try state.plan(command, try await planning(for: command))
+            plan = try state.plan(command, try await planning(for: command))
             if plan.changes.isEmpty, command.operation.isRecorded { try await commitNothing() }
             try await carryOut(plan, pending, record(of: command, answered: plan.reply))
-            reply = plan.reply
         }
         // How far one has read is written at most once a second; who acknowledges next need not wait for that.
         try await pending.outcome().get()
-        return reply
+        announceReceipts(of: plan)
+        return plan.reply
     }
 
     /// Commits the changes of a plan in one mutation, and coalesced values beside it; then applies them and tells of them.
     /// - Parameter record: the command that they carry out, if it may come again.
     func carryOut(_ plan: UserPlan, _ pending: PendingCounters, _ record: PerformedCommand? = nil) async throws {
         guard !plan.changes.isEmpty else { return }
-        // Values on their way would bring back what is deleted now.
-        if plan.withdrawsReceipts { await settleCounters() }
         var plan = plan
+        plan.changes += try await prepareReceipts(for: plan.changes).map(UserChange.noticeSent)
         plan.changes += state.acceptingFriends(in: plan.changes)
         let writes = state.writes(for: plan.changes, at: .now())
         let updates = try await requestUpdates(in: plan.changes)
@@ -64,7 +63,7 @@ extension UserActor {
         let statements = writes.statements + (speaking == user ? [] : [.updateUser(speaking)])
         if !statements.isEmpty { try await commit(statements, record) }
         for counter in writes.counters { commit(counter, pending) }
-        var outcome = state.apply(plan.changes)
+        var outcome = state.apply(plan.changes.filter { !$0.isReceipt })
         outcome.events += updates
         if speaking != user { showProfile(speaking, shown: .part) }
         await settle(plan, outcome)
@@ -87,7 +86,6 @@ extension UserActor {
             friends.forget(side.peerID)
         }
         for peerID in outcome.newFriends { exchangePresence(with: peerID) }
-        sendReceipts()
         setAlarm()
         let targets = plan.notices.compactMap(\.target)
         if !targets.isEmpty {
@@ -241,23 +239,5 @@ extension UserActor {
         let former = state.readMarks[mark.channelID]
         _ = state.apply(plan.changes)
         for case .read(let moved) in plan.changes { announce(moved, former: former) }
-    }
-
-    /// Lets others of DMs know how far the user has read, as far as they may be told now.
-    func sendReceipts() {
-        for outgoing in state.takeReceipts(at: .now()) {
-            for recipient in outgoing.recipients {
-                services.system.invoke(
-                    UserCalls.receipt, on: .user(recipient), ReceiptUpdate(outgoing.receipt), replyOn: loop.index
-                ) { _ in }
-            }
-        }
-    }
-
-    /// Somebody else of a DM has read.
-    func receive(_ receipt: Receipt) {
-        guard let event = state.receiptEvent(receipt) else { return }
-        shownReceipts[receipt.channelID, default: [:]][receipt.userID] = receipt.seq
-        emit(event.kind, body: event.body)
     }
 }

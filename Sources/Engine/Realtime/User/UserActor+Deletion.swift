@@ -22,7 +22,6 @@ extension UserActor {
         }
         // Writes still in flight would bring deleted data back.
         await settleOpenings()
-        await settleCounters()
         let channels: [Channel]
         let restricting: [GuildID]
         let unlisted: [UserID: [ChannelID]]
@@ -33,6 +32,7 @@ extension UserActor {
         } catch { throw APIError.notCommitted }
         var notices = try guildNotices(and: Set(restricting)) + relationshipEndings()
         notices += try self.notices(unlisted.mapValues { .peerChanged(userID, $0) })
+        notices += try await withdrawReceipts(from: channels.map(\.id))
         let left = try await commitDeletion(notices, record(of: command, answered: .nothing))
         await vanish(into: left)
         let (services, targets) = (services, notices.compactMap(\.target))

@@ -42,6 +42,9 @@ extension UserActor: OutboxReader {
                 // Before the commit: no digest shows a lost update, but the next owner finds the notice.
                 try await showProfile(of: peerID, in: channelIDs)
                 try await commit([.takeFromOutbox(entry.id)])
+            case .receiptsWithdrawn(let channelIDs)?:
+                showReceiptsChanged(in: channelIDs)
+                try await commit([.takeFromOutbox(entry.id)])
             case .peer?, nil: try await take(entry)
             }
         }

@@ -17,4 +17,6 @@ package enum UserChange: Sendable, Equatable {
     case receiptsWithdrawn([ChannelID])
     /// A subject's value for an id; nil removes it.
     case entry(UserSubject, Snowflake, [UInt8]?)
+
+    var isReceipt: Bool { if case .receipt = self { true } else { false } }
 }

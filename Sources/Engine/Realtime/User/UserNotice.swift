@@ -16,6 +16,8 @@ enum UserNotice: WireCodable, Equatable {
     case joinRequest(EventKind, JSON)
     /// Somebody who shares a relationship or these DMs with the user has another name or picture. An older node drops it.
     case peerChanged(UserID, [ChannelID])
+    /// Somebody has taken their read receipts back from these DMs. An older node drops it.
+    case receiptsWithdrawn([ChannelID])
 
     /// Reads the payload of an outbox entry; nil for one that is none of ours.
     init?(_ entry: OutboxEntry) {
@@ -48,6 +50,9 @@ enum UserNotice: WireCodable, Equatable {
             writer.byte(5)
             writer.value(peerID)
             writer.list(channelIDs)
+        case .receiptsWithdrawn(let channelIDs):
+            writer.byte(6)
+            writer.list(channelIDs)
         }
     }
 
@@ -59,6 +64,7 @@ enum UserNotice: WireCodable, Equatable {
         case 3: self = .conversation(try reader.value())
         case 4: self = .joinRequest(try reader.eventKind(), try reader.value())
         case 5: self = .peerChanged(try reader.value(), try reader.list())
+        case 6: self = .receiptsWithdrawn(try reader.list())
         default: throw .unknownCase(UInt64(number))
         }
     }

@@ -12,13 +12,6 @@ package struct UserPlan: Sendable, Equatable {
     package var changes: [UserChange] = []
     var reply: CommandReply = .nothing
 
-    /// Whether it takes back how far the user let others know.
-    var withdrawsReceipts: Bool {
-        changes.contains { change in
-            if case .receiptsWithdrawn = change { true } else { false }
-        }
-    }
-
     /// The language that is chosen with it.
     var locale: String? {
         changes.lazy.compactMap { change in

@@ -82,8 +82,11 @@ package struct UserState: Sendable {
 
     // MARK: Applying
 
-    /// Forgets a mark whose row was deleted.
-    mutating func forgetReadMark(in channelID: ChannelID) { readMarks[channelID] = nil }
+    /// Forgets a mark and a receipt whose rows were deleted.
+    mutating func forgetReadMark(in channelID: ChannelID) {
+        readMarks[channelID] = nil
+        throttle.withdraw(from: [channelID])
+    }
 
     /// Makes durable changes the state.
     package mutating func apply(_ changes: [UserChange]) -> UserOutcome {
@@ -111,8 +114,8 @@ package struct UserState: Sendable {
             outcome.presenceChanged = patch["status"] != nil || patch["custom_status"] != nil
             outcome.admissionsChanged = UserSettings.admissionKeys.contains { patch[$0] != nil }
             outcome.events.append(UserEvent(.userSettingsUpdate) { $0.json(.object(patch)) })
-        case .receiptsWithdrawn:
-            throttle.withdraw()
+        case .receiptsWithdrawn(let channelIDs):
+            throttle.withdraw(from: channelIDs)
         case .entry(let subject, let id, let value):
             if let event = subject.event(id, value, self[subject][id]) { outcome.events.append(event) }
             entries[subject.table, default: [:]][id] = value

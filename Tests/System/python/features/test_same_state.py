@@ -103,6 +103,39 @@ def test_a_new_name_reaches_an_empty_dm(person):
     assert ada.get("/users/@me/channels") == []
 
 
+def test_hidden_and_revealed_receipts_are_announced(person):
+    ada, bob, eve = person(), person(), person()
+    for one in bob, eve:
+        befriend(ada, one)
+    group = ada.post("/users/@me/channels", {"recipients": [bob.id, eve.id]})["id"]
+    message, session = ada.send(group, "seen?"), ada.connect()
+    for one in bob, eve:
+        until(lambda one=one: one.get("/users/@me/channels"))
+        ack(one, message)
+        session.expect("READ_RECEIPT", user_id=one.id)
+
+    def readers():
+        assert session.expect("READ_RECEIPTS_UPDATE") == {"channel_id": group}
+        return {receipt["user_id"] for receipt in ada.get(f"/channels/{group}/receipts")}
+
+    for one, other in (ada, bob), (bob, ada):
+        one.put(f"/users/@me/relationships/{other.id}", {"type": 2})
+        assert readers() == {eve.id}
+        one.delete(f"/users/@me/relationships/{other.id}")
+        assert readers() == {bob.id, eve.id}
+    of_eve = eve.connect()
+    eve.delete(f"/channels/{group}")
+    assert readers() == {bob.id}
+    bob.patch("/users/@me/settings", {"read_receipts": False})
+    assert readers() == set()
+
+    # A block that hides nothing stays secret, and somebody who has left hears nothing.
+    eve.put(f"/users/@me/relationships/{ada.id}", {"type": 2})
+    session.expect("RELATIONSHIP_REMOVE", id=eve.id)
+    of_eve.expect("RELATIONSHIP_ADD", id=ada.id, type=2)
+    assert "READ_RECEIPTS_UPDATE" not in [event["t"] for event in session.passed + of_eve.passed]
+
+
 @pytest.mark.long
 def test_a_drain_loses_nothing(own_cluster):
     cluster = own_cluster(2)

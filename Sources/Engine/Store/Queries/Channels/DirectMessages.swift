@@ -128,6 +128,13 @@ public struct DirectMessages: Sendable {
         }
     }
 
+    /// Those of the conversations in which a person has left a receipt, by their other recipients.
+    package func receiptViewers(of userID: UserID, in ids: [ChannelID]) async throws(StoreError) -> [UserID:
+        [ChannelID]]
+    {
+        try Self.byPeer(try await database.lookUp(Statement(Queries.receiptViewers, [.id(userID), .ids(ids)])))
+    }
+
     /// The receipts that others have left in each person's conversations in the last two minutes, at most 100.
     package func recentReceipts(for userIDs: [UserID]) async throws(StoreError) -> [UserID: [Receipt]] {
         var receipts: [UserID: [Receipt]] = [:]
@@ -249,6 +256,13 @@ public struct DirectMessages: Sendable {
             WHERE d.user_id = wanted.id AND (SELECT wanted.id = ANY (recipients) FROM channels WHERE id = r.channel_id)
             ORDER BY r.read_at DESC LIMIT 100
             """)
+
+        static let receiptViewers = PreparedQuery(
+            "receipts.viewers",
+            """
+            SELECT viewer, r.channel_id FROM receipts r, unnest((SELECT recipients FROM channels WHERE id = r.channel_id)) AS viewer
+            WHERE r.channel_id = ANY ($2) AND r.user_id = $1 AND viewer <> $1
+            """, [.int8, .int8Array])
 
         static let receipts = PreparedQuery(
             "receipts.list",
