@@ -1,7 +1,10 @@
 """A session that follows its events ends up with what a new session is told (I12), also when owners change."""
+import json
 import signal
 import time
+from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timedelta
+from pathlib import Path
 
 import pytest
 from client import Client, until
@@ -96,7 +99,7 @@ def test_a_new_name_reaches_those_who_share_no_guild(person):
 
 def test_a_new_name_reaches_an_empty_dm(person):
     earlier, ada, later = person(), person(), person()
-    dms = [(one.direct(ada), one.connect()) for one in (earlier, later)]
+    dms = [(one.post("/users/@me/channels", {"recipient_id": ada.id})["id"], one.connect()) for one in (earlier, later)]
     ada.patch("/users/@me", {"global_name": "New"})
     for dm, session in dms:
         assert session.expect("CHANNEL_UPDATE", id=dm)["recipients"][0]["global_name"] == "New"
@@ -124,7 +127,7 @@ def test_hidden_and_revealed_receipts_are_announced(person):
         one.delete(f"/users/@me/relationships/{other.id}")
         assert readers() == {bob.id, eve.id}
     of_eve = eve.connect()
-    eve.delete(f"/channels/{group}")
+    eve.delete(f"/channels/{group}/recipients/@me")
     assert readers() == {bob.id}
     bob.patch("/users/@me/settings", {"read_receipts": False})
     assert readers() == set()
@@ -157,6 +160,55 @@ def test_a_drain_loses_nothing(own_cluster):
     session.expect("MESSAGE_CREATE", id=ada.send(channel, "still there")["id"])
     of_bob.socket.close(1000)
     session.expect("PRESENCE_UPDATE", status="offline")
+
+
+@pytest.mark.long
+def test_changes_during_a_drain_end_no_session(own_cluster):
+    cluster = own_cluster(2)
+    staying, leaving = cluster.nodes
+    ada, bob = person_on(staying), person_on(leaving)
+    places = [guild_on(leaving, ada) for _ in range(4)]
+    eve = person_on(staying)
+    for _, channel in places:
+        ada.invite(eve, channel)
+    joined, _ = guild_on(staying, ada)
+    of_eve, of_bob = eve.connect(), bob.connect()
+    # As if the guild's notice were still on its way when the user moves.
+    sql(cluster.database, f"INSERT INTO members (guild_id, user_id, joined_at) VALUES ({joined}, {bob.id}, now())")
+
+    def hide_and_show(place):
+        while not drain.done():
+            for deny in VIEW_CHANNEL, 0:
+                ada.put(f"/channels/{place[1]}/permissions/{eve.id}", {"type": 1, "deny": str(deny)})
+
+    with ThreadPoolExecutor(len(places) + 1) as pool:
+        drain = pool.submit(run, cluster.program, "node", "drain", "--admin", leaving.admin_url)
+        list(pool.map(hide_and_show, places))
+    drain.result()
+    for _, channel in places:
+        of_eve.expect("MESSAGE_CREATE", id=ada.send(channel, "still there")["id"])
+    bob.patch("/users/@me", {"global_name": "Later"})
+    of_bob.expect("USER_UPDATE")
+
+
+@pytest.mark.long
+def test_a_large_guild_repeats_who_is_offline_after_a_death_and_a_return(own_cluster):
+    cluster = own_cluster(2)
+    staying, dying = cluster.nodes
+    crowd = [Client(staying.url, json.loads(line)["access_token"]) for line in Path(cluster.provision(250, 0, 1)).read_text().splitlines()]
+    ada, gone = person_on(staying), person_on(dying)
+    guild, channel = guild_on(dying, ada)
+    code = ada.post(f"/channels/{channel}/invites", {})["code"]
+    for one in *crowd, gone:
+        one.post(f"/invites/{code}", {})
+    session = ada.connect()
+    Client(dying.url, gone.token).connect()
+    session.expect("PRESENCE_UPDATE", user={"id": gone.id}, status="online")
+    dying.end(signal.SIGKILL)
+    until(lambda: owns(staying, guild))
+    session.expect("MESSAGE_CREATE", id=ada.send(channel, "new owner")["id"])
+    dying.start()
+    session.expect("PRESENCE_UPDATE", user={"id": gone.id}, status="offline")
 
 
 @pytest.mark.long
