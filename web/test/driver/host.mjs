@@ -2,10 +2,11 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { createInterface } from "node:readline";
-import { Script } from "node:vm";
+import { compileFunction } from "node:vm";
 
 const Socket = createRequire("/usr/share/nodejs/")("./ws");
-const script = new Script(readFileSync(process.argv[2], "utf8"), { filename: process.argv[2] });
+/** The client as a function of a tab's globals. Unlike contexts, its calls share their compiled code. */
+let start;
 const tabs = new Map();
 const errors = [];
 const report = (error) => errors.push(String(error?.stack ?? error));
@@ -16,6 +17,7 @@ class Tab {
   #timers = new Set();
   #sockets = new Set();
   #isClosed = false;
+  #trace = [];
   location = {};
 
   lead(url, token) {
@@ -28,17 +30,6 @@ class Tab {
     const stored = new Map([["flux.login", login]]);
     const clear = (timer) => this.#timers.delete(timer) && clearTimeout(timer);
     this.window = {
-      ...{
-        URL,
-        URLSearchParams,
-        AbortController,
-        AbortSignal,
-        FormData,
-        Blob,
-        TextEncoder,
-        performance,
-        queueMicrotask,
-      },
       crypto: createRequire(import.meta.url)("node:crypto").webcrypto,
       console: { error: report, warn: report },
       location: this.location,
@@ -58,18 +49,44 @@ class Tab {
       setInterval: (run, ms) => this.#start(setInterval, run, ms),
       clearTimeout: clear,
       clearInterval: clear,
-      fetch: (path, request) =>
-        fetch(this.location.origin + path, { ...request, headers: { ...request?.headers, Cookie: this.cookie } }),
+      fetch: (path, request) => this.#fetch(path, request),
       WebSocket: class extends Socket {
         constructor(url) {
           super(url, { origin: tab.location.origin, headers: { Cookie: tab.cookie }, perMessageDeflate: false });
           tab.#sockets.add(this);
           // A close follows.
           this.on("error", () => {});
+          this.on("open", () => tab.#note("open", url));
+          this.on("message", (data) => tab.#note("<", data));
+          this.on("close", (code) => tab.#note("close", code));
+        }
+
+        send(data) {
+          tab.#note(">", data);
+          super.send(data);
         }
       },
     };
-    script.runInNewContext(this.window);
+    this.window.globalThis = this.window;
+    const filename = process.argv[2];
+    start ??= compileFunction(readFileSync(filename, "utf8"), Object.keys(this.window), { filename });
+    start(...Object.values(this.window));
+  }
+
+  async #fetch(path, request = {}) {
+    this.#note(request.method ?? "GET", path, request.body);
+    const headers = { ...request.headers, Cookie: this.cookie };
+    const response = await fetch(this.location.origin + path, { ...request, headers });
+    this.#note(response.status, path);
+    return response;
+  }
+
+  #note(...words) {
+    if (this.#trace.push([new Date(), ...words]) > 10_000) this.#trace.splice(0, 5000);
+  }
+
+  trace() {
+    return this.#trace.map(([time, ...words]) => [time.toISOString().slice(11, 23), ...words].join(" "));
   }
 
   #start(set, run, ms) {

@@ -32,8 +32,18 @@ function isSettled(): boolean {
   return !shown || histories.get(shown.channel)?.loading === null;
 }
 
-async function settle(): Promise<void> {
-  for (let tries = 0; tries < 500 && !isSettled(); tries += 1) await sleep(20);
+/** Reconnects now, instead of after a backoff. An open connection is left alone, because a wake-up gives it only 4 s to answer. */
+function wake(): void {
+  if (client.connection.get().state !== "open") client.wake();
+}
+
+/** Returns whether the tab is connected and loaded within ten seconds. */
+async function settle(): Promise<boolean> {
+  for (let tries = 0; tries < 500 && !isSettled(); tries += 1) {
+    if (tries % 25 === 0) wake();
+    await sleep(20);
+  }
+  return isSettled();
 }
 
 client.notifications.setPreferences({ sound: false });
@@ -49,7 +59,8 @@ new Computed(() => store.channels.size).subscribe(() => queueMicrotask(render));
 
 const page = {
   settle,
-  wake: () => client.wake(),
+  wake,
+  hasSession: () => client.connection.get().state === "open",
 
   /** Returns whether the person can see the channel. */
   show(channel: Id | null): boolean {

@@ -6,6 +6,7 @@ from compare import differences
 from exempt import UNSTABLE, matches
 from machine import sql
 from nodes import wait_for
+from rest import HANG
 from world import CHANNELS, Draw, Nothing
 
 SAMPLES = 2
@@ -45,13 +46,13 @@ def wait_for_jobs(cluster):
     """Work that follows an operation in the background still changes answers."""
     pending = """SELECT FROM outbox UNION SELECT FROM imported_authors WHERE is_moving
         UNION SELECT FROM channels WHERE deleted_at IS NOT NULL UNION SELECT FROM guilds WHERE deleted_at IS NOT NULL"""
-    wait_for("the background jobs", lambda: sql(cluster.database, f"SELECT EXISTS ({pending})") == "f" or time.sleep(1), 120)
+    wait_for("the background jobs", lambda: sql(cluster.database, f"SELECT EXISTS ({pending})") == "f" or time.sleep(1), HANG)
 
 
 def ask(world, questions):
     def one(question):
         who, path = question
-        answer = who.at(world.serving[len(path) % len(world.serving)]).request("GET", path)
+        answer = who.at(world.serving[len(path) % len(world.serving)], retries=True).request("GET", path)
         is_json = "json" in answer.headers.get("Content-Type", "")
         body = answer.json(object_hook=lambda row: {key: row[key] for key in row.keys() - IGNORED}) if is_json else answer.text
         return {"status": answer.status_code, "body": body}

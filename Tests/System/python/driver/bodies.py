@@ -191,6 +191,7 @@ def open_tab(d):
 
 def reconnect(d):
     # A session that breaks before READY has no id, so its client could not end it.
-    d.by.tab.ask("settle")
+    if not d.by.tab.ask("hasSession"):
+        return False
     d.by.tab.lead(d.node)
     d.by.tab.do("cut")

@@ -3,7 +3,10 @@ import array
 import asyncio
 import logging
 import socket
-from datetime import datetime
+from collections import deque
+from contextlib import suppress
+from datetime import datetime, timezone
+from functools import cache
 
 import aiohttp
 import discord
@@ -65,11 +68,11 @@ class Bot(discord.Client):
 
     def __init__(self, world, number):
         connector = aiohttp.TCPConnector(resolver=Balancer(world, number), use_dns_cache=False, force_close=True)
-        super().__init__(intents=discord.Intents.all(), connector=connector, guild_ready_timeout=0.05)
+        super().__init__(intents=discord.Intents.all(), connector=connector, guild_ready_timeout=0.05, enable_debug_events=True)
         self._connection.parsers.update(
             GUILD_MEMBER_ADD=self.renewing("GUILD_MEMBER_ADD", lambda data: [data]),
             GUILD_CREATE=self.renewing("GUILD_CREATE", lambda data: data.get("members", [])))
-        self.replaced, self.interactions = -1, []
+        self.replaced, self.interactions, self.has_session, self.trace = -1, [], False, deque(maxlen=5000)
         self.task = LOOP.create_task(self.start(world.bot.token.removeprefix("Bot ")))
 
     def renewing(self, event, members):
@@ -83,14 +86,25 @@ class Bot(discord.Client):
             parse(data)
         return renew
 
+    async def login(self, token):
+        """The library gives up at a 503."""
+        while True:
+            with suppress(discord.DiscordServerError):
+                return await super().login(token)
+            await asyncio.sleep(1)
+
     async def before_identify_hook(self, shard_id, *, initial=False):
         """By default it waits 5 s."""
 
     def dispatch(self, event, /, *values):
+        if event in ("connect", "resumed", "disconnect"):
+            self.has_session = event != "disconnect"
         if event in ("connect", "guild_unavailable"):
             self.replaced += 1
         elif event == "interaction":
             self.interactions.append(values[0])
+        elif event == "socket_raw_receive":
+            self.trace.append(f"{datetime.now(timezone.utc):%T.%f}"[:-3] + f" < {values[0]}")
 
     def take_replaced(self):
         count = max(0, self.replaced)
@@ -99,7 +113,7 @@ class Bot(discord.Client):
 
     def is_settled(self):
         assert not self.task.done(), f"discord.py has ended: {self.task.result()}"
-        return bool(self.is_ready() and self.ws and self.ws.open and not any(guild.unavailable for guild in self.guilds))
+        return bool(self.is_ready() and self.has_session and self.ws.open and not any(guild.unavailable for guild in self.guilds))
 
     def view(self):
         return call(lambda: {"isSettled": self.is_settled(), "user": plain(self.user), "guilds": {str(one.id): plain(one) for one in self.guilds}})
@@ -107,6 +121,12 @@ class Bot(discord.Client):
     def stop(self):
         call(self.close)
         call(self.task.cancel)
+
+
+@cache
+def slots(kind):
+    names = {name for one in kind.__mro__ for name in getattr(one, "__slots__", ()) if not name.startswith(("__", "_cs_"))}
+    return [name for name in names - IGNORED if f"{kind.__name__}.{name}" not in IGNORED]
 
 
 def plain(value):
@@ -122,6 +142,5 @@ def plain(value):
     if isinstance(value, (list, tuple, array.array)):
         return [plain(one) for one in value]
     kind = type(value)
-    names = {name for one in kind.__mro__ for name in getattr(one, "__slots__", ()) if not name.startswith(("__", "_cs_"))}
-    fields = {name: getattr(value, name, None) for name in names - IGNORED if f"{kind.__name__}.{name}" not in IGNORED}
+    fields = {name: getattr(value, name, None) for name in slots(kind)}
     return {name: plain(one) for name, one in (fields | (READ[kind](value) if kind in READ else {})).items()}

@@ -4,6 +4,7 @@ import time
 
 from bot import Bot
 from nodes import wait_for
+from rest import HANG
 from tabs import Tab
 
 
@@ -41,25 +42,26 @@ def compare_once(world, host, users, turn, pause):
     tabs = [Tab(host, one, world.serving[(turn + index) % len(world.serving)]) for index, one in enumerate(people)]
     host.run([[tab.id, "ask", "visit", place] for tab, place in zip(tabs, places)])
     # Calls follow READY as events.
-    time.sleep(pause)
+    time.sleep(pause / 4)
     new = host.run([[tab.id, "ask", "view"] for tab in tabs])
     old = host.run([[one.tab.id, "ask", "view"] for one in people])
     host.run([[tab.id, "close"] for tab in tabs])
     found = {one: between(*map(json.loads, views)) for one, *views in zip(people, old, new)}
     if bot:
-        wait_for("a new bot", bot.is_settled)
+        wait_for("a new bot", bot.is_settled, HANG)
         found[world.bot] = between(world.cache.view(), bot.view())
         bot.stop()
     return {one: lines for one, lines in found.items() if lines}
 
 
 def lasting(attempt, subjects, timeout):
-    """Nothing says that a cluster is quiet, so `attempt` is repeated for the subjects that differ. Returns what outlasts the timeout."""
-    end, pause = time.monotonic() + timeout, 0
-    while True:
-        is_last = time.monotonic() >= end
-        subjects = attempt(list(subjects), pause)
-        if not subjects or is_last:
-            return subjects
-        pause = min(2 * pause or 0.2, 2)
+    """Nothing says that a cluster is quiet, so `attempt` is repeated for the subjects that differ. Returns what outlasts the timeout.
+
+    Only the pauses count against it, so a slow machine gets as many attempts as a fast one.
+    """
+    pause = 0
+    while (subjects := attempt(list(subjects), pause)) and timeout > 0:
+        pause = min(2 * pause or 0.2, 4)
+        timeout -= pause
         time.sleep(pause)
+    return subjects

@@ -6,30 +6,46 @@ from concurrent.futures import ThreadPoolExecutor
 
 import httpx
 from nodes import wait_for
+from rest import HANG
 
 # Seconds after which the nodes drop an idle actor.
 PASSIVATION = 3
+ADMIN = httpx.Client(headers={"X-Flux-Admin": "1", "Connection": "close"}, trust_env=False, verify=False, timeout=HANG)
 
 
 def administer(node, path, body=None, method="POST"):
-    httpx.request(method, f"{node.admin_url}/admin/v1{path}", json=body, headers={"X-Flux-Admin": "1"}, trust_env=False, verify=False,
-                  timeout=120).raise_for_status()
+    """Repeats it until it succeeds. A drain, for one, answers with an error after a minute, and goes on."""
+    end = time.monotonic() + HANG
+    while (answer := ADMIN.request(method, f"{node.admin_url}/admin/v1{path}", json=body)).is_error:
+        assert time.monotonic() < end, f"{method} {path}: {answer.text}"
+        time.sleep(0.5)
+    return answer
 
 
-def metric(node, name):
-    return sum(map(float, re.findall(rf"^{name}(?:{{.*}})? (\S+)$", wait_for("metrics", lambda: node.get("/metrics")), re.M)))
+def metrics(nodes, *names):
+    """The sum of each over all nodes and labels."""
+    text = "".join(ADMIN.get(f"{node.admin_url}/metrics").text for node in nodes)
+    return {name: sum(map(float, re.findall(rf"\nflux_{name}_total(?:{{.*}})? (\S+)", text))) for name in names}
 
 
 def wait_for_slots(nodes):
-    """Waits until these nodes share all slots."""
-    wait_for("the slots to be taken", lambda: sum(metric(node, "flux_slots_owned") for node in nodes) == 1024, 120)
+    """Waits until these nodes share all slots, and no more of them move."""
+    names, seen = [node.name for node in nodes], []
+
+    def are_shared():
+        time.sleep(0.1)
+        seen.append(owned := [row["slots"] for row in administer(nodes[0], "/cluster/nodes", method="GET").json()["nodes"] if row["name"] in names])
+        return sum(owned) == 1024 and min(owned) * len(nodes) > 800 and seen[-3:] == [owned] * 3
+
+    wait_for("the slots to be shared", are_shared, HANG)
 
 
 def recover(play):
     for node in play.cluster.nodes:
         node.wait_until_ready()
     play.serve(play.cluster.nodes)
-    play.cluster.wait_until_whole()
+    play.wake_tabs()
+    wait_for_slots(play.cluster.nodes)
 
 
 def others(play, node):
@@ -73,7 +89,7 @@ def postgres(play, node, count):
     former, how = play.cluster.postmaster(), play.random.choice([signal.SIGKILL, signal.SIGINT])
     play.operate(count // 2, during_last=lambda: play.cluster.kill_postgres(how))
     play.operate(count // 10)
-    wait_for("Postgres", lambda: play.cluster.postmaster() not in (None, former), 120)
+    wait_for("Postgres", lambda: play.cluster.postmaster() not in (None, former), HANG)
     recover(play)
     play.operate(count // 2)
 
@@ -85,7 +101,7 @@ def restart(play, node, count):
         for one in play.cluster.nodes:
             one.process.terminate()
         for one in play.cluster.nodes:
-            assert one.process.wait(120) == 0, f"{one.name} ended with {one.process.returncode}"
+            assert one.process.wait(HANG) == 0, f"{one.name} ended with {one.process.returncode}"
         for one in play.cluster.nodes:
             one.launch()
         recover(play)
@@ -94,7 +110,7 @@ def restart(play, node, count):
 def idle(play, node, count):
     """Everybody leaves, because a session keeps its user and its guilds loaded."""
     def passivations():
-        return sum(metric(one, "flux_actor_passivations_total") for one in play.cluster.nodes)
+        return metrics(play.cluster.nodes, "actor_passivations")["actor_passivations"]
 
     def has_ended():
         time.sleep(1.5 * PASSIVATION)
@@ -104,7 +120,7 @@ def idle(play, node, count):
     with play.same_answers():
         counts = [passivations()]
         play.close_clients()
-        wait_for("passivation", has_ended, 180)
+        wait_for("passivation", has_ended, HANG)
         play.open_clients()
 
 

@@ -70,12 +70,14 @@ def main():
                 if tally.failures:
                     cluster.logs = cluster.logs or tempfile.mkdtemp(prefix="flux-driver-")
                     Path(cluster.logs, f"steps-{seed}.txt").write_text("\n".join(play.world.steps))
+                    for name, lines in play.world.traces.items():
+                        Path(cluster.logs, f"trace-{seed}-{name}.txt").write_text("\n".join(lines))
             print(f"seed {seed}: {play.count} operations")
             if time.monotonic() > end:
                 break
     tally.report()
     if tally.failures:
-        sys.exit(f"FAILED with --seed {seed}." + (f" All steps and the nodes' logs are in {cluster.logs}." if cluster.logs else ""))
+        sys.exit(f"FAILED with --seed {seed}." + (f" All steps, the clients' traces and the nodes' logs are in {cluster.logs}." if cluster.logs else ""))
 
 
 if __name__ == "__main__":

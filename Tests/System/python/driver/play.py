@@ -8,12 +8,16 @@ from random import Random
 import answers
 from bot import Bot
 from compare import compare_once, lasting
-from faults import FAULTS, metric
+from faults import FAULTS, metrics
 from nodes import wait_for
 from operations import OPERATIONS
+from rest import HANG
 from scene import populate
 from tabs import Tab
 from world import CHATS, Nothing, World
+
+# The counters that grow when nodes get too little of a crowded machine.
+STRAIN = "slot_takeovers", "link_losses", "postgres_connections_lost", "shed", "slot_handovers"
 
 
 def shuffled(random, items):
@@ -29,10 +33,7 @@ class Play:
         self.deck = enumerate(shuffled(Random(seed), [one for one in OPERATIONS for _ in range(one.weight)]))
         self.count, self.fault, self.turns = 0, None, itertools.count()
         # What only a fault excuses, since the last comparison.
-        self.disturbances, self.takeovers = [], self.count_takeovers()
-
-    def count_takeovers(self):
-        return [metric(node, "flux_slot_takeovers_total") for node in self.cluster.nodes]
+        self.disturbances, self.strain = [], metrics(cluster.nodes, *STRAIN)
 
     def run(self, end):
         populate(self.world, self.random)
@@ -91,8 +92,15 @@ class Play:
                 person.tab = Tab(self.host, person, world.serving[index % len(world.serving)])
                 person.tab.ask("show", Random(f"{self.seed} {self.count} {index}").choice(world.all(CHATS))["id"])
         world.cache = world.cache or Bot.open(world, self.seed)
-        self.host.run([[tab.id, "ask", "settle"] for tab in world.tabs()])
-        wait_for("the bot", world.cache.is_settled)
+        self.wait_for_clients()
+
+    def wake_tabs(self):
+        """They reconnect now, instead of after a backoff."""
+        self.host.run([[tab.id, "ask", "wake"] for tab in self.world.tabs()])
+
+    def wait_for_clients(self):
+        wait_for("the tabs", lambda: all(self.host.run([[tab.id, "ask", "settle"] for tab in self.world.tabs()])), HANG)
+        wait_for("the bot", self.world.cache.is_settled, HANG)
 
     def close_clients(self, users=None):
         for user in users or [self.world.bot, *self.world.regulars]:
@@ -105,28 +113,33 @@ class Play:
         world = self.world
         for node in self.cluster.nodes:
             assert node.process.poll() is None, f"{node.name} ended with {node.process.returncode}"
-        # Reconnect now, instead of after a backoff.
-        self.host.run([[tab.id, "ask", "wake"] for tab in world.tabs()])
+        self.wait_for_clients()
         # A new tab would end its person's idleness for the others.
         users, turn = [world.bot, *(tab.person for tab in world.tabs() if not tab.is_idle)], next(self.turns)
         found = lasting(lambda users, pause: compare_once(world, self.host, users, turn, pause), users, self.options.timeout)
         world.note("compared")
         self.tally.comparisons += len(users)
         lines = [f"{user}{line}" for user, lines in found.items() for line in lines]
-        cause, former, self.takeovers = self.fault, self.takeovers, self.count_takeovers()
-        # On a crowded machine, a node may get so little time that the others take it for dead.
-        if is_strict and former != self.takeovers:
-            cause, is_strict = "unplanned take-over", False
-            self.tally.faults[cause] += 1
-        for user in world.bot, *world.regulars:
-            count = world.cache.take_replaced() if user is world.bot else user.take_replaced()
-            self.tally.replaced[cause] += count
-            self.disturbances += [f"{user}: the session was replaced"] * count
-        self.fail(lines + (self.disturbances if is_strict else []))
-        self.disturbances = []
+        for user in found:
+            world.traces[f"{self.count}-{user}"] = list(world.cache.trace) if user is world.bot else user.tab.do("trace")
+        replaced = [world.bot] * world.cache.take_replaced() + [one for one in world.regulars for _ in range(one.take_replaced())]
+        disturbances, self.disturbances = self.disturbances + [f"{user}: the session was replaced" for user in replaced], []
+        cause = self.unplanned_fault() if is_strict and disturbances else self.fault
+        self.tally.replaced[cause] += len(replaced)
+        self.fail(lines + ([] if cause else disturbances))
+        if cause:
+            self.strain = metrics(self.cluster.nodes, *STRAIN)
         if found:
             self.close_clients(found)
             self.open_clients()
+
+    def unplanned_fault(self):
+        """Names what the nodes have met since the last fault, if anything. A drain's hand-overs excuse nothing."""
+        for name, count in metrics(self.cluster.nodes, *STRAIN).items():
+            if count != self.strain[name] and (name, self.fault) != ("slot_handovers", "drain"):
+                self.tally.faults[f"unplanned {name}"] += 1
+                return f"unplanned {name}"
+        return None
 
     @contextmanager
     def same_answers(self):

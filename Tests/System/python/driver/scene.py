@@ -2,10 +2,11 @@
 from contextlib import suppress
 
 import discord_export as export
-from client import Client, until
 from faults import administer
 from moving import flux
+from nodes import wait_for
 from operations import OPERATIONS
+from rest import HANG, RetryingClient
 from world import PASSWORD, Nothing, User
 
 
@@ -19,17 +20,17 @@ def populate(world, random):
 
     for label in "ada", "ben", "cleo", "dan", "eva":
         names[label] = f"{label}{random.randrange(16**8):x}"
-        answer = Client(node.url).post("/auth/register", {"username": names[label], "password": PASSWORD, "return_token": True})
+        answer = RetryingClient(node.url).post("/auth/register", {"username": names[label], "password": PASSWORD, "return_token": True})
         world.regulars.append(person := User(label, answer["user"]["id"], answer["token"], answer["refresh_token"]))
         add("person", person.id, person=person)
     administer(node, f"/users/{world.regulars[0].id}", {"administrator": True}, "PATCH")
-    ada, ben = (one.at(node) for one in world.regulars[:2])
+    ada, ben = (one.at(node, retries=True) for one in world.regulars[:2])
 
     new, imported, authors = ada.post("/guilds", {"name": "Club"})["id"], export.snowflake(), [export.author(name) for name in ("old", "older")]
     messages = [export.message(second, author, "hello") for second, author in enumerate(authors * 2, 1)]
     file = export.write(world.cluster.home / f"{imported}.json", imported, export.channel("old"), messages)
     flux(world.cluster, "import", "discord", file, "--owner", names["ben"])
-    until(lambda: ben.request("PATCH", f"/guilds/{imported}/import", {"reviewed": True}).is_success)
+    wait_for("the import", lambda: ben.request("PATCH", f"/guilds/{imported}/import", {"reviewed": True}).is_success, HANG)
 
     # The bot is an administrator in one guild only, so that it also gains and loses channels.
     bot = ada.make_bot(new)
@@ -41,7 +42,7 @@ def populate(world, random):
         guild, channel = add("guild", id, guild=id), owner.get(f"/guilds/{id}/channels")[0]["id"]
         add("text", channel, guild, channel=channel)
         for person in world.regulars:
-            owner.invite(person.at(node), channel)
+            owner.invite(person.at(node, retries=True), channel)
         world.read_members(guild)
     for author in ben.get(f"/guilds/{imported}/imported-authors"):
         add("imported", author["user"]["id"], guild)

@@ -84,6 +84,9 @@ class BrowserHost:
     def ask(self, tab, *call):
         return tab.page.evaluate("([name, ...values]) => page[name](...values)", list(call))
 
+    def trace(self, tab):
+        return ["Only tabs in Node keep a trace."]
+
     def cut(self, tab):
         tab.line.cut()
         tab.line.mend()

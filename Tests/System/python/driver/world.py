@@ -6,7 +6,7 @@ from contextlib import suppress
 from datetime import datetime, timezone
 
 import httpx
-from client import Client
+from rest import Client, RetryingClient
 
 PASSWORD = "correct horse"
 LISTED = "text news voice stage category forum"
@@ -27,8 +27,8 @@ class User:
     def __repr__(self):
         return self.label
 
-    def at(self, node):
-        return Client(node.url, self.token)
+    def at(self, node, retries=False):
+        return (RetryingClient if retries else Client)(node.url, self.token)
 
     def close_tab(self):
         self.replaced = self.take_replaced()
@@ -42,7 +42,7 @@ class User:
     def renew(self, node):
         """An access token lasts 15 minutes."""
         if time.monotonic() - self.renewed > 400:
-            answer = Client(node.url).post("/auth/refresh", {"refresh_token": self.refresh_token})
+            answer = RetryingClient(node.url).post("/auth/refresh", {"refresh_token": self.refresh_token})
             self.token, self.refresh_token, self.renewed = answer["token"], answer["refresh_token"], time.monotonic()
             if self.tab:
                 self.tab.lead(self.tab.node)
@@ -60,6 +60,8 @@ class World:
         self.cluster, self.host, self.serving = cluster, host, list(cluster.nodes)
         self.things, self.steps, self.regulars = [], [], []
         self.bot = self.cache = None
+        # What each client that differed had sent and received.
+        self.traces = {}
         # By the id of a guild, DM or group. The owner comes first.
         self.members = {}
 
