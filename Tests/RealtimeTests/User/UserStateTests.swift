@@ -43,6 +43,17 @@ struct UserStateTests {
         #expect(state.plan(sent: MessageID(6), in: channel).changes.isEmpty)
     }
 
+    @Test(arguments: [(5, 7, 1), (9, 9, 2)] as [(UInt64, UInt64, Int64)])
+    func anOwnMessageMayOvertakeAPlannedAck(acked: UInt64, read: UInt64, version: Int64) throws {
+        var world = PeerWorld()
+        var state = try #require(world.people[ada])
+        let plan = try world.perform(.acknowledge(channel, MessageID(acked)), by: ada)
+        _ = state.apply(state.plan(sent: MessageID(7), in: channel).changes)
+        _ = state.apply(state.rebased(plan.changes))
+        #expect(state.readMarks[channel]?.lastMessageID == MessageID(read))
+        #expect(state.readMarks[channel]?.version == version)
+    }
+
     @Test func manyAtOnceTakeTheFurthestAndSkipWhatOneIsNotIn() throws {
         var world = PeerWorld()
         let body: JSON = [

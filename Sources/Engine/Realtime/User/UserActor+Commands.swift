@@ -62,7 +62,8 @@ extension UserActor {
         speaking.locale = plan.locale ?? user.locale
         let statements = writes.statements + (speaking == user ? [] : [.updateUser(speaking)])
         if !statements.isEmpty { try await commit(statements, record) }
-        for counter in writes.counters { commit(counter, pending) }
+        plan.changes = state.rebased(plan.changes)
+        for counter in state.writes(for: plan.changes, at: .now()).counters { commit(counter, pending) }
         var outcome = state.apply(plan.changes.filter { !$0.isReceipt })
         outcome.events += updates
         if speaking != user { showProfile(speaking, shown: .part) }

@@ -58,6 +58,17 @@ extension UserState {
         return UserPlan(changes: [.read(mark)])
     }
 
+    /// Fits planned marks to those that own messages have set since, which wait for no turn.
+    func rebased(_ changes: [UserChange]) -> [UserChange] {
+        changes.compactMap { change in
+            guard case .read(var mark) = change, let current = readMarks[mark.channelID],
+                current.version >= mark.version
+            else { return change }
+            mark.version = current.version + 1
+            return mark.isManual || mark.lastMessageID > current.lastMessageID ? .read(mark) : nil
+        }
+    }
+
     /// How far the others of a DM have read, without those who are not to be seen.
     func listReceipts(_ planning: UserPlanning) -> UserPlan {
         let visible =
