@@ -193,10 +193,16 @@ public final class Realtime: SessionService, Sendable {
     /// A new id. - Throws: `APIError.notCommitted` at the reserved high-water.
     public func mintID() throws(APIError) -> Snowflake { try services.identifiers.next() }
 
-    /// A new id above those of a forum's stored posts.
+    /// A new id above those of a forum's posts and, because mentions count by comparing them, of its guild's messages.
     public func mintPostID(in forum: ChannelID) async throws(APIError) -> Snowflake {
-        let last: Snowflake?
-        do { last = try await services.channelReads.batch([forum])[forum]?.lastMessageID } catch { throw .notCommitted }
+        let stored: FluxCore.Channel?
+        do { stored = try await services.channelReads.batch([forum])[forum] } catch { throw .notCommitted }
+        if let guildID = stored?.guildID, !services.system.hasOwner(olderThan: .v11) {
+            return try await carryOut(isIdempotent: true) {
+                try await self.services.system.invoke(GuildCalls.mintID, on: .guild(guildID), Nothing())
+            }
+        }
+        let last = stored?.lastMessageID
         try await services.reserveIdentifiers(above: last)
         return try services.identifiers.next(above: last)
     }

@@ -317,6 +317,19 @@ import Testing
         #expect(world.state.members[GuildWorld.plain]?.user == user)
     }
 
+    @Test func aPostThatWasOvertakenIsNotTheLastOfItsForum() throws {
+        var world = GuildWorld()
+        let forum = Channel(id: ChannelID(70), kind: .forum, guildID: world.state.guild.id)
+        _ = world.state.apply([.channelCreated(forum)], at: world.now)
+        for (id, isOvertaken) in [(ChannelID(72), false), (ChannelID(71), true)] {
+            var post = Channel(id: id, kind: .publicThread, guildID: forum.guildID, parentID: forum.id)
+            post.thread = ThreadDetails(createdAt: world.now)
+            let last = world.state.create(post: post).last
+            #expect((last?.kind == .channelUpdate) == isOvertaken)
+            #expect(world.state.channels[forum.id]?.lastMessageID == ChannelID(72))
+        }
+    }
+
     @Test func everyOperationCrossesBetweenNodes() throws {
         let operations: [GuildOperation] = [
             .create, .get(withCounts: true), .summary(withCounts: false), .update, .delete, .leave, .listChannels,

@@ -18,6 +18,8 @@ enum GuildCalls {
         number: 16, isIdempotent: true, since: .v7)
     /// A loop's opening sessions want the guild.
     static let openBatch = ActorCall<GuildActor, GuildOpeningRequests, GuildOpeningBatch>(number: 17, since: .v11)
+    /// A new id from the guild's owner, above those of all its messages.
+    static let mintID = ActorCall<GuildActor, Nothing, Snowflake>(number: 18, isIdempotent: true, since: .v11)
     /// A member's presence changed.
     static let presence = ActorCall<GuildActor, MemberPresence, Nothing>(number: 11, isIdempotent: true)
     /// Something waits in the outbox; answered when it has been looked at.
@@ -40,6 +42,9 @@ enum GuildCalls {
         system.register(openBatch) { guild, batch, respond in respond(guild.openBatch(batch.requests)) }
         system.register(members) { guild, question, respond in
             do throws(APIError) { respond(try guild.chunk(question)) } catch { respond.refuse(error) }
+        }
+        system.register(mintID) { guild, _, respond in
+            do throws(APIError) { respond(try guild.services.identifiers.next()) } catch { respond.refuse(error) }
         }
         system.register(memberList) { guild, request, respond in guild.home.memberList(request, respond) }
         system.register(presence) { guild, presence, respond in

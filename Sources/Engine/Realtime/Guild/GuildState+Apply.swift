@@ -164,7 +164,7 @@ extension GuildState {
         }
     }
 
-    private func channelEvent(_ id: ChannelID) -> GuildEvent {
+    func channelEvent(_ id: ChannelID) -> GuildEvent {
         GuildEvent(.channelUpdate, audience: .viewers(of: id)) { channels[id]?.write(to: &$0) }
     }
 

@@ -111,9 +111,11 @@ extension GuildState {
     }
 
     mutating func create(post: Channel) -> [GuildEvent] {
-        if let forumID = post.parentID {
-            withChannel(forumID) { $0.lastMessageID = max($0.lastMessageID ?? post.id, post.id) }
-        }
-        return create(thread: post)
+        let events = create(thread: post)
+        guard let forumID = post.parentID else { return events }
+        // Another post has overtaken it. Bots' libraries take each new one for the forum's last.
+        if let last = channels[forumID]?.lastMessageID, last > post.id { return events + [channelEvent(forumID)] }
+        withChannel(forumID) { $0.lastMessageID = post.id }
+        return events
     }
 }
