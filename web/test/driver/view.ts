@@ -1,7 +1,7 @@
 // All that a tab holds, in a form that is equal for an open tab and a new one (I12). A new table of the store is compared by itself.
 import { subscribe } from "../../src/core/event-bus";
 import { Permission } from "../../src/core/model/permissions";
-import { type Channel, type Id, type Message, RelationshipType } from "../../src/core/model/types";
+import { type Channel, type Id, isByWebhook, type Message, RelationshipType } from "../../src/core/model/types";
 import { Cell } from "../../src/core/reactive";
 import { client } from "../../src/core/start";
 import type { MemoryStore } from "../../src/core/store/memory-store";
@@ -111,7 +111,7 @@ function message(row: Message): object {
     // Only events have these.
     ...without(row, "guild_id", "member", "nonce", "seq", "epoch"),
     // Views take names and pictures from `users`.
-    author: row.webhook_id ? row.author : row.author.id,
+    author: isByWebhook(row) ? row.author : row.author.id,
     mentions: row.mentions.map(({ id }) => id),
     message_snapshots: row.message_snapshots?.map((one) => without(one.message, "mentions")),
     interaction: row.interaction && { ...row.interaction, user: row.interaction.user.id },

@@ -52,7 +52,10 @@ distributed actor ChannelActor: KeyedActor {
         self.body = body
         writer = ChannelWriter(state, host: host)
         if let guildID = state.guildID { loop.channelActivated(in: guildID) }
-        if let direct = conversation as? DirectConversation { loop.directs[channelID] = direct }
+        if let direct = conversation as? DirectConversation {
+            loop.directs[channelID] = direct
+            direct.refreshPeople()
+        }
         let settings = loop.services.settings
         limits = ChannelRateLimits(settings.rules().channelLimits)
         host.actor = self

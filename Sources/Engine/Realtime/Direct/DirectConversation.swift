@@ -62,6 +62,7 @@ final class DirectConversation: Conversation {
         (value.name, value.icon) = (group.name, group.icon)
         self.people = people
         announcements = [:]
+        refreshPeople()
         reviewCall(without: removed)
     }
 
@@ -70,6 +71,11 @@ final class DirectConversation: Conversation {
         guard people[user.id] != nil else { return }
         people[user.id] = user
         announcements = [:]
+    }
+
+    /// Takes in the accounts that changed after they were read and before `replace` could reach them.
+    func refreshPeople() {
+        for user in value.recipients.compactMap(loop.services.users.cached) { replace(user) }
     }
 
     func setBlocked(_ blocked: Bool) { isBlocked = blocked }

@@ -51,7 +51,25 @@ extension UserActor {
             openDirects.insert(channelID)
             commitOpening(.openDirectMessage(channelID, userID: userID))
         }
-        emit(.channelCreate, body: state.markingRequest(body, of: channelID), shown: shown)
+        emit(.channelCreate, body: opening(body, of: channelID), shown: shown)
+    }
+
+    /// A DM's CHANNEL_CREATE. Its owner may have encoded the body before messages or a new name that found the DM closed.
+    func opening(_ body: [UInt8], of channelID: ChannelID) -> [UInt8] {
+        guard var json = try? JSON.parse(body) else { return body }
+        let recipients = json.elements("recipients").map { shown -> JSON in
+            guard let user = shown["id"]?.snowflakeValue.flatMap(services.users.cached) else { return shown }
+            return JSON.written { user.write(to: &$0) }
+        }
+        json = json.overlaid(with: ["recipients": .array(recipients)])
+        if let head = conversations.head(of: channelID), let last = head.lastMessageID,
+            Int(head.lastSequence) > json["last_seq"]?.intValue ?? 0
+        {
+            json = json.overlaid(with: [
+                "last_message_id": JSON(last), "last_seq": JSON(Int(head.lastSequence)), "epoch": JSON(Int(head.epoch)),
+            ])
+        }
+        return state.markingRequest(json.encoded(), of: channelID)
     }
 
     private func ask(_ question: DirectLogRequest) {

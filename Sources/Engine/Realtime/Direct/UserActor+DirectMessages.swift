@@ -52,12 +52,7 @@ extension UserActor {
         if try ChannelReply(reply).lastMessageID == nil { await acceptMessageRequest(channelID) }
         // Last, so that a close cannot come between the commit and the event.
         try await commit([.openDirectMessage(channelID, userID: userID)])
-        var body = reply.body
-        // A new name that was announced meanwhile found the DM closed.
-        if let peer = services.users.cached(peerID) {
-            body = try JSON.parse(body).overlaid(with: ["recipients": [JSON.written { peer.write(to: &$0) }]]).encoded()
-        }
-        reply = CommandReply(status: reply.status, body: state.markingRequest(body, of: channelID))
+        reply = CommandReply(status: reply.status, body: opening(reply.body, of: channelID))
         let wasOmitted = directActivity.takeOmitted(channelID)
         if openDirects.insert(channelID).inserted || wasOmitted { emit(.channelCreate, body: reply.body) }
         return reply
@@ -79,8 +74,7 @@ extension UserActor {
             emit(.channelDelete, body: reply.body)
             // A message that came during the commit found it still open.
             if let last = conversations.head(of: channelID)?.lastMessageID, last > newest ?? MessageID(0) {
-                let body = try JSON.parse(reply.body).overlaid(with: ["last_message_id": JSON(last)])
-                openIfClosed(channelID, body: body.encoded(), shown: .all)
+                openIfClosed(channelID, body: reply.body, shown: .all)
             }
         } else {
             try await commitNothing()

@@ -9,6 +9,9 @@ extension GuildActor: OutboxReader {
     /// Up to how many people a caller's answer waits for; the deletion of a large guild reaches its members later.
     static var awaitedNotices: Int { GuildOperation.bulkBanLimit }
 
+    /// How far the clock of a notice's sender may be ahead.
+    private static var clockSkewSeconds: Int64 { 5 }
+
     var outboxKey: StreamKey { .guild(home.guildID) }
 
     func take(waiting: [OutboxEntry]) async throws -> Bool {
@@ -18,7 +21,7 @@ extension GuildActor: OutboxReader {
 
     private func take(_ entry: OutboxEntry) async throws {
         switch GuildNotice(entry) {
-        case .userChanged(let userID)?: try await take(entry.id, changed: userID)
+        case .userChanged(let userID)?: try await take(entry, changed: userID)
         case .purge?, .formerMembers?: startCleanup(entry)
         case nil:
             services.logger.error("guild \(home.guildID): outbox entry \(entry.id) says nothing that is known")
@@ -27,14 +30,17 @@ extension GuildActor: OutboxReader {
     }
 
     /// Takes in that a member's account looks different.
-    private func take(_ entry: Snowflake, changed userID: UserID) async throws {
+    private func take(_ entry: OutboxEntry, changed userID: UserID) async throws {
         let user = try await services.userReads.find(userID)
-        let changes = user.flatMap { home.state?.changes(with: $0) } ?? []
-        guard !changes.isEmpty else { return try await commit([.takeFromOutbox(entry)]) }
+        // An owner that has read the new account with the guild sees no change, but its sessions still hold the old one.
+        let mayBeLoaded = home.loadedAt.map { entry.createdAt < $0.adding(seconds: Self.clockSkewSeconds) } ?? false
+        let changes = user.flatMap { home.state?.changes(with: $0, evenIfKnown: mayBeLoaded) } ?? []
+        guard !changes.isEmpty else { return try await commit([.takeFromOutbox(entry.id)]) }
         let plan = GuildPlan(changes: changes, reply: .nothing)
         let notices = try notices(for: plan)
         try await commit(
-            [.takeFromOutbox(entry)] + home.statements(for: plan) + (notices.isEmpty ? [] : [.insertOutbox(notices)]))
+            [.takeFromOutbox(entry.id)] + home.statements(for: plan) + (notices.isEmpty ? [] : [.insertOutbox(notices)])
+        )
         home.apply(plan)
         guard !notices.isEmpty else { return }
         let services = services

@@ -13,6 +13,8 @@ final class GuildHome: Conversation, @unchecked Sendable {
     let guildID: GuildID
     unowned let loop: RealtimeLoop
     let epoch: Epoch
+    /// When this owner read the guild; nil if it founds it.
+    let loadedAt: Timestamp?
     /// Nil while there is no such guild (yet).
     var state: GuildState?
     private(set) var publisher: StreamPublisher
@@ -54,6 +56,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
         presenceBacklog = PresenceBacklog(at: loop.now)
         knowsShownPresences = state?.presences.isEmpty == false
         self.epoch = epoch
+        loadedAt = state == nil ? nil : .now()
         self.state = state
         self.loop = loop
         publisher = loop.beginStream(.guild(guildID), epoch: epoch)

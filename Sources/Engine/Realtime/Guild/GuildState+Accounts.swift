@@ -3,10 +3,10 @@ import FluxCore
 extension GuildState {
     /// Returns the guild changes that follow from an update of a member's account. A deleted account stops being a member. People give
     /// their guilds away before deleting; a guild given to them at that moment is handed on, or ends if it has no other people.
-    func changes(with user: User) -> [GuildChange] {
+    func changes(with user: User, evenIfKnown: Bool = false) -> [GuildChange] {
         guard !isDeleted else { return [] }
         guard let known = members[user.id]?.user else { return user.isDeleted ? liftedRestrictions(of: user.id) : [] }
-        var changes: [GuildChange] = known == user ? [] : [.userChanged(user)]
+        var changes: [GuildChange] = known == user && !evenIfKnown ? [] : [.userChanged(user)]
         guard user.isDeleted else { return changes }
         if guild.ownerID == user.id {
             guard let heir = heir(of: user.id) else { return [.guildDeleted] }

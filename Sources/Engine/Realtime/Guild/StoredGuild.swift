@@ -14,8 +14,9 @@ struct StoredGuild {
 
     /// - Throws: `StoreError`; `SlotLoss` if a later owner has written already.
     static func load(_ id: GuildID, at epoch: Epoch, _ services: RealtimeServices) async throws -> StoredGuild {
+        let start = ContinuousClock.now
         if let small = try await services.smallGuilds.value(of: id) {
-            services.users.remember(small.members.map(\.user))
+            services.users.remember(small.members.map(\.user), asOf: start)
             return try await complete(small, at: epoch, services)
         }
         // 100,000 members take over a second. A loop that is silent for so long has its node voted dead, and so would the next owner's.

@@ -51,6 +51,10 @@ extension UserActor {
             let half = side.ending(version: id, at: now).own
             entries.append(PeerNotice(senderID: userID, half: half).entry(id: id, to: side.peerID, at: now))
         }
+        // A block stays, under the name that is left.
+        for side in state.relationships.values where side.peer.blocks {
+            entries.append(try profileNotice(to: side.peerID))
+        }
         return entries
     }
 
@@ -82,6 +86,7 @@ extension UserActor {
         announcePresence()
         await enforce(.credentialsRevoked)
         user = left
+        profileChangedAt = services.clock.milliseconds
         services.announceDeleted(left)
         state = UserState(LoadedUser(user: left, settings: UserSettings.closed(to: guildIDs).json.encoded()))
         directs = [:]

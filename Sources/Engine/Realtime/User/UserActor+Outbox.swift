@@ -59,7 +59,12 @@ extension UserActor: OutboxReader {
         let identifiers = services.identifiers
         let users = try await services.users.users(state.unknownUsers(in: entry))
         let planning = UserPlanning(now: .now(), users: users) { () throws(APIError) in try identifiers.next() }
-        try await carryOut(try state.plan(entry, planning), PendingCounters())
+        var plan = try state.plan(entry, planning)
+        // Whoever began a relationship during a change of the profile has read the old one, and was not told.
+        if hasNewProfile, let peerID = PeerNotice(entry)?.senderID, state.relationships[peerID]?.kind == nil {
+            plan.changes.append(.noticeSent(try profileNotice(to: peerID)))
+        }
+        try await carryOut(plan, PendingCounters())
     }
 
     /// Takes in of which guilds the user has become a member, or is one no more. The guilds' own rows say which.

@@ -87,15 +87,22 @@ extension UserActor {
 
     /// Repeats a recent change of the profile. A guild or group that was adding the user just then has read the old one, and was not told.
     func repeatProfile(toGuilds guilds: [GuildID], toPeers: Bool) async throws {
-        guard let profileChangedAt, services.clock.milliseconds < profileChangedAt + Self.joinMilliseconds else {
-            return
-        }
+        guard hasNewProfile else { return }
         var notices = try guildNotices().filter { $0.target.map { guilds.contains($0.id) } ?? false }
         if toPeers { notices += try await peerNotices() }
         guard !notices.isEmpty else { return }
         try await commit([.insertOutbox(notices)])
         let (services, targets) = (services, notices.compactMap(\.target))
         Task.detached { await services.hint(targets) }
+    }
+
+    var hasNewProfile: Bool {
+        profileChangedAt.map { services.clock.milliseconds < $0 + Self.joinMilliseconds } ?? false
+    }
+
+    /// Tells somebody that the account in their relationship looks different.
+    func profileNotice(to peerID: UserID) throws(APIError) -> OutboxEntry {
+        UserNotice.peerChanged(userID, []).entry(id: try services.identifiers.next(), to: peerID, at: .now())
     }
 
     /// How long a join may take, as any call.

@@ -68,6 +68,41 @@ def test_a_deleted_tag_leaves_its_posts(club):
     assert session.expect("THREAD_UPDATE", id=post["id"])["applied_tags"] == [kept["id"]]
 
 
+def test_a_block_shows_that_its_account_is_deleted(club):
+    club.owner.put(f"/users/@me/relationships/{club.member.id}", {"type": 2})
+    session = club.owner.connect()
+    club.member.post("/users/@me/delete", {"password": club.member.password})
+    assert session.expect("RELATIONSHIP_UPDATE", id=club.member.id)["user"]["username"].startswith("Deleted User")
+
+
+def test_a_dm_that_a_call_reopens_has_its_last_message(club):
+    channel = club.owner.direct(club.member)
+    session = club.member.connect()
+    club.owner.send(channel, "first")
+    last = session.expect("MESSAGE_CREATE", id=club.owner.send(channel, "last")["id"])
+    club.member.delete(f"/channels/{channel}")
+    session.expect("CHANNEL_DELETE", id=channel)
+    club.owner.connect().send(4, {"guild_id": None, "channel_id": channel})
+    session.expect("CHANNEL_CREATE", id=channel, last_message_id=last["id"])
+
+
+@pytest.mark.long
+def test_a_new_name_and_a_post_when_the_owner_of_a_guild_crashes(own_cluster):
+    staying, dying = own_cluster(2).nodes
+    ada = person_on(staying)
+    guild, channel = guild_on(dying, ada)
+    forum = ada.post(f"/guilds/{guild}/channels", {"name": "help", "type": 15})["id"]
+    session = ada.connect()
+    dying.end(signal.SIGKILL)
+    ada.patch("/users/@me", {"global_name": "Later"})
+    assert session.expect("GUILD_MEMBER_UPDATE", guild_id=guild)["user"]["global_name"] == "Later"
+    # Its ids now run ahead of those of the node that gets the requests.
+    dying.start()
+    until(lambda: owns(dying, guild))
+    earlier = ada.send(channel, "@everyone")["id"]
+    assert int(ada.post(f"/channels/{forum}/threads", {"name": "why", "message": {"content": "?"}})["id"]) > int(earlier)
+
+
 def test_the_mention_that_adds_to_a_private_thread_arrives(club):
     thread = club.member.post(f"/channels/{club.channel}/threads", {"name": "ticket", "type": 12})["id"]
     club.owner.invite(guest := Client(club.owner.url).register(), club.channel)

@@ -4,6 +4,8 @@ import FluxCore
 struct DirectCall {
     private(set) var states: [UserID: VoiceState] = [:]
     private var ringsUntil: [UserID: UInt64] = [:]
+    /// Those whom the last news may not have reached.
+    var untold: Set<UserID> = []
 
     mutating func show(_ changed: [VoiceState]) {
         for state in changed {

@@ -27,8 +27,10 @@ extension DirectConversation: VoiceHostContext {
 
     func announceCall(isRepeat: Bool = false) {
         var news = voiceCall.news(of: value.id, at: loop.now)
-        news.isRepeat = isRepeat
+        let untold = exchange(&voiceCall.untold, with: [])
+        for former in untold.subtracting(value.recipients) { tell(CallUpdate(channelID: value.id), to: former) }
         for recipient in value.recipients {
+            news.isRepeat = isRepeat && !untold.contains(recipient)
             news.opening = announcement(for: recipient)
             tell(news, to: recipient)
         }
@@ -45,6 +47,8 @@ extension DirectConversation: VoiceHostContext {
     private func tell(_ news: CallUpdate, to userID: UserID) {
         loop.services.system.invoke(
             VoiceCalls.callNews, on: .user(userID), news, replyOn: loop.index, deadline: VoiceCalls.deadline
-        ) { _ in }
+        ) { [loop] result in
+            if case .failure = result, !news.isRepeat { loop.directs[news.channelID]?.voiceCall.untold.insert(userID) }
+        }
     }
 }
