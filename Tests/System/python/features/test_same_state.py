@@ -132,6 +132,17 @@ def test_a_new_name_reaches_those_who_share_no_guild(person):
     until(lambda: ada.send(group, "after")["author"]["global_name"] == "New")
 
 
+def test_an_empty_channel_brings_back_the_marks_of_its_archived_threads(club):
+    channel = club.owner.post(f"/guilds/{club.guild}/channels", {"name": "tickets"})["id"]
+    thread = club.member.post(f"/channels/{channel}/threads", {"name": "ticket", "type": 12})["id"]
+    ack(club.member, read := club.owner.send(thread, "solved"))
+    club.owner.patch(f"/channels/{thread}", {"archived": True})
+    club.owner.put(overwrite := f"/channels/{channel}/permissions/{club.member.id}", {"type": 1, "deny": str(VIEW_CHANNEL)})
+    session = club.member.connect(watch=[])
+    club.owner.delete(overwrite)
+    session.expect("MENTIONS_UPDATE", channel_id=thread, message_id=read["id"])
+
+
 def test_a_new_name_reaches_an_empty_dm(person):
     earlier, ada, later = person(), person(), person()
     dms = [(one.post("/users/@me/channels", {"recipient_id": ada.id})["id"], one.connect()) for one in (earlier, later)]

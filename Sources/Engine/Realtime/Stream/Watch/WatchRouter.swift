@@ -98,9 +98,11 @@ package final class WatchRouter {
         if !change.hidden.isEmpty { guild.doubtThreads() }
         guard !change.revealed.isEmpty else { return }
         for event in change.revealed where event.kind == .channelCreate {
-            guard let head = ChannelHead(ofUsed: event.json) else { continue }
-            recounts.request(head, for: guild, checksUnread: true)
-            guild.revealed?.insert(head.channelID)
+            let channel = event.json
+            if let head = ChannelHead(ofUsed: channel) { recounts.request(head, for: guild, checksUnread: true) }
+            // A channel without a message may still have private threads.
+            guard let id = channel["id"]?.snowflakeValue else { continue }
+            guild.revealed?.insert(id)
             recounts.search(.marked, for: guild)
         }
         for activity in guild.index.channels.values {
