@@ -75,6 +75,16 @@ import Testing
         #expect(watchers.contains(counted.userID) && !watchers.contains(UserID(600)) && !watchers.hasManyAbsent)
     }
 
+    @Test func aSuccessorKnowsTheListenersBeforeTheirRelayReturns() throws {
+        let node = try #require(NodeID(rawValue: 1))
+        var (former, successor) = (GuildWatchers(), GuildWatchers())
+        former.begin(UserID(1), on: node, at: .none)
+        successor.inherit(former.all, at: .none)
+        let change = event(1, control: .access([]))
+        successor.replace([UserID(1), UserID(2)], on: node, at: change.position)
+        #expect(successor.knew([UserID(1)], at: [change]) && !successor.knew([UserID(2)], at: [change]))
+    }
+
     @Test func equalChangesOfAccessCrossTheWireOnce() throws {
         let wide = ChannelVisibility(Set((1...300).map { ChannelID(1 << 40 + $0) }))
         let changes = (1...UInt64(100)).map { id in
