@@ -359,7 +359,6 @@ export class FluxClient implements Client {
       case "RESUMED":
         this.#background?.checkForUpdate();
         void this.histories.retryFailed();
-        this.histories.flush();
         this.outbox.connected();
         return;
       case "MESSAGE_CREATE": {

@@ -294,9 +294,12 @@ test("a catch-up that meets a 503 or gets no entry keeps the history, and is ret
   }
 });
 
-test("a channel that the user may no longer read loses its history", async () => {
-  const { shown } = await afterFault({ logEntries: [{ id: "1", error: { code: 50_001 } }] });
+test("a channel that the user may no longer read loses its history, until it returns", async () => {
+  const { shown, histories } = await afterFault({ logEntries: [{ id: "1", error: { code: 50_001 } }] });
   assert.equal(shown(), undefined);
+  histories.handleEvent("CHANNEL_CREATE", { id: "1" });
+  await flushPromises();
+  assert.deepEqual(shown(), ["a", "missed", "b"]);
 });
 
 test("an import's messages appear in their order, and live ones follow without a look at the log", async () => {

@@ -28,6 +28,7 @@ const maxInactiveChannels = 10;
 const maxCachedMessages = 100;
 /** Covers the error of `serverNow` and a request's way. An ack that takes longer also covers what was written this long after the click. */
 const ackAheadMs = 3000;
+const accessEvents = /^(WATCH_ACK|THREAD_|(CHANNEL|GUILD)_(CREATE|UPDATE|DELETE)|GUILD_(ROLE_|MEMBER_UPDATE))/;
 
 /** The histories of all channels that were opened: their events, their read marks, and which of them are kept. */
 export class ChannelHistories implements Histories {
@@ -42,6 +43,8 @@ export class ChannelHistories implements Histories {
   readonly #saved = new Map<Id, Block>();
   /** The channels that are not on screen, least recently closed first. */
   readonly #inactive = new Set<Id>();
+  /** The channels on screen that the server has refused. One may return before its view has noticed that it was gone. */
+  readonly #refused = new Set<Id>();
 
   constructor(deps: HistoryDeps) {
     this.#deps = deps;
@@ -49,7 +52,10 @@ export class ChannelHistories implements Histories {
     this.#readAcks = new ReadAcks(requests);
     this.#loader = new HistoryLoader(deps, requests, {
       get: (channel) => this.#histories.get(channel),
-      evict: (channel) => this.#evict(channel),
+      evict: (channel) => {
+        if (!this.#inactive.has(channel)) this.#refused.add(channel);
+        this.#evict(channel);
+      },
       save: () => this.save(),
       onCaughtUp: (channel, history) => this.#onCaughtUp(channel, history),
     });
@@ -72,6 +78,7 @@ export class ChannelHistories implements Histories {
     const history = this.#getOrCreate(channel);
     // The line above the new messages stands where it was when the person came.
     if (this.#inactive.delete(channel) || !history.block) history.readUpTo = this.#deps.store.readUpTo(channel);
+    history.mayRead = this.#mayReadHistory(channel);
     this.#deps.onOpened(channel);
     if (around) return this.#loader.restart(channel, history, { around });
     if (history.block) history.show({});
@@ -169,6 +176,7 @@ export class ChannelHistories implements Histories {
   }
 
   leave(channel: Id): void {
+    this.#refused.delete(channel);
     this.#inactive.delete(channel);
     this.#inactive.add(channel);
     for (const oldest of [...this.#inactive].slice(0, -maxInactiveChannels)) this.#evict(oldest);
@@ -177,7 +185,11 @@ export class ChannelHistories implements Histories {
   handleEvent(t: string, d: unknown): void {
     this.ephemeral.handleEvent(t, d as Message);
     if (t === "WATCH_ACK") void this.#loader.sync([...this.#histories.keys()]);
-    if (/^(WATCH_ACK|CHANNEL_UPDATE|GUILD_(ROLE_|MEMBER_UPDATE|UPDATE))/.test(t)) this.#reviewAccess();
+    if (accessEvents.test(t)) this.#reviewAccess();
+    if (/^((CHANNEL|THREAD|GUILD)_CREATE|THREAD_LIST_SYNC|READY)$/.test(t)) {
+      for (const id of this.#refused)
+        if (this.#deps.store.channels.peek(id) && this.#refused.delete(id)) void this.open(id);
+    }
     const event = asLogEvent(t, d);
     // Of an unwatched channel come single messages, and nothing that becomes of them.
     const history = event && this.#deps.subscription(event.d.channel_id) && this.#histories.get(event.d.channel_id);
@@ -209,6 +221,7 @@ export class ChannelHistories implements Histories {
   /** Catches up after READY on the watched channels whose log position has changed, open ones first. */
   async resync(): Promise<void> {
     for (const [channel, history] of this.#histories) {
+      history.mayRead = this.#mayReadHistory(channel);
       if (!history.block) continue;
       if (!this.#deps.store.heads.peek(channel)) {
         this.#evict(channel);
@@ -225,6 +238,7 @@ export class ChannelHistories implements Histories {
 
   /** Retries requests that failed with a network or server error. In a quiet channel no later event would reveal the gap. */
   async retryFailed(): Promise<void> {
+    this.#readAcks.flush();
     const all = [...this.#histories];
     const failed = all.filter(([channel, { view }]) => {
       const error = view.get()?.error;
@@ -312,12 +326,28 @@ export class ChannelHistories implements Histories {
     this.#readAcks.mark(channel, sent);
   }
 
-  /** Reloads the channels in which the person has gained or lost the permission to read the history. */
+  /** Undefined while the channel is out of view. */
+  #mayReadHistory(channel: Id): boolean | undefined {
+    const { store } = this.#deps;
+    const held = store.permissions({ channel });
+    if (!held || store.guilds.peek(store.channels.peek(channel)?.guild_id ?? "")?.unavailable) return undefined;
+    return Boolean(held & Permission.readHistory);
+  }
+
+  /** Updates the channels that have come back into view, or in which the person has gained or lost the permission to read the history. */
   #reviewAccess(): void {
     for (const [channel, history] of this.#histories) {
-      const held = history.block && !history.isBusy && this.#deps.store.permissions({ channel });
-      if (held && Boolean(held & Permission.readHistory) === history.isHidden)
-        void this.#loader.restart(channel, history, {});
+      const mayRead = this.#mayReadHistory(channel);
+      const hasChanged = mayRead !== history.mayRead;
+      history.mayRead = mayRead;
+      // A short absence does not show in the list of watched channels.
+      if (hasChanged) history.subscription = undefined;
+      if (mayRead === undefined) continue;
+      // A request may have met the former access.
+      const isWrong =
+        history.block && !history.isBusy ? mayRead === history.isHidden : hasChanged && history.view.get();
+      if (isWrong) void this.#loader.restart(channel, history, {});
+      else if (hasChanged) void this.#loader.sync([channel]);
     }
   }
 

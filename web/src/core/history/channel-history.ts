@@ -39,6 +39,8 @@ export class ChannelHistory {
   isCached = false;
   /** The server has refused the history. Only live messages show, and gaps between them stay. */
   isHidden = false;
+  /** Whether the store last allowed reading the history; undefined while the channel is out of view. */
+  mayRead: boolean | undefined;
   /** The log was asked for missing events and did not answer. */
   isBehind = false;
   /** The subscription in which the messages were last found to be current. */

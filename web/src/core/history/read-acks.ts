@@ -37,7 +37,7 @@ export class ReadAcks {
     try {
       await this.#requests.ack(marks);
     } catch (error) {
-      // A transient failure is retried with the next ack, or after a reconnect.
+      // A transient failure is retried with the next ack or `flush`.
       if (!(error instanceof ApiError) || (error.status !== 0 && error.status < 500 && error.status !== 429)) return;
       for (const [channel, message] of marks) if (!this.#pending.has(channel)) this.#pending.set(channel, message);
     }

@@ -88,6 +88,27 @@ test("edits, deletions and messages of an unwatched time are caught up, whether 
   }
 });
 
+test("a channel that is hidden for a moment is caught up, though it stays watched", async () => {
+  const { channel, histories, watch, deliver, shown } = await afterVisit();
+  watch();
+  deliver({ t: "CHANNEL_DELETE", d: { id: channel.id } });
+  channel.write("b");
+  deliver({ t: "CHANNEL_CREATE", d: { id: channel.id, type: 1, last_seq: channel.seq, epoch: channel.epoch } });
+  await flushPromises();
+  assert.deepEqual([shown(), histories.get(channel.id)?.error], [["a", "b"], null]);
+});
+
+test("an ack that has failed is retried without another one", async () => {
+  const { channel, histories, watch, deliver, newest } = await afterVisit();
+  watch();
+  deliver(channel.write("b"));
+  channel.fail = 1;
+  histories.markRead(channel.id, newest());
+  await flushPromises();
+  await histories.retryFailed();
+  assert.deepEqual(channel.acks, [newest()]);
+});
+
 test("an unread channel is caught up without waiting for the ack", async () => {
   const { channel, histories, watch, unread, shown } = await afterVisit();
   channel.write("b");

@@ -2,6 +2,7 @@ import type { GatewayEvents } from "../event-map";
 import { isEphemeral } from "../history/ephemeral";
 import { asLogEvent, isLater, type LogPosition } from "../history/log";
 import { isAfter } from "../model/ids";
+import { Permission } from "../model/permissions";
 import {
   type Channel,
   ChannelType,
@@ -177,16 +178,24 @@ const reducers: { [Name in keyof GatewayEvents]?: (store: MemoryStore, d: Gatewa
   },
 
   MESSAGE_CREATE(store, d: Message & { member?: Omit<Member, "user"> }) {
-    if (!isByWebhook(d)) putUser(store, d.author);
+    // A DM's message may arrive after the event with its author's new name.
+    if (!isByWebhook(d) && (d.guild_id || !store.users.peek(d.author.id))) putUser(store, d.author);
     if (isEphemeral(d)) return;
     if (d.guild_id && d.member) putMember(store, d.guild_id, { ...d.member, user: d.author });
     stopTyping(store, d.channel_id, d.author.id);
     const head = store.heads.peek(d.channel_id);
     if (head && isAfter(d.id, head.last)) {
-      store.heads.put(d.channel_id, { ...head, last: d.id });
+      store.heads.put(d.channel_id, { ...head, last: d.id, former: head.last });
       store.threadSizes.update(d.channel_id, (size) => size + 1);
     }
     countMessage(store, d);
+  },
+  MESSAGE_DELETE(store, d: { id: Id; channel_id: Id; guild_id?: Id; seq?: number }) {
+    // Without a number it was never stored, so its DM goes back to its former place in the list.
+    if (d.seq || d.guild_id) return;
+    store.heads.update(d.channel_id, ({ former, ...head }) =>
+      head.last === d.id && former !== undefined ? { ...head, last: former } : undefined,
+    );
   },
 
   WATCH_ACK(store, d: WatchAck) {
@@ -251,6 +260,7 @@ export function applyEvent(store: MemoryStore, t: string, d: unknown): void {
   batch(() => {
     change?.(store, d);
     for (const [, table] of liveTablesOf(store)) table.on[t as keyof GatewayEvents]?.(table, d as never);
+    if (/^(CHANNEL_UPDATE|GUILD_(ROLE_|MEMBER_UPDATE|UPDATE))/.test(t)) dropLostThreads(store, d as AccessEvent);
     if (!event) return;
     const channel = event.d.channel_id;
     if (t.startsWith("MESSAGE_DELETE")) {
@@ -307,6 +317,8 @@ function putGuild(store: MemoryStore, d: GuildCreate | { id: Id; unavailable: tr
   store.channelIds.put(d.id, [...ids]);
   for (const channel of d.channels) putChannel(store, { ...channel, guild_id: d.id });
   replaceThreads(store, [...ids], d.threads ?? []);
+  // Members may have left while the guild was unavailable.
+  if (!d.large) store.members(d.id).clear();
   for (const member of d.members) putMember(store, d.id, member);
   for (const presence of d.presences) putPresence(store, presence);
   for (const id of ids) store.stageTopics.delete(id);
@@ -365,6 +377,19 @@ function replaceThreads(store: MemoryStore, parents: readonly Id[], threads: rea
     if (!ids.has(id) && !isKept) dropChannel(store, id);
   }
   for (const thread of threads) putThread(store, { member: undefined, ...thread });
+}
+
+type AccessEvent = { id?: Id; guild_id?: Id; user?: User };
+
+/** THREAD_LIST_SYNC tells of a lost permission only in channels with active threads. */
+function dropLostThreads(store: MemoryStore, d: AccessEvent): void {
+  if (d.user && d.user.id !== store.me.get()?.id) return;
+  for (const channel of store.channelIds.peek(d.guild_id ?? d.id ?? "") ?? []) {
+    for (const { id, type, member, thread_metadata } of store.threadsOf(channel)) {
+      const needsRight = thread_metadata?.archived && !member && type === ChannelType.privateThread;
+      if (needsRight && !(store.permissions({ channel }) & Permission.manageThreads)) dropChannel(store, id);
+    }
+  }
 }
 
 function putChannel(store: MemoryStore, channel: Channel): void {
@@ -454,6 +479,7 @@ function dropVoices(store: MemoryStore, place: Id): void {
 
 function putCall(store: MemoryStore, d: { channel_id: Id; ringing: Id[]; voice_states?: VoiceState[] }): void {
   store.ringing.put(d.channel_id, d.ringing);
+  if (d.voice_states) dropVoices(store, d.channel_id);
   for (const state of d.voice_states ?? []) putVoice(store, state);
 }
 

@@ -213,6 +213,40 @@ test("an archived thread is unread only after a mark", () => {
   assert.equal(isUnread(), false);
 });
 
+test("another's archived private thread goes with the permission to manage threads", () => {
+  const store = setup();
+  applyEvent(store, "THREAD_CREATE", thread("40", { type: 12, thread_metadata: { ...details, archived: true } }));
+  for (const held of [Permission.manageThreads, 0n]) {
+    applyEvent(store, "GUILD_ROLE_UPDATE", { guild_id: "5", role: role("7", held) });
+    assert.equal(Boolean(store.channels.get("40")), Boolean(held));
+  }
+});
+
+test("a guild or a call that is sent again loses those who have left", () => {
+  const store = setup();
+  applyEvent(store, "GUILD_CREATE", { ...guild, members: [member(me)] });
+  assert.equal(store.members("5").get(ada.id), undefined);
+  for (const user_id of ["1", "2"]) {
+    applyEvent(store, "CALL_CREATE", { channel_id: "30", ringing: [], voice_states: [{ channel_id: "30", user_id }] });
+  }
+  assert.equal(store.voiceStates.size, 1);
+});
+
+test("a DM's retracted message is not its last", () => {
+  const store = setup();
+  const sent = message("30");
+  applyEvent(store, "MESSAGE_CREATE", sent);
+  applyEvent(store, "MESSAGE_DELETE", { channel_id: "30", id: sent.id });
+  assert.equal(store.lastMessage("30"), "300");
+});
+
+test("a DM's late message brings no old name back", () => {
+  const store = setup();
+  applyEvent(store, "CHANNEL_UPDATE", { id: "30", type: 1, recipients: [person("2", "new")] });
+  applyEvent(store, "MESSAGE_CREATE", message("30"));
+  assert.equal(store.nameOf("2"), "new");
+});
+
 test("a thread has its channel's permissions, and its own for sending", () => {
   const store = setup();
   const maySend = () => Boolean(store.permissions({ channel: "40" }) & Permission.sendMessages);

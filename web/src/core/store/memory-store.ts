@@ -37,6 +37,8 @@ import type { ChannelUnread } from "./wire";
  */
 export interface Head {
   readonly last: Id | null;
+  /** What `last` was before the newest message arrived. */
+  readonly former?: Id | null;
   readonly seq: number;
   readonly epoch: number;
 }
