@@ -70,9 +70,11 @@ class Bot(discord.Client):
         connector = aiohttp.TCPConnector(resolver=Balancer(world, number), use_dns_cache=False, force_close=True)
         super().__init__(intents=discord.Intents.all(), connector=connector, guild_ready_timeout=0.05, enable_debug_events=True)
         self._connection.parsers.update(
+            MESSAGE_CREATE=self.created, MESSAGE_DELETE=self.deleted,
             GUILD_MEMBER_ADD=self.renewing("GUILD_MEMBER_ADD", lambda data: [data]),
             GUILD_CREATE=self.renewing("GUILD_CREATE", lambda data: data.get("members", [])))
         self.replaced, self.interactions, self.has_session, self.trace = -1, [], False, deque(maxlen=5000)
+        self.former_ids = {}
         self.task = LOOP.create_task(self.start(world.bot.token.removeprefix("Bot ")))
 
     def renewing(self, event, members):
@@ -85,6 +87,17 @@ class Bot(discord.Client):
                     user._update(member["user"])
             parse(data)
         return renew
+
+    def created(self, data):
+        self.former_ids[data["id"]] = getattr(self.get_channel(int(data["channel_id"])), "last_message_id", None)
+        self._connection.parse_message_create(data)
+
+    def deleted(self, data):
+        """The library never moves `last_message_id` back, not even for a dead owner's message that was never stored (protocol 10.5)."""
+        channel = self.get_channel(int(data["channel_id"]))
+        if "seq" not in data and getattr(channel, "last_message_id", None) == int(data["id"]):
+            channel.last_message_id = self.former_ids.get(data["id"])
+        self._connection.parse_message_delete(data)
 
     async def login(self, token):
         """The library gives up at a 503."""
@@ -103,6 +116,11 @@ class Bot(discord.Client):
             self.replaced += 1
         elif event == "interaction":
             self.interactions.append(values[0])
+        elif event == "thread_remove":
+            # The library reports that the bot was removed, but keeps even a private thread.
+            thread = values[0]
+            if thread.is_private() and thread.parent and not thread.parent.permissions_for(thread.guild.me).manage_threads:
+                thread.guild._remove_thread(thread)
         elif event == "socket_raw_receive":
             self.trace.append(f"{datetime.now(timezone.utc):%T.%f}"[:-3] + f" < {values[0]}")
 

@@ -26,6 +26,9 @@ def between(old, new):
     if not (old["isSettled"] and new["isSettled"]):
         return [f": connected and loaded: {old['isSettled']}, new {new['isSettled']}"]
     histories = [one.get("history") or {} for one in (old, new)]
+    # Two tabs that fail alike would be equal.
+    if error := histories[1].get("error"):
+        return [f".history.{histories[1]['channel']}: a new tab cannot load it: {error}"]
     # They may have loaded different numbers of older messages.
     first = max((int(one["messages"][0]["id"]) for one in histories if one.get("hasOlder") and one["messages"]), default=0)
     old, new = ({**view, "history": {**one, "hasOlder": None, "messages": {
