@@ -97,8 +97,10 @@ export class Gateway {
     if (!this.#connection.takesRequests || !this.#connection.isOnline) return undefined;
     this.#nonces += 1;
     const nonce = `request ${this.#nonces}`;
-    const response = this.#request({ op: Op.request, d: { ...request, nonce } }, nonce) as Promise<SocketResponse>;
-    return response.catch(() => undefined);
+    const response = await this.#request({ op: Op.request, d: { ...request, nonce } }, nonce).catch(() => undefined);
+    // A page must not overtake the events before it, or their reactions would count twice.
+    if (this.#events.length > 0) this.#flushNow();
+    return response as SocketResponse | undefined;
   }
 
   /** Sends a payload that has no response. It is dropped while there is no session. */
@@ -210,6 +212,7 @@ export class Gateway {
   }
 
   #flushNow(): void {
+    clearTimeout(this.#flushTimer);
     this.#flushTimer = undefined;
     this.#flushedAt = performance.now();
     const events = this.#events;
