@@ -30,6 +30,8 @@ public struct GatewayConfiguration: Sendable {
     public var isBanned: @Sendable (ClientAddress) -> Bool = { _ in false }
     /// The limit on a connection's payloads; asked for when it opens.
     public var payloadLimit: @Sendable () -> RateWindow.Rule = { GatewayConnectionState.Limits().payloads }
+    /// Whether a login is known to have ended. Its connections are then closed at their next frame, a heartbeat at the latest.
+    package var hasEnded: @Sendable (LoginID) -> Bool = { _ in false }
     /// Answers a request over the socket (protocol 10.9). It throws `APIError`, and runs on the connection's loop.
     package var respond: @Sendable (JSON, Caller) async throws -> CommandReply = { _, _ in throw APIError.notFound }
 

@@ -49,6 +49,10 @@ extension GatewayHandler {
 
     private func receive(message: ByteBuffer) {
         guard case .none = ending else { return }
+        // The node that ended the login may have failed to reach this session.
+        if let loginID = identity?.loginID, gateway.configuration.hasEnded(loginID) {
+            return close(WebSocketCloseCode(.authenticationFailed))
+        }
         guard let payloads = GatewayEnvelope.payloads(in: message.readableBytesUInt8Span, allowingBatch: isBatched)
         else {
             close(WebSocketCloseCode(.undecodable))
@@ -192,7 +196,7 @@ extension GatewayHandler {
                 guard case .none = handler.ending else { return }
                 switch result {
                 case .success(let identity?):
-                    handler.caller = Caller(userID: identity.userID, isBot: identity.isBot)
+                    handler.identity = identity
                     next(identity)
                 case .success(nil): handler.close(WebSocketCloseCode(.authenticationFailed))
                 case .failure: handler.close(WebSocketCloseCode(.unknownError))

@@ -10,12 +10,13 @@ extension GatewayHandler {
 
     /// - Returns: false without a nonce to respond to.
     func request(_ body: JSON) -> Bool {
-        guard let nonce = body["nonce"]?.stringValue, nonce.utf8.count <= 32, let caller else { return false }
+        guard let nonce = body["nonce"]?.stringValue, nonce.utf8.count <= 32, let identity else { return false }
         guard openRequests < Self.requestLimit else {
             respond(to: nonce, with: .failure(.rateLimited(retryAfter: 1)))
             return true
         }
         openRequests += 1
+        let caller = Caller(userID: identity.userID, isBot: identity.isBot)
         let (handler, gateway) = (NIOLoopBound(self, eventLoop: loop.eventLoop), gateway)
         Task(executorPreference: loop.executor) {
             let result: Result<CommandReply, APIError>

@@ -51,7 +51,7 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
     var state: GatewayConnectionState
     var session: (any SessionHandle)?
     /// Whose session it is.
-    var caller: Caller?
+    var identity: GatewayIdentity?
     var openRequests: UInt8 = 0
     /// Payloads that came between IDENTIFY and READY.
     var heldBack: [(opcode: GatewayOpcode, body: JSON)] = []

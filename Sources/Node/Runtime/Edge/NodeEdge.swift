@@ -111,6 +111,7 @@ package struct NodeEdge: Sendable {
         settings.unsentByteLimit = configuration.limits.slowConsumerBytes
         settings.isBanned = answers.isBanned
         settings.payloadLimit = { shared.current(\.gatewayPayloads) }
+        settings.hasEnded = accounts.ended.contains
         settings.respond = SocketRequests(services: services, limits: limits, logger: logger).respond
         gateway = Gateway(
             configuration: settings, mesh: engine.system.mesh, sessions: realtime,

@@ -6,12 +6,12 @@ import FluxRealtime
 struct RealtimeRevoker: SessionRevoker {
     let realtime: Realtime
 
-    /// A failure is left to the next IDENTIFY or RESUME, which the ended login cannot pass.
+    /// After a failure, the gateway closes the login's connections at their next frame.
     func loginEnded(_ loginID: LoginID, of userID: UserID) async {
         try? await realtime.loginEnded(loginID, of: userID)
     }
 
-    /// As above.
+    /// A failure is left to the next IDENTIFY or RESUME, which the old token cannot pass.
     func credentialsRevoked(of userID: UserID) async {
         try? await realtime.credentialsRevoked(of: userID)
     }

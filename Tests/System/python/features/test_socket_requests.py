@@ -2,8 +2,8 @@
 import json
 
 import pytest
-from client import TIMEOUT, Client
-from machine import new_channel
+from client import TIMEOUT, Client, until
+from machine import new_channel, sql
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import connect
 
@@ -44,6 +44,18 @@ def test_bad_requests(club, person):
         assert ask(stranger, kind, club.channel, after_seq=0, message_id=club.channel)["status"] == 403
     with pytest.raises(ConnectionClosed, match="4002"):
         ask(session, "messages", club.channel, nonce="n" * 33)
+
+
+def test_an_ended_login_is_refused_though_its_sessions_were_not_told(cluster, club):
+    reading, idle = club.member.connect(), club.member.connect()
+    # As if a node had died right after the commit of a log-out.
+    sql(cluster.database, f"UPDATE logins SET ended_at = now() WHERE user_id = {club.member.id}")
+    until(lambda: club.member.request("GET", "/users/@me").status_code == 401)
+    with pytest.raises(ConnectionClosed, match="4004"):
+        ask(reading, "messages", club.channel)
+    with pytest.raises(ConnectionClosed, match="4004"):
+        idle.send(1, None)
+        response(idle)
 
 
 def test_a_large_page_is_left_to_rest(club):

@@ -21,7 +21,7 @@ public struct AccountSystem: Sendable {
     let now: @Sendable () -> Timestamp
 
     private let tokens: AccessTokens
-    private let ended: EndedLogins
+    package let ended: EndedLogins
 
     /// - Parameters:
     ///   - publicURL: where people's pages come from; decides about `Secure` cookies and foreign origins.
