@@ -117,6 +117,16 @@ extension GatewayHandler {
         }
         answer { $0.append(.heartbeatAcknowledgement, body: "null".utf8) }
         session?.heartbeat(acknowledged: sequence)
+        recheckBotToken()
+    }
+
+    /// The node that reset the token may have failed to reach this session. An outage of Postgres closes nothing.
+    private func recheckBotToken() {
+        guard let token = botToken.take() else { return }
+        lookUp(token) { result in
+            self.botToken = token
+            if case .success(nil) = result { self.close(WebSocketCloseCode(.authenticationFailed)) }
+        }
     }
 
     private func perform(_ opcode: GatewayOpcode, _ body: JSON) {
@@ -173,8 +183,7 @@ extension GatewayHandler {
         }
     }
 
-    /// Finds out who the token, or else the cookie, belongs to, and goes on with it on the loop if the connection still
-    /// waits for it.
+    /// Finds out who the token, or else the cookie, belongs to.
     private func authenticate(_ token: String?, then next: @escaping (GatewayIdentity) -> Void) {
         guard
             let token = token
@@ -183,6 +192,20 @@ extension GatewayHandler {
             close(WebSocketCloseCode(.authenticationFailed))
             return
         }
+        lookUp(token) { result in
+            switch result {
+            case .success(let identity?):
+                self.identity = identity
+                self.botToken = identity.isBot ? token : nil
+                next(identity)
+            case .success(nil): self.close(WebSocketCloseCode(.authenticationFailed))
+            case .failure: self.close(WebSocketCloseCode(.unknownError))
+            }
+        }
+    }
+
+    /// Calls back on the loop, unless the connection is ending.
+    private func lookUp(_ token: String, then next: @escaping (Result<GatewayIdentity?, any Error>) -> Void) {
         let continuation = NIOLoopBound((self, next), eventLoop: loop.eventLoop)
         let authenticator = gateway.authenticator
         let eventLoop = loop.eventLoop
@@ -194,13 +217,7 @@ extension GatewayHandler {
             eventLoop.execute {
                 let (handler, next) = continuation.value
                 guard case .none = handler.ending else { return }
-                switch result {
-                case .success(let identity?):
-                    handler.identity = identity
-                    next(identity)
-                case .success(nil): handler.close(WebSocketCloseCode(.authenticationFailed))
-                case .failure: handler.close(WebSocketCloseCode(.unknownError))
-                }
+                next(result)
             }
         }
     }

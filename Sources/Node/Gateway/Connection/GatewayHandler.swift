@@ -52,6 +52,8 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
     var session: (any SessionHandle)?
     /// Whose session it is.
     var identity: GatewayIdentity?
+    /// Checked again at each heartbeat. Nil for a person, and during a check.
+    var botToken: String?
     var openRequests: UInt8 = 0
     /// Payloads that came between IDENTIFY and READY.
     var heldBack: [(opcode: GatewayOpcode, body: JSON)] = []

@@ -11,7 +11,7 @@ struct RealtimeRevoker: SessionRevoker {
         try? await realtime.loginEnded(loginID, of: userID)
     }
 
-    /// A failure is left to the next IDENTIFY or RESUME, which the old token cannot pass.
+    /// After a failure, the gateway closes the bot's connections at a heartbeat.
     func credentialsRevoked(of userID: UserID) async {
         try? await realtime.credentialsRevoked(of: userID)
     }

@@ -58,6 +58,16 @@ def test_an_ended_login_is_refused_though_its_sessions_were_not_told(cluster, cl
         response(idle)
 
 
+def test_a_reset_token_closes_a_bot_that_was_not_told(cluster, club):
+    bot = club.owner.make_bot(club.id)
+    session = bot.connect()
+    sql(cluster.database, f"DELETE FROM bot_tokens WHERE bot_id = {bot.id}")
+    until(lambda: bot.request("GET", "/users/@me").status_code == 401)
+    with pytest.raises(ConnectionClosed, match="4004"):
+        session.send(1, None)
+        response(session)
+
+
 def test_a_large_page_is_left_to_rest(club):
     for _ in range(12):
         club.owner.send(club.channel, "😀" * 2000, embeds=[{"description": "😀" * 4000}])
