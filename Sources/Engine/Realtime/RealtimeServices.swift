@@ -117,7 +117,8 @@ public final class RealtimeServices: Sendable {
         recentReceipts = BatchLoader(gathers: true) { ids throws(StoreError) in
             try await DirectMessages(database).recentReceipts(for: ids)
         }
-        leaseEpochs = BatchLoader(gathers: true) { slots throws(StoreError) in
+        // A read keeps its place in `AdmissionQueue` meanwhile, so a long wait would limit the node's reads.
+        leaseEpochs = BatchLoader(gathers: true, atMost: .milliseconds(10)) { slots throws(StoreError) in
             try await LeaseStore(database).epochs(of: slots)
         }
         outbox = Outbox(database)

@@ -11,11 +11,14 @@ final class BatchLoader<Key: Hashable & Sendable, Value: Sendable>: Sendable {
         BatchLoaderQueue<Key, Waiter>(concurrent: 1, batchSize: 128, capacity: 65_536))
     private let load: Load
     private let gathers: Bool
+    private let gatheringLimit: Duration?
 
     /// - Parameters:
     ///   - gathers: whether a short batch may wait for more questions. For work that comes in storms and is not urgent.
+    ///   - gatheringLimit: shortens that wait.
     ///   - load: asks for different keys; what is missing in its answer is not there.
-    init(gathers: Bool = false, _ load: @escaping Load) {
+    init(gathers: Bool = false, atMost gatheringLimit: Duration? = nil, _ load: @escaping Load) {
+        self.gatheringLimit = gatheringLimit
         self.gathers = gathers
         self.load = load
     }
@@ -36,7 +39,7 @@ final class BatchLoader<Key: Hashable & Sendable, Value: Sendable>: Sendable {
             Task {
                 let took = await ContinuousClock().measure { await self.ask(batch) }
                 if self.gathers, let time = self.queue.withLockedValue({ $0.gatheringTime(after: took) }) {
-                    try? await Task.sleep(for: time)
+                    try? await Task.sleep(for: min(time, self.gatheringLimit ?? time))
                 }
                 self.queue.withLockedValue { $0.finished() }
                 self.begin()
