@@ -38,6 +38,15 @@ def overwrite(d):
     return {"id": id, "type": kind, "deny": str(deny), "allow": str(sum(d.some([VIEW, HISTORY, MANAGE_THREADS, MENTION_EVERYONE])) & ~deny)}
 
 
+def overwrite_in_view(d):
+    """Somebody gains or loses access to the channel that they have just opened."""
+    person = d.online
+    d.world.note(f"{person} opens {d.channel}")
+    person.tab.ask("show", d.channel)
+    d.overwrite = person.id
+    return {"type": 1, "deny": str(d.one(0, VIEW, HISTORY, HISTORY))}
+
+
 def role(d):
     permissions = sum(d.some([ADMINISTRATOR, VIEW, MANAGE_MESSAGES, MENTION_EVERYONE, MANAGE_THREADS]))
     return {"mentionable": d.chance(0.8), **d.part(name=d.name, permissions=str(permissions), hoist=d.chance(), color=d.one(0, 255))}
