@@ -59,7 +59,7 @@ def test_an_ended_login_is_refused_though_its_sessions_were_not_told(cluster, cl
 
 
 def test_a_reset_token_closes_a_bot_that_was_not_told(cluster, club):
-    bot = club.owner.make_bot(club.id)
+    bot = club.owner.make_bot(club.guild)
     session = bot.connect()
     sql(cluster.database, f"DELETE FROM bot_tokens WHERE bot_id = {bot.id}")
     until(lambda: bot.request("GET", "/users/@me").status_code == 401)
