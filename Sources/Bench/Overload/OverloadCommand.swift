@@ -62,6 +62,9 @@ struct OverloadCommand: LoadSubcommand {
             let half = Array(repeating: capacity / 2, count: rest)
             let all = try await OfferedLoad.run(
                 mix, rates: half + Array(repeating: capacity * factor, count: seconds) + half, on: run)
+            let quiet = all[rest..<rest + seconds].map { Format.decimal(OfferedSecond.p99($0.quietLatencies) ?? 0, 0) }
+            Notices.say(
+                "the quiet guild's slowest send in each second of overload: \(quiet.joined(separator: ", ")) ms")
             let after = all.suffix(rest).map { Format.decimal(OfferedSecond.p99($0.latencies) ?? 0, 0) }
             Notices.say("p99 of each second after the overload: \(after.joined(separator: ", ")) ms")
             report.note(all, capacity: capacity, overload: rest..<rest + seconds)
