@@ -115,7 +115,8 @@ def idle(play, node, count):
     def has_ended():
         time.sleep(1.5 * PASSIVATION)
         counts.append(passivations())
-        return counts[0] < counts[-2] == counts[-1]
+        # For a minute after a call, its DM wakes the recipients again and again.
+        return counts[0] < counts[-2] and (counts[-2] == counts[-1] or len(counts) > 4)
 
     with play.same_answers():
         counts = [passivations()]
