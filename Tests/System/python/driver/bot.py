@@ -83,7 +83,7 @@ class Bot(discord.Client):
 
         def renew(data):
             for member in members(data):
-                if (user := self.get_user(int(member["user"]["id"]))) and not user.mutual_guilds:
+                if (user := self.get_user(int(member["user"]["id"]))) and user is not self.user and not user.mutual_guilds:
                     user._update(member["user"])
             parse(data)
         return renew
