@@ -101,6 +101,17 @@ import Testing
         try ack(1, watcher, isManual: true)
         registry.watching.repeatOwnMarks(of: list)
         #expect(repeated == [MessageID(3)])
+        // The mark of that message reaches the actor after the ack.
+        let late: JSON = ["channel_id": JSON(channel), "message_id": "3"]
+        registry.watching.follow(StreamEvent(kind: .messageAck, body: late.encoded(), audience: .nobody), for: list)
+        registry.watching.repeatOwnMarks(of: list)
+        #expect(repeated == [MessageID(3), MessageID(3)])
+    }
+
+    @Test func laterMessagesDoNotHideALostMark() {
+        var marks = RecentMarks()
+        for id: UInt64 in 1...10 { marks.append(MessageID(id), in: ChannelID(id), by: .ownMessage) }
+        #expect(marks.ownMessages.first?.messageID == MessageID(1))
     }
 
     @Test func aMessageVisitsNobodyWhoKnowsThatItsChannelIsUnread() throws {

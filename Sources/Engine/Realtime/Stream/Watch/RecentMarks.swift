@@ -26,9 +26,9 @@ struct RecentMarks: Sendable, Equatable {
         entries.append(entry)
     }
 
-    /// The last few own messages. Their marks may not be stored yet.
+    /// Their marks may not be stored yet. Many may have followed a lost one while its owner was being replaced.
     var ownMessages: [SentMark] {
-        entries.filter(\.isOwnMessage).suffix(4).map { SentMark(channelID: $0.channelID, messageID: $0.messageID) }
+        entries.filter(\.isOwnMessage).map { SentMark(channelID: $0.channelID, messageID: $0.messageID) }
     }
 
     /// Forgets an own message. An ack of it stays. - Returns: the channel's mark without it; nil if that is not known.

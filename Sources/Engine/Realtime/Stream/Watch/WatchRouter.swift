@@ -202,6 +202,8 @@ package final class WatchRouter {
                 guard !list.hasRead(ack.messageID, in: ack.channelID) else { break }
                 list.guilds.values.first?.subscription?.subscriber.receive(
                     StreamEvent(kind: event.kind, body: event.body))
+                // Nobody waits for its commit, so the session repeats it if the owner dies.
+                if !ack.isManual { list.mark(ack.messageID, in: ack.channelID, by: .ownMessage) }
             }
             acknowledged(ack, for: list)
         case _ where event.changesBlock:
