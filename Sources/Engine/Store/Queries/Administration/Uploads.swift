@@ -73,8 +73,8 @@ public struct Uploads: Sendable {
             "uploads.usage",
             """
             SELECT f.user_id, u.username, f.count, f.bytes, q.bytes AS quota_bytes
-            FROM (SELECT user_id, count(*), sum(bytes)::bigint AS bytes FROM all_uploads GROUP BY 1 ORDER BY 3 DESC LIMIT $1) f
-            LEFT JOIN users u ON u.id = f.user_id LEFT JOIN file_quotas q USING (user_id) ORDER BY f.bytes DESC
+            FROM (SELECT user_id, count(*), sum(bytes)::bigint AS bytes FROM all_uploads GROUP BY 1 ORDER BY 3 DESC, 1 LIMIT $1) f
+            LEFT JOIN users u ON u.id = f.user_id LEFT JOIN file_quotas q USING (user_id) ORDER BY f.bytes DESC, f.user_id
             """, [.int4])
 
         // Files of deleted channels and guilds are left out: they are being removed already. A scheduled message outlives both.
@@ -95,7 +95,7 @@ public struct Uploads: Sendable {
             SELECT f.id, \(filename), f.bytes, f.user_id, u.username,
                 c.guild_id, f.channel_id, f.message_id, f.id IN (SELECT id FROM quarantined_files) AS quarantined,
                 to_timestamp(((f.message_id >> 22) + \(Snowflake.discordEpochMilliseconds)) / 1000) AS created_at
-            \(chosen) ORDER BY f.bytes DESC LIMIT $6
+            \(chosen) ORDER BY f.bytes DESC, f.message_id, f.id LIMIT $6
             """, filter + [.int4])
         static let total = PreparedQuery(
             "uploads.total", "SELECT count(*), coalesce(sum(f.bytes), 0)::bigint \(chosen)", filter)
