@@ -121,7 +121,7 @@ extension StreamMark: WireCodable {
             let head = try reader.value(ChannelHead.self)
             self = .log(head, try reader.eventKind(), messageID: try reader.optional(MessageID.self))
         case 2: self = .version(try reader.unsigned())
-        case 3: self = .direct(try reader.value(), version: try reader.unsigned())
+        case 3 where reader.version >= .v11: self = .direct(try reader.value(), version: try reader.unsigned())
         case let other: throw .unknownCase(UInt64(other))
         }
     }
