@@ -126,6 +126,7 @@ struct WireSample {
         add(head)
         add(members)
         add(Nothing())
+        add(Snowflake(9))
         add(VoiceRequest.wake)
         add(VoiceStateRequest(state: voice, guildID: GuildID(9)))
         for standing: SessionStanding in [.present, .absent, .unknown] { add(standing) }
