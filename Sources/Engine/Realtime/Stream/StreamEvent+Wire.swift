@@ -79,7 +79,8 @@ extension Audience: WireCodable {
         case 2: self = .viewers(of: try reader.value())
         case 3: self = .users(try reader.list())
         case 4: self = .nobody
-        case 5: self = .threadReaders(try reader.list(), parent: try reader.value())
+        case 5 where reader.version >= .hiddenHistory:
+            self = .threadReaders(try reader.list(), parent: try reader.value())
         case let other: throw .unknownCase(UInt64(other))
         }
     }
@@ -167,7 +168,7 @@ extension StreamControl: WireCodable {
         case 6: self = .credentialsRevoked
         case 7: self = .guildLeft(try reader.value())
         case 8: self = .broken
-        case 9: self = .forgotten(try reader.list())
+        case 9 where reader.version >= .v10: self = .forgotten(try reader.list())
         case 10: self = .access(try reader.value(SharedAccessChanges.self).changes)
         case let other: throw .unknownCase(UInt64(other))
         }
