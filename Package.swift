@@ -47,41 +47,46 @@ let package = Package(
         // libargon2 hashes passwords, libnghttp2 speaks HTTP/2, zlib and libzstd compress gateway streams,
         // libpng writes the demo's pictures.
         .systemLibrary(
-            name: "CPostgres", path: "Sources/CPostgres", pkgConfig: "libpq", providers: [.apt(["libpq-dev"])]),
+            name: "CPostgres", path: "Sources/C/CPostgres", pkgConfig: "libpq", providers: [.apt(["libpq-dev"])]),
         .systemLibrary(
-            name: "COpenSSL", path: "Sources/COpenSSL", pkgConfig: "openssl", providers: [.apt(["libssl-dev"])]),
+            name: "COpenSSL", path: "Sources/C/COpenSSL", pkgConfig: "openssl", providers: [.apt(["libssl-dev"])]),
         .systemLibrary(
-            name: "CArgon2", path: "Sources/CArgon2", pkgConfig: "libargon2", providers: [.apt(["libargon2-dev"])]),
+            name: "CArgon2", path: "Sources/C/CArgon2", pkgConfig: "libargon2", providers: [.apt(["libargon2-dev"])]),
         .systemLibrary(
-            name: "CNghttp2", path: "Sources/CNghttp2", pkgConfig: "libnghttp2", providers: [.apt(["libnghttp2-dev"])]),
-        .systemLibrary(name: "CZstd", path: "Sources/CZstd", pkgConfig: "libzstd", providers: [.apt(["libzstd-dev"])]),
-        .systemLibrary(name: "CZlib", path: "Sources/CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
-        .systemLibrary(name: "CPNG", path: "Sources/CPNG", pkgConfig: "libpng", providers: [.apt(["libpng-dev"])]),
+            name: "CNghttp2", path: "Sources/C/CNghttp2", pkgConfig: "libnghttp2", providers: [.apt(["libnghttp2-dev"])]
+        ),
+        .systemLibrary(
+            name: "CZstd", path: "Sources/C/CZstd", pkgConfig: "libzstd", providers: [.apt(["libzstd-dev"])]),
+        .systemLibrary(name: "CZlib", path: "Sources/C/CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
+        .systemLibrary(name: "CPNG", path: "Sources/C/CPNG", pkgConfig: "libpng", providers: [.apt(["libpng-dev"])]),
 
         // libarchive reads the ZIP files of imports.
         .systemLibrary(
-            name: "CArchive", path: "Sources/CArchive", pkgConfig: "libarchive", providers: [.apt(["libarchive-dev"])]),
+            name: "CArchive", path: "Sources/C/CArchive", pkgConfig: "libarchive", providers: [.apt(["libarchive-dev"])]
+        ),
 
         // SRTP encrypts voice and video.
         .systemLibrary(
-            name: "CSRTP", path: "Sources/CSRTP", pkgConfig: "libsrtp2", providers: [.apt(["libsrtp2-dev"])]),
+            name: "CSRTP", path: "Sources/C/CSRTP", pkgConfig: "libsrtp2", providers: [.apt(["libsrtp2-dev"])]),
 
         // jemalloc replaces the C library's allocator, which is slow for a loop that frees thousands of objects in a turn.
         .systemLibrary(
-            name: "CJemalloc", path: "Sources/CJemalloc", pkgConfig: "jemalloc", providers: [.apt(["libjemalloc-dev"])]),
+            name: "CJemalloc", path: "Sources/C/CJemalloc", pkgConfig: "jemalloc",
+            providers: [.apt(["libjemalloc-dev"])]),
 
         // libxml2 parses the pages of link previews. CHTML holds its callbacks and its time limit.
-        .systemLibrary(name: "CXML", path: "Sources/CXML", pkgConfig: "libxml-2.0", providers: [.apt(["libxml2-dev"])]),
-        .target(name: "CHTML", dependencies: ["CXML"], path: "Sources/CHTML"),
+        .systemLibrary(
+            name: "CXML", path: "Sources/C/CXML", pkgConfig: "libxml-2.0", providers: [.apt(["libxml2-dev"])]),
+        .target(name: "CHTML", dependencies: ["CXML"], path: "Sources/C/CHTML"),
 
         // The crash reporter. It is C because it runs in a signal handler, where Swift's runtime may not.
-        .target(name: "CCrash", path: "Sources/CCrash"),
+        .target(name: "CCrash", path: "Sources/C/CCrash"),
 
         // The process that converts pictures with libvips. It is C because it forks, which Swift's runtime does not survive.
-        .target(name: "CImageWorker", path: "Sources/CImageWorker"),
+        .target(name: "CImageWorker", path: "Sources/C/CImageWorker"),
 
         // Runs the program of `flux bot run`. It is C because it forks and has a signal handler.
-        .target(name: "CChild", path: "Sources/CChild"),
+        .target(name: "CChild", path: "Sources/C/CChild"),
 
         // The engine.
         .target(name: "FluxCore", dependencies: [], path: "Sources/Engine/Core", swiftSettings: strict),
