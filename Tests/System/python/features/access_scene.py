@@ -13,12 +13,13 @@ from datetime import datetime, timedelta, timezone
 import httpx
 from access_table import DM, FORUM, GROUP, GUILD, HISTORY, LOSSES, POST, PRIVATE_THREAD, STAFF, STAGE, TEXT, THREAD, VIEW, VOICE
 from client import TIMEOUT, Client, Gateway, until
+from conversations import befriend
 from dashboard import Dashboard
 from klipy import gif
 from machine import sql
+from scheduling import schedule
 from sounds import SILENCE
-from test_groups import befriend
-from test_scheduling import later, schedule
+from times import later
 from visitor import PUBLISH_CHANNELS
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import connect

@@ -6,7 +6,7 @@ from types import SimpleNamespace
 import pytest
 from aiortc import AudioStreamTrack, RTCBundlePolicy, RTCConfiguration, RTCPeerConnection, RTCRtpSender, RTCSessionDescription, VideoStreamTrack
 from client import TIMEOUT, Client
-from test_voice_states import Talker, VoiceSocket
+from voice import Talker, VoiceSocket
 
 
 class Buzz(AudioStreamTrack):

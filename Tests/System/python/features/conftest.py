@@ -14,10 +14,12 @@ sys.path.insert(0, str(Path(__file__).parents[4] / "scripts"))
 from client import Client, Gateway
 from discord_mock import Discord, options
 from nodes import ROOT, Cluster, free_port
+from settings import OPTIONS
 
+# Modules with fixtures of their own.
+pytest_plugins = ["bridge", "mail", "openid", "push"]
 # Memory, because a disk is slow to delete a database.
 Cluster.place = "/dev/shm" if os.path.isdir("/dev/shm") else None
-OPTIONS = ["--rate-limits", "off", "--set", "outgoing.allowed_networks=127.0.0.1"]
 
 
 def pytest_addoption(parser):

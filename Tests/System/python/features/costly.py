@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from client import TIMEOUT, Client
 from costly_routes import BODIES, GATEWAY, VOICE, Valid
-from test_voice_states import Talker, VoiceSocket
+from voice import Talker, VoiceSocket
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import connect
 

@@ -9,14 +9,15 @@ from datetime import datetime, timedelta, timezone
 import httpx
 import pyotp
 from client import Client, Gateway, until
+from conversations import befriend
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from dashboard import REDIRECT, Dashboard
 from discord_export import channel, snowflake, write
 from moving import bring
+from scheduling import SCHEDULED, schedule
 from sounds import SILENCE
-from test_groups import befriend
-from test_scheduling import SCHEDULED, later, schedule
+from times import later
 from visitor import configure
 
 EMBED = {"title": "Title", "description": "Text", "url": "http://127.0.0.1/", "image": {"url": "http://127.0.0.1/a.png"},

@@ -6,7 +6,7 @@ import zlib
 
 from costly import encoded
 from costly_routes import MESSAGES, fresh, offer
-from test_voice_states import Talker, VoiceSocket
+from voice import Talker, VoiceSocket
 
 FACE = "\N{GRINNING FACE}"
 

@@ -7,18 +7,17 @@ from concurrent.futures import ThreadPoolExecutor
 from types import SimpleNamespace
 
 import pytest
+from announcements import Press
 from client import Client, until
+from conversations import befriend, requests, write
+from database import sql
 from invoker import ROOT, Invoker
+from moderation import BLOCKED, refused, rule
 from moving import newcomer, prove, texts
 from operating import admin
-from test_announcements import Press
-from test_bridge import bridged  # noqa: F401
-from test_groups import befriend
-from test_message_requests import requests, write
-from test_safety import BLOCKED, refused, rule
-from test_scheduling import SCHEDULED, later, schedule
-from test_search import sql
-from test_stickers import upload
+from scheduling import SCHEDULED, schedule
+from stickers import upload
+from times import later
 
 
 def sends(who, channel):

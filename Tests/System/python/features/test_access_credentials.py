@@ -6,12 +6,13 @@ from copy import copy
 
 import httpx
 import pytest
+from accounts import archive_of
 from authenticator import Authenticator
 from client import TIMEOUT, Client, until
 from dashboard import Dashboard
 from machine import log_in, sql
-from test_accounts import archive_of
-from test_scheduling import SCHEDULED, later, path, schedule
+from scheduling import SCHEDULED, path, schedule
+from times import later
 
 PASSWORD = "another long password"
 

@@ -1,32 +1,13 @@
 """Log-ins, the second factor, archives, mail and OpenID. The steps of one flow go to different nodes."""
-import email
-import email.policy
-import queue
-import ssl
 import subprocess
 import time
-from urllib.parse import parse_qsl, urlsplit
 
-import pyotp
 import pytest
-from aiosmtpd.controller import Controller
-from aiosmtpd.smtp import AuthResult
-from client import TIMEOUT, Client, until
-from nodes import free_port
-from provider import Provider
+from accounts import add_second_factor, archive_of, log_in
+from client import Client, until
+from errors import BAD_FORM, BAD_TICKET, WRONG_CODE
+from openid import come_back
 from websockets.exceptions import ConnectionClosed
-
-WRONG_CODE, BAD_TICKET, BAD_FORM = (400, 60008), (400, 50014), (400, 50035)
-
-
-def log_in(who):
-    return who.post("/auth/login", {"login": who.name, "password": who.password, "return_token": True})
-
-
-def add_second_factor(who):
-    app = pyotp.TOTP(pyotp.random_base32())
-    answer = who.post("/users/@me/mfa/totp/enable", {"password": who.password, "secret": app.secret, "code": app.now()})
-    return app, [one["code"] for one in answer["backup_codes"]]
 
 
 def test_a_login_is_ended_from_another_device(person, cluster):
@@ -90,10 +71,6 @@ def test_wrong_codes_count_across_nodes_and_deletion_voids_the_ticket(person, cl
     assert ada.refusal("POST", "/auth/mfa/totp", step) == BAD_TICKET
 
 
-def archive_of(who):
-    return who.post("/users/@me/archive", {"password": who.password})["url"].removeprefix("/api/v10")
-
-
 def test_the_archive_holds_guild_profiles_and_ones_own_titles(club):
     ada, threads = club.member, f"/channels/{club.channel}/threads"
     ada.patch(f"/guilds/{club.guild}/members/@me", {"nick": "Marmot", "bio": "Sleeps late"})
@@ -145,48 +122,6 @@ def test_mail_and_openid_are_off_by_default(cluster):
     assert door.refusal("POST", "/auth/register", {"username": "no.password", "oidc_ticket": "x"}) == BAD_TICKET
 
 
-class Inbox(queue.Queue):
-    # The replies to the next mails.
-    refusals = ()
-
-    async def handle_DATA(self, _server, session, envelope):
-        if self.refusals:
-            return self.refusals.pop(0)
-        if not session.authenticated or envelope.rcpt_tos == ["full@example.org"]:
-            return "552 refused"
-        self.put(email.message_from_bytes(envelope.content, policy=email.policy.strict))
-        return "250 OK"
-
-    def token(self, recipient, page):
-        letter = self.get(timeout=TIMEOUT)
-        link = urlsplit(letter.get_content().split()[-1])
-        assert (letter["To"], link.path) == (recipient, f"/login/{page}") and letter["Date"].datetime
-        return link.fragment
-
-
-@pytest.fixture
-def mail(tmp_path, monkeypatch, request):
-    """mail(security) starts an SMTP server that wants a password. It gives the inbox and a node's options."""
-    def start(security, trusted=True):
-        subprocess.run("openssl req -x509 -newkey ed25519 -nodes -keyout key -out cert -subj /CN=localhost "
-                       "-addext subjectAltName=DNS:localhost".split(), cwd=tmp_path, check=True, capture_output=True)
-        context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-        context.load_cert_chain(tmp_path / "cert", tmp_path / "key")
-        if trusted:
-            monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "cert"))
-        (tmp_path / "password").write_text("mail secret")
-        protection = {"starttls": {"tls_context": context, "require_starttls": True},
-                      "tls": {"ssl_context": context, "auth_require_tls": False, "auth_exclude_mechanism": ["PLAIN"]}}[security]
-        server = Controller(Inbox(), "127.0.0.1", free_port(), ready_timeout=TIMEOUT, **protection,
-                            authenticator=lambda *call: AuthResult(success=tuple(call[-1]) == (b"flux", b"mail secret"), handled=False))
-        server.start()
-        request.addfinalizer(server.stop)
-        keys = {"host": "localhost", "port": server.port, "security": security, "from": "flux@example.org", "username": "flux",
-                "password_file": tmp_path / "password"}
-        return server.handler, [part for key, value in keys.items() for part in ("--set", f"mail.{key}={value}")]
-    return start
-
-
 @pytest.mark.parametrize(("security", "count"), [("starttls", 1), pytest.param("tls", 3, marks=pytest.mark.long)])
 def test_a_verified_address_resets_the_password(own_cluster, mail, security, count):
     inbox, options = mail(security)
@@ -224,22 +159,6 @@ def test_no_mail_goes_to_a_server_with_an_unknown_certificate(own_cluster, mail)
     ada.patch("/users/@me", {"email": "ada@example.org", "password": ada.password})
     assert ada.refusal("POST", "/auth/verify/resend") == (424, 0)
     assert inbox.empty()
-
-
-@pytest.fixture
-def provider(tmp_path):
-    started = Provider(tmp_path, free_port(), "http://flux.localhost")
-    started.options += ["--set", "public_url=http://flux.localhost"]
-    yield started
-    started.stop()
-
-
-def come_back(who, visit, path="/auth/oidc/start", body=None):
-    """Visits the provider. Returns the arguments of the request that finishes the flow."""
-    start = who.request("POST", path, body)
-    query = dict(parse_qsl(urlsplit(visit(start.json()["url"])).query))
-    cookie = start.headers["set-cookie"].split(";")[0]
-    return {"path": "/auth/oidc/finish", "body": query | {"return_token": True}, "headers": {"Cookie": cookie}}
 
 
 @pytest.mark.long

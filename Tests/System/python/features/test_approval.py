@@ -6,9 +6,10 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from client import Client, until
+from errors import BAD_FORM
 from machine import sql
+from openid import come_back
 from operating import admin, attempt
-from test_accounts import BAD_FORM, come_back, mail, provider  # noqa: F401
 from visitor import configure
 
 PENDING, REJECTED, FULL, UNKNOWN = (403, 910074), (403, 910075), (403, 910076), (404, 910077)
@@ -98,7 +99,7 @@ def test_the_queue_is_bounded(cluster, door, limit, network):
 
 
 @pytest.mark.long
-def test_neither_the_provider_nor_a_reset_skips_the_queue(own_cluster, provider, mail):  # noqa: F811
+def test_neither_the_provider_nor_a_reset_skips_the_queue(own_cluster, provider, mail):
     inbox, options = mail("starttls")
     cluster = own_cluster(1, *provider.options, *options, "--set", "auth.registration=approval", "--set", "auth.oidc.admit_all=on")
     node = cluster.nodes[0]

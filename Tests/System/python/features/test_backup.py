@@ -8,15 +8,11 @@ from concurrent.futures import ThreadPoolExecutor
 
 import httpx
 import pytest
-from client import TRANSPORT, Client, until
+from client import Client, until
 from machine import Machine, log_in, new_channel, run, sql, upload
+from messages import file_of
 from nodes import free_port
-from test_moving import PICTURE
-
-
-def file_of(person, message):
-    stored = person.get(f"/channels/{message['channel_id']}/messages/{message['id']}")
-    return httpx.Client(transport=TRANSPORT).get(stored["attachments"][0]["url"]).content
+from pictures import PICTURE
 
 
 def back_up_under_load(cluster, backup, count):

@@ -10,9 +10,9 @@ from client import Client, until
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from cryptography.hazmat.primitives.kdf.argon2 import Argon2id
 from machine import Machine, new_channel, run, sql, upload
+from messages import file_of
 from nodes import wait_for
 from operating import metric
-from test_backup import file_of
 
 PASSPHRASE = "correct horse battery"
 

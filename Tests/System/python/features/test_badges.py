@@ -1,7 +1,9 @@
 """Every change of a badge, other than a new message, reaches an open session as a new READY would show it (protocol 9.2 and 10.7)."""
 import pytest
 from client import until
-from test_watch import FUTURE, VIEW, make_channel
+from guilds import make_channel
+from messages import ack, say
+from watch import FUTURE, VIEW
 
 
 def ready(person):
@@ -27,14 +29,6 @@ class Tab:
         tail = {"channel_id": channel, "last_message_id": newest, "deleted_up_to": deleted}
         self.session.expect("CHANNEL_UNREAD", **tail)
         assert tail in ready(self.person)["deleted_tails"]
-
-
-def say(person, channel, *texts):
-    return [person.send(channel, text)["id"] for text in texts]
-
-
-def ack(person, channel, message, **body):
-    person.post(f"/channels/{channel}/messages/{message}/ack", body)
 
 
 def befriend(one, other):

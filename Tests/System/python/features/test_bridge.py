@@ -5,28 +5,14 @@ import signal
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
-from types import SimpleNamespace
 
 import httpx
 import pytest
 from client import Client, until
+from database import sql
 from discord_mock import PNG, options
 from machine import log_in
 from moving import administrator, download, finished, history, move, newcomer, prove, texts
-from test_search import sql
-
-
-@pytest.fixture
-def bridged(target, discord):
-    owner, ada, talk = administrator(target), discord.add_member("ada"), discord.add_channel("talk")
-    old = discord.add_message(talk, ada, "old")
-    move(owner, discord)
-    discord.add_message(talk, ada, "before the bridge")
-    until(lambda: owner.request("GET", f"/guilds/{discord.id}").is_success)
-    owner.put(f"/guilds/{discord.id}/bridge", {"token": discord.token, "channel_ids": [talk]})
-    until(lambda: discord.sockets and texts(owner, talk) == ["old", "before the bridge"] and owner.get("/moves") == [])
-    return SimpleNamespace(owner=owner, ada=ada, talk=talk, old=old, place=f"/guilds/{discord.id}",
-                           there=lambda: [one["content"] for one in discord.messages(talk)][2:], here=lambda: texts(owner, talk)[2:])
 
 
 @pytest.mark.standalone

@@ -1,38 +1,17 @@
 """Deleted words and the names of deleted accounts leave every response, and the database."""
 import json
-import secrets
 from pathlib import Path
 
 import pytest
 from client import Client, until
+from database import tables_with
 from invoker import Invoker
 from machine import run, sql
+from messages import address, log, word
 from operating import admin
 
 MIGRATIONS = sorted((Path(__file__).parents[4] / "Sources/Engine/Store/Migrations").iterdir())
 POLL = {"answers": [{"poll_media": {"text": "Yes"}}, {"poll_media": {"text": "No"}}]}
-
-
-def word():
-    return "w" + secrets.token_hex(6)
-
-
-def address(message):
-    return f"/channels/{message['channel_id']}/messages/{message['id']}"
-
-
-def log(reader, channel, after=0):
-    return reader.get(f"/channels/{channel}/events?after_seq={after}&limit=500")["events"]
-
-
-def tables_with(database, text):
-    """The tables that hold a text, as it is or as bytes."""
-    tables, table = set(), None
-    for line in run("pg_dump", "--data-only", "--exclude-table", "web_files", database).stdout.splitlines():
-        table = line.split()[1] if line.startswith("COPY ") else table
-        if text in line or text.encode().hex() in line:
-            tables.add(table)
-    return tables
 
 
 def replay(messages, events):

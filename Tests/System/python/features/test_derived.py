@@ -1,7 +1,8 @@
 """What comes from a message or a channel ends with it, and keeps its restrictions."""
 from client import until
 from machine import sql
-from test_scheduling import SCHEDULED, later, schedule
+from scheduling import SCHEDULED, schedule
+from times import later
 
 
 def channel(club, **fields):

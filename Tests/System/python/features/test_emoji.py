@@ -4,9 +4,10 @@ import base64
 import httpx
 import pytest
 from client import until
+from errors import fields
+from guilds import role
 from machine import sql
-from test_member_removal import fields, role
-from test_moving import PNG
+from pictures import PNG
 
 IMAGE = "data:image/png;base64," + base64.b64encode(PNG).decode()
 MANAGE_WEBHOOKS, CREATE_GUILD_EXPRESSIONS = 1 << 29, 1 << 43

@@ -13,25 +13,16 @@ import recurring_ical_events
 from client import Client, until
 from dateutil.rrule import rrulestr
 from machine import sql
-from test_moving import PNG, bring, flux
-from test_push import device  # noqa: F401
+from moving import bring, flux
+from pictures import PNG
+from scheduled_events import picnic
+from times import DAY, HOUR, WEEK, now
 from websockets.exceptions import ConnectionClosed
 
 VIEW_CHANNEL, CONNECT, MANAGE_EVENTS, CREATE_EVENTS = 1 << 10, 1 << 20, 1 << 33, 1 << 44
 SCHEDULED, ACTIVE, COMPLETED, CANCELED = 1, 2, 3, 4
 COVER = "data:image/png;base64," + base64.b64encode(PNG).decode()
-HOUR, DAY, WEEK = timedelta(hours=1), timedelta(days=1), timedelta(days=7)
 EVENT = "GUILD_SCHEDULED_EVENT_"
-
-
-def now():
-    return datetime.now(timezone.utc).replace(microsecond=0)
-
-
-def picnic(start=None, length=HOUR, **more):
-    start = start or now() + DAY
-    return {"name": "Picnic", "privacy_level": 2, "entity_type": 3, "entity_metadata": {"location": "The park"},
-            "scheduled_start_time": start.isoformat(), "scheduled_end_time": (start.astimezone(timezone.utc) + length).isoformat(), **more}
 
 
 def events_of(club):
@@ -299,7 +290,7 @@ def test_the_feed_keeps_text_as_text_and_can_be_revoked(cluster, club):
     assert httpx.get(url, trust_env=False).status_code == 404
 
 
-def test_an_early_start_reminds_those_who_still_see_the_event(club, person, device):  # noqa: F811
+def test_an_early_start_reminds_those_who_still_see_the_event(club, person, device):
     owner, member, bored, hidden = club.owner, club.member, person(), room(club)
     owner.invite(bored, club.channel)
     member.put("/users/@me/push", device.subscription)

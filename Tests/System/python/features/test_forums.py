@@ -12,9 +12,11 @@ import pytest
 from client import Client, until
 from discord_export import author, channel, message, snowflake, write
 from machine import sql
+from moving import bring, flux
 from operating import admin
-from test_moving import PNG, bring, flux
-from test_threads import SEND_IN_THREADS, ids, listen
+from permissions import SEND_IN_THREADS
+from pictures import PNG
+from threads import ids, listen
 
 REQUIRE_TAG, PINNED = 1 << 4, 1 << 1
 TAGS = [{"name": "Bug", "emoji_name": "🐛"}, {"name": "Idea"}, {"name": "Confirmed", "moderated": True}]

@@ -2,21 +2,9 @@
 import httpx
 import pytest
 from client import Client, until
+from conversations import befriend, begin
 
 PICTURE = "data:image/png;base64,iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg=="
-
-
-def befriend(one, *others):
-    for other in others:
-        one.put(f"/users/@me/relationships/{other.id}", {})
-        other.put(f"/users/@me/relationships/{one.id}", {})
-        until(lambda other=other: any(side["id"] == other.id and side["type"] == 1 for side in one.get("/users/@me/relationships")))
-
-
-def begin(owner, *others):
-    befriend(owner, *others)
-    group = owner.post("/users/@me/channels", {"recipients": [other.id for other in others]})["id"]
-    return group, f"/channels/{group}"
 
 
 def test_a_group_shares_profiles_until_one_leaves(person):

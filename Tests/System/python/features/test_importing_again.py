@@ -4,10 +4,11 @@ import signal
 
 import pytest
 from client import until
+from database import sql
 from discord_export import author, channel, message, snowflake, write
 from discord_mock import PNG
 from moving import bring, details, download, flux, history, newcomer, texts
-from test_search import found, sql
+from search import found
 
 
 def test_a_later_export_adds_what_is_new_and_keeps_what_is_here(cluster, person, tmp_path):

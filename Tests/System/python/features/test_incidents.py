@@ -1,19 +1,13 @@
 """The defences against a raid that Discord has: paused invites and direct messages, and the rules for spam and preset words."""
-from datetime import datetime, timedelta, timezone
 
 import pytest
 from client import until
-from test_groups import befriend
-from test_member_removal import BAN, fields, join, role
-from test_safety import BLOCKED, log, refused, rule
-
-
-def later(**span):
-    return (datetime.now(timezone.utc) + timedelta(**span)).isoformat()
-
-
-def direct(one, other):
-    return one.post("/users/@me/channels", {"recipient_id": other.id})["id"]
+from conversations import befriend, direct
+from errors import fields
+from guilds import join, role
+from moderation import BLOCKED, log, refused, rule
+from permissions import BAN
+from times import later
 
 
 def test_paused_invites(club, person):

@@ -7,20 +7,16 @@ import subprocess
 import time
 from pathlib import Path
 
+import http2
 import pytest
 from client import TIMEOUT
+from http2 import trust
 from nodes import Cluster
-from test_http2 import (  # noqa: F401
-    api,
-    test_a_tls_session_is_resumed,
-    test_a_websocket_without_window_loses_nothing_and_holds_up_no_request,
-    test_curl_sends_and_fetches_a_file_larger_than_every_window,
-    trust,
-)
 
 pytestmark = pytest.mark.long
 COUNTERS = Path("/proc/net/tls_stat")
 REQUEST = b"GET /api/v10/gateway HTTP/1.1\r\nhost: a\r\n\r\n"
+api = http2.api
 
 
 @pytest.fixture(scope="module")
@@ -43,6 +39,19 @@ def connect(node):
     return line
 
 
+def test_curl_sends_and_fetches_a_file_larger_than_every_window(node, api, tmp_path):
+    http2.check_large_file(node, api, tmp_path)
+
+
+def test_a_websocket_without_window_loses_nothing_and_holds_up_no_request(node, api):
+    http2.check_websocket_without_window(node, api)
+
+
+@pytest.mark.parametrize("version", [ssl.TLSVersion.TLSv1_2, ssl.TLSVersion.TLSv1_3])
+def test_a_tls_session_is_resumed(node, version):
+    http2.check_resumption(node, version)
+
+
 def test_the_kernel_takes_the_connection(node):
     def taken():
         return int(re.findall(r"TlsTxSw\s+(\d+)", COUNTERS.read_text())[0])
@@ -54,7 +63,7 @@ def test_the_kernel_takes_the_connection(node):
         assert taken() > before
 
 
-def test_a_slow_reader_gets_the_last_byte_and_the_goodbye(node, api):  # noqa: F811
+def test_a_slow_reader_gets_the_last_byte_and_the_goodbye(node, api):
     content = os.urandom(8 << 20)
     url = api.post(api.messages, files={"files[0]": ("a.bin", content)}).json()["attachments"][0]["url"]
     with connect(node) as line:

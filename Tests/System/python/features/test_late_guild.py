@@ -3,8 +3,8 @@ import signal
 
 from client import Client
 from machine import sql
-from test_badges import ack, say
-from test_watch import VIEW, watch
+from messages import ack, say
+from watch import VIEW, watch
 
 
 def test_counts_wait_for_the_guild(own_cluster):

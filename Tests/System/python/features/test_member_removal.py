@@ -4,31 +4,11 @@ from types import SimpleNamespace
 
 import pytest
 from client import Client
+from errors import fields
+from guilds import join, members, role
 from machine import sql
-from test_safety import listening_bot, log
-
-KICK, BAN, MANAGE_GUILD = 1 << 1, 1 << 2, 1 << 5
-
-
-def join(club, who, *roles):
-    club.owner.invite(who, club.channel)
-    club.owner.patch(f"/guilds/{club.guild}/members/{who.id}", {"roles": roles})
-    return who
-
-
-def role(club, permissions=0):
-    """It ranks below the earlier ones."""
-    return club.owner.post(f"/guilds/{club.guild}/roles", {"permissions": str(permissions)})["id"]
-
-
-def fields(who, method, path, body=None):
-    answer = who.request(method, path, body)
-    assert (answer.status_code, answer.json()["code"]) == (400, 50035), answer.text
-    return list(answer.json()["errors"])
-
-
-def members(club):
-    return {one["user"]["id"] for one in club.owner.get(f"/guilds/{club.guild}/members?limit=1000")}
+from moderation import listening_bot, log
+from permissions import BAN, KICK, MANAGE_GUILD
 
 
 def test_a_bulk_ban(club, person):

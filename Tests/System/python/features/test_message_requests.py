@@ -3,19 +3,9 @@ import signal
 
 import pytest
 from client import Client, until
-from test_groups import befriend
-from test_search import sql
-from test_voice_states import Talker
-
-
-def write(sender, recipient):
-    """The channel as the sender sees it, after a first message."""
-    channel = sender.post("/users/@me/channels", {"recipient_id": recipient.id})
-    return {**channel, "first": sender.send(channel["id"], "Hello")["id"]}
-
-
-def requests(person):
-    return [one["id"] for one in person.get("/users/@me/channels") if one.get("is_message_request")]
+from conversations import befriend, requests, write
+from database import sql
+from voice import Talker
 
 
 def test_a_request_is_quiet_until_it_is_accepted(person):

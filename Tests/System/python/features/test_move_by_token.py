@@ -9,9 +9,10 @@ from contextlib import contextmanager
 import pytest
 from client import Client, until
 from dashboard import Dashboard
+from database import sql
 from discord_mock import CONTENT_INTENT, MEMBERS_INTENT, PNG, options
 from moving import administrator, details, download, finished, flux, history, move, newcomer, prove, texts
-from test_search import search, sql
+from search import search
 
 VIEW, SEND = 1 << 10, 1 << 11
 IMAGE = f"data:image/png;base64,{base64.b64encode(PNG).decode()}"

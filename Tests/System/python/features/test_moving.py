@@ -1,5 +1,4 @@
 """`flux import discord`, `flux export guild`, and claims to imported authors."""
-import base64
 import json
 import re
 import subprocess
@@ -8,13 +7,12 @@ from types import SimpleNamespace
 import httpx
 import pytest
 from client import Client, until
+from database import sql
 from discord_export import author, channel, message, snowflake, write
 from moving import bring, command, details, download, flux, history
-from test_search import found, search, sql
-from test_voice_messages import form as voice_form
-
-PICTURE = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg=="
-PNG = base64.b64decode(PICTURE)
+from pictures import PICTURE, PNG
+from search import found, search
+from voice_messages import form as voice_form
 
 
 @pytest.fixture

@@ -1,33 +1,21 @@
 """Rules to accept, applications, onboarding, the welcome screen and join messages."""
 import pytest
 from client import Client, until
+from conversations import direct
 from dashboard import Dashboard
+from guilds import join, members, new_invite, role
 from machine import sql
-from test_incidents import direct, later
-from test_member_removal import KICK, MANAGE_GUILD, join, members, role
-from test_moving import bring, flux
-from test_safety import listening_bot, log, refused
-from test_scheduling import SCHEDULED, let_time_come, schedule, settled, texts
+from moderation import listening_bot, log, refused
+from moving import bring, flux
+from permissions import KICK, MANAGE_GUILD
+from scheduling import SCHEDULED, let_time_come, schedule, settled, texts
+from screening import QUESTIONS, RULES, answers, screen
+from times import later
 
 INVITE, VIEW, MANAGE_MESSAGES, MANAGE_ROLES, CREATE_EVENTS = 1 << 0, 1 << 10, 1 << 13, 1 << 28, 1 << 44
 PUBLISH_CHANNELS = 1 << 60
-RULES = {"field_type": "TERMS", "values": ["Be kind."]}
-QUESTIONS = [{"field_type": "PARAGRAPH", "label": "Why?"},
-             {"field_type": "MULTIPLE_CHOICE", "label": "Which?", "choices": ["Tea", "Coffee"], "required": False}]
 ACCEPT = {"form_fields": [{**RULES, "response": True}]}
 FORBIDDEN, NO_ACCESS = (403, 50013), (403, 50001)
-
-
-def screen(club, *fields):
-    return club.owner.patch(f"/guilds/{club.guild}/member-verification", {"enabled": True, "form_fields": fields})
-
-
-def answers(why="To learn.", which=1):
-    return {"form_fields": [{"response": True}, {"response": why}, {"response": which}]}
-
-
-def new_invite(club, **more):
-    return club.owner.post(f"/channels/{club.channel}/invites", {"unique": True, **more})["code"]
 
 
 def apply(club, who):

@@ -4,7 +4,8 @@ from types import SimpleNamespace
 
 from client import Client, until
 from machine import sql
-from test_threads import MANAGE_THREADS, VIEW, ids, listen, overwrite, start
+from permissions import MANAGE_THREADS, VIEW
+from threads import ids, listen, overwrite, start
 
 MANAGE_MESSAGES = 1 << 13
 

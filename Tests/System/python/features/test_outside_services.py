@@ -6,15 +6,13 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 from urllib.parse import parse_qsl, urlsplit
 
 import pytest
-import test_accounts
-import test_push
 from client import Client
 from machine import Machine
 from nodes import free_port
-from test_push import decode, encode
+from openid import come_back
+from push import decode, encode
 
 pytestmark = pytest.mark.standalone
-mail, provider, device = test_accounts.mail, test_accounts.provider, test_push.device
 
 
 def finding(check, options, *changes):
@@ -102,7 +100,7 @@ def test_the_log_has_the_other_sides_reason(own_cluster, device, request, monkey
         def visit(url):
             query = dict(parse_qsl(urlsplit(url).query))
             return f"/?state={query['state']}&code={code or query['nonce']}"
-        return test_accounts.come_back(ada, visit)
+        return come_back(ada, visit)
 
     for server.subject, name in ("ada", "Ada"), ("another", ""):
         assert ada.post(**flow())["name"] == name

@@ -1,5 +1,7 @@
 """Explained permissions, previews of changes, and the view of a role."""
-from test_permissions import CATEGORY, MANAGE_ROLES, PRIVATE_THREAD, PUBLIC_THREAD, SEND, VIEW, denial, deny, later, make, promote
+from guilds import CATEGORY, PRIVATE_THREAD, PUBLIC_THREAD, denial, deny, make, promote
+from permissions import MANAGE_ROLES, SEND, VIEW
+from times import later
 
 ADMINISTRATOR, MANAGE_CHANNELS, ATTACH = 1 << 3, 1 << 4, 1 << 15
 

@@ -1,32 +1,9 @@
 """Permissions where features meet: categories, onboarding, timeouts, locks, a guild's lists and hidden history."""
-from datetime import datetime, timedelta, timezone
 
 import pytest
-
-BAN, MANAGE_GUILD, VIEW_AUDIT_LOG, VIEW, SEND, HISTORY = 1 << 2, 1 << 5, 1 << 7, 1 << 10, 1 << 11, 1 << 16
-MANAGE_ROLES, MANAGE_THREADS = 1 << 28, 1 << 34
-VOICE, CATEGORY, PUBLIC_THREAD, PRIVATE_THREAD, FORUM = 2, 4, 11, 12, 15
-
-
-def make(club, name, **fields):
-    return club.owner.post(f"/guilds/{club.guild}/channels", {"name": name, **fields})["id"]
-
-
-def denial(club, bits):
-    return {"id": club.guild, "type": 0, "allow": "0", "deny": str(bits)}
-
-
-def deny(club, channel, bits):
-    club.owner.put(f"/channels/{channel}/permissions/{club.guild}", denial(club, bits))
-
-
-def promote(club, bits):
-    role = club.owner.post(f"/guilds/{club.guild}/roles", {"permissions": str(bits)})["id"]
-    club.owner.put(f"/guilds/{club.guild}/members/{club.member.id}/roles/{role}")
-
-
-def later(**span):
-    return (datetime.now(timezone.utc) + timedelta(**span)).isoformat()
+from guilds import CATEGORY, FORUM, PRIVATE_THREAD, PUBLIC_THREAD, VOICE, denial, deny, make, promote
+from permissions import BAN, HISTORY, MANAGE_GUILD, MANAGE_ROLES, MANAGE_THREADS, SEND, VIEW, VIEW_AUDIT_LOG
+from times import later
 
 
 def poll(question):

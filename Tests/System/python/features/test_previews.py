@@ -10,8 +10,8 @@ from html import unescape
 import httpx
 import pytest
 from client import Client, until
-from conftest import OPTIONS
 from nodes import ROOT, Cluster
+from settings import OPTIONS
 from website import Website, png
 
 EMBED_LINKS, SUPPRESS_EMBEDS = 1 << 14, 4

@@ -3,8 +3,9 @@ from datetime import datetime, timedelta, timezone
 
 import pytest
 from client import Client, until
+from database import sql
 from moving import administrator, history, move, newcomer, prove
-from test_search import search, sql
+from search import search
 from visitor import configure
 
 pytestmark = pytest.mark.standalone

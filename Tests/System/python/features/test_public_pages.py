@@ -12,9 +12,11 @@ from xml.etree import ElementTree
 import pytest
 from client import Client, until
 from machine import Machine, run
+from moving import bring
 from nodes import ROOT, Cluster
-from test_moving import PNG, bring
-from test_scheduling import SCHEDULED, later, let_time_come, path as scheduled_path, schedule, settled
+from pictures import PNG
+from scheduling import SCHEDULED, let_time_come, path as scheduled_path, schedule, settled
+from times import later
 from visitor import PUBLISH_CHANNELS, Visitor, configure, public_pages
 
 sys.path += map(str, ROOT.glob(".build/venv-readers/lib/*/site-packages"))

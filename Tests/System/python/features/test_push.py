@@ -1,65 +1,15 @@
 """Push, against a push service on loopback. `http_ece` decrypts and `cryptography` checks the signature."""
-import base64
 import json
-import queue
 import re
-import secrets
-import threading
 import time
-from http.server import BaseHTTPRequestHandler, HTTPServer
 
-import http_ece
 import pytest
+from client import Client, until
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.asymmetric.utils import encode_dss_signature
 from cryptography.hazmat.primitives.hashes import SHA256
-from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
-
-from client import TIMEOUT, Client, until
 from operating import metric
-
-PATH = "/users/@me/push"
-
-
-def encode(data):
-    return base64.urlsafe_b64encode(data).decode().rstrip("=")
-
-
-def decode(text):
-    return base64.urlsafe_b64decode(text + "==")
-
-
-class Service(BaseHTTPRequestHandler):
-    def do_POST(self):
-        self.server.arrived.put((self.headers, self.rfile.read(int(self.headers["Content-Length"]))))
-        self.send_response(self.server.statuses.pop(0) if self.server.statuses else 201)
-        self.send_header("Content-Length", "0")
-        self.end_headers()
-
-
-class Device(HTTPServer):
-    """A device with a push service of its own, which answers with `statuses` and then with 201."""
-
-    def __init__(self):
-        super().__init__(("127.0.0.1", 0), Service)
-        self.arrived, self.statuses = queue.Queue(), []
-        self.key, self.secret = ec.generate_private_key(ec.SECP256R1()), secrets.token_bytes(16)
-        self.origin = f"http://127.0.0.1:{self.server_port}"
-        point = self.key.public_key().public_bytes(Encoding.X962, PublicFormat.UncompressedPoint)
-        self.subscription = {"endpoint": f"{self.origin}/topic?up=1", "keys": {"p256dh": encode(point), "auth": encode(self.secret)}}
-
-    def receive(self):
-        self.headers, self.body = self.arrived.get(timeout=TIMEOUT)
-        assert len(self.body) <= 4096
-        return json.loads(http_ece.decrypt(self.body, private_key=self.key, auth_secret=self.secret, version="aes128gcm"))
-
-
-@pytest.fixture
-def device():
-    with Device() as one:
-        threading.Thread(target=one.serve_forever, args=(0.02,), daemon=True).start()
-        yield one
-        one.shutdown()
+from push import PATH, decode, encode
 
 
 def test_only_wanted_messages_are_pushed(club, person, device):

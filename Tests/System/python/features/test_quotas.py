@@ -13,8 +13,8 @@ import pytest
 from client import Client, until
 from discord_export import author, channel, message, snowflake, write
 from machine import new_channel, sql
-from test_moving import bring
-from test_safety import BLOCKED, refused, rule
+from moderation import BLOCKED, refused, rule
+from moving import bring
 
 VIEW, SEND = 1 << 10, 1 << 11
 

@@ -2,10 +2,12 @@
 import time
 from concurrent.futures import ThreadPoolExecutor
 
+from errors import fields
+from guilds import join, make_channel, new_invite, role
 from machine import sql
-from test_member_removal import BAN, MANAGE_GUILD, fields, join, role
-from test_new_members import QUESTIONS, RULES, answers, new_invite, screen
-from test_watch import VIEW, make_channel
+from permissions import BAN, MANAGE_GUILD
+from screening import QUESTIONS, RULES, answers, screen
+from watch import VIEW
 
 
 def search(club, who=None, **query):

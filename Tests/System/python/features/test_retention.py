@@ -6,12 +6,13 @@ import time
 import httpx
 import pytest
 from client import Client, until
+from database import tables_with
 from discord_mock import PNG
 from machine import sql
+from messages import address, log, word
 from moving import administrator, history, move, texts
 from nodes import wait_for
 from operating import admin, attempt
-from test_deletion import address, log, tables_with, word
 from visitor import Visitor, public_pages
 
 DAY, FILES_EXPIRED = 86_400, 1 << 27

@@ -9,7 +9,8 @@ from pathlib import Path
 import pytest
 from client import Client, until
 from machine import new_channel, run, sql
-from test_events import now, picnic
+from scheduled_events import picnic
+from times import now
 
 VIEW_CHANNEL = 1 << 10
 

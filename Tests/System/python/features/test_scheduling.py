@@ -5,27 +5,18 @@ import signal
 import socket
 import time
 from concurrent.futures import ThreadPoolExecutor
-from datetime import datetime, timedelta, timezone
 
 import httpx
 import pytest
 from client import TIMEOUT, Client, until
+from conversations import requests, write
 from machine import log_in, run, sql
 from operating import admin
-from test_message_requests import requests, write
-from test_push import device  # noqa: F401
+from scheduling import REMINDERS, SAVED, SCHEDULED, history, let_time_come, path, schedule, settled, texts
+from times import later
 
-SCHEDULED, SAVED, REMINDERS = "/users/@me/scheduled-messages", "/users/@me/saved-messages", "/users/@me/reminders"
 SCHEDULED_FLAG, SEND_MESSAGES, VIEW_CHANNEL = 1 << 29, 1 << 11, 1 << 10
 GONE, BUSY = (404, 640100), (409, 640101)
-
-
-def later(**span):
-    return (datetime.now(timezone.utc) + timedelta(**span or {"hours": 1})).isoformat()
-
-
-def schedule(who, channel, text, at=None, **more):
-    return who.post(SCHEDULED, {"channel_id": channel, "content": text, "scheduled_timestamp": at or later(), **more})
 
 
 def with_file(who, channel, content):
@@ -33,42 +24,13 @@ def with_file(who, channel, content):
     return who.request("POST", SCHEDULED, data={"payload_json": json.dumps(body)}, files={"files[0]": ("map.txt", content)})
 
 
-def path(scheduled):
-    return f"{SCHEDULED}/{scheduled['scheduled_message_id']}"
-
-
 def remind(who, message, at=None):
     who.put(f"{SAVED}/{message['channel_id']}/{message['id']}", {"due_at": at or later()})
-
-
-def let_time_come(cluster, *people):
-    users = ", ".join(one.id for one in people)
-    sql(cluster.database, f"""UPDATE scheduled_messages SET send_at = now(), due = now() WHERE user_id IN ({users}) AND due IS NOT NULL;
-                              UPDATE pending_reminders SET due_at = now(), due = now() WHERE user_id IN ({users})""")
-
-
-def settled(cluster, *people):
-    """Waits until nothing of these people is left to fire."""
-    users = ", ".join(one.id for one in people)
-    until(lambda: sql(cluster.database, f"""SELECT 1 FROM scheduled_messages WHERE user_id IN ({users}) AND due IS NOT NULL UNION
-                                            SELECT 1 FROM pending_reminders WHERE user_id IN ({users})""") == "")
-
-
-def history(who, channel):
-    """Oldest first."""
-    found = []
-    while page := who.get(f"/channels/{channel}/messages", params={"limit": 100, **({"before": found[-1]["id"]} if found else {})}):
-        found += page
-    return [one for one in reversed(found) if one["type"] in (0, 19)]
 
 
 def without_origin(files):
     """Each node of the tests has its own address, and a message's files get that of the channel's owner."""
     return [one | {key: httpx.URL(one[key]).path for key in ("url", "proxy_url")} for one in files]
-
-
-def texts(who, channel):
-    return [one["content"] for one in history(who, channel)]
 
 
 def test_messages_are_sent_as_last_edited(cluster, club):
@@ -161,7 +123,7 @@ def test_bad_input_and_limits(club):
     assert (codes.count(None), codes.count(640003)) == (100, 3)
 
 
-def test_reminders_reach_sessions_devices_and_the_inbox(cluster, club, device):  # noqa: F811
+def test_reminders_reach_sessions_devices_and_the_inbox(cluster, club, device):
     owner, member = club.owner, club.member
     hidden = owner.post(f"/guilds/{club.guild}/channels", {"name": "staff"})["id"]
     kept, deleted, ended, removed = (owner.send(club.channel, f"{word} ||secret||") for word in ("kept", "deleted", "ended", "removed"))
@@ -190,7 +152,7 @@ def test_reminders_reach_sessions_devices_and_the_inbox(cluster, club, device): 
 
 
 @pytest.mark.long
-def test_a_push_that_fails_is_sent_again(cluster, club, device):  # noqa: F811
+def test_a_push_that_fails_is_sent_again(cluster, club, device):
     member = club.member
     member.put("/users/@me/push", device.subscription)
     device.statuses.append(503)
@@ -205,7 +167,7 @@ def test_a_push_that_fails_is_sent_again(cluster, club, device):  # noqa: F811
 
 
 @pytest.mark.long
-def test_a_push_service_that_hangs_holds_up_nobody_else(own_cluster, device):  # noqa: F811
+def test_a_push_service_that_hangs_holds_up_nobody_else(own_cluster, device):
     cluster = own_cluster(1)
     ada, ben = (Client(cluster.nodes[0].url).register() for _ in range(2))
     channel = ada.post(f"/guilds/{ada.post('/guilds', {'name': 'Own'})['id']}/channels", {"name": "talk"})["id"]

@@ -3,25 +3,11 @@ import itertools
 import json
 import random
 import re
-import subprocess
 
 import pytest
 from client import until
-
-
-def search(who, place, content="", **filters):
-    return who.get(f"{place}/messages/search", params={"content": content, **filters})
-
-
-def found(who, place, content="", **filters):
-    answer = search(who, place, content, **filters)
-    assert answer["total_results"] == len(answer["messages"]) and all(hit["hit"] for hit, in answer["messages"])
-    assert search(who, place, content, exact_total=False, **filters)["messages"] == answer["messages"]
-    return [hit["content"] for hit, in answer["messages"]]
-
-
-def sql(cluster, text):
-    return subprocess.run(["psql", cluster.database, "-XAtc", text], check=True, capture_output=True, text=True).stdout.strip()
+from database import sql
+from search import found, search
 
 
 def base36(number):

@@ -4,9 +4,10 @@ import signal
 import httpx
 import pytest
 from client import Client, until
+from permissions import SPEAK
+from pictures import PNG
 from sounds import SILENCE, data_uri, sound_file
-from test_moving import PNG
-from test_voice_states import SPEAK, Talker, overwrite, room, talkers
+from voice import Talker, overwrite, room, talkers
 
 USE_SOUNDBOARD, USE_EXTERNAL_SOUNDS = 1 << 42, 1 << 45
 

@@ -3,15 +3,10 @@ import httpx
 import pytest
 from client import until
 from klipy import gif
-from test_moving import PNG
+from pictures import PNG
+from stickers import upload
 
 USE_EXTERNAL_STICKERS = 1 << 37
-
-
-def upload(who, guild, picture=PNG, send="post", **fields):
-    arguments = ["POST"] if send == "request" else []
-    return getattr(who, send)(*arguments, f"/guilds/{guild}/stickers", data={"name": "Wave", "tags": "wave", **fields},
-                              files={"file": ("a.png", picture)})
 
 
 def fetch(who, sticker):

@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 from client import Client, until
 from nodes import Cluster
-from test_voice_states import Talker, VoiceSocket
 from udp_bot import UDPBot
+from voice import Talker, VoiceSocket
 
 pytestmark = [pytest.mark.long, pytest.mark.skipif(os.geteuid() != 0, reason="changing a namespace's addresses needs root")]
 

@@ -15,7 +15,7 @@ import httpx
 import pytest
 from client import Client, until
 from invoker import running
-from test_voice_states import Talker, hosted_on, new_room
+from voice import Talker, hosted_on, new_room
 
 RATE, SECOND = 48_000, 4 * 48_000
 

@@ -11,8 +11,8 @@ from aioice import stun
 from caller import talk
 from client import TIMEOUT, Client, until
 from nodes import free_port
-from test_voice_states import Talker, VoiceSocket, room
 from udp_bot import SILENCE, UDPBot
+from voice import Talker, VoiceSocket, room
 
 
 def test_two_hear_and_see_each_other_until_a_moderator_steps_in(club):

@@ -1,15 +1,7 @@
 """Voice messages."""
-import json
 
 import httpx
-
-VOICE, SEND_VOICE_MESSAGES = 1 << 13, 1 << 46
-RECORDING = {"duration_secs": 2.5, "waveform": "AID/AA=="}
-
-
-def form(name="voice-message.ogg", count=1, recording=RECORDING, **more):
-    body = {"flags": VOICE, "attachments": [{"id": 0, **recording}], **more}
-    return {"data": {"payload_json": json.dumps(body)}, "files": {f"files[{n}]": (name, b"OggS") for n in range(count)}}
+from voice_messages import RECORDING, SEND_VOICE_MESSAGES, VOICE, form
 
 
 def test_a_voice_message_keeps_its_recording_and_cannot_be_edited(club):

@@ -4,16 +4,9 @@ import secrets
 
 import pytest
 from client import Client, Gateway, until
+from guilds import make_channel
+from watch import FUTURE, VIEW, watch
 from websockets.exceptions import ConnectionClosed
-
-VIEW, FUTURE = str(1 << 10), str(2**63 - 1)
-
-
-def watch(session, *channels):
-    """Replaces the list, and returns the WATCH_ACK."""
-    nonce = secrets.token_hex(4)
-    session.send(102, {"channels": channels, "nonce": nonce})
-    return session.expect("WATCH_ACK", nonce=nonce)
 
 
 def news(club, session, channel):
@@ -29,10 +22,6 @@ def news(club, session, channel):
 def ack(person, session, channel, message):
     person.post(f"/channels/{channel}/messages/{message}/ack", {})
     return session.expect("MESSAGE_ACK", channel_id=channel)["message_id"]
-
-
-def make_channel(club, **fields):
-    return club.owner.post(f"/guilds/{club.guild}/channels", {"name": "more", **fields})["id"]
 
 
 def test_the_guild_s_default_notifications_bring_every_visible_message(club):

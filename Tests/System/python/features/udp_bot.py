@@ -11,7 +11,7 @@ import av
 from client import TIMEOUT, Client
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from sounds import RATE, tone
-from test_voice_states import Talker, VoiceSocket
+from voice import Talker, VoiceSocket
 
 SILENCE = b"\xf8\xff\xfe"
 

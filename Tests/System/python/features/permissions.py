@@ -1,0 +1,5 @@
+"""Permission bits."""
+KICK, BAN, MANAGE_GUILD, VIEW_AUDIT_LOG = 1 << 1, 1 << 2, 1 << 5, 1 << 7
+VIEW, SEND, HISTORY = 1 << 10, 1 << 11, 1 << 16
+STREAM, CONNECT, SPEAK, MUTE = 1 << 9, 1 << 20, 1 << 21, 1 << 22
+MANAGE_ROLES, MANAGE_THREADS, SEND_IN_THREADS = 1 << 28, 1 << 34, 1 << 38

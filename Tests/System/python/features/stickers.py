@@ -1,0 +1,8 @@
+"""Uploading a sticker."""
+from pictures import PNG
+
+
+def upload(who, guild, picture=PNG, send="post", **fields):
+    arguments = ["POST"] if send == "request" else []
+    return getattr(who, send)(*arguments, f"/guilds/{guild}/stickers", data={"name": "Wave", "tags": "wave", **fields},
+                              files={"file": ("a.png", picture)})
