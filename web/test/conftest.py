@@ -3,7 +3,7 @@
 import itertools
 import os
 import sys
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack
 from pathlib import Path
 
@@ -12,7 +12,7 @@ from playwright.sync_api import Browser, BrowserType, expect, sync_playwright
 
 sys.path.insert(0, str(Path(__file__).parent))
 
-from support.nodes import Cluster, Node, serve  # noqa: E402
+from support.nodes import Cluster, Node, start  # noqa: E402
 from support.people import CHROMIUM, TIMEOUT, Person  # noqa: E402
 
 expect.set_options(timeout=TIMEOUT)
@@ -22,12 +22,6 @@ BARE = Path(__file__).parents[1] / ".cache/bare.js"
 
 def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("markers", "gate: runs in the gate, which has at least one test for each main screen")
-
-
-def start(count: int, options: Sequence[str] = ()) -> Iterator[Cluster]:
-    server = serve(os.environ["FLUX"], count, options)
-    yield server
-    server.stop()
 
 
 @pytest.fixture(scope="session")

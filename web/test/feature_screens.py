@@ -10,10 +10,11 @@ from http.client import HTTPConnection
 from pathlib import Path
 
 from playwright.sync_api import expect
+from support.commands import CARD, COMMANDS
+from support.menus import press
 from support.nodes import ROOT, Node
+from support.pictures import PICTURE
 from support.talk import ask
-from test_commands import CARD, COMMANDS
-from test_daily import PICTURE, press
 from voices import button, hears, room, sees, share
 
 Screens = dict[str, Callable[[], object]]

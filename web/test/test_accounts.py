@@ -1,39 +1,14 @@
 """The ways into an account, with a real mail server and a real OpenID provider. FLUX_PICTURES=1 keeps a picture of each screen."""
 
-import base64
-import hmac
 import json
-import mailbox
 import os
-import re
-import runpy
-import subprocess
-import time
-from contextlib import ExitStack
-from types import SimpleNamespace
 
-import pytest
 from playwright.sync_api import expect
-from support.nodes import ORIGIN, ROOT, free_port, serve
+from support import accounts
+from support.accounts import code_of, know
 from support.people import PASSWORD
 
-Provider = runpy.run_path(str(ROOT / "Tests/System/python/features/provider.py"))["Provider"]
-
-
-@pytest.fixture(scope="module")
-def house(tmp_path_factory):
-    home, port = tmp_path_factory.mktemp("accounts"), free_port()
-    subprocess.run(["bash", "-c", ". scripts/lib.sh; need_python features Tests/System/python/requirements/features.txt"], cwd=ROOT, check=True)
-    with ExitStack() as stack:
-        inbox = mailbox.Maildir(home / "mail")
-        smtp = ["-m", "aiosmtpd", "-n", "-l", f"127.0.0.1:{port}", "-c", "aiosmtpd.handlers.Mailbox", home / "mail"]
-        stack.callback(subprocess.Popen([ROOT / ".build/venv-features/bin/python", *smtp]).kill)
-        provider = Provider(home, free_port(), ORIGIN)
-        stack.callback(provider.stop)
-        keys = ["host=127.0.0.1", f"port={port}", "security=plain", "from=flux@example.org"]
-        server = serve(os.environ["FLUX"], 1, provider.options + [part for key in keys for part in ("--set", f"mail.{key}")])
-        stack.callback(server.stop)
-        yield SimpleNamespace(node=server.nodes[0], provider=provider, inbox=inbox)
+house = accounts.house
 
 
 def press(within, name):
@@ -53,11 +28,6 @@ def look(person, text):
         person.page.emulate_media(color_scheme=theme)
         assert not person.ask_axe(text, colors=True)
         person.picture(f"accounts-{text}-{theme}")
-
-
-def code_of(key):
-    digest = hmac.digest(base64.b32decode(key.replace(" ", "")), int(time.time() // 30).to_bytes(8), "sha1")
-    return f"{(int.from_bytes(digest[digest[-1] & 15 :][:4]) & 0x7FFFFFFF) % 10**6:06}"
 
 
 def open_mail(person, inbox):
@@ -110,14 +80,6 @@ def test_a_forgotten_password_and_a_lost_app(house, people):
     press(phone.go("/settings/security"), "Disable")
     answer(page, "Code", recovery[1])
     expect(page.get_by_role("button", name="Set up")).to_be_visible()
-
-
-def know(provider, person, name):
-    """A browser here reaches only its node, so the visit to the provider is made for it."""
-    visit = provider.person(name)
-    person.context.route(
-        re.compile("^" + re.escape(provider.url)), lambda route: route.fulfill(status=302, headers={"Location": visit(route.request.url)})
-    )
 
 
 def test_one_registers_through_the_provider_and_one_links(house, people):

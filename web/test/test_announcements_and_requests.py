@@ -2,7 +2,10 @@
 
 import pytest
 from playwright.sync_api import expect
-from test_polls_and_webhooks import club, inspect  # noqa: F401
+from support import pair
+from support.themes import inspect
+
+club = pair.club
 
 SIZES = [{"width": 1280, "height": 800}, {"width": 390, "height": 800}]
 sizes = pytest.mark.parametrize("size", SIZES, ids=["desktop", "phone"])
@@ -13,7 +16,7 @@ def said(person, text):
 
 
 @sizes
-def test_following_and_publishing(club, size):  # noqa: F811
+def test_following_and_publishing(club, size):
     ada, lin, guild, channel = club
     for person in ada, lin:
         person.page.set_viewport_size(size)
@@ -52,7 +55,7 @@ def test_following_and_publishing(club, size):  # noqa: F811
 
 
 @sizes
-def test_a_message_request(club, size):  # noqa: F811
+def test_a_message_request(club, size):
     ada, lin, _, _ = club
     page = lin.page
     page.set_viewport_size(size)
@@ -85,7 +88,7 @@ def test_a_message_request(club, size):  # noqa: F811
     expect(page.get_by_role("link", name="Message requests")).to_have_count(0)
 
 
-def test_blocking_a_stranger(club):  # noqa: F811
+def test_blocking_a_stranger(club):
     ada, lin, _, _ = club
     direct = ada.call("POST", "/users/@me/channels", {"recipient_id": lin.call("GET", "/users/@me")["id"]})["id"]
     ada.call("POST", f"/channels/{direct}/messages", {"content": "Buy now"})

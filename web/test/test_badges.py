@@ -3,13 +3,13 @@
 import re
 import signal
 
-import test_watch
 from playwright.sync_api import expect
-from test_member_list import members
-from test_talk import field, message, say
-from test_watch import UNREAD, Scene
+from support import watch
+from support.chat import field, message, say
+from support.member_list import members
+from support.watch import UNREAD, Scene
 
-scene = test_watch.scene
+scene = watch.scene
 
 
 def shows(it: Scene, name: str, badge: str = "") -> None:

@@ -8,35 +8,17 @@ import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
-from conftest import start
 from playwright.sync_api import expect
+from support.commands import CARD, COMMANDS, offers
 from support.hands import Keys, Mouse
+from support.nodes import start
 from support.pictures import png
-from test_daily import look
+from support.themes import look
 
 # The DER header of an Ed25519 public key (RFC 8410).
 KEY_HEADER = "302a300506032b6570032100"
 
 
-def named(name, kind, description, **more):
-    return {"name": name, "type": kind, "description": description, **more}
-
-
-def offers(*labels):
-    return [{"label": one, "value": one.lower()} for one in labels]
-
-
-COMMANDS = [
-    named("hike", 1, "Hikes", options=[named("plan", 1, "Plan a hike", options=[
-        named("goal", 3, "Where it leads", required=True, autocomplete=True), named("hours", 4, "How long", required=True, max_value=12),
-        named("guide", 6, "Who leads"), named("map", 11, "A track")])]),
-    named("weather", 1, "The forecast"), named("Wave", 2, ""), named("Translate", 3, ""),
-]
-CARD = [{"type": 17, "accent_color": 0x1B8A4B, "components": [
-    {"type": 10, "content": "**Saturday: to the lake**"}, {"type": 14},
-    {"type": 1, "components": [{"type": 3, "custom_id": "food", "placeholder": "I bring", "max_values": 2, "options": offers("Tea", "Cake")}]},
-    {"type": 1, "components": [{"type": 2, "style": 1, "custom_id": "join", "label": "Join"},
-                               {"type": 2, "style": 4, "custom_id": "off", "label": "Call off", "disabled": True}]}]}]
 FORM = {"custom_id": "form", "title": "Join the hike", "components": [
     {"type": 1, "components": [{"type": 4, "custom_id": "note", "label": "Note", "style": 2}]},
     {"type": 18, "label": "Pace", "component": {"type": 21, "custom_id": "pace", "options": offers("Slow", "Brisk")}},

@@ -1,7 +1,5 @@
 """Threads, groups, a guild's own names, avatars and emoji, notification settings, pins, and files that play."""
 
-import base64
-import os
 import re
 import wave
 from contextlib import closing
@@ -9,13 +7,14 @@ from http.client import HTTPConnection
 
 import pytest
 from playwright.sync_api import Locator, Page, expect
+from support.chat import club, field, message, say, write
 from support.hands import Mouse
+from support.menus import press
 from support.people import PASSWORD, Person
-from support.pictures import png
+from support.pictures import PICTURE
 from support.talk import ask
-from test_talk import club, field, message, say, write
+from support.themes import look
 
-PICTURE = "data:image/png;base64," + base64.b64encode(png(64, 64)).decode()
 # A few frames of WebM, recorded by the browser.
 FILM = """async () => {
   const canvas = Object.assign(document.createElement("canvas"), { width: 64, height: 48 });
@@ -39,23 +38,6 @@ def two(server, people) -> tuple[Person, Person]:
     for person in pair:
         person.register()
     return pair
-
-
-def look(person: Person, screen: str) -> None:
-    """Asks axe in both themes. FLUX_TEST_PICTURES=1 also leaves screenshots."""
-    for theme in ("dark", "light"):
-        person.page.emulate_media(color_scheme=theme)
-        expect(person.page.locator("html")).to_have_attribute("data-theme", theme)
-        assert not person.ask_axe(screen, colors=theme == "dark")
-        if os.environ.get("FLUX_TEST_PICTURES"):
-            person.picture(f"{screen}-{theme}")
-
-
-def press(page: Page, *names: str) -> None:
-    """Presses buttons or menu items, one after the other."""
-    for name in names:
-        buttons, items, boxes = (page.get_by_role(role, name=name, exact=True) for role in ("button", "menuitem", "menuitemcheckbox"))
-        buttons.or_(items).or_(boxes).last.click()
 
 
 def listed(page: Page, name: str) -> Locator:

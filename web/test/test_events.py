@@ -4,8 +4,8 @@ from datetime import date, datetime, timedelta, timezone
 
 import pytest
 from playwright.sync_api import expect
-from test_rooms import join, make_guild
-from test_search import look
+from support.guilds import join, make_guild
+from support.themes import check_still_themes
 
 PHONE = {"viewport": {"width": 390, "height": 844}, "has_touch": True, "is_mobile": True}
 
@@ -86,14 +86,14 @@ def test_a_series_its_link_and_the_calendar(server, people, screen):
 
     choose("Edit event")
     page.get_by_label("Event frequency").select_option(label="Every week")
-    look(bob, f"event-form-{size}")
+    check_still_themes(bob, f"event-form-{size}")
     page.get_by_role("button", name="Save").click()
     expect(details).to_contain_text("Every week")
     assert ada.call("GET", path)["recurrence_rule"]["time_zone"] == "Asia/Dubai"
     choose("Skip this occurrence")
     page.get_by_role("button", name="Skip this occurrence").click()
     expect(details).to_contain_text("Skipped:")
-    look(bob, f"event-{size}")
+    check_still_themes(bob, f"event-{size}")
     details.get_by_role("button", name="Restore").click()
     expect(details).not_to_contain_text("Skipped:")
     choose("Reschedule this occurrence")
@@ -105,14 +105,14 @@ def test_a_series_its_link_and_the_calendar(server, people, screen):
     assert "RRULE:FREQ=WEEKLY" in download.value.path().read_text()
     page.keyboard.press("Escape")
 
-    look(bob, f"events-row-{size}")
+    check_still_themes(bob, f"events-row-{size}")
     page.get_by_role("button", name="1 event").click()
     expect(page.get_by_role("button", name="Stove talk")).to_be_visible()
-    look(bob, f"events-{size}")
+    check_still_themes(bob, f"events-{size}")
     page.get_by_role("button", name="Calendar feed").click()
     page.get_by_role("button", name="Create link").click()
     feed = page.get_by_label("Your private link").input_value()
-    look(bob, f"event-feed-{size}")
+    check_still_themes(bob, f"event-feed-{size}")
     fetch = "async (url) => (await fetch(new URL(url).pathname, { credentials: 'omit' })).text()"
     assert "SUMMARY:Stove talk" in page.evaluate(fetch, feed)
     page.get_by_role("button", name="Revoke link").click()
@@ -124,7 +124,7 @@ def test_a_series_its_link_and_the_calendar(server, people, screen):
     page = bob.go(f"/channels/{guild}/{channel}")
     linked = page.get_by_role("article").get_by_role("button", name="Stove talk")
     expect(linked).to_be_visible()
-    look(bob, f"event-card-{size}")
+    check_still_themes(bob, f"event-card-{size}")
     page.keyboard.press("Control+k")
     page.get_by_role("combobox", name="Where would you like to go?").fill("stove")
     page.get_by_role("option", name="Stove talk").click()

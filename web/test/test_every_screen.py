@@ -9,11 +9,11 @@ import subprocess
 from datetime import UTC, datetime, timedelta
 
 import pytest
+from support.commands import COMMANDS
 from support.nodes import serve_demo
 from support.people import PASSWORD, PLAIN, SCREENSHOTS
+from support.pictures import PICTURE
 from support.tour import SCRIPT, Tour
-from test_commands import COMMANDS
-from test_daily import PICTURE
 
 SIZES = {
     "desktop": {"viewport": {"width": 1280, "height": 800}},

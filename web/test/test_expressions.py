@@ -5,11 +5,14 @@ import re
 
 import pytest
 from playwright.sync_api import expect
+from support import pair
 from support.nodes import serve
 from support.pictures import png
-from test_polls_and_webhooks import club, inspect  # noqa: F401
+from support.themes import inspect
 
 from klipy import Klipy, gif  # isort: skip
+
+club = pair.club
 
 PHONE = {"viewport": {"width": 390, "height": 844}, "has_touch": True, "is_mobile": True}
 
@@ -38,7 +41,7 @@ def expect_loaded(picture):
 
 
 @pytest.mark.gate
-def test_a_sticker(club):  # noqa: F811
+def test_a_sticker(club):
     ada, lin, guild, channel = club
     page = ada.go(f"/channels/{guild}/settings/stickers")
     page.get_by_role("button", name="Upload sticker").click()

@@ -4,11 +4,12 @@ import re
 
 import pytest
 from playwright.sync_api import Locator, Page, expect
+from support.chat import message, write
 from support.hands import Keys, Mouse
+from support.menus import press
 from support.people import Person
 from support.pictures import png
-from test_daily import look, press
-from test_talk import message, write
+from support.themes import look
 
 PHONE = {"viewport": {"width": 390, "height": 844}, "has_touch": True, "is_mobile": True}
 # Writes posts from the page, in order.

@@ -3,14 +3,15 @@
 import re
 
 import pytest
-import test_habits
 from playwright.sync_api import Locator, Page, expect
+from support import scenes
+from support.chat import field, link, log, message, say, story
+from support.menus import item
+from support.phone import PHONE, hold, is_sheet
 from support.pictures import png
-from test_daily import look
-from test_habits import PHONE, hold, is_sheet, item, link
-from test_talk import field, log, message, say, story
+from support.themes import look
 
-scene = test_habits.scene
+scene = scenes.scene
 
 
 class Finger:

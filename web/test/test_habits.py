@@ -3,44 +3,19 @@
 import re
 
 import pytest
-from playwright.sync_api import Locator, Page, expect
-from support.people import Person
-from test_talk import club, field, log, message, say, story
+from playwright.sync_api import Page, expect
+from support import scenes
+from support.chat import field, link, log, message, say, story
+from support.menus import item
+from support.phone import PHONE, hold, is_sheet
 
-PHONE = {"viewport": {"width": 390, "height": 844}, "has_touch": True, "is_mobile": True}
+scene = scenes.scene
+
 COPY_A_PICTURE = """async () => {
     const canvas = new OffscreenCanvas(40, 30);
     canvas.getContext("2d").fillRect(0, 0, 40, 30);
     await navigator.clipboard.write([new ClipboardItem({ "image/png": await canvas.convertToBlob() })]);
 }"""
-
-
-@pytest.fixture
-def scene(server, people):
-    """Ada looks at #tour of her community, in which Ben has written. It also has #huts."""
-
-    def make(script: str = "", **options):
-        ada, ben = people("ada", server.nodes[0], **options), people("ben", server.nodes[-1])
-        ada.context.add_init_script(script)
-        ada.make_account()
-        ben.make_account()
-        place = club(ada, ben)
-        place["other"] = ada.call("POST", f"/guilds/{place['guild']}/channels", {"name": "huts"})["id"]
-        say(ben, place, "good evening")
-        expect(message(ada.page, "good evening")).to_be_visible()
-        # It comes with the features that load after the first screen.
-        ada.page.get_by_role("button", name="Search messages").wait_for()
-        return ada, ben, place
-
-    return make
-
-
-def link(page: Page, name: str) -> Locator:
-    return page.get_by_role("navigation", name="Channels").get_by_role("link", name=name)
-
-
-def item(page: Page, name: str) -> Locator:
-    return page.get_by_role("menuitem", name=re.compile(f"^{name}"))
 
 
 def send(page: Page, text: str) -> None:
@@ -54,21 +29,6 @@ def drop(page: Page, path) -> None:
     for step in ("dragEnter", "dragOver", "drop"):
         data = {"items": [], "files": [str(path)], "dragOperationsMask": 1}
         browser.send("Input.dispatchDragEvent", {"type": step, "x": 600, "y": 400, "data": data})
-
-
-def hold(page: Page, target: Locator) -> None:
-    """A long press, until a menu opens."""
-    box, finger = target.bounding_box(), page.context.new_cdp_session(page)
-    point = {"x": box["x"] + box["width"] / 2, "y": box["y"] + box["height"] / 2}
-    finger.send("Input.dispatchTouchEvent", {"type": "touchStart", "touchPoints": [point]})
-    page.get_by_role("menu").wait_for()
-    finger.send("Input.dispatchTouchEvent", {"type": "touchEnd", "touchPoints": []})
-
-
-def is_sheet(person: Person, target: Locator) -> None:
-    """Waits until it stands at the bottom of a phone's screen, in its whole width."""
-    edges = "at => { const { width, bottom } = at.getBoundingClientRect(); return [width, Math.round(bottom)]; }"
-    person.until(lambda: target.evaluate(edges), [390, 844])
 
 
 @pytest.mark.gate

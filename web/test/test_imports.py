@@ -5,13 +5,12 @@ import re
 from collections.abc import Iterator
 
 import pytest
+from discord_export import author, channel, message, snowflake, write
 from playwright.sync_api import Error, expect
+from support.menus import press
 from support.moving import import_export, look
 from support.nodes import Cluster, serve
 from support.people import Person
-from test_daily import press
-
-from discord_export import author, channel, message, snowflake, write
 
 KICK = 1 << 1
 

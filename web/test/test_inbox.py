@@ -2,21 +2,8 @@
 
 import pytest
 from playwright.sync_api import expect
-from test_rooms import join, make_guild
-from test_search import look
-
-
-def club(server, people, **options):
-    ada, bob = people("ada", server.nodes[0]), people("bob", server.nodes[-1], **options)
-    ada.register()
-    bob.register()
-    guild, channel = make_guild(ada)
-    join(bob, ada, channel)
-
-    def say(text):
-        return ada.call("POST", f"/channels/{channel}/messages", {"content": text})["id"]
-
-    return ada, bob, guild, channel, say, f"<@{bob.call('GET', '/users/@me')['id']}>"
+from support.inbox import club
+from support.themes import check_still_themes
 
 
 @pytest.mark.gate
@@ -31,7 +18,7 @@ def test_mentions_and_bookmarks(server, people):
     inbox = page.get_by_role("dialog", name="Inbox")
     rows = inbox.get_by_role("listitem")
     expect(rows).to_contain_text(["leave at six", "rope"])
-    look(bob, "inbox")
+    check_still_themes(bob, "inbox")
     inbox.get_by_role("button", name="Include @everyone", pressed=True).click()
     expect(rows).to_have_count(1)
 
@@ -64,7 +51,7 @@ def test_on_a_phone(server, people):
     inbox = page.get_by_role("dialog", name="Inbox")
     rows = inbox.get_by_role("listitem")
     expect(rows).to_have_count(25)
-    look(bob, "inbox-phone")
+    check_still_themes(bob, "inbox-phone")
     inbox.get_by_role("button", name="Load more").tap()
     rows.filter(has_text="note 0.").get_by_role("link", name="Jump").tap()
     expect(page.get_by_role("article").filter(has_text="note 0.")).to_be_in_viewport()

@@ -5,10 +5,14 @@ import secrets
 
 import pytest
 from playwright.sync_api import expect
+from support import scenes
+from support.chat import field, link, log, message, say
+from support.menus import item
 from support.people import PASSWORD
+from support.phone import PHONE
 from support.pictures import png
-from test_habits import PHONE, item, link, scene  # noqa: F401
-from test_talk import field, log, message, say
+
+scene = scenes.scene
 
 
 def test_the_marked_username_logs_in(server, people):
@@ -29,7 +33,7 @@ def test_the_marked_username_logs_in(server, people):
 
 
 @pytest.mark.gate
-def test_age_restricted_content_shows_nowhere_unasked(scene):  # noqa: F811
+def test_age_restricted_content_shows_nowhere_unasked(scene):
     ada, ben, place = scene()
     page, guild, other = ada.page, place["guild"], place["other"]
     me = ada.call("GET", "/users/@me")["id"]
@@ -64,7 +68,7 @@ def test_age_restricted_content_shows_nowhere_unasked(scene):  # noqa: F811
     hides(page.get_by_role("main").get_by_role("heading", level=2))
 
 
-def test_a_long_sidebar(scene):  # noqa: F811
+def test_a_long_sidebar(scene):
     ada, ben, place = scene()
     page = ada.page
     for number in range(45):
@@ -109,7 +113,7 @@ def choose(page, text, name):
 
 
 @pytest.mark.parametrize("device", [{}, PHONE], ids=["desktop", "phone"])
-def test_a_moderator_removes_reactions_and_acts_on_an_alert(scene, device):  # noqa: F811
+def test_a_moderator_removes_reactions_and_acts_on_an_alert(scene, device):
     ada, ben, place = scene(**device)
     page = ada.page
     [sent] = say(ada, place, "sad news")
@@ -143,7 +147,7 @@ def test_a_moderator_removes_reactions_and_acts_on_an_alert(scene, device):  # n
     ada.check_access("AutoMod alert")
 
 
-def test_a_screen_reader_hears_everything_and_keeps_its_place(scene):  # noqa: F811
+def test_a_screen_reader_hears_everything_and_keeps_its_place(scene):
     ada, ben, place = scene()
     page, path = ada.page, f"/channels/{place['channel']}/messages"
     page.locator(".below [aria-live]").evaluate("""(region) => {
@@ -162,7 +166,7 @@ def test_a_screen_reader_hears_everything_and_keeps_its_place(scene):  # noqa: F
     expect(message(page, "Forecast")).to_be_focused()
 
 
-def test_pictures_stand_still_and_show_in_pins(scene):  # noqa: F811
+def test_pictures_stand_still_and_show_in_pins(scene):
     ada, _, place = scene(reduced_motion="reduce")
     page, path = ada.page, f"/channels/{place['channel']}/messages"
     page.locator(".composer [type=file]").set_input_files([{"name": name, "mimeType": "image/png", "buffer": png(200, 90)} for name in ("a.png", "b.png")])
@@ -187,7 +191,7 @@ def test_pictures_stand_still_and_show_in_pins(scene):  # noqa: F811
     ada.check_access("pins")
 
 
-def test_a_forum_is_duplicated_and_read_at_400_percent(scene):  # noqa: F811
+def test_a_forum_is_duplicated_and_read_at_400_percent(scene):
     ada, ben, place = scene()
     page, channels = ada.page, f"/guilds/{place['guild']}/channels"
     overwrites = [{"id": place["guild"], "type": 0, "allow": "0", "deny": "64"}]
@@ -214,7 +218,7 @@ def test_a_forum_is_duplicated_and_read_at_400_percent(scene):  # noqa: F811
 
 
 @pytest.mark.parametrize("device", [{}, PHONE], ids=["desktop", "phone"])
-def test_the_picker_and_a_profile_card(scene, device):  # noqa: F811
+def test_the_picker_and_a_profile_card(scene, device):
     ada, ben, place = scene(**device)
     page = ada.page
     page.get_by_role("button", name="Emoji", exact=True).click()

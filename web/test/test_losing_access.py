@@ -1,12 +1,12 @@
 """What is open on the screen goes with the right to see it: after a kick, a block, a deletion or a log-out."""
 
-import test_habits
 from playwright.sync_api import Page, expect
+from support import scenes
+from support.chat import field, message, say
+from support.menus import item
 from support.people import PASSWORD, PLAIN, Person
-from test_habits import item
-from test_talk import field, message, say
 
-scene = test_habits.scene
+scene = scenes.scene
 
 
 def choose(page: Page, text: str, name: str) -> None:

@@ -7,17 +7,12 @@ from contextlib import closing
 from http.client import HTTPConnection
 from pathlib import Path
 
-from playwright.sync_api import Locator, expect
+from playwright.sync_api import expect
+from support.chat import club
+from support.member_list import MEMBERS, members
 from support.people import Person
 from support.talk import ask
-from test_talk import club
-from test_watch import HIDE, WITHOUT_WATCH
-
-MEMBERS = 1000
-
-
-def members(person: Person) -> Locator:
-    return person.page.get_by_role("complementary", name="Members")
+from support.watch import HIDE, WITHOUT_WATCH
 
 
 def join_crowd(server, *people: Person) -> tuple[str, str]:

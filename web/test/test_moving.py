@@ -6,14 +6,13 @@ import threading
 from collections.abc import Iterator
 
 import pytest
+from discord_export import author, channel, message, snowflake, write
+from discord_mock import CONTENT_INTENT, MEMBERS_INTENT, Discord
 from playwright.sync_api import Page, expect
+from support.menus import press
 from support.moving import import_export, look, promote
 from support.nodes import ORIGIN, Node, serve
 from support.people import PASSWORD, Person
-from test_daily import press
-
-from discord_export import author, channel, message, snowflake, write
-from discord_mock import CONTENT_INTENT, MEMBERS_INTENT, Discord
 
 
 class Club(Discord):

@@ -2,11 +2,11 @@
 
 import pytest
 from playwright.sync_api import expect
+from support.database import sql
 from support.evening import say, shown
+from support.guilds import make_guild
 from support.hands import Mouse
-from test_rooms import make_guild
-from test_safety import look
-from test_scheduling import sql
+from support.themes import check_themes
 
 PHONE = {"viewport": {"width": 390, "height": 800}}
 
@@ -59,7 +59,7 @@ def test_a_newcomer_answers_accepts_and_is_welcomed(server, people, options):
         answer.get_by_role("combobox", name="Channels").select_option(label=f"#{name}")
     page.get_by_role("combobox", name="Roles").first.select_option(label="Players")
     preview(page, "What do you like?")
-    look(ada, f"onboarding-settings-{size}")
+    check_themes(ada, f"onboarding-settings-{size}")
     save(page)
     page = ada.go(f"/channels/{guild}/settings/welcome")
     page.get_by_role("switch", name="Enable the welcome screen").check()
@@ -69,7 +69,7 @@ def test_a_newcomer_answers_accepts_and_is_welcomed(server, people, options):
     page.locator(".emoji input").fill("waving hand")
     page.locator(".emoji").get_by_role("button", name="waving hand").first.click()
     preview(page, "Say hello")
-    look(ada, f"welcome-settings-{size}")
+    check_themes(ada, f"welcome-settings-{size}")
     save(page)
     ada.go(f"/channels/{guild}/{channel}")
 
@@ -78,17 +78,17 @@ def test_a_newcomer_answers_accepts_and_is_welcomed(server, people, options):
     page.get_by_role("button", name="Finish").click()
     expect(page.get_by_role("alert")).to_have_text("This question needs an answer.")
     page.get_by_role("button", name="Chess").click()
-    look(lin, f"onboarding-{size}")
+    check_themes(lin, f"onboarding-{size}")
     page.get_by_role("button", name="Finish").click()
     expect(page.get_by_role("listitem").filter(has_text="Be <b>kind</b>.")).to_be_visible()
-    look(lin, f"rules-{size}")
+    check_themes(lin, f"rules-{size}")
     page.keyboard.press("Escape")
     hello = page.get_by_role("button", name="Say hello")
     expect(hello).to_contain_text("👋")
-    look(lin, f"welcome-{size}")
+    check_themes(lin, f"welcome-{size}")
     hello.click()
     expect(page.locator(".composer textarea")).to_have_count(0)
-    look(lin, f"pending-{size}")
+    check_themes(lin, f"pending-{size}")
     page.get_by_role("button", name="Complete").click()
     page.get_by_role("switch", name="I have read").check()
     page.get_by_role("button", name="Submit").click()
@@ -103,7 +103,7 @@ def test_a_newcomer_answers_accepts_and_is_welcomed(server, people, options):
     page.get_by_role("button", name="Channels & Roles").click()
     for name in "Chess", "Art":
         page.get_by_role("dialog").get_by_role("button", name=name).click()
-    look(lin, f"channels-and-roles-{size}")
+    check_themes(lin, f"channels-and-roles-{size}")
     page.get_by_role("button", name="Save").click()
     expect(links).to_contain_text(["general", "art"])
     expect(links).to_have_count(2)
@@ -113,7 +113,7 @@ def test_a_newcomer_answers_accepts_and_is_welcomed(server, people, options):
     page.get_by_role("button", name="Channels & Roles").click()
     page.get_by_role("tab", name="Browse channels").click()
     page.get_by_role("switch", name="art").uncheck()
-    look(lin, f"browse-{size}")
+    check_themes(lin, f"browse-{size}")
     page.keyboard.press("Escape")
     expect(links).to_contain_text(["general", "chess"])
     expect(links).to_have_count(2)
@@ -126,7 +126,7 @@ def test_an_applicant_and_a_moderator_follow_each_other_live(server, people, opt
     desk = ada.go(f"/channels/{guild}/settings/access")
     desk.get_by_role("radio", name="Apply to join").check()
     desk.get_by_role("textbox", name="Question").fill("Why do you want to join?")
-    look(ada, f"access-settings-{size}")
+    check_themes(ada, f"access-settings-{size}")
     save(desk)
     ada.go(f"/channels/{guild}").get_by_role("link", name="Applications").click()
     expect(desk.get_by_text("No applications here.")).to_be_visible()
@@ -134,19 +134,19 @@ def test_an_applicant_and_a_moderator_follow_each_other_live(server, people, opt
     page = lin.go(invite)
     page.get_by_role("button", name="Join").click()
     page.get_by_label("Why do you want to join?").fill("Because")
-    look(lin, f"application-{size}")
+    check_themes(lin, f"application-{size}")
     page.get_by_role("button", name="Submit").click()
     expect(page.get_by_text("Application pending")).to_be_visible()
     card = desk.get_by_role("article", name=lin.name)
     expect(card).to_contain_text("Because")
-    look(ada, f"applications-{size}")
+    check_themes(ada, f"applications-{size}")
     card.get_by_role("button", name="Reject").click()
     desk.get_by_label("Reason").fill("Say more.")
     desk.get_by_role("dialog").get_by_role("button", name="Reject").click()
     expect(page.get_by_text("Reason: Say more.")).to_be_visible()
     expect(page.get_by_text("You can apply again or withdraw after")).to_be_visible()
     expect(page.get_by_role("button", name="Apply again")).to_have_count(0)
-    look(lin, f"rejected-{size}")
+    check_themes(lin, f"rejected-{size}")
 
     sql(server, f"UPDATE join_requests SET reviewed_at = reviewed_at - interval '25 hours' WHERE guild_id = {guild}")
     page.reload()

@@ -7,9 +7,9 @@ import pytest
 import requests
 from playwright.sync_api import expect
 from requests_oauthlib import OAuth2Session
+from support.guilds import make_guild
 from support.nodes import ORIGIN
 from support.people import PASSWORD, Person
-from test_rooms import make_guild
 
 REDIRECT = "http://dashboard.localhost/callback"
 AT_DASHBOARD = re.compile("^" + re.escape(REDIRECT))

@@ -2,8 +2,8 @@
 
 import pytest
 from playwright.sync_api import expect
-from test_community_settings import PHONE, SEND, VIEW, look, overwrites, owner, press
-from test_rooms import go, join
+from support.guilds import go, join
+from support.settings import PHONE, SEND, VIEW, look, overwrites, owner, press
 
 
 @pytest.mark.parametrize("screen", [pytest.param({}, marks=pytest.mark.gate), PHONE], ids=["desktop", "phone"])

@@ -8,9 +8,9 @@ from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
 from playwright.sync_api import expect
+from support.chat import club
 from support.nodes import serve
 from support.pictures import png
-from test_talk import club
 
 # Ten messages with a photo of 12 megapixels each: grain, as from a sensor, over shapes of many sizes.
 SEND_PHOTOS = """async (channel) => {

@@ -1,35 +1,16 @@
 """Two people hold a poll, and one lets a service post through a webhook."""
 
 import json
-import os
 from contextlib import closing
 from http.client import HTTPConnection
 from urllib.parse import urlsplit
 
-import pytest
 from playwright.sync_api import expect
+from support import pair
 from support.pictures import png
+from support.themes import inspect
 
-
-@pytest.fixture
-def club(server, people):
-    ada, lin = people("ada", server.nodes[0]), people("lin", server.nodes[-1])
-    ada.register()
-    lin.register()
-    guild = ada.call("POST", "/guilds", {"name": "Club"})["id"]
-    channel = ada.call("GET", f"/guilds/{guild}/channels")[0]["id"]
-    lin.call("POST", f"/invites/{ada.call('POST', f'/channels/{channel}/invites', {})['code']}", {})
-    lin.go(f"/channels/{guild}/{channel}")
-    return ada, lin, guild, channel
-
-
-def inspect(person, screen):
-    """Asks axe in both themes. PICTURES=1 also leaves pictures."""
-    for theme in ("dark", "light"):
-        person.page.evaluate("(theme) => { document.documentElement.dataset.theme = theme }", theme)
-        assert not person.ask_axe(screen, colors=theme == "light")
-        if os.environ.get("PICTURES"):
-            person.picture(f"{screen}-{theme}")
+club = pair.club
 
 
 def test_a_poll(club):

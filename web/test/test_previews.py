@@ -4,9 +4,8 @@ import os
 import sys
 
 import pytest
-from conftest import start
 from playwright.sync_api import expect
-from support.nodes import ORIGIN, ROOT
+from support.nodes import ORIGIN, ROOT, start
 
 sys.path.append(str(ROOT / "Tests/System/python/features"))
 

@@ -8,11 +8,11 @@ from urllib.parse import quote
 
 import pytest
 from playwright.sync_api import expect
+from support.database import sql
+from support.guilds import go, join
+from support.member_list import MEMBERS
+from support.settings import PHONE, look, owner, press
 from support.talk import ask
-from test_community_settings import PHONE, look, owner, press
-from test_member_list import MEMBERS
-from test_rooms import go, join
-from test_scheduling import sql
 
 
 @pytest.mark.parametrize("screen", [{"viewport": {"width": 1280, "height": 800}}, PHONE], ids=["desktop", "phone"])

@@ -5,16 +5,10 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 from support import evening
+from support.guilds import go, join, make_guild
 from support.hands import Keys, Mouse
 from support.people import PASSWORD, Person
 from support.pictures import png
-
-# Goes to another address as a link does, without loading the page anew.
-GO = "(address) => { history.pushState(null, '', address); dispatchEvent(new PopStateEvent('popstate')); }"
-
-
-def go(page: Page, address: str) -> None:
-    page.evaluate(GO, address)
 
 
 def settled(page: Page) -> None:
@@ -23,22 +17,11 @@ def settled(page: Page) -> None:
     expect(page.locator("[aria-busy=true]")).to_have_count(0)
 
 
-def make_guild(person: Person, name: str = "Club") -> tuple[str, str]:
-    """A community with its first channel."""
-    guild = person.call("POST", "/guilds", {"name": name})["id"]
-    return guild, person.call("GET", f"/guilds/{guild}/channels")[0]["id"]
-
-
 # Names that two controls of one bar share, or that are missing: who hears them cannot tell one from the other.
 ALIKE = """() => [...document.querySelectorAll("header, footer, .actions, .line, .me, .tools, .answers")].flatMap((bar) => {
     const names = [...bar.querySelectorAll("button, a")].map((one) => one.ariaLabel || one.textContent.trim());
     return names.filter((name, index) => !name || names.indexOf(name) !== index);
 })"""
-
-
-def join(person: Person, owner: Person, channel: str) -> None:
-    code = owner.call("POST", f"/channels/{channel}/invites", {})["code"]
-    person.call("POST", f"/invites/{code}", {})
 
 
 def test_the_first_evening_by_keyboard_alone(server, people):

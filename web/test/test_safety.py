@@ -4,17 +4,11 @@ import base64
 
 from playwright.sync_api import expect
 from support.evening import say, shown
+from support.guilds import join, make_guild
 from support.hands import Mouse
 from support.people import Person
 from support.pictures import png
-from test_rooms import join, make_guild
-
-
-def look(person: Person, screen: str) -> None:
-    for scheme in ("dark", "light"):
-        person.page.emulate_media(color_scheme=scheme)
-        person.check_access(screen)
-        person.picture(f"{screen}-{scheme}")
+from support.themes import check_themes
 
 
 def club(server, people) -> tuple[Person, Person, str, str]:
@@ -45,7 +39,7 @@ def test_a_name_and_a_picture_for_one_community(server, people):
     page.locator("dialog input[type=file]").set_input_files({"name": "me.png", "mimeType": "image/png", "buffer": png(64, 64)})
     page.locator("dialog dialog .button.main").click()
     expect(page.locator("dialog .face img")).to_be_visible()
-    look(lin, "guild-profile")
+    check_themes(lin, "guild-profile")
     page.get_by_role("button", name="Save").click()
     message = ada.page.get_by_role("article").filter(has_text="Hello")
     expect(message).to_contain_text("Captain")
@@ -63,11 +57,11 @@ def test_a_moderator_filters_locks_down_and_reads_the_log(server, people):
     page.get_by_label("Send alert to a channel").select_option(channel)
     page.get_by_role("button", name="Save").click()
     expect(page.get_by_text("**: A keyword needs more")).to_be_visible()
-    look(ada, "rule")
+    check_themes(ada, "rule")
     page.get_by_role("textbox", name="Words", exact=True).fill("spam")
     page.get_by_role("button", name="Save").click()
     expect(page.get_by_role("button", name="Edit Manners")).to_be_visible()
-    look(ada, "filters")
+    check_themes(ada, "filters")
     say(lin, "Buy spam", Mouse())
     expect(shown(lin, "No adverts, please.")).to_be_visible()
     expect(shown(lin, "Manners")).to_be_visible()
@@ -77,19 +71,19 @@ def test_a_moderator_filters_locks_down_and_reads_the_log(server, people):
     page.get_by_role("button", name="Save").click()
     expect(page.get_by_role("button", name="Save")).to_be_hidden()
     set_lockdown(page, True)
-    look(ada, "safety")
+    check_themes(ada, "safety")
     say(lin, "Let me in", Mouse())
     expect(shown(lin, "during the lockdown")).to_be_visible()
     set_lockdown(page, False)
     say(lin, "http://example.org", Mouse())
     expect(shown(lin, "cannot post links yet")).to_be_visible()
-    look(lin, "refused")
+    check_themes(lin, "refused")
 
     page.get_by_role("link", name="Audit log").click()
     expect(page.get_by_text("was blocked by AutoMod: Manners")).to_be_visible()
     expect(page.get_by_text(f"{ada.name} ended the lockdown")).to_be_visible()
     expect(page.get_by_text("Lockdown for members since").first).to_be_visible()
-    look(ada, "audit")
+    check_themes(ada, "audit")
     page.get_by_label("Action", exact=True).select_option(label="created an AutoMod rule")
     expect(page.locator(".audit-entries > li")).to_have_count(1)
 
@@ -102,7 +96,7 @@ def test_a_moderator_pauses_invites_and_uses_the_built_in_filters(server, people
         page.get_by_role("menuitem", name="Security actions").click()
         expect(page.get_by_text("Paused until")).to_have_count(0 if is_on else 1)
         page.get_by_role("switch", name="Pause invites").set_checked(is_on)
-        look(ada, "security-actions")
+        check_themes(ada, "security-actions")
         page.get_by_role("button", name="Save").click()
         expect(page.get_by_role("dialog")).to_be_hidden()
         assert bool(ada.call("GET", f"/guilds/{guild}")["incidents_data"]) == is_on
@@ -110,7 +104,7 @@ def test_a_moderator_pauses_invites_and_uses_the_built_in_filters(server, people
     ada.go(f"/channels/{guild}/settings/filters")
     for name in ("Block suspected spam content", "Block commonly flagged words"):
         page.get_by_role("button", name=name, exact=True).click()
-        look(ada, name.split()[1])
+        check_themes(ada, name.split()[1])
         page.get_by_role("button", name="Save").click()
         expect(page.get_by_role("button", name=f"Edit {name}")).to_be_visible()
     say(lin, "bullshit", Mouse())
@@ -128,7 +122,7 @@ def test_a_moderator_reserves_an_emoji_removes_a_bot_and_prunes(server, people):
     page = ada.go(f"/channels/{guild}/settings/emoji")
     page.get_by_role("button", name="Roles for hut_gold").click()
     page.get_by_role("switch", name="Patrons").check()
-    look(ada, "emoji-roles")
+    check_themes(ada, "emoji-roles")
     page.get_by_role("button", name="Save").click()
     expect(lin.page.get_by_role("option").filter(has_text="hut_")).to_have_count(1)
 
@@ -136,7 +130,7 @@ def test_a_moderator_reserves_an_emoji_removes_a_bot_and_prunes(server, people):
     ada.call("POST", f"/oauth2/authorize?client_id={bot}&scope=bot", {"guild_id": guild, "authorize": True})
     page.get_by_role("link", name="Integrations").click()
     expect(page.get_by_text("Serves tea")).to_be_visible()
-    look(ada, "integrations")
+    check_themes(ada, "integrations")
     page.get_by_role("button", name="Remove app").click()
     page.get_by_role("dialog").get_by_role("button", name="Remove app").click()
     expect(page.get_by_text("This community has no bots.")).to_be_visible()
@@ -145,4 +139,4 @@ def test_a_moderator_reserves_an_emoji_removes_a_bot_and_prunes(server, people):
     page.get_by_role("button", name="Prune members").click()
     expect(page.get_by_text("Pruning will kick 0 members.")).to_be_visible()
     expect(page.get_by_role("button", name="Prune", exact=True)).to_be_disabled()
-    look(ada, "prune")
+    check_themes(ada, "prune")

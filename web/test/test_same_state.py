@@ -2,11 +2,11 @@
 
 import re
 
-import test_habits
 from playwright.sync_api import expect
-from test_talk import message, say
+from support import scenes
+from support.chat import link, message, say
 
-scene = test_habits.scene
+scene = scenes.scene
 HISTORY = 1 << 16
 HIDE = """hidden => {
   Object.defineProperty(document, "hidden", { configurable: true, value: hidden });
@@ -22,7 +22,7 @@ def test_without_the_history_new_messages_show_and_are_read(scene):
     say(ada, place, f"<@{ben.call('GET', '/users/@me')['id']}>")
     page = ben.go(f"/channels/{place['guild']}/{place['other']}")
     expect(page).to_have_title(re.compile(r"^\(1\)"))
-    test_habits.link(page, "tour").click()
+    link(page, "tour").click()
     expect(page.get_by_text("You do not have permission to view the message history")).to_be_visible()
     expect(page).not_to_have_title(re.compile(r"^\("))
     say(ada, place, "live words")

@@ -1,19 +1,14 @@
 """Scheduled messages and reminders."""
 
-import subprocess
 from datetime import datetime, timedelta, timezone
 
 import pytest
 from playwright.sync_api import expect
-from test_inbox import club
-from test_search import look
+from support.database import sql
+from support.inbox import club
+from support.themes import check_still_themes
 
 PHONE = {"viewport": {"width": 390, "height": 844}, "has_touch": True, "is_mobile": True}
-
-
-def sql(server, command):
-    database = f"host={server.nodes[0].data}/postgres/run user=flux dbname=flux" if server.standalone else server.database
-    subprocess.run(["psql", "-Xqc", command, database], check=True)
 
 
 def let_time_come(server, person):
@@ -115,12 +110,12 @@ def test_editing_failing_and_snoozing(server, people, size):
     dialog.get_by_label("Custom time").fill("2020-01-01T10:00")
     dialog.get_by_role("button", name="Schedule", exact=True).click()
     expect(dialog.get_by_role("alert")).to_have_text("Choose a time in the future.")
-    look(bob, f"schedule-{size}")
+    check_still_themes(bob, f"schedule-{size}")
     dialog.get_by_role("button", name="Tomorrow morning").click()
     expect(field).to_be_empty()
     schedule("Never mind").get_by_role("button", name="In 30 minutes").click()
     expect(page.get_by_text("2 scheduled messages")).to_be_visible()
-    look(bob, f"scheduled-bar-{size}")
+    check_still_themes(bob, f"scheduled-bar-{size}")
     page.get_by_role("button", name="View", exact=True).click()
     listed = page.get_by_role("dialog", name="Scheduled messages")
     rows = listed.get_by_role("listitem")
@@ -156,10 +151,10 @@ def test_editing_failing_and_snoozing(server, people, size):
     if not inbox.is_visible():
         page.keyboard.press("Control+i")
     expect(inbox.get_by_role("region", name="Upcoming")).to_contain_text("Who brings the rope?")
-    look(bob, f"reminders-{size}")
+    check_still_themes(bob, f"reminders-{size}")
     inbox.get_by_role("region", name="Due").get_by_role("link", name="Jump").click()
     expect(rows).to_contain_text("Not sent: you do not have permission.")
-    look(bob, f"scheduled-{size}")
+    check_still_themes(bob, f"scheduled-{size}")
     rows.get_by_role("button", name="Send now").click()
     expect(listed).to_contain_text("Nothing is scheduled")
     sent = hers.get_by_role("article").filter(has_text="I bring two")

@@ -1,22 +1,11 @@
 """Two people search a guild that was imported, and one claims their messages."""
 
 import subprocess
-import sys
-from pathlib import Path
 
 import pytest
+from discord_export import author, channel, message, snowflake, write
 from playwright.sync_api import expect
-
-sys.path.append(str(Path(__file__).parents[2] / "scripts"))
-
-from discord_export import author, channel, message, snowflake, write  # noqa: E402
-
-
-def look(person, name):
-    for theme in ("dark", "light"):
-        person.page.emulate_media(color_scheme=theme, reduced_motion="reduce")
-        person.check_access(name)
-        person.picture(f"{name}-{theme}")
+from support.themes import check_still_themes
 
 
 @pytest.mark.gate
@@ -42,7 +31,7 @@ def test_searching_and_claiming(server, people, tmp_path):
     expect(field).to_be_focused()
     page.keyboard.type("footbridge in:talk \n")
     expect(panel.get_by_role("status")).to_have_text("31 results")
-    look(bob, "search")
+    check_still_themes(bob, "search")
     panel.get_by_role("button", name="Next").click()
     expect(hits).to_have_count(6)
     field.fill("before:soon")
@@ -63,7 +52,7 @@ def test_searching_and_claiming(server, people, tmp_path):
         person.page.get_by_role("menuitem", name="Imported authors").click()
         person.page.get_by_role("button", name=deed).click()
         expect(person.page.get_by_text(f"{bob.name} claims to be Robert")).to_be_attached()
-        look(person, "claims")
+        check_still_themes(person, "claims")
     ada.page.get_by_role("dialog", name="Is this the same person?").get_by_role("button", name="Confirm").click()
     bob.until(lambda: bob.call("GET", f"/channels/{talk['id']}/messages?after=0&limit=1")[0]["author"]["username"], bob.name)
 

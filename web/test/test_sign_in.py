@@ -8,9 +8,12 @@ import subprocess
 
 import pytest
 from playwright.sync_api import expect
+from support import accounts
+from support.accounts import code_of, know
+from support.keyboard import press, shows, write
 from support.people import PASSWORD
-from test_accounts import code_of, house, know  # noqa: F401
-from test_keyboard import press, shows, write
+
+house = accounts.house
 
 
 def look(person, text):
@@ -101,7 +104,7 @@ def test_passkeys_as_second_factors(server, people):
     shows(page, "Off. Add a passkey")
 
 
-def test_applicants_wait_for_an_administrator(house, people):  # noqa: F811
+def test_applicants_wait_for_an_administrator(house, people):
     node = house.node
     ada, bob, cy = (people(name, node) for name in ("ada", "bob", "cy"))
     ada.make_account()

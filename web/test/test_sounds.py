@@ -4,7 +4,7 @@ import io
 import wave
 
 from playwright.sync_api import expect
-from test_community_settings import look, owner, press
+from support.settings import look, owner, press
 
 # The sound's length, and its peak in each second.
 MEASURE = """async (url) => {

@@ -1,9 +1,9 @@
 """A guild's template is made, shared as a link and as a file, and deleted."""
 
 from playwright.sync_api import expect
+from support.menus import press
 from support.moving import look
 from support.people import PASSWORD
-from test_daily import press
 
 
 def test_a_template_as_a_link_and_as_a_file(server, people, tmp_path):

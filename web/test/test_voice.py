@@ -10,7 +10,7 @@ import pytest
 from playwright.sync_api import expect
 from support.hands import Keys, Mouse
 from support.people import CHROMIUM, DEVICES, FLAGS
-from test_daily import look
+from support.themes import look
 from voices import button, gather, hears, join, link, media_nodes, panel, room, sees, share, stands_still, stats, watch
 
 keys = Keys()

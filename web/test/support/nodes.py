@@ -1,5 +1,6 @@
 """The nodes of scripts/nodes.py, set up for browsers."""
 
+import os
 import subprocess
 import sys
 import tempfile
@@ -11,7 +12,7 @@ sys.path.append(str(Path(__file__).parents[3] / "scripts"))
 
 from nodes import ROOT, Cluster, Node, free_port, wait_for  # noqa: E402
 
-__all__ = ["ORIGIN", "ROOT", "Cluster", "Node", "free_port", "serve", "serve_demo", "wait_for"]
+__all__ = ["ORIGIN", "ROOT", "Cluster", "Node", "free_port", "serve", "serve_demo", "start", "wait_for"]
 # All nodes are one server to a browser, however many there are: as behind a load balancer.
 ORIGIN = "http://flux.localhost"
 
@@ -37,3 +38,9 @@ def serve_demo(flux: Path | str, password: str, *flags: str, data: Path | None =
             yield server.nodes[0]
         finally:
             server.stop()
+
+
+def start(count: int, options: Sequence[str] = ()) -> Iterator[Cluster]:
+    server = serve(os.environ["FLUX"], count, options)
+    yield server
+    server.stop()

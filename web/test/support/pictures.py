@@ -1,5 +1,6 @@
 """Pictures to send."""
 
+import base64
 import struct
 import zlib
 
@@ -19,3 +20,6 @@ def as_from_a_camera(jpeg: bytes, secret: bytes) -> bytes:
     described = struct.pack(">HHII", 0x10E, 2, len(secret), 8 + 2 + 24 + 4)
     notes = b"Exif\0\0MM\0*" + struct.pack(">IH", 8, 2) + described + turned + bytes(4) + secret
     return jpeg[:2] + b"\xff\xe1" + struct.pack(">H", len(notes) + 2) + notes + jpeg[2:]
+
+
+PICTURE = "data:image/png;base64," + base64.b64encode(png(64, 64)).decode()
