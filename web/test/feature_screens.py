@@ -50,7 +50,7 @@ def community_screens(nia, greta, node: Node) -> Screens:
 
     @cache
     def imported() -> str:
-        export = runpy.run_path(str(ROOT / "scripts/discord_export.py"))
+        export = runpy.run_path(str(ROOT / "scripts/mocks/discord_export.py"))
         old = export["snowflake"]()
         with tempfile.TemporaryDirectory() as folder:
             messages = [export["message"](0, export["author"]("robert"), "The footbridge is closed")]

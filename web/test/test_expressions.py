@@ -4,13 +4,12 @@ import os
 import re
 
 import pytest
+from mocks.klipy import Klipy, gif
 from playwright.sync_api import expect
 from support import pair
 from support.nodes import serve
 from support.pictures import png
 from support.themes import inspect
-
-from klipy import Klipy, gif  # isort: skip
 
 club = pair.club
 

@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterator
 
 import pytest
-from discord_export import author, channel, message, snowflake, write
+from mocks.discord_export import author, channel, message, snowflake, write
 from playwright.sync_api import Error, expect
 from support.menus import press
 from support.moving import import_export, look

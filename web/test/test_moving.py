@@ -6,8 +6,8 @@ import threading
 from collections.abc import Iterator
 
 import pytest
-from discord_export import author, channel, message, snowflake, write
-from discord_mock import CONTENT_INTENT, MEMBERS_INTENT, Discord
+from mocks.discord_api import CONTENT_INTENT, MEMBERS_INTENT, Discord
+from mocks.discord_export import author, channel, message, snowflake, write
 from playwright.sync_api import Page, expect
 from support.menus import press
 from support.moving import import_export, look, promote

@@ -7,9 +7,9 @@ import pytest
 from playwright.sync_api import expect
 from support.nodes import ORIGIN, ROOT, start
 
-sys.path.append(str(ROOT / "Tests/System/python/features"))
+sys.path.append(str(ROOT / "Tests/System/python"))
 
-from website import Website, png  # noqa: E402
+from harness.website import Website, png  # noqa: E402
 
 
 @pytest.fixture(scope="module")

@@ -3,7 +3,7 @@
 import subprocess
 
 import pytest
-from discord_export import author, channel, message, snowflake, write
+from mocks.discord_export import author, channel, message, snowflake, write
 from playwright.sync_api import expect
 from support.themes import check_still_themes
 

@@ -9,7 +9,7 @@ def test_they_hear_and_see_each_other(server, people):
     ada = people("ada", server.nodes[0])
     lounge = gather(ada)["id"]
     join(ada, camera=True)
-    with guest("caller.py", server.nodes[-1], ada, lounge, ada.call("GET", "/users/@me")["id"]) as caller:
+    with guest("caller", server.nodes[-1], ada, lounge, ada.call("GET", "/users/@me")["id"]) as caller:
         assert caller.stdout.readline() == b"hears, and sees 180 lines\n"
         hears(ada)
         sees(ada)
@@ -19,7 +19,7 @@ def test_a_recording_bot_hears_speech_end(server, people):
     ada = people("ada", server.nodes[0])
     lounge = gather(ada, sound="speech")["id"]
     join(ada)
-    with guest("udp_bot.py", server.nodes[-1], ada, lounge, "record") as bot:
+    with guest("udp_bot", server.nodes[-1], ada, lounge, "record") as bot:
         assert bot.stdout.readline() == b"joined\n"
         # Her microphone stays open, first in digital silence and then in a quiet room.
         for quiet in 0, 0.001:

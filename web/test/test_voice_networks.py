@@ -258,7 +258,7 @@ def test_a_bots_tone_on_the_left_arrives_on_the_left(node, come, browser):
     lounge = gather(ada)["id"]
     join(ada)
     for _ in range(2):
-        with guest("udp_bot.py", started, ada, lounge, "play") as bot:
+        with guest("udp_bot", started, ada, lounge, "play") as bot:
             assert bot.stdout.readline() == b"joined\n"
             hears_only_on_the_left(ada)
             rejoin(ada)

@@ -15,7 +15,7 @@ from support.nodes import ROOT, Cluster, Node
 from support.people import Person
 
 PYTHON = ROOT / ".build/venv-features/bin/python"
-needs_guests = pytest.mark.skipif(not PYTHON.exists(), reason="Tests/System/python/features/run installs their libraries")
+needs_guests = pytest.mark.skipif(not PYTHON.exists(), reason="Tests/System/python/run installs their libraries")
 SOURCES = (Path(__file__).parent / "support/sources.js").read_text()
 # Collects the page's connections as `peers` and its opened devices as `captures`. Encoding is dear, so a shared screen is kept small.
 # With `sound`, the name of one in sources.js, the microphone never pauses and the pictures are busy.
@@ -151,10 +151,10 @@ def watch(person: Person, streamer: Person) -> None:
 
 @contextmanager
 def guest(program: str, node: Node, host: Person, channel: str, argument: str) -> Iterator[subprocess.Popen]:
-    """Runs a program of the feature tests that joins the channel, until its input ends."""
+    """Runs a program of the system tests' harness that joins the channel, until its input ends."""
     invite = host.call("POST", f"/channels/{channel}/invites", {})["code"]
-    command = [PYTHON, "-B", program, str(node.client), invite, channel, argument]
-    with subprocess.Popen(command, cwd=ROOT / "Tests/System/python/features", stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
+    command = [PYTHON, "-B", "-m", f"harness.{program}", str(node.client), invite, channel, argument]
+    with subprocess.Popen(command, cwd=ROOT / "Tests/System/python", stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
         yield process
 
 

@@ -2,7 +2,6 @@
 import re
 
 import pytest
-from client import Client
 from jsonschema import Draft202012Validator
 from jsonschema.exceptions import best_match
 
@@ -29,6 +28,9 @@ def fault(answer):
 
 @pytest.fixture(autouse=True)
 def checked_answers(monkeypatch):
+    # A plugin loads before conftest.py, which has to be the first to import the harness.
+    from harness.client import Client
+
     request, faults = Client.request, set()
 
     def checked(client, *arguments, **options):

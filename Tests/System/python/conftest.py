@@ -4,20 +4,20 @@
 import itertools
 import os
 import sys
-from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
 
-sys.path.insert(0, str(Path(__file__).parents[4] / "scripts"))
+# So that a failed assertion in a helper shows its values.
+pytest.register_assert_rewrite("harness")
 
-from client import Client, Gateway
-from discord_mock import Discord, options
+from harness.client import Client, Gateway
+from harness.settings import OPTIONS
+from mocks.discord_api import Discord, options
 from nodes import ROOT, Cluster, free_port
-from settings import OPTIONS
 
 # Modules with fixtures of their own.
-pytest_plugins = ["bridge", "mail", "openid", "push"]
+pytest_plugins = ["harness.bridge", "harness.mail", "harness.openid", "harness.push"]
 # Memory, because a disk is slow to delete a database.
 Cluster.place = "/dev/shm" if os.path.isdir("/dev/shm") else None
 
@@ -28,12 +28,14 @@ def pytest_addoption(parser):
 
 
 def pytest_configure(config):
-    config.addinivalue_line("markers", "long: left out of the gate")
-    config.addinivalue_line("markers", "standalone: needs no `cluster`, so the gate runs it in a second process")
-    config.addinivalue_line("markers", "isolated: runs only in a network namespace, which `run` makes for its file")
     # One library for each process, because their packages conflict.
     sys.path += map(str, ROOT.glob(f".build/venv-{config.getoption('library')}/lib/*/site-packages"))
     sys.path += map(str, ROOT.glob(".build/venv-calendar/lib/*/site-packages"))
+
+
+def pytest_collection_modifyitems(items):
+    """Tests share nodes, so files run in the order of their names: moving one to another folder changes nothing for the others."""
+    items.sort(key=lambda item: item.path.name)
 
 
 @pytest.fixture(scope="session")

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from nodes import processor_seconds
-from servers import PROGRAMS, SERVERS, Room
+from benchmarks.peers.servers import PROGRAMS, SERVERS, Room
 
 RATES = [10, 50, 200, 500, 800, 1000, 1200, 1400, 1600, 1800, 2000, 2400, 2800, 3400, 4000]
 SHOWN = [50, 200, 500]

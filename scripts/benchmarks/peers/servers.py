@@ -11,7 +11,7 @@ from typing import NamedTuple
 from urllib.parse import unquote, urlsplit
 
 from nodes import Cluster, free_port, wait_for
-from sockets import Line, frame
+from benchmarks.sockets import Line, frame
 
 PROGRAMS = Path(sys.executable).parent
 

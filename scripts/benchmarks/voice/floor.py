@@ -4,7 +4,7 @@ import socket
 import struct
 import time
 
-from light_peer import FRAME_BYTES, LightPeer
+from benchmarks.voice.light_peer import FRAME_BYTES, LightPeer
 
 # RTP's header and SRTP's tag.
 OVERHEAD = 32

@@ -5,9 +5,9 @@ import gc
 import statistics
 import time
 
-from floor import floor_delays
+from benchmarks.voice.floor import floor_delays
 from nodes import Cluster, processor_seconds
-from voice_servers import Room, flux, janus
+from benchmarks.voice.voice_servers import Room, flux, janus
 
 FRAMES_A_SECOND = 50
 

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 import httpx
-from light_peer import ADDRESS, LightPeer
+from benchmarks.voice.light_peer import ADDRESS, LightPeer
 from nodes import Cluster, wait_for
 from websockets.asyncio.client import ClientConnection, connect, unix_connect
 

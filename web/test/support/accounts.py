@@ -15,7 +15,7 @@ import pytest
 
 from .nodes import ORIGIN, ROOT, free_port, serve
 
-Provider = runpy.run_path(str(ROOT / "Tests/System/python/features/provider.py"))["Provider"]
+Provider = runpy.run_path(str(ROOT / "Tests/System/python/harness/provider.py"))["Provider"]
 
 
 @pytest.fixture(scope="module")

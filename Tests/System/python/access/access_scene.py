@@ -12,15 +12,15 @@ from datetime import datetime, timedelta, timezone
 
 import httpx
 from access_table import DM, FORUM, GROUP, GUILD, HISTORY, LOSSES, POST, PRIVATE_THREAD, STAFF, STAGE, TEXT, THREAD, VIEW, VOICE
-from client import TIMEOUT, Client, Gateway, until
-from conversations import befriend
-from dashboard import Dashboard
-from klipy import gif
-from machine import sql
-from scheduling import schedule
-from sounds import SILENCE
-from times import later
-from visitor import PUBLISH_CHANNELS
+from harness.client import TIMEOUT, Client, Gateway, until
+from harness.conversations import befriend
+from harness.dashboard import Dashboard
+from harness.machine import sql
+from harness.scheduling import schedule
+from harness.sounds import SILENCE
+from harness.times import later
+from harness.visitor import PUBLISH_CHANNELS
+from mocks.klipy import gif
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import connect
 

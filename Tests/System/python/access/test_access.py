@@ -14,9 +14,9 @@ import httpx
 import pytest
 from access_scene import KEEPER, Names, Scene
 from access_table import ANYWHERE, DM, ENTRIES, EVENTS, EXEMPT, GROUP, GUILD, GUILD_CHATS, HISTORY, LAST_ENTRIES, LOSSES, SCOPES, VIEW
-from client import Client
-from dashboard import Dashboard
-from visitor import Visitor, public_pages
+from harness.client import Client
+from harness.dashboard import Dashboard
+from harness.visitor import Visitor, public_pages
 from websockets.exceptions import ConnectionClosed
 
 SOURCES = Path(__file__).parents[4] / "Sources"

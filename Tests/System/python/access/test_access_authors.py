@@ -7,17 +7,17 @@ from concurrent.futures import ThreadPoolExecutor
 from types import SimpleNamespace
 
 import pytest
-from announcements import Press
-from client import Client, until
-from conversations import befriend, requests, write
-from database import sql
-from invoker import ROOT, Invoker
-from moderation import BLOCKED, refused, rule
-from moving import newcomer, prove, texts
-from operating import admin
-from scheduling import SCHEDULED, schedule
-from stickers import upload
-from times import later
+from harness.announcements import Press
+from harness.client import Client, until
+from harness.conversations import befriend, requests, write
+from harness.database import sql
+from harness.invoker import ROOT, Invoker
+from harness.moderation import BLOCKED, refused, rule
+from harness.moving import newcomer, prove, texts
+from harness.operating import admin
+from harness.scheduling import SCHEDULED, schedule
+from harness.stickers import upload
+from harness.times import later
 
 
 def sends(who, channel):

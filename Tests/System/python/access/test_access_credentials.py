@@ -6,13 +6,13 @@ from copy import copy
 
 import httpx
 import pytest
-from accounts import archive_of
-from authenticator import Authenticator
-from client import TIMEOUT, Client, until
-from dashboard import Dashboard
-from machine import log_in, sql
-from scheduling import SCHEDULED, path, schedule
-from times import later
+from harness.accounts import archive_of
+from harness.authenticator import Authenticator
+from harness.client import TIMEOUT, Client, until
+from harness.dashboard import Dashboard
+from harness.machine import log_in, sql
+from harness.scheduling import SCHEDULED, path, schedule
+from harness.times import later
 
 PASSWORD = "another long password"
 

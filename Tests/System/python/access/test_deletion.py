@@ -3,12 +3,12 @@ import json
 from pathlib import Path
 
 import pytest
-from client import Client, until
-from database import tables_with
-from invoker import Invoker
-from machine import run, sql
-from messages import address, log, word
-from operating import admin
+from harness.client import Client, until
+from harness.database import tables_with
+from harness.invoker import Invoker
+from harness.machine import run, sql
+from harness.messages import address, log, word
+from harness.operating import admin
 
 MIGRATIONS = sorted((Path(__file__).parents[4] / "Sources/Engine/Store/Migrations").iterdir())
 POLL = {"answers": [{"poll_media": {"text": "Yes"}}, {"poll_media": {"text": "No"}}]}

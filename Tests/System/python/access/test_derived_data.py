@@ -1,8 +1,8 @@
 """What comes from a message or a channel ends with it, and keeps its restrictions."""
-from client import until
-from machine import sql
-from scheduling import SCHEDULED, schedule
-from times import later
+from harness.client import until
+from harness.machine import sql
+from harness.scheduling import SCHEDULED, schedule
+from harness.times import later
 
 
 def channel(club, **fields):

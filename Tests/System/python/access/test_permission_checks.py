@@ -3,11 +3,10 @@ import json
 import time
 
 import pytest
-
-from client import Client, until
-from invoker import Invoker
-from machine import sql
-from operating import admin
+from harness.client import Client, until
+from harness.invoker import Invoker
+from harness.machine import sql
+from harness.operating import admin
 
 MANAGE_GUILD, MANAGE_MESSAGES, EMBED_LINKS, ATTACH_FILES, HISTORY = 1 << 5, 1 << 13, 1 << 14, 1 << 15, 1 << 16
 MANAGE_ROLES, MANAGE_WEBHOOKS = 1 << 28, 1 << 29

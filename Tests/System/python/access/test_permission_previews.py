@@ -1,7 +1,7 @@
 """Explained permissions, previews of changes, and the view of a role."""
-from guilds import CATEGORY, PRIVATE_THREAD, PUBLIC_THREAD, denial, deny, make, promote
-from permissions import MANAGE_ROLES, SEND, VIEW
-from times import later
+from harness.guilds import CATEGORY, PRIVATE_THREAD, PUBLIC_THREAD, denial, deny, make, promote
+from harness.permissions import MANAGE_ROLES, SEND, VIEW
+from harness.times import later
 
 ADMINISTRATOR, MANAGE_CHANNELS, ATTACH = 1 << 3, 1 << 4, 1 << 15
 

@@ -1,9 +1,9 @@
 """Permissions where features meet: categories, onboarding, timeouts, locks, a guild's lists and hidden history."""
 
 import pytest
-from guilds import CATEGORY, FORUM, PRIVATE_THREAD, PUBLIC_THREAD, VOICE, denial, deny, make, promote
-from permissions import BAN, HISTORY, MANAGE_GUILD, MANAGE_ROLES, MANAGE_THREADS, SEND, VIEW, VIEW_AUDIT_LOG
-from times import later
+from harness.guilds import CATEGORY, FORUM, PRIVATE_THREAD, PUBLIC_THREAD, VOICE, denial, deny, make, promote
+from harness.permissions import BAN, HISTORY, MANAGE_GUILD, MANAGE_ROLES, MANAGE_THREADS, SEND, VIEW, VIEW_AUDIT_LOG
+from harness.times import later
 
 
 def poll(question):

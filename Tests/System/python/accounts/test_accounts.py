@@ -3,10 +3,10 @@ import subprocess
 import time
 
 import pytest
-from accounts import add_second_factor, archive_of, log_in
-from client import Client, until
-from errors import BAD_FORM, BAD_TICKET, WRONG_CODE
-from openid import come_back
+from harness.accounts import add_second_factor, archive_of, log_in
+from harness.client import Client, until
+from harness.errors import BAD_FORM, BAD_TICKET, WRONG_CODE
+from harness.openid import come_back
 from websockets.exceptions import ConnectionClosed
 
 

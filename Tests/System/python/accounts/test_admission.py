@@ -3,10 +3,10 @@ import secrets
 from datetime import datetime, timezone
 
 import pytest
-from client import Client
-from machine import run, sql
-from operating import admin, attempt
-from visitor import configure
+from harness.client import Client
+from harness.machine import run, sql
+from harness.operating import admin, attempt
+from harness.visitor import configure
 from websockets.exceptions import ConnectionClosed
 
 

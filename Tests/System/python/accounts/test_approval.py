@@ -5,12 +5,12 @@ import subprocess
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from client import Client, until
-from errors import BAD_FORM
-from machine import sql
-from openid import come_back
-from operating import admin, attempt
-from visitor import configure
+from harness.client import Client, until
+from harness.errors import BAD_FORM
+from harness.machine import sql
+from harness.openid import come_back
+from harness.operating import admin, attempt
+from harness.visitor import configure
 
 PENDING, REJECTED, FULL, UNKNOWN = (403, 910074), (403, 910075), (403, 910076), (404, 910077)
 

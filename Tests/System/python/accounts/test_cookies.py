@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 
 import httpx
 import pytest
-from client import TIMEOUT, TRANSPORT, Client
+from harness.client import TIMEOUT, TRANSPORT, Client
 
 pytestmark = pytest.mark.standalone
 

@@ -5,9 +5,9 @@ from concurrent.futures import ThreadPoolExecutor
 
 import httpx
 import pytest
-from client import Client, until
-from dashboard import REDIRECT, Dashboard, parameters
-from machine import sql
+from harness.client import Client, until
+from harness.dashboard import REDIRECT, Dashboard, parameters
+from harness.machine import sql
 
 # The example of RFC 7636, appendix B.
 VERIFIER = "dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk"

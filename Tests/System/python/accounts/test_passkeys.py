@@ -5,13 +5,13 @@ from copy import copy
 
 import pyotp
 import pytest
-from accounts import add_second_factor, archive_of, log_in
-from authenticator import BACKED_UP, PRESENT, VERIFIED, Authenticator
-from client import Client
 from cryptography.hazmat.primitives.asymmetric import ec, ed25519, rsa
-from errors import BAD_FORM, BAD_TICKET, WRONG_CODE
-from machine import sql
-from operating import admin
+from harness.accounts import add_second_factor, archive_of, log_in
+from harness.authenticator import BACKED_UP, PRESENT, VERIFIED, Authenticator
+from harness.client import Client
+from harness.errors import BAD_FORM, BAD_TICKET, WRONG_CODE
+from harness.machine import sql
+from harness.operating import admin
 
 UNKNOWN, REFUSED, PASSWORD_FIRST, TOO_MANY = (404, 910070), (400, 910071), (400, 910072), (400, 910073)
 FINISH, NEW, PASSKEYS = "/auth/passkey/finish", "/users/@me/mfa/passkey/new", "/users/@me/passkeys"

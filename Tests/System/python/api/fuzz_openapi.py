@@ -13,7 +13,7 @@ import httpx
 import hypothesis
 import pytest
 import schemathesis
-from client import Client
+from harness.client import Client
 from schemathesis import checks
 
 HTTP = httpx.Client(trust_env=False, headers={"X-Flux-Admin": "1"})

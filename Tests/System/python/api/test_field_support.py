@@ -2,7 +2,7 @@
 import json
 
 import pytest
-from client import Client
+from harness.client import Client
 
 
 def refused(client, method, path, body):

@@ -6,9 +6,9 @@ from concurrent.futures import ThreadPoolExecutor
 
 import h2.connection
 import h2.events
-import http2
 import pytest
-from http2 import Line
+from harness import http2
+from harness.http2 import Line
 from nodes import Cluster
 
 api = http2.api

@@ -7,10 +7,10 @@ import subprocess
 import time
 from pathlib import Path
 
-import http2
 import pytest
-from client import TIMEOUT
-from http2 import trust
+from harness import http2
+from harness.client import TIMEOUT
+from harness.http2 import trust
 from nodes import Cluster
 
 pytestmark = pytest.mark.long

@@ -8,8 +8,8 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from client import Client, until
-from machine import run
+from harness.client import Client, until
+from harness.machine import run
 from nodes import ROOT
 
 EXAMPLES = ROOT / "examples/swift"

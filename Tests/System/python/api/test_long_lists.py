@@ -1,6 +1,6 @@
 """Lists at their limits keep what is newest, and the rest can be paged."""
-from client import until
-from machine import sql
+from harness.client import until
+from harness.machine import sql
 
 
 def test_the_most_recently_active_conversations_are_listed(club, cluster):

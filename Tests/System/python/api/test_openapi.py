@@ -6,7 +6,7 @@ from collections import Counter
 from pathlib import Path
 
 import pytest
-from client import Client
+from harness.client import Client
 
 
 @pytest.fixture(scope="module")

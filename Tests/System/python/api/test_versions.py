@@ -4,7 +4,7 @@ import json
 
 import httpx
 import pytest
-from client import TIMEOUT, Client
+from harness.client import TIMEOUT, Client
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import connect
 

@@ -9,7 +9,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from client import TIMEOUT, Client
+from harness.client import TIMEOUT, Client
 from nodes import ROOT
 
 PROGRAMS = Path(__file__).with_name("discord_programs")

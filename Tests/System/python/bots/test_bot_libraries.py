@@ -1,7 +1,7 @@
 """One scenario for the unpatched bot libraries: autocomplete, files both ways, a deferred answer, a cut, a button and a modal."""
 import httpx
 import pytest
-from invoker import Invoker, options, running
+from harness.invoker import Invoker, options, running
 
 
 @pytest.mark.parametrize("library", ["discord", *(pytest.param(one, marks=pytest.mark.long) for one in ("disnake", "nextcord", "hikari"))])
@@ -9,7 +9,7 @@ def test_a_library_takes_an_order(club, cluster, library):
     bot = club.owner.make_bot(club.guild, 0)
     bot.url = cluster.nodes[-1].url
     script = "hikari_bot" if library == "hikari" else "forks"
-    with running(library, f"Tests/System/python/features/order_bots/{script}.py", bot, library):
+    with running(library, f"Tests/System/python/bots/order_bots/{script}.py", bot, library):
         user, guest = Invoker(club.member, bot, club.channel), Invoker(club.owner, bot, club.channel)
         assert user.complete("order", "dish", "s") == ["salad", "soup"]
 

@@ -18,9 +18,9 @@ from pathlib import Path
 import httpx
 import pytest
 from bot_run import ISOLATED, PROGRAMS, command, finish, make_scene, started, variables
-from client import until
 from cryptography import x509
-from machine import run
+from harness.client import until
+from harness.machine import run
 
 pytestmark = ISOLATED
 long = pytest.mark.long
@@ -115,7 +115,7 @@ def test_node_reaches_the_server(scene):
 @long
 def test_a_server_with_tls(own_cluster, monkeypatch):
     cluster = own_cluster(1, tls=True)
-    monkeypatch.setattr("client.TRANSPORT", httpx.HTTPTransport(verify=ssl.create_default_context(cafile=cluster.certificate)))
+    monkeypatch.setattr("harness.client.TRANSPORT", httpx.HTTPTransport(verify=ssl.create_default_context(cafile=cluster.certificate)))
     scene = make_scene(cluster.nodes[0].url)
     program = sys.executable, PROGRAMS / "plain.py"
     said = finish(scene.server, *program, status=1, **scene.variables).stderr

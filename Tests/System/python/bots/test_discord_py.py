@@ -14,10 +14,10 @@ from pathlib import Path
 import discord
 import httpx
 import pytest
-from discord_py import World
-from everyday_bots import call, postgres_restart
+from harness.discord_py import World
+from harness.everyday_bots import call, postgres_restart
+from harness.voice_messages import form as voice_form
 from nodes import NO_PREVIEWS, ROOT, Cluster
-from voice_messages import form as voice_form
 
 pytestmark = pytest.mark.standalone
 

@@ -5,8 +5,8 @@ from contextlib import nullcontext
 from types import SimpleNamespace
 
 import pytest
-from client import WaitingClient
-from everyday_bots import Blocking, postgres_restart
+from harness.client import WaitingClient
+from harness.everyday_bots import Blocking, postgres_restart
 
 pytestmark = pytest.mark.standalone
 BLOB = secrets.token_bytes(70_000)
@@ -17,7 +17,7 @@ THUMB = "\N{THUMBS UP SIGN}"
 def world(request, standalone):
     """A guild with an owner and a bot. `make(token)` makes another bot of the library."""
     library, url = request.config.getoption("library"), standalone.nodes[0].url
-    module = importlib.import_module("everyday_bots.hikari_bot" if library == "hikari" else "everyday_bots.forks")
+    module = importlib.import_module("harness.everyday_bots.hikari_bot" if library == "hikari" else "harness.everyday_bots.forks")
     owner, guest = WaitingClient(url).register(), WaitingClient(url).register()
     guild = owner.post("/guilds", {"name": "Club"})
     world = SimpleNamespace(

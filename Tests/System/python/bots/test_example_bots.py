@@ -1,6 +1,6 @@
 """The bots in examples/, each with only the permissions that it asks for."""
 import pytest
-from invoker import Invoker, options, running
+from harness.invoker import Invoker, options, running
 
 pytestmark = pytest.mark.long
 

@@ -11,11 +11,11 @@ from types import SimpleNamespace
 
 import httpx
 import pytest
-from client import TIMEOUT, Client
 from cryptography.exceptions import InvalidSignature
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
-from invoker import Invoker, fields, options
-from operating import admin
+from harness.client import TIMEOUT, Client
+from harness.invoker import Invoker, fields, options
+from harness.operating import admin
 
 INVALID = (400, 50035)
 FORBIDDEN = (403, 50013)

@@ -4,8 +4,8 @@ import shutil
 import httpx
 import pytest
 from bot_run import ISOLATED, PROGRAMS, finish, make_scene, started, tool, variables
-from invoker import Invoker, options
-from machine import run
+from harness.invoker import Invoker, options
+from harness.machine import run
 
 pytestmark = [*ISOLATED, pytest.mark.long]
 

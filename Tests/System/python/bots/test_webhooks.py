@@ -7,7 +7,7 @@ from types import SimpleNamespace
 
 import httpx
 import pytest
-from client import Client
+from harness.client import Client
 
 
 def make_hook(owner, channel, url):

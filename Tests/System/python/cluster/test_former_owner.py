@@ -4,7 +4,7 @@ import json
 import signal
 
 import pytest
-from client import Client
+from harness.client import Client
 
 
 @pytest.mark.long

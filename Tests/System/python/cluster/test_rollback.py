@@ -4,8 +4,8 @@ import signal
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from client import Client, until
-from machine import new_channel, sql
+from harness.client import Client, until
+from harness.machine import new_channel, sql
 from websockets.exceptions import ConnectionClosed
 
 VIEW_CHANNEL = 1 << 10

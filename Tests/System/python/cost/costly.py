@@ -4,9 +4,9 @@ import copy
 import json
 from dataclasses import dataclass
 
-from client import TIMEOUT, Client
 from costly_routes import BODIES, GATEWAY, VOICE, Valid
-from voice import Talker, VoiceSocket
+from harness.client import TIMEOUT, Client
+from harness.voice import Talker, VoiceSocket
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import connect
 

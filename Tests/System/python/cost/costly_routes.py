@@ -8,17 +8,17 @@ from datetime import datetime, timedelta, timezone
 
 import httpx
 import pyotp
-from client import Client, Gateway, until
-from conversations import befriend
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import ec
-from dashboard import REDIRECT, Dashboard
-from discord_export import channel, snowflake, write
-from moving import bring
-from scheduling import SCHEDULED, schedule
-from sounds import SILENCE
-from times import later
-from visitor import configure
+from harness.client import Client, Gateway, until
+from harness.conversations import befriend
+from harness.dashboard import REDIRECT, Dashboard
+from harness.moving import bring
+from harness.scheduling import SCHEDULED, schedule
+from harness.sounds import SILENCE
+from harness.times import later
+from harness.visitor import configure
+from mocks.discord_export import channel, snowflake, write
 
 EMBED = {"title": "Title", "description": "Text", "url": "http://127.0.0.1/", "image": {"url": "http://127.0.0.1/a.png"},
          "fields": [{"name": "Name", "value": "Value"}]}

@@ -8,12 +8,10 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).parents[4] / "scripts"))
-
-from client import Client
+from benchmarks.large_guild import LargeGuild, audit, cpu, latency
+from harness.client import Client
+from harness.machine import sql
 from large_demo import Workshop, large_demo
-from large_guild import LargeGuild, audit, cpu, latency
-from machine import sql
 from nodes import megabytes, wait_for
 
 

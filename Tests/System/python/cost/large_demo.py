@@ -2,8 +2,8 @@
 import contextlib
 import signal
 
-from client import Client
-from machine import run, sql
+from harness.client import Client
+from harness.machine import run, sql
 from nodes import Cluster, Node, wait_for
 
 PASSWORD = "correct horse"

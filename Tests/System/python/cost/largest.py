@@ -6,7 +6,7 @@ import zlib
 
 from costly import encoded
 from costly_routes import MESSAGES, fresh, offer
-from voice import Talker, VoiceSocket
+from harness.voice import Talker, VoiceSocket
 
 FACE = "\N{GRINNING FACE}"
 

@@ -9,14 +9,12 @@ import threading
 import time
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).parents[4] / "scripts"))
-
 import largest
-from client import TIMEOUT, Client
 from costly import OPCODES, Opcode, Route
 from costly_routes import BODIES, World
-from discord_mock import Discord
+from harness.client import TIMEOUT, Client
 from large_demo import Workshop, large_demo
+from mocks.discord_api import Discord
 from nodes import Cluster
 from websockets.sync.client import connect
 

@@ -13,12 +13,12 @@ from urllib.parse import quote
 
 import largest
 import pytest
-from client import TIMEOUT, Client
 from costly import KEYS, MARKS, OPCODES, TEXTS, Opcode, Route, character, encoded
 from costly_routes import BODIES, FORMS, GATEWAY, GATEWAY_DOWN, MESSAGES, VOICE, VOICE_DOWN, WITHOUT_BODY, World, fresh
-from discord_mock import Discord
+from harness.client import TIMEOUT, Client
+from harness.settings import OPTIONS
+from mocks.discord_api import Discord
 from nodes import Cluster
-from settings import OPTIONS
 
 SOURCES = Path(__file__).parents[4] / "Sources"
 # How many times a plain input's cost is allowed. The quadratic inputs of these sizes cost 50 times as much and more.

@@ -7,8 +7,8 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
+from harness.machine import sql
 from large_demo import Workshop, large_demo
-from machine import sql
 from nodes import wait_for
 
 pytestmark = pytest.mark.standalone

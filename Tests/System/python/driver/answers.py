@@ -4,7 +4,7 @@ import time
 
 from compare import differences
 from exempt import UNSTABLE, matches
-from machine import sql
+from harness.machine import sql
 from nodes import wait_for
 from rest import HANG
 from world import CHANNELS, Draw, Nothing

@@ -5,7 +5,7 @@ from contextlib import suppress
 from datetime import datetime, timedelta, timezone
 
 import pyotp
-from dashboard import REDIRECT, parameters
+from harness.dashboard import REDIRECT, parameters
 from nodes import wait_for
 from support.pictures import png
 from tabs import Tab

@@ -11,7 +11,7 @@ from functools import cache
 import aiohttp
 import discord
 import yarl
-from everyday_bots import LOOP, call
+from harness.everyday_bots import LOOP, call
 from support.nodes import ORIGIN
 
 discord.http.Route.BASE = ORIGIN + "/api/v10"

@@ -12,12 +12,12 @@ from contextlib import ExitStack
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[4]
-sys.path += map(str, [ROOT / "scripts", ROOT / "Tests/System/python/features", ROOT / "web/test",
+sys.path += map(str, [ROOT / "scripts", ROOT / "Tests/System/python", ROOT / "web/test",
                       *ROOT.glob(".build/venv-discord/lib/*/site-packages"), *ROOT.glob("web/.venv/lib/*/site-packages")])
 
-from client import Client
 from exempt import check_table
 from faults import FAULTS, PASSIVATION
+from harness.client import Client
 from nodes import Cluster
 from play import Play
 from support.nodes import ORIGIN

@@ -1,9 +1,8 @@
 """The table of operations, each with its weight. `Operation` explains the columns. A changing route stands here or in exempt.py."""
 import bodies as b
 from bodies import LATER, POLL, RETENTION, TOMORROW, message, named, picture
-from sounds import SILENCE
-from steps import Operation as Op
-from steps import TabOperation
+from harness.sounds import SILENCE
+from steps import Operation as Op, TabOperation
 from world import CHATS, GUILD_CHATS, LISTED, PASSWORD
 
 C, G, ME, A = "/channels/{channel}", "/guilds/{guild}", "/users/@me", "/applications/{application}"

@@ -6,8 +6,8 @@ import time
 from collections import defaultdict
 from urllib.parse import quote
 
-import client
 import httpx
+from harness import client
 
 # Seconds after which a wait counts as a hang. It is far above what a crowded machine needs.
 HANG = 300

@@ -1,9 +1,9 @@
 """The world at the start of a seed: five people and a bot, in a new guild and an imported one."""
 from contextlib import suppress
 
-import discord_export as export
 from faults import administer
-from moving import flux
+from harness.moving import flux
+from mocks import discord_export as export
 from nodes import wait_for
 from operations import OPERATIONS
 from rest import HANG, RetryingClient

@@ -1,9 +1,9 @@
 """Every change of a badge, other than a new message, reaches an open session as a new READY would show it (protocol 9.2 and 10.7)."""
 import pytest
-from client import until
-from guilds import make_channel
-from messages import ack, say
-from watch import FUTURE, VIEW
+from harness.client import until
+from harness.guilds import make_channel
+from harness.messages import ack, say
+from harness.watch import FUTURE, VIEW
 
 
 def ready(person):

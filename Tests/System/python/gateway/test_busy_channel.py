@@ -3,7 +3,7 @@ import json
 from pathlib import Path
 
 import pytest
-from client import TIMEOUT, Client
+from harness.client import TIMEOUT, Client
 from websockets.sync.client import connect
 
 ONLINE, SENDS = 280, 100

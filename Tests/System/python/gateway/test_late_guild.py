@@ -1,10 +1,10 @@
 """The badges of a guild that is unavailable in READY (protocol 9.2)."""
 import signal
 
-from client import Client
-from machine import sql
-from messages import ack, say
-from watch import VIEW, watch
+from harness.client import Client
+from harness.machine import sql
+from harness.messages import ack, say
+from harness.watch import VIEW, watch
 
 
 def test_counts_wait_for_the_guild(own_cluster):

@@ -3,7 +3,7 @@ import json
 import signal
 
 import pytest
-from client import Client
+from harness.client import Client
 from websockets.exceptions import ConnectionClosed
 
 VIEW_CHANNEL = "1024"

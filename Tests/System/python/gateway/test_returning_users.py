@@ -2,7 +2,7 @@
 import time
 
 import pytest
-from client import Client
+from harness.client import Client
 
 
 @pytest.mark.long

@@ -7,10 +7,10 @@ from datetime import datetime, timedelta
 from pathlib import Path
 
 import pytest
-from client import Client, until
-from machine import new_channel, run, sql
-from scheduled_events import picnic
-from times import now
+from harness.client import Client, until
+from harness.machine import new_channel, run, sql
+from harness.scheduled_events import picnic
+from harness.times import now
 
 VIEW_CHANNEL = 1 << 10
 

@@ -2,7 +2,7 @@
 import json
 
 import zstandard
-from client import TIMEOUT, Client
+from harness.client import TIMEOUT, Client
 from websockets.sync.client import connect
 
 

@@ -2,8 +2,8 @@
 import json
 
 import pytest
-from client import TIMEOUT, Client, until
-from machine import new_channel, sql
+from harness.client import TIMEOUT, Client, until
+from harness.machine import new_channel, sql
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import connect
 

@@ -3,9 +3,9 @@ import json
 import secrets
 
 import pytest
-from client import Client, Gateway, until
-from guilds import make_channel
-from watch import FUTURE, VIEW, watch
+from harness.client import Client, Gateway, until
+from harness.guilds import make_channel
+from harness.watch import FUTURE, VIEW, watch
 from websockets.exceptions import ConnectionClosed
 
 

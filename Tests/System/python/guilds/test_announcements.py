@@ -5,13 +5,13 @@ from concurrent.futures import ThreadPoolExecutor
 
 import discord
 import pytest
-from announcements import Press
-from client import Client, until
-from database import sql
-from discord_py import World
-from everyday_bots import call
-from moving import bring, download, flux
-from search import found
+from harness.announcements import Press
+from harness.client import Client, until
+from harness.database import sql
+from harness.discord_py import World
+from harness.everyday_bots import call
+from harness.moving import bring, download, flux
+from harness.search import found
 
 GONE = "[Original Message Deleted]"
 POLL = {"question": {"text": "When?"}, "answers": [{"poll_media": {"text": "Now"}}]}

@@ -3,11 +3,11 @@ import base64
 
 import httpx
 import pytest
-from client import until
-from errors import fields
-from guilds import role
-from machine import sql
-from pictures import PNG
+from harness.client import until
+from harness.errors import fields
+from harness.guilds import role
+from harness.machine import sql
+from harness.pictures import PNG
 
 IMAGE = "data:image/png;base64," + base64.b64encode(PNG).decode()
 MANAGE_WEBHOOKS, CREATE_GUILD_EXPRESSIONS = 1 << 29, 1 << 43
@@ -96,3 +96,20 @@ def test_an_application_has_at_most_2000_emoji(cluster, club):
     assert bot.patch(f"{path}/{last['id']}", {"name": "final"})["name"] == "final"
     assert len(bot.get(path)["items"]) == 2000
     club.owner.delete(f"/applications/{bot.id}")
+
+
+def test_emoji_and_pictures(club):
+    def fetch(path):
+        return httpx.get(club.member.url + path, trust_env=False).raise_for_status().content
+
+    owner, guild, gateway = club.owner, f"/guilds/{club.guild}", club.member.connect()
+    picture = "data:image/png;base64," + base64.b64encode(fetch("/embed/avatars/0.png")).decode()
+    emoji = owner.post(f"{guild}/emojis", {"name": "face", "image": picture})["id"]
+    assert [one["id"] for one in gateway.expect("GUILD_EMOJIS_UPDATE")["emojis"]] == [emoji]
+    banner = owner.patch(guild, {"banner": picture})["banner"]
+    avatar = owner.patch(f"{guild}/members/@me", {"avatar": picture})["avatar"]
+    for path in (f"/emojis/{emoji}", f"/banners/{club.guild}/{banner}", f"{guild}/users/{owner.id}/avatars/{avatar}"):
+        assert fetch(path + ".png")[1:4] == b"PNG"
+    assert owner.patch(f"{guild}/emojis/{emoji}", {"name": "other"})["name"] == "other"
+    owner.delete(f"{guild}/emojis/{emoji}")
+    assert owner.get(f"{guild}/emojis") == []

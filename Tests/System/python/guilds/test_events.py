@@ -10,13 +10,13 @@ import httpx
 import icalendar
 import pytest
 import recurring_ical_events
-from client import Client, until
 from dateutil.rrule import rrulestr
-from machine import sql
-from moving import bring, flux
-from pictures import PNG
-from scheduled_events import picnic
-from times import DAY, HOUR, WEEK, now
+from harness.client import Client, until
+from harness.machine import sql
+from harness.moving import bring, flux
+from harness.pictures import PNG
+from harness.scheduled_events import picnic
+from harness.times import DAY, HOUR, WEEK, now
 from websockets.exceptions import ConnectionClosed
 
 VIEW_CHANNEL, CONNECT, MANAGE_EVENTS, CREATE_EVENTS = 1 << 10, 1 << 20, 1 << 33, 1 << 44

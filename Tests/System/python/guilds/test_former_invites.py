@@ -3,10 +3,10 @@ import os
 import signal
 
 import pytest
-from client import Client, until
-from machine import sql
+from harness.client import Client, until
+from harness.machine import sql
+from harness.visitor import public_pages
 from nodes import Cluster
-from visitor import public_pages
 
 
 @pytest.mark.standalone

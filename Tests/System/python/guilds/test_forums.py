@@ -9,14 +9,14 @@ from concurrent.futures import ThreadPoolExecutor
 import discord
 import httpx
 import pytest
-from client import Client, until
-from discord_export import author, channel, message, snowflake, write
-from machine import sql
-from moving import bring, flux
-from operating import admin
-from permissions import SEND_IN_THREADS
-from pictures import PNG
-from threads import ids, listen
+from harness.client import Client, until
+from harness.machine import sql
+from harness.moving import bring, flux
+from harness.operating import admin
+from harness.permissions import SEND_IN_THREADS
+from harness.pictures import PNG
+from harness.threads import ids, listen
+from mocks.discord_export import author, channel, message, snowflake, write
 
 REQUIRE_TAG, PINNED = 1 << 4, 1 << 1
 TAGS = [{"name": "Bug", "emoji_name": "🐛"}, {"name": "Idea"}, {"name": "Confirmed", "moderated": True}]

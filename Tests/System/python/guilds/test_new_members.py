@@ -1,16 +1,16 @@
 """Rules to accept, applications, onboarding, the welcome screen and join messages."""
 import pytest
-from client import Client, until
-from conversations import direct
-from dashboard import Dashboard
-from guilds import join, members, new_invite, role
-from machine import sql
-from moderation import listening_bot, log, refused
-from moving import bring, flux
-from permissions import KICK, MANAGE_GUILD
-from scheduling import SCHEDULED, let_time_come, schedule, settled, texts
-from screening import QUESTIONS, RULES, answers, screen
-from times import later
+from harness.client import Client, until
+from harness.conversations import direct
+from harness.dashboard import Dashboard
+from harness.guilds import join, members, new_invite, role
+from harness.machine import sql
+from harness.moderation import listening_bot, log, refused
+from harness.moving import bring, flux
+from harness.permissions import KICK, MANAGE_GUILD
+from harness.scheduling import SCHEDULED, let_time_come, schedule, settled, texts
+from harness.screening import QUESTIONS, RULES, answers, screen
+from harness.times import later
 
 INVITE, VIEW, MANAGE_MESSAGES, MANAGE_ROLES, CREATE_EVENTS = 1 << 0, 1 << 10, 1 << 13, 1 << 28, 1 << 44
 PUBLISH_CHANNELS = 1 << 60

@@ -2,10 +2,10 @@
 import signal
 from types import SimpleNamespace
 
-from client import Client, until
-from machine import sql
-from permissions import MANAGE_THREADS, VIEW
-from threads import ids, listen, overwrite, start
+from harness.client import Client, until
+from harness.machine import sql
+from harness.permissions import MANAGE_THREADS, VIEW
+from harness.threads import ids, listen, overwrite, start
 
 MANAGE_MESSAGES = 1 << 13
 

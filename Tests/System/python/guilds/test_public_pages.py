@@ -10,14 +10,14 @@ from urllib.robotparser import RobotFileParser
 from xml.etree import ElementTree
 
 import pytest
-from client import Client, until
-from machine import Machine, run
-from moving import bring
+from harness.client import Client, until
+from harness.machine import Machine, run
+from harness.moving import bring
+from harness.pictures import PNG
+from harness.scheduling import SCHEDULED, let_time_come, path as scheduled_path, schedule, settled
+from harness.times import later
+from harness.visitor import PUBLISH_CHANNELS, Visitor, configure, public_pages
 from nodes import ROOT, Cluster
-from pictures import PNG
-from scheduling import SCHEDULED, let_time_come, path as scheduled_path, schedule, settled
-from times import later
-from visitor import PUBLISH_CHANNELS, Visitor, configure, public_pages
 
 sys.path += map(str, ROOT.glob(".build/venv-readers/lib/*/site-packages"))
 

@@ -10,11 +10,11 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import httpx
 import pytest
-from client import Client, until
-from discord_export import author, channel, message, snowflake, write
-from machine import new_channel, sql
-from moderation import BLOCKED, refused, rule
-from moving import bring
+from harness.client import Client, until
+from harness.machine import new_channel, sql
+from harness.moderation import BLOCKED, refused, rule
+from harness.moving import bring
+from mocks.discord_export import author, channel, message, snowflake, write
 
 VIEW, SEND = 1 << 10, 1 << 11
 

@@ -1,10 +1,10 @@
 """Stickers: their life in a guild, and in messages."""
 import httpx
 import pytest
-from client import until
-from klipy import gif
-from pictures import PNG
-from stickers import upload
+from harness.client import until
+from harness.pictures import PNG
+from harness.stickers import upload
+from mocks.klipy import gif
 
 USE_EXTERNAL_STICKERS = 1 << 37
 

@@ -1,7 +1,7 @@
 """Guild templates: our own, Discord's, and as files."""
 import pytest
-from client import Client
-from moving import newcomer
+from harness.client import Client
+from harness.moving import newcomer
 
 pytestmark = pytest.mark.standalone
 

@@ -2,9 +2,9 @@
 import signal
 
 import pytest
-from client import Client, until
-from permissions import MANAGE_THREADS, SEND, SEND_IN_THREADS, VIEW
-from threads import ids, listen, overwrite, start
+from harness.client import Client, until
+from harness.permissions import MANAGE_THREADS, SEND, SEND_IN_THREADS, VIEW
+from harness.threads import ids, listen, overwrite, start
 
 
 def members(person, thread):

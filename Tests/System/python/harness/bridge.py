@@ -2,8 +2,8 @@
 from types import SimpleNamespace
 
 import pytest
-from client import until
-from moving import administrator, move, texts
+from harness.client import until
+from harness.moving import administrator, move, texts
 
 
 @pytest.fixture

@@ -1,12 +1,12 @@
-"""A participant made of aiortc. As a program it joins browsers:  caller.py PORT INVITE CHANNEL USER"""
+"""A participant made of aiortc. As a program it joins browsers:  python -m harness.caller PORT INVITE CHANNEL USER"""
 import asyncio
 import sys
 from types import SimpleNamespace
 
 import pytest
 from aiortc import AudioStreamTrack, RTCBundlePolicy, RTCConfiguration, RTCPeerConnection, RTCRtpSender, RTCSessionDescription, VideoStreamTrack
-from client import TIMEOUT, Client
-from voice import Talker, VoiceSocket
+from harness.client import TIMEOUT, Client
+from harness.voice import Talker, VoiceSocket
 
 
 class Buzz(AudioStreamTrack):

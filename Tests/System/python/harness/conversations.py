@@ -1,5 +1,5 @@
 """Friends, DMs, message requests and groups."""
-from client import until
+from harness.client import until
 
 
 def befriend(one, *others):

@@ -1,7 +1,7 @@
 """An application that signs people in through OAuth2, with the person's side of the consent page as plain requests."""
 from urllib.parse import parse_qsl, urlencode, urlsplit
 
-from client import Client
+from harness.client import Client
 
 REDIRECT = "https://dashboard.example/callback"
 

@@ -1,7 +1,7 @@
 """Looking into a cluster's Postgres."""
 import subprocess
 
-from machine import run
+from harness.machine import run
 
 
 def sql(cluster, text):

@@ -7,8 +7,8 @@ import traceback
 import discord
 import pytest
 import yarl
-from client import TIMEOUT, Client, Gateway, WaitingClient
-from everyday_bots import LOOP, EventLog, call
+from harness.client import TIMEOUT, Client, Gateway, WaitingClient
+from harness.everyday_bots import LOOP, EventLog, call
 
 # What each session gets at its own time, and what may be dropped.
 UNSHARED = ("READY", "RESUMED", "GUILD_CREATE", "GUILD_MEMBERS_CHUNK", "PRESENCE_UPDATE", "TYPING_START")

@@ -9,7 +9,7 @@ import h2.connection
 import h2.events
 import httpx
 import pytest
-from client import TIMEOUT
+from harness.client import TIMEOUT
 from websockets.protocol import Protocol, Side
 
 

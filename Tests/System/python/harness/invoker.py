@@ -7,7 +7,7 @@ import select
 import subprocess
 from pathlib import Path
 
-from client import TIMEOUT, until
+from harness.client import TIMEOUT, until
 
 ROOT = Path(__file__).parents[4]
 

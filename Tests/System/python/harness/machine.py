@@ -7,7 +7,7 @@ import subprocess
 import tempfile
 from pathlib import Path
 
-from client import Client, until
+from harness.client import Client, until
 from nodes import NO_PREVIEWS, Cluster, free_port
 
 

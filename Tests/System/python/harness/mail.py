@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 import pytest
 from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import AuthResult
-from client import TIMEOUT
+from harness.client import TIMEOUT
 from nodes import free_port
 
 

@@ -2,7 +2,7 @@
 import secrets
 
 import httpx
-from client import TRANSPORT
+from harness.client import TRANSPORT
 
 
 def say(person, channel, *texts):

@@ -4,8 +4,8 @@ import subprocess
 from pathlib import Path
 
 import httpx
-from client import Client, until
-from operating import admin
+from harness.client import Client, until
+from harness.operating import admin
 
 
 def command(cluster, *words):

@@ -2,8 +2,8 @@
 from urllib.parse import parse_qsl, urlsplit
 
 import pytest
+from harness.provider import Provider
 from nodes import free_port
-from provider import Provider
 
 
 @pytest.fixture

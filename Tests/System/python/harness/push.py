@@ -8,9 +8,9 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import http_ece
 import pytest
-from client import TIMEOUT
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
+from harness.client import TIMEOUT
 
 PATH = "/users/@me/push"
 

@@ -1,7 +1,7 @@
 """The body of a scheduled event."""
 from datetime import timezone
 
-from times import DAY, HOUR, now
+from harness.times import DAY, HOUR, now
 
 
 def picnic(start=None, length=HOUR, **more):

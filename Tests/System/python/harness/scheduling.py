@@ -1,7 +1,7 @@
 """Scheduled messages, and making their time come."""
-from client import until
-from machine import sql
-from times import later
+from harness.client import until
+from harness.machine import sql
+from harness.times import later
 
 SCHEDULED, SAVED, REMINDERS = "/users/@me/scheduled-messages", "/users/@me/saved-messages", "/users/@me/reminders"
 

@@ -1,5 +1,5 @@
 """Uploading a sticker."""
-from pictures import PNG
+from harness.pictures import PNG
 
 
 def upload(who, guild, picture=PNG, send="post", **fields):

@@ -1,4 +1,4 @@
-"""A participant that speaks Discord's UDP protocol by hand. As a program it joins browsers:  udp_bot.py PORT INVITE CHANNEL play|record"""
+"""A participant that speaks Discord's UDP protocol by hand. As a program it joins browsers:  python -m harness.udp_bot PORT INVITE CHANNEL play|record"""
 import itertools
 import select
 import socket
@@ -8,10 +8,10 @@ import time
 from types import SimpleNamespace
 
 import av
-from client import TIMEOUT, Client
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
-from sounds import RATE, tone
-from voice import Talker, VoiceSocket
+from harness.client import TIMEOUT, Client
+from harness.sounds import RATE, tone
+from harness.voice import Talker, VoiceSocket
 
 SILENCE = b"\xf8\xff\xfe"
 

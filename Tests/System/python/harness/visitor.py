@@ -5,7 +5,7 @@ import re
 from urllib.parse import urlsplit
 
 import httpx
-from client import TIMEOUT, TRANSPORT
+from harness.client import TIMEOUT, TRANSPORT
 
 PUBLISH_CHANNELS = 1 << 60
 

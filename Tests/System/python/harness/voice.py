@@ -2,7 +2,7 @@
 import json
 
 import pytest
-from client import TIMEOUT, Client, Gateway, until
+from harness.client import TIMEOUT, Client, Gateway, until
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import connect
 

@@ -1,7 +1,7 @@
 """A channel's log, read while people write."""
 from concurrent.futures import ThreadPoolExecutor
 
-from client import Client
+from harness.client import Client
 
 
 def test_a_reader_that_goes_on_from_last_seq_misses_nothing(cluster):

@@ -4,9 +4,9 @@ import signal
 
 import httpx
 import pytest
-from client import Client
-from klipy import Klipy, gif
-from machine import sql
+from harness.client import Client
+from harness.machine import sql
+from mocks.klipy import Klipy, gif
 
 VIEW_CHANNEL, READ_HISTORY = 1 << 10, 1 << 16
 

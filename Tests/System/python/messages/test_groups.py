@@ -1,8 +1,8 @@
 """Group DMs, and notification settings."""
 import httpx
 import pytest
-from client import Client, until
-from conversations import befriend, begin
+from harness.client import Client, until
+from harness.conversations import befriend, begin
 
 PICTURE = "data:image/png;base64,iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg=="
 

@@ -15,7 +15,7 @@ from pathlib import Path
 import av
 import httpx
 import pytest
-from client import TIMEOUT, TRANSPORT, Client, until
+from harness.client import TIMEOUT, TRANSPORT, Client, until
 
 RED, BLUE = (255, 0, 0), (0, 0, 255)
 # png(128, 64), by heif-enc.

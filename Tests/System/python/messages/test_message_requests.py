@@ -2,10 +2,10 @@
 import signal
 
 import pytest
-from client import Client, until
-from conversations import befriend, requests, write
-from database import sql
-from voice import Talker
+from harness.client import Client, until
+from harness.conversations import befriend, requests, write
+from harness.database import sql
+from harness.voice import Talker
 
 
 def test_a_request_is_quiet_until_it_is_accepted(person):

@@ -9,10 +9,10 @@ from html import unescape
 
 import httpx
 import pytest
-from client import Client, until
+from harness.client import Client, until
+from harness.settings import OPTIONS
+from harness.website import Website, png
 from nodes import ROOT, Cluster
-from settings import OPTIONS
-from website import Website, png
 
 EMBED_LINKS, SUPPRESS_EMBEDS = 1 << 14, 4
 

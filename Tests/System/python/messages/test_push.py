@@ -4,12 +4,12 @@ import re
 import time
 
 import pytest
-from client import Client, until
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.asymmetric.utils import encode_dss_signature
 from cryptography.hazmat.primitives.hashes import SHA256
-from operating import metric
-from push import PATH, decode, encode
+from harness.client import Client, until
+from harness.operating import metric
+from harness.push import PATH, decode, encode
 
 
 def test_only_wanted_messages_are_pushed(club, person, device):

@@ -8,12 +8,12 @@ from concurrent.futures import ThreadPoolExecutor
 
 import httpx
 import pytest
-from client import TIMEOUT, Client, until
-from conversations import requests, write
-from machine import log_in, run, sql
-from operating import admin
-from scheduling import REMINDERS, SAVED, SCHEDULED, history, let_time_come, path, schedule, settled, texts
-from times import later
+from harness.client import TIMEOUT, Client, until
+from harness.conversations import requests, write
+from harness.machine import log_in, run, sql
+from harness.operating import admin
+from harness.scheduling import REMINDERS, SAVED, SCHEDULED, history, let_time_come, path, schedule, settled, texts
+from harness.times import later
 
 SCHEDULED_FLAG, SEND_MESSAGES, VIEW_CHANNEL = 1 << 29, 1 << 11, 1 << 10
 GONE, BUSY = (404, 640100), (409, 640101)

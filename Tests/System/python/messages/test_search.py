@@ -5,9 +5,9 @@ import random
 import re
 
 import pytest
-from client import until
-from database import sql
-from search import found, search
+from harness.client import until
+from harness.database import sql
+from harness.search import found, search
 
 
 def base36(number):

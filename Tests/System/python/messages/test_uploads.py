@@ -3,7 +3,7 @@ import os
 import struct
 
 import httpx
-from machine import upload
+from harness.machine import upload
 
 
 def box(kind, *parts):

@@ -1,7 +1,7 @@
 """Voice messages."""
 
 import httpx
-from voice_messages import RECORDING, SEND_VOICE_MESSAGES, VOICE, form
+from harness.voice_messages import RECORDING, SEND_VOICE_MESSAGES, VOICE, form
 
 
 def test_a_voice_message_keeps_its_recording_and_cannot_be_edited(club):

@@ -1,13 +1,13 @@
 """The defences against a raid that Discord has: paused invites and direct messages, and the rules for spam and preset words."""
 
 import pytest
-from client import until
-from conversations import befriend, direct
-from errors import fields
-from guilds import join, role
-from moderation import BLOCKED, log, refused, rule
-from permissions import BAN
-from times import later
+from harness.client import until
+from harness.conversations import befriend, direct
+from harness.errors import fields
+from harness.guilds import join, role
+from harness.moderation import BLOCKED, log, refused, rule
+from harness.permissions import BAN
+from harness.times import later
 
 
 def test_paused_invites(club, person):

@@ -3,12 +3,12 @@ import signal
 from types import SimpleNamespace
 
 import pytest
-from client import Client
-from errors import fields
-from guilds import join, members, role
-from machine import sql
-from moderation import listening_bot, log
-from permissions import BAN, KICK, MANAGE_GUILD
+from harness.client import Client
+from harness.errors import fields
+from harness.guilds import join, members, role
+from harness.machine import sql
+from harness.moderation import listening_bot, log
+from harness.permissions import BAN, KICK, MANAGE_GUILD
 
 
 def test_a_bulk_ban(club, person):

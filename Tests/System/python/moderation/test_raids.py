@@ -2,12 +2,12 @@
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from errors import fields
-from guilds import join, make_channel, new_invite, role
-from machine import sql
-from permissions import BAN, MANAGE_GUILD
-from screening import QUESTIONS, RULES, answers, screen
-from watch import VIEW
+from harness.errors import fields
+from harness.guilds import join, make_channel, new_invite, role
+from harness.machine import sql
+from harness.permissions import BAN, MANAGE_GUILD
+from harness.screening import QUESTIONS, RULES, answers, screen
+from harness.watch import VIEW
 
 
 def search(club, who=None, **query):

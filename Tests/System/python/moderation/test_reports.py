@@ -1,7 +1,6 @@
 """Reports, and the queues of moderators and administrators."""
 import pytest
-
-from operating import admin
+from harness.operating import admin
 
 MANAGE_MESSAGES, VIEW_CHANNEL = 1 << 13, 1 << 10
 

@@ -5,15 +5,15 @@ import time
 
 import httpx
 import pytest
-from client import Client, until
-from database import tables_with
-from discord_mock import PNG
-from machine import sql
-from messages import address, log, word
-from moving import administrator, history, move, texts
+from harness.client import Client, until
+from harness.database import tables_with
+from harness.machine import sql
+from harness.messages import address, log, word
+from harness.moving import administrator, history, move, texts
+from harness.operating import admin, attempt
+from harness.visitor import Visitor, public_pages
+from mocks.discord_api import PNG
 from nodes import wait_for
-from operating import admin, attempt
-from visitor import Visitor, public_pages
 
 DAY, FILES_EXPIRED = 86_400, 1 << 27
 

@@ -1,5 +1,5 @@
 """The audit log, filters, limits for new members and the lockdown."""
-from moderation import BLOCKED, listening_bot, log, refused, rule
+from harness.moderation import BLOCKED, listening_bot, log, refused, rule
 
 
 def test_the_audit_log(club):

@@ -6,10 +6,10 @@ import stat
 import zipfile
 
 import pytest
-from client import until
-from discord_export import author, channel, message, snowflake, write
-from discord_mock import PNG
-from moving import bring, details, download, flux, history, newcomer, texts
+from harness.client import until
+from harness.moving import bring, details, download, flux, history, newcomer, texts
+from mocks.discord_api import PNG
+from mocks.discord_export import author, channel, message, snowflake, write
 
 pytestmark = pytest.mark.standalone
 

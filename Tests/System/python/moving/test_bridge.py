@@ -8,11 +8,11 @@ from concurrent.futures import ThreadPoolExecutor
 
 import httpx
 import pytest
-from client import Client, until
-from database import sql
-from discord_mock import PNG, options
-from machine import log_in
-from moving import administrator, download, finished, history, move, newcomer, prove, texts
+from harness.client import Client, until
+from harness.database import sql
+from harness.machine import log_in
+from harness.moving import administrator, download, finished, history, move, newcomer, prove, texts
+from mocks.discord_api import PNG, options
 
 
 @pytest.mark.standalone

@@ -3,12 +3,12 @@ import base64
 import signal
 
 import pytest
-from client import until
-from database import sql
-from discord_export import author, channel, message, snowflake, write
-from discord_mock import PNG
-from moving import bring, details, download, flux, history, newcomer, texts
-from search import found
+from harness.client import until
+from harness.database import sql
+from harness.moving import bring, details, download, flux, history, newcomer, texts
+from harness.search import found
+from mocks.discord_api import PNG
+from mocks.discord_export import author, channel, message, snowflake, write
 
 
 def test_a_later_export_adds_what_is_new_and_keeps_what_is_here(cluster, person, tmp_path):

@@ -7,12 +7,12 @@ import threading
 from contextlib import contextmanager
 
 import pytest
-from client import Client, until
-from dashboard import Dashboard
-from database import sql
-from discord_mock import CONTENT_INTENT, MEMBERS_INTENT, PNG, options
-from moving import administrator, details, download, finished, flux, history, move, newcomer, prove, texts
-from search import search
+from harness.client import Client, until
+from harness.dashboard import Dashboard
+from harness.database import sql
+from harness.moving import administrator, details, download, finished, flux, history, move, newcomer, prove, texts
+from harness.search import search
+from mocks.discord_api import CONTENT_INTENT, MEMBERS_INTENT, PNG, options
 
 VIEW, SEND = 1 << 10, 1 << 11
 IMAGE = f"data:image/png;base64,{base64.b64encode(PNG).decode()}"

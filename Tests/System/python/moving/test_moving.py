@@ -6,13 +6,13 @@ from types import SimpleNamespace
 
 import httpx
 import pytest
-from client import Client, until
-from database import sql
-from discord_export import author, channel, message, snowflake, write
-from moving import bring, command, details, download, flux, history
-from pictures import PICTURE, PNG
-from search import found, search
-from voice_messages import form as voice_form
+from harness.client import Client, until
+from harness.database import sql
+from harness.moving import bring, command, details, download, flux, history
+from harness.pictures import PICTURE, PNG
+from harness.search import found, search
+from harness.voice_messages import form as voice_form
+from mocks.discord_export import author, channel, message, snowflake, write
 
 
 @pytest.fixture

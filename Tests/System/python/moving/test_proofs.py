@@ -2,11 +2,11 @@
 from datetime import datetime, timedelta, timezone
 
 import pytest
-from client import Client, until
-from database import sql
-from moving import administrator, history, move, newcomer, prove
-from search import search
-from visitor import configure
+from harness.client import Client, until
+from harness.database import sql
+from harness.moving import administrator, history, move, newcomer, prove
+from harness.search import search
+from harness.visitor import configure
 
 pytestmark = pytest.mark.standalone
 

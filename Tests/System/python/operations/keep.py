@@ -1,6 +1,6 @@
 """Records a release for test_promises.py: a small server's data, and the answers and events that made it.
 
-    PYTHONPATH=scripts .build/venv-features/bin/python Tests/System/python/features/keep.py PATH_OF_FLUX
+    PYTHONPATH=scripts:Tests/System/python .build/venv-features/bin/python Tests/System/python/operations/keep.py PATH_OF_FLUX
 
 A recording is never changed afterwards.
 """
@@ -12,8 +12,8 @@ import time
 from pathlib import Path
 from string import Template
 
-from client import Client, until
-from machine import Machine, run, sql, upload
+from harness.client import Client, until
+from harness.machine import Machine, run, sql, upload
 
 KEPT = Path(__file__).parent / "kept"
 ORIGIN = "http://flux.invalid"

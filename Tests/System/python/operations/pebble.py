@@ -6,8 +6,8 @@ import ssl
 import subprocess
 
 import httpx
-from client import until
-from machine import make_certificate
+from harness.client import until
+from harness.machine import make_certificate
 from nodes import free_port
 
 DOMAIN = os.environ.get("ISOLATED_DOMAIN")

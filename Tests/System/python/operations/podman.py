@@ -4,8 +4,8 @@ import os
 import resource
 import subprocess
 
-from client import until
-from machine import run
+from harness.client import until
+from harness.machine import run
 from pebble import DOMAIN
 
 

@@ -12,12 +12,12 @@ import threading
 import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
-import client
 import httpx
 import pytest
 import yaml
-from client import Client, until
-from machine import Machine, log_in, make_certificate, new_channel, run, sql
+from harness import client
+from harness.client import Client, until
+from harness.machine import Machine, log_in, make_certificate, new_channel, run, sql
 from nodes import Node, free_port, wait_for
 from pebble import DOMAIN, Pebble
 

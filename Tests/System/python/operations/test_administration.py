@@ -7,12 +7,11 @@ from concurrent.futures import ThreadPoolExecutor
 
 import httpx
 import pytest
+from harness.client import TRANSPORT, Client, until
+from harness.machine import new_channel, sql
+from harness.operating import admin, attempt, metric
 from websockets.exceptions import ConnectionClosed, InvalidStatus
 from websockets.sync.client import connect
-
-from client import TRANSPORT, Client, until
-from machine import new_channel, sql
-from operating import admin, attempt, metric
 
 
 @pytest.fixture

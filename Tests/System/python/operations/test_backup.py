@@ -8,11 +8,11 @@ from concurrent.futures import ThreadPoolExecutor
 
 import httpx
 import pytest
-from client import Client, until
-from machine import Machine, log_in, new_channel, run, sql, upload
-from messages import file_of
+from harness.client import Client, until
+from harness.machine import Machine, log_in, new_channel, run, sql, upload
+from harness.messages import file_of
+from harness.pictures import PICTURE
 from nodes import free_port
-from pictures import PICTURE
 
 
 def back_up_under_load(cluster, backup, count):

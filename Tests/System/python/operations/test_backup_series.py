@@ -6,13 +6,13 @@ import shutil
 from pathlib import Path
 
 import pytest
-from client import Client, until
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from cryptography.hazmat.primitives.kdf.argon2 import Argon2id
-from machine import Machine, new_channel, run, sql, upload
-from messages import file_of
+from harness.client import Client, until
+from harness.machine import Machine, new_channel, run, sql, upload
+from harness.messages import file_of
+from harness.operating import metric
 from nodes import wait_for
-from operating import metric
 
 PASSPHRASE = "correct horse battery"
 

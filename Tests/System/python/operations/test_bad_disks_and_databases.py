@@ -11,8 +11,8 @@ from urllib.parse import urlsplit
 
 import httpx
 import pytest
-from client import Client, until
-from machine import Machine, new_channel, run, sql, upload
+from harness.client import Client, until
+from harness.machine import Machine, new_channel, run, sql, upload
 from nodes import NO_PREVIEWS, free_port, wait_for
 
 pytestmark = pytest.mark.standalone

@@ -3,8 +3,8 @@ import signal
 import subprocess
 
 import pytest
-from client import Client, until
-from machine import sql
+from harness.client import Client, until
+from harness.machine import sql
 
 pytestmark = pytest.mark.standalone
 

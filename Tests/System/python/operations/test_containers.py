@@ -11,12 +11,12 @@ import ssl
 import tempfile
 from pathlib import Path
 
-import client
 import httpx
 import pytest
 import yaml
-from client import Client
-from machine import log_in, new_channel, run, upload
+from harness import client
+from harness.client import Client
+from harness.machine import log_in, new_channel, run, upload
 from nodes import ROOT, free_port, wait_for
 from pebble import DOMAIN, Pebble
 from podman import Podman

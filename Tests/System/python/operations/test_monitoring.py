@@ -6,11 +6,10 @@ import subprocess
 import httpx
 import pytest
 import yaml
-
-from client import Client, until
-from machine import sql
+from harness.client import Client, until
+from harness.machine import sql
+from harness.operating import metric
 from nodes import ROOT, free_port
-from operating import metric
 
 FOLDER = ROOT / "cluster-config"
 RULES = yaml.safe_load((FOLDER / "alerts.yml").read_text())["groups"][0]["rules"]

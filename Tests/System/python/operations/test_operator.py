@@ -9,8 +9,8 @@ import threading
 
 import httpx
 import pytest
-from client import TIMEOUT, Client, until
-from machine import new_channel, run
+from harness.client import TIMEOUT, Client, until
+from harness.machine import new_channel, run
 from nodes import Cluster, Node
 
 pytestmark = pytest.mark.standalone

@@ -6,11 +6,11 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 from urllib.parse import parse_qsl, urlsplit
 
 import pytest
-from client import Client
-from machine import Machine
+from harness.client import Client
+from harness.machine import Machine
+from harness.openid import come_back
+from harness.push import decode, encode
 from nodes import free_port
-from openid import come_back
-from push import decode, encode
 
 pytestmark = pytest.mark.standalone
 

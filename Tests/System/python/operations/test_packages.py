@@ -16,8 +16,8 @@ from pathlib import Path
 
 import httpx
 import pytest
-from client import TRANSPORT, Client, until
-from machine import make_certificate, new_channel, run, stop_node
+from harness.client import TRANSPORT, Client, until
+from harness.machine import make_certificate, new_channel, run, stop_node
 from nodes import ROOT, Cluster, free_port
 from pebble import DOMAIN, Pebble
 
@@ -92,7 +92,7 @@ def test_the_deb_and_one_setup_give_a_chat_over_https(root):
     root.run("sh", "-c", "! command -v swift")
     # apt needed the network. The rest runs without one.
     run(Path(__file__).with_name("with_domain"), sys.executable, "-c",
-        "import sys, conftest, test_packages; test_packages.set_up_with_pebble(sys.argv[1])", root.path)
+        "import sys; sys.path[:] = sys.argv[2:]; import test_packages; test_packages.set_up_with_pebble(sys.argv[1])", root.path, *sys.path)
 
 
 def set_up_with_pebble(path):

@@ -3,8 +3,8 @@ import json
 import os
 import subprocess
 
-from client import Client
-from machine import Machine, log_in, sql
+from harness.client import Client
+from harness.machine import Machine, log_in, sql
 
 
 def test_lock_files_that_name_other_processes(cluster):

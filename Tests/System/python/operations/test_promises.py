@@ -4,9 +4,9 @@ import shutil
 
 import httpx
 import pytest
-from client import TRANSPORT, Client
+from harness.client import TRANSPORT, Client
+from harness.machine import Machine, log_in, run, sql
 from keep import FILE, KEPT, ORIGIN, play
-from machine import Machine, log_in, run, sql
 
 
 @pytest.fixture(params=sorted(KEPT.iterdir()), ids=lambda path: path.name)

@@ -5,12 +5,12 @@ import signal
 import time
 
 import pytest
-from accounts import add_second_factor
-from client import Client, until
+from harness.accounts import add_second_factor
+from harness.client import Client, until
+from harness.machine import Machine, new_channel, run, sql
+from harness.push import PATH as PUSH, Device
 from keep import KEPT
-from machine import Machine, new_channel, run, sql
 from nodes import Cluster, Node
-from push import PATH as PUSH, Device
 
 FORMER = os.environ.get("FLUX_FORMER")
 needs_former = pytest.mark.skipif(not FORMER, reason="needs FLUX_FORMER")

@@ -8,12 +8,12 @@ import shutil
 import ssl
 import subprocess
 
-import client
 import httpx
 import pytest
 import yaml
-from client import Client, until
-from machine import Machine, log_in, make_certificate, new_channel, run, sql, upload
+from harness import client
+from harness.client import Client, until
+from harness.machine import Machine, log_in, make_certificate, new_channel, run, sql, upload
 from nodes import ROOT, free_port
 from websockets.sync.client import connect
 

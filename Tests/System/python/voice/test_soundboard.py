@@ -3,11 +3,11 @@ import signal
 
 import httpx
 import pytest
-from client import Client, until
-from permissions import SPEAK
-from pictures import PNG
-from sounds import SILENCE, data_uri, sound_file
-from voice import Talker, overwrite, room, talkers
+from harness.client import Client, until
+from harness.permissions import SPEAK
+from harness.pictures import PNG
+from harness.sounds import SILENCE, data_uri, sound_file
+from harness.voice import Talker, overwrite, room, talkers
 
 USE_SOUNDBOARD, USE_EXTERNAL_SOUNDS = 1 << 42, 1 << 45
 

@@ -8,10 +8,10 @@ from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
-from client import Client, until
+from harness.client import Client, until
+from harness.udp_bot import UDPBot
+from harness.voice import Talker, VoiceSocket
 from nodes import Cluster
-from udp_bot import UDPBot
-from voice import Talker, VoiceSocket
 
 pytestmark = [pytest.mark.long, pytest.mark.skipif(os.geteuid() != 0, reason="changing a namespace's addresses needs root")]
 

@@ -13,9 +13,9 @@ from contextlib import ExitStack, suppress
 
 import httpx
 import pytest
-from client import Client, until
-from invoker import running
-from voice import Talker, hosted_on, new_room
+from harness.client import Client, until
+from harness.invoker import running
+from harness.voice import Talker, hosted_on, new_room
 
 RATE, SECOND = 48_000, 4 * 48_000
 
@@ -71,7 +71,7 @@ def test_bots_play_and_record(own_cluster, balancer, monkeypatch, tmp_path, how,
     """`lost` names what the ending node has: the room's media, the bots' voice sockets, their sessions."""
     cluster = own_cluster(3, "--set", f"public_url={balancer.url}", tls=True)
     monkeypatch.setenv("SSL_CERT_FILE", str(cluster.certificate))
-    monkeypatch.setattr("client.TRANSPORT", httpx.HTTPTransport(verify=ssl.create_default_context()))
+    monkeypatch.setattr("harness.client.TRANSPORT", httpx.HTTPTransport(verify=ssl.create_default_context()))
     *others, last = cluster.nodes
     # A recording discord.py waits 30 s on the dead node's address in this case (protocol 9.6). So one bot only plays.
     recorders = [660] if lost == "media sockets" else [440, 660]
@@ -93,7 +93,7 @@ def test_bots_play_and_record(own_cluster, balancer, monkeypatch, tmp_path, how,
             tune.write_bytes(tone(hertz) * 120)
             recording.touch()
             files = tune, recording if hertz in recorders else ""
-            stack.enter_context(running("voice", "Tests/System/python/features/voice_bot.py", bot, lounge, *files))
+            stack.enter_context(running("voice", "Tests/System/python/voice/voice_bot.py", bot, lounge, *files))
         hear_each_other()
         if len(recorders) == 2:
             for bot in bots.values():
@@ -110,7 +110,7 @@ def test_bots_play_and_record(own_cluster, balancer, monkeypatch, tmp_path, how,
 def test_a_bot_is_back_when_the_balancer_drops_its_voice_socket(own_cluster, balancer, monkeypatch, tmp_path, is_noticed):
     cluster = own_cluster(2, "--set", f"public_url={balancer.url}", tls=True)
     monkeypatch.setenv("SSL_CERT_FILE", str(cluster.certificate))
-    monkeypatch.setattr("client.TRANSPORT", httpx.HTTPTransport(verify=ssl.create_default_context()))
+    monkeypatch.setattr("harness.client.TRANSPORT", httpx.HTTPTransport(verify=ssl.create_default_context()))
     ada = Client(cluster.nodes[0].url).register()
     adas = Talker(ada)
     lounge = hosted_on(cluster.nodes[0], adas, lambda: new_room(ada))
@@ -120,7 +120,7 @@ def test_a_bot_is_back_when_the_balancer_drops_its_voice_socket(own_cluster, bal
             tune, recording = tmp_path / f"{hertz}.pcm", tmp_path / f"{hertz}.heard"
             tune.write_bytes(tone(hertz) * 120)
             recording.touch()
-            stack.enter_context(running("voice", "Tests/System/python/features/voice_bot.py", ada.make_bot(adas.guild, 0), lounge, tune, recording))
+            stack.enter_context(running("voice", "Tests/System/python/voice/voice_bot.py", ada.make_bot(adas.guild, 0), lounge, tune, recording))
         hears(tmp_path / "440.heard", 660)
         balancer.nodes, dropped = cluster.nodes[::-1], len(balancer.connections)
         began = time.monotonic()

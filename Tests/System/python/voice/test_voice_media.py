@@ -8,11 +8,11 @@ from contextlib import ExitStack
 
 import pytest
 from aioice import stun
-from caller import talk
-from client import TIMEOUT, Client, until
+from harness.caller import talk
+from harness.client import TIMEOUT, Client, until
+from harness.udp_bot import SILENCE, UDPBot
+from harness.voice import Talker, VoiceSocket, room
 from nodes import free_port
-from udp_bot import SILENCE, UDPBot
-from voice import Talker, VoiceSocket, room
 
 
 def test_two_hear_and_see_each_other_until_a_moderator_steps_in(club):

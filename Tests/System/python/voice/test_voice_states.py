@@ -3,11 +3,11 @@ import signal
 import time
 
 import pytest
-from client import TIMEOUT, Client
-from conversations import befriend, begin
-from database import sql
-from permissions import CONNECT, MUTE, SPEAK, STREAM, VIEW
-from voice import Talker, VoiceSocket, hosted_on, new_room, overwrite, room, talkers
+from harness.client import TIMEOUT, Client
+from harness.conversations import befriend, begin
+from harness.database import sql
+from harness.permissions import CONNECT, MUTE, SPEAK, STREAM, VIEW
+from harness.voice import Talker, VoiceSocket, hosted_on, new_room, overwrite, room, talkers
 
 
 def actions(club):
@@ -176,7 +176,7 @@ def test_the_voice_gateway(club, cluster):
 
 @pytest.mark.long
 def test_a_ring_times_out_and_a_silent_client_leaves(club, monkeypatch):
-    monkeypatch.setattr("client.TIMEOUT", 2 * TIMEOUT)
+    monkeypatch.setattr("harness.client.TIMEOUT", 2 * TIMEOUT)
     direct = club.owner.direct(club.member)
     caller, called = Talker(club.owner), Talker(club.member, club.guild)
     called.join(room(club))

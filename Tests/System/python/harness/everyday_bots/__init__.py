@@ -11,7 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from functools import partial
 
-from client import TIMEOUT, until
+from harness.client import TIMEOUT, until
 
 # Bots have a thread of their own, so that they go on listening while a test waits for the node.
 LOOP = asyncio.new_event_loop()

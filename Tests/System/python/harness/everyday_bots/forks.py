@@ -5,8 +5,7 @@ import io
 import traceback
 
 import yarl
-
-from everyday_bots import EventLog, Said
+from harness.everyday_bots import EventLog, Said
 
 
 class Bot(EventLog):

@@ -2,8 +2,7 @@
 import importlib
 
 import hikari
-
-from everyday_bots import EventLog, Said
+from harness.everyday_bots import EventLog, Said
 
 
 class Bot(EventLog):
