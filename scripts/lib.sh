@@ -11,7 +11,9 @@ die() { say "$*"; exit 1; }
 build_packages=(libpq-dev libssl-dev libargon2-dev libnghttp2-dev libsrtp2-dev libjemalloc-dev zlib1g-dev libzstd-dev libpng-dev libxml2-dev libarchive-dev pkg-config git ca-certificates)
 # libvips is loaded at run time, so no build needs it.
 run_packages=(libvips42)
-test_packages=(python3 python3-venv libopus0 iproute2 libnss-wrapper pebble node-ws)
+test_packages=(python3 python3-venv iproute2 libnss-wrapper curl)
+api_test_packages=(libopus0 pebble)
+web_test_packages=(node-ws)
 # What test_real_programs.py runs: Debian's packages, and files of Tests/System/python/requirements.
 go_packages=(golang-go golang-github-gorilla-websocket-dev)
 real_programs=(red pycord interactions apprise)
