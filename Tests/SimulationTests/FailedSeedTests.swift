@@ -28,6 +28,11 @@ import Testing
         #expect(SimulationRun.run(seed: 3_433_742_937_133, SimulationConfiguration()).violations == [])
     }
 
+    /// A client's mark stayed at its own retracted message, above the first ids of the next owner.
+    @Test func aRetractedMessageLeavesNoMark() {
+        #expect(SimulationRun.run(seed: 1_798_462_678_733, SimulationConfiguration()).violations == [])
+    }
+
     private func replay(_ seed: UInt64, for seconds: Int) {
         #expect(SimulationRun.run(seed: seed, SimulationConfiguration(seconds: seconds)).violations == [])
     }

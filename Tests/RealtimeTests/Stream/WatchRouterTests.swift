@@ -16,6 +16,9 @@ import Testing
         init(_ id: UInt64) { (userID, watchList) = (UserID(id), WatchList([])) }
 
         func receive(_ event: StreamEvent) {
+            if event.kind == .messageAck, let ack = ReadAck(event.json), ack.isManual {
+                return received.append("manualAck \(ack.messageID)")
+            }
             let number = event.json["mention_count"]?.intValue.map(String.init)
             let id = event.json["last_message_id"]?.snowflakeValue ?? event.messageID
             received.append("\(event.kind) \(number ?? id?.description ?? "")")
@@ -103,9 +106,40 @@ import Testing
         #expect(repeated == [MessageID(3)])
         // The mark of that message reaches the actor after the ack.
         let late: JSON = ["channel_id": JSON(channel), "message_id": "3"]
-        registry.watching.follow(StreamEvent(kind: .messageAck, body: late.encoded(), audience: .nobody), for: list)
+        registry.watching.follow(StreamEvent(kind: .messageAck, body: late.encoded(), audience: .nobody), for: watcher)
         registry.watching.repeatOwnMarks(of: list)
         #expect(repeated == [MessageID(3), MessageID(3)])
+    }
+
+    /// The user's owner dies, and the next one has these marks.
+    private func succeed(_ watcher: Watcher, with marks: [ChannelID: UInt64]) throws {
+        let stored = marks.mapValues { MessageID($0) }
+        _ = watcher.take()
+        registry.watching.forgetWhatWasTold(to: try #require(watcher.watchList))
+        registry.watching.follow(
+            StreamEvent(kind: .messageAck, body: OwnerMarks(stored).body, audience: .nobody), for: watcher)
+    }
+
+    @Test func aNewOwnerTakesBackOnlyTheAcksThatWereLost() throws {
+        let (lost, stored, author) = (try join(1), try join(2), try join(3))
+        publish(.messageCreate, 1)
+        publish(.messageCreate, 2, Mentioned(author: author.userID))
+        for watcher in [lost, stored] { try ack(2, watcher) }
+        try succeed(lost, with: [channel: 1])
+        try succeed(stored, with: [channel: 2])
+        try succeed(author, with: [channel: 1])
+        #expect(lost.take() == ["manualAck 1", "channelUnread 2"] && lost.watchList?.marks[channel] == MessageID(1))
+        #expect(stored.take() == [] && author.take() == [] && recounts.take().isEmpty)
+    }
+
+    @Test func aLostAckOfAQuietThreadIsRecounted() throws {
+        let watcher = try join(1)
+        var ack = ReadAck(channelID: ChannelID(71), messageID: MessageID(5))
+        ack.guildID = key.id
+        registry.watching.acknowledged(ack, for: try #require(watcher.watchList))
+        #expect(questions().map(\.readUpTo) == [MessageID(5)])
+        try succeed(watcher, with: [:])
+        #expect(questions().map(\.readUpTo) == [MessageID(0)])
     }
 
     @Test func laterMessagesDoNotHideALostMark() {
@@ -179,6 +213,22 @@ import Testing
             publish(.messageDelete, seq, about: id, own)
             #expect(questions().map(\.readUpTo) == [MessageID(mark)])
         }
+    }
+
+    /// A stale owner's ids lie above its successor's first ones, and a client's mark moves back only when it is told to.
+    @Test(arguments: [0, 1] as [UInt64]) func aRetractedMarkGoesBackBeforeLowerIdsCome(read: UInt64) throws {
+        let watcher = try join(1)
+        let own = Mentioned(author: watcher.userID)
+        publish(.messageCreate, 1)
+        if read > 0 { try ack(read, watcher) }
+        publish(.messageCreate, 2, about: 90, own)
+        _ = watcher.take()
+        publish(.messageDelete, 3, about: 90, own)
+        publish(.messageCreate, 4, own)
+        publish(.messageCreate, 5)
+        #expect(watcher.take() == ["manualAck \(read)", "messageCreate 4", "channelUnread 5"])
+        // The own message has cancelled the recount, so nothing else would take the mark back.
+        #expect(questions().isEmpty)
     }
 
     @Test func aRetractionKeepsTheAcksAroundIt() throws {

@@ -89,10 +89,14 @@ final class TestClient: Sendable {
 
     // MARK: What the client does
 
-    func identify(intents: Intents = .all, shard: (index: Int, count: Int)? = nil) async throws {
+    func identify(
+        intents: Intents = .all, shard: (index: Int, count: Int)? = nil, watch: [ChannelID]? = nil
+    ) async throws {
         try await begin { [node, caller, loginID] wire, done in
+            var request = IdentifyRequest(intents: intents, largeThreshold: 250, shard: shard, presence: nil)
+            request.watch = watch
             node.realtime.identify(
-                IdentifyRequest(intents: intents, largeThreshold: 250, shard: shard, presence: nil),
+                request,
                 as: GatewayIdentity(userID: caller.userID, isBot: caller.isBot, loginID: loginID), over: wire,
                 completion: done)
         }

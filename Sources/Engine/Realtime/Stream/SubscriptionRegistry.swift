@@ -221,8 +221,7 @@ package final class SubscriptionRegistry {
             }
         case .other where key.kind == .user:
             for subscription in stream.byUser[key.id] ?? [] where subscription.group != nil {
-                guard let list = subscription.subscriber.watchList else { continue }
-                for event in run.events { watching.follow(event, for: list) }
+                for event in run.events { watching.follow(event, for: subscription.subscriber) }
             }
         case .other:
             guard let index = stream.watchIndex else { break }
@@ -321,7 +320,7 @@ package final class SubscriptionRegistry {
             case .nobody: false
             }
         defer {
-            if subscription.key.kind == .user, let list = subscriber.watchList { watching.follow(event, for: list) }
+            if subscription.key.kind == .user { watching.follow(event, for: subscriber) }
         }
         guard isFor else { return }
         var passed: StreamEvent? = event

@@ -13,9 +13,18 @@ extension UserActor {
             let event = mark.event
             emit(event.kind, body: event.body)
         }
+        if !user.isBot { correctMarks() }
         compareSoon()
         friends.uncertain = Set(state.friendIDs)
         askFriends(state.friendIDs, after: Self.friendsDelay)
+    }
+
+    /// Takes back the acks that were shown and never stored. Only the sessions know which those are.
+    private func correctMarks() {
+        emit(.messageAck, body: OwnerMarks(state.readMarks.mapValues(\.lastMessageID)).body, audience: .nobody)
+        // A correction clears a DM's count, and may take back an own message's mark that is still on its way.
+        recountUnreadDirects()
+        expectMissedMessages()
     }
 
     /// How long before a death something may have been told in vain.

@@ -16,6 +16,8 @@ package final class WatchList {
     /// How far the person has read, where that has changed during the session.
     var marks: [ChannelID: MessageID] = [:]
     var recentMarks = RecentMarks()
+    /// The guilds of the threads among `marks`. The loop knows only those threads that have had an event.
+    var threadGuilds: [ChannelID: GuildID] = [:]
     /// One for each subscription to a guild.
     var guilds: [GuildID: WatchedGuild] = [:]
 
@@ -30,7 +32,7 @@ package final class WatchList {
     @discardableResult
     func mark(_ id: MessageID, in channel: ChannelID, by cause: RecentMarks.Cause) -> MessageID {
         if marks[channel] == nil, marks.count >= Self.markLimit, let oldest = marks.min(by: { $0.value < $1.value }) {
-            marks[oldest.key] = nil
+            (marks[oldest.key], threadGuilds[oldest.key]) = (nil, nil)
         }
         let mark = cause == .manualAck ? id : max(id, marks[channel] ?? id)
         marks[channel] = mark
@@ -38,11 +40,17 @@ package final class WatchList {
         return mark
     }
 
-    /// One's own message that is retracted was no ack.
-    func retract(_ id: MessageID, in channel: ChannelID) {
+    /// One's own message that is retracted was no ack. - Returns: whether the mark has gone back.
+    func retract(_ id: MessageID, in channel: ChannelID) -> Bool {
         let former = recentMarks.retract(id, in: channel)
-        if marks[channel] == id { marks[channel] = former }
+        guard marks[channel] == id, former != id else { return false }
+        marks[channel] = former
+        if former == nil { threadGuilds[channel] = nil }
+        return true
     }
+
+    /// The marks that the person's latest messages have set. They may not be stored yet.
+    var ownMarks: [SentMark] { recentMarks.ownMessages.filter { marks[$0.channelID] == $0.messageID } }
 
     func hasRead(_ id: MessageID, in channel: ChannelID) -> Bool { marks[channel].map { $0 >= id } ?? false }
 

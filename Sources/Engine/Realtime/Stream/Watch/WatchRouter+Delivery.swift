@@ -141,9 +141,11 @@ extension WatchRouter {
 
     private func recount(_ channel: ChannelID, after event: StreamEvent, for guild: WatchedGuild) {
         if event.kind == .messageDelete, event.mentioned?.author == guild.subscription?.subscriber.userID,
-            let id = event.messageID
+            let id = event.messageID, guild.list.retract(id, in: channel)
         {
-            guild.list.retract(id, in: channel)
+            // The recount would come too late: a successor's ids may be lower, and an ack or an own message cancels it.
+            let mark = guild.list.marks[channel] ?? MessageID(0)
+            guild.subscription?.subscriber.receive(.correctedMark(mark, in: channel))
         }
         recounts.request(event.head(in: channel), for: guild)
     }

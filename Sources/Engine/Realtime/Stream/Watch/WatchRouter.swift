@@ -121,16 +121,16 @@ package final class WatchRouter {
     /// An owner has died, perhaps with the marks of the user's last messages, which nobody waits for.
     func repeatOwnMarks(of list: WatchList) {
         guard let user = list.guilds.values.first?.subscription?.subscriber.userID else { return }
-        for mark in list.recentMarks.ownMessages where list.marks[mark.channelID] == mark.messageID {
-            onLostMark(user, mark)
-        }
+        for mark in list.ownMarks { onLostMark(user, mark) }
     }
 
     /// The user has a new owner, and an ack may have been lost with the former one.
     func forgetWhatWasTold(to list: WatchList) {
         repeatOwnMarks(of: list)
         // Postgres has all that is left of the former owner's marks, perhaps also one that the session never got.
+        let repeated = list.ownMarks
         list.recentMarks = RecentMarks()
+        for mark in repeated { list.recentMarks.append(mark.messageID, in: mark.channelID, by: .ownMessage) }
         for guild in list.orderedGuilds where guild.isLive {
             guild.index.remove(guild)
             guild.index.add(guild)
@@ -193,15 +193,17 @@ package final class WatchRouter {
     // MARK: The user's own events
 
     /// Follows an event of the user's stream, after the session has got it.
-    func follow(_ event: StreamEvent, for list: WatchList) {
+    func follow(_ event: StreamEvent, for subscriber: any StreamSubscriber) {
+        guard let list = subscriber.watchList else { return }
         switch event.kind {
         case .messageAck:
-            guard let ack = ReadAck(event.json) else { break }
+            let body = event.json
+            if let marks = OwnerMarks(body: body) { correct(list, of: subscriber, by: marks) }
+            guard let ack = ReadAck(body) else { break }
             // A mark that only those sessions need which opened after its cause.
             if event.audience == .nobody {
                 guard !list.hasRead(ack.messageID, in: ack.channelID) else { break }
-                list.guilds.values.first?.subscription?.subscriber.receive(
-                    StreamEvent(kind: event.kind, body: event.body))
+                subscriber.receive(StreamEvent(kind: event.kind, body: event.body))
                 // Nobody waits for its commit, so the session repeats it if the owner dies.
                 if !ack.isManual { list.mark(ack.messageID, in: ack.channelID, by: .ownMessage) }
             }
@@ -241,6 +243,7 @@ package final class WatchRouter {
     private func read(_ ack: ReadAck, in guild: WatchedGuild) {
         let (channel, list) = (ack.channelID, guild.list)
         let mark = list.mark(ack.messageID, in: channel, by: ack.isManual ? .manualAck : .ack)
+        if !guild.mayView(channel) { list.threadGuilds[channel] = guild.id }
         let activity = guild.sees(channel) ? guild.index.channels[channel] : nil
         // Until it is live, the session is elsewhere in the stream than the loop.
         let newest = guild.isLive ? activity?.newest : nil
