@@ -63,7 +63,7 @@ extension LoadSession {
         guard let end = isAlone ? bytes.count - 1 : JSONExtent.end(of: bytes, from: head.body), end < bytes.count,
             end > head.body, bytes[end] == closing
         else { return nil }
-        if head.isTyping(bytes) {
+        if head.isUnchecked(bytes) {
             count(head, bytes)
             return end + 1
         }

@@ -42,7 +42,9 @@ extension LoadSession {
             // Answers of one connection and channel come in the order of its sends (protocol 10.2). Of what was sent over
             // another connection before, that one's answer may come as well.
             let first = onWire.first { loop.records[$0].channel == channel && loop.records[$0].attempts == 1 }
-            if let first, first != index, loop.records[index].attempts == 1 {
+            // The refusal of one send too many comes ahead of the others' answers.
+            let isBeyondLimit = onWire.count > 1_024 && body["error"]?["code"]?.intValue == 429
+            if let first, first != index, loop.records[index].attempts == 1, !isBeyondLimit {
                 loop.violations.note(
                     .disorderedAnswers, "\(person.name): \(nonce) was answered before \(loop.nonce.text(first))")
             }

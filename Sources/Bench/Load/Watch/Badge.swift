@@ -4,7 +4,6 @@ struct Badge: Sendable, Equatable {
     private(set) var newest: UInt64 = 0
     /// The read mark, as the server has told it.
     private(set) var read: UInt64 = 0
-    /// MENTIONS_UPDATE sets it.
     var mentions = 0
     /// The newest message that the client has marked as read with success. The server owes it that mark.
     var marked: UInt64 = 0
@@ -30,6 +29,9 @@ struct Badge: Sendable, Equatable {
         setRead(message, mentions: mentions)
         if !isWatched { newest = message }
     }
+
+    /// MENTIONS_UPDATE, or a manual MESSAGE_ACK. They may move the mark back.
+    mutating func replace(read: UInt64, mentions: Int) { (self.read, self.mentions) = (read, mentions) }
 
     /// From an ack, an own message or an entry of READY's read state.
     mutating func setRead(_ message: UInt64, mentions: Int) {

@@ -106,10 +106,19 @@ extension LoadSession {
 
     func mentionsUpdated(_ body: JSON) {
         loop.counters.recounts += 1
-        changeBadge(of: body["channel_id"]) { $0.mentions = body["mention_count"]?.intValue ?? -1 }
+        replaceBadge(body)
+    }
+
+    private func replaceBadge(_ body: JSON) {
+        changeBadge(of: body["channel_id"]) { badge in
+            // An older node names no mark.
+            let read = body["message_id"].map(Self.id) ?? badge.read
+            badge.replace(read: read, mentions: body["mention_count"]?.intValue ?? -1)
+        }
     }
 
     func messageAcknowledged(_ body: JSON) {
+        guard body["manual"] != true else { return replaceBadge(body) }
         guard let slot = badgeSlot(of: body["channel_id"]) else { return }
         badges[slot].acknowledge(
             Self.id(body["message_id"]), mentions: body["mention_count"]?.intValue ?? 0, isWatched: follows(slot))

@@ -13,12 +13,14 @@ struct DispatchPrefix: Equatable {
     private static let middle: [UInt8] = Array(#","t":""#.utf8)
     private static let end: [UInt8] = Array(#"","d":"#.utf8)
 
-    private static let typing: [UInt8] = Array("TYPING_START".utf8)
+    private static let unchecked = ["TYPING_START", "MEMBER_LIST_UPDATE"].map { Array($0.utf8) }
 
-    /// Whether it is the head of a TYPING_START, whose body no check needs.
-    func isTyping(_ bytes: UnsafeRawBufferPointer) -> Bool {
-        var position = kind.lowerBound
-        return kind.count == Self.typing.count && Self.skip(Self.typing, bytes, &position)
+    /// Whether no check needs the body. Parsing it would only take the processor from the nodes.
+    func isUnchecked(_ bytes: UnsafeRawBufferPointer) -> Bool {
+        Self.unchecked.contains { name in
+            var position = kind.lowerBound
+            return kind.count == name.count && Self.skip(name, bytes, &position)
+        }
     }
 
     /// Reads the head that begins at `offset`; nil when something else is there.
