@@ -1,4 +1,5 @@
 import FluxCore
+import FluxStore
 import Testing
 
 @testable import FluxCluster
@@ -22,6 +23,27 @@ import Testing
             badge = Badge(mark: id, count: event.body["mention_count"]?.intValue ?? 0)
         }
         return badge
+    }
+
+    @Test func theRetryOfARefusedAckStoresItsMark() async throws {
+        try await TestNode.run { node in
+            let (writer, reader) = (try await node.person("writer"), try await node.person("reader"))
+            let guild = try await node.guild(of: writer)
+            try await node.join(reader, guild, by: writer)
+            let message = try await node.say("hello", in: guild.channel, as: writer).id
+            func alter(_ name: String, _ change: String) async throws {
+                try await node.database.run(Statement(PreparedQuery(name, "ALTER TABLE read_states \(change)")))
+            }
+            try await alter("test.refuse", "ADD CONSTRAINT refuses CHECK (false) NOT VALID")
+            for _ in 0..<2 {
+                await #expect(throws: APIError.self) {
+                    try await node.act(.acknowledge(guild.channel, message), as: reader)
+                }
+            }
+            try await alter("test.accept", "DROP CONSTRAINT refuses")
+            try await node.act(.acknowledge(guild.channel, message), as: reader)
+            #expect(try await ReadStates(node.database).list(of: reader.userID).map(\.state.lastMessageID) == [message])
+        }
     }
 
     enum Loss: CaseIterable { case read, markedUnread, directMarkedUnread }

@@ -41,11 +41,27 @@ extension UserActor {
             plan = try state.plan(command, try await planning(for: command))
             if plan.changes.isEmpty, command.operation.isRecorded { try await commitNothing() }
             try await carryOut(plan, pending, record(of: command, answered: plan.reply))
+            rewriteUnstoredMarks(of: command, pending)
         }
         // How far one has read is written at most once a second; who acknowledges next need not wait for that.
         try await pending.outcome().get()
         announceReceipts(of: plan)
         return plan.reply
+    }
+
+    /// An ack that moves no mark may repeat one that is in flight, or whose write has failed. Its response waits for that mark (I3).
+    private func rewriteUnstoredMarks(of command: UserCommand, _ pending: PendingCounters) {
+        let channels: [ChannelID] =
+            switch command.operation {
+            case .acknowledge(let id, _): [id]
+            case .acknowledgeMany: UserState.acknowledgements(in: command.body).map(\.channelID)
+            default: []
+            }
+        for id in channels where state.readMarks[id] != nil {
+            let key = CounterKey.readState(userID, id)
+            guard let unstored = unstoredCounters[key], unstored.pending !== pending else { continue }
+            commit(UserWrites.Counter(key: key, statement: unstored.statement), pending)
+        }
     }
 
     /// Commits the changes of a plan in one mutation, and coalesced values beside it; then applies them and tells of them.

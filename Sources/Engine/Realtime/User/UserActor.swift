@@ -73,7 +73,9 @@ distributed actor UserActor: KeyedActor {
     var isCaughtUp = false
     /// Coalesced values whose fate is not known.
     var openCounters = 0
-    /// Who waits until there are none.
+    /// The latest value of each key until it is committed, also after its write was withdrawn.
+    var unstoredCounters: [CounterKey: (pending: PendingCounters, statement: Statement)] = [:]
+    /// Who waits until no value's fate is unknown.
     var countersSettled: [CheckedContinuation<Void, Never>] = []
     /// When the actor has something to do by itself.
     @Boxed var alarm: Scheduled<Void>?
@@ -355,15 +357,26 @@ distributed actor UserActor: KeyedActor {
     func commit(_ counter: UserWrites.Counter, _ pending: PendingCounters) {
         openCounters += 1
         pending.began()
+        let (key, writer) = (counter.key, ObjectIdentifier(pending))
+        unstoredCounters[key] = (pending, counter.statement)
         do {
-            try loop.commit(.counter(counter.key, counter.statement), slot: slot, epoch: epoch) { [weak self] result in
+            try loop.commit(.counter(key, counter.statement), slot: slot, epoch: epoch) { [weak self] result in
                 pending.ended(result)
-                self?.assumeIsolated { $0.counterSettled() }
+                self?.assumeIsolated { user in
+                    if result == .committed { user.counterStored(key, by: writer) }
+                    user.counterSettled()
+                }
             }
         } catch {
             pending.ended(.withdrawn)
             counterSettled()
         }
+    }
+
+    private func counterStored(_ key: CounterKey, by writer: ObjectIdentifier) {
+        guard unstoredCounters[key].map({ ObjectIdentifier($0.pending) }) == writer else { return }
+        // Most users are idle, and an emptied dictionary would keep its memory.
+        if unstoredCounters.count == 1 { unstoredCounters = [:] } else { unstoredCounters[key] = nil }
     }
 
     private func counterSettled() {
