@@ -20,7 +20,7 @@ import Testing
     /// Does what `GatewayLoop` does, with writes that take no time.
     struct Loop {
         private(set) var now: Int64 = 0
-        private(set) var schedule = FlushSchedule<Connection>(pace: Pace(), now: Self.time(0))
+        var schedule = FlushSchedule<Connection>(pace: Pace(), now: Self.time(0))
         /// How many connections each step wrote to.
         private(set) var rounds: [Int] = []
         private(set) var lateEvents = 0
@@ -107,6 +107,32 @@ import Testing
         }
         loop.run(until: 600)
         #expect(loop.lateEvents == 0 && connections.allSatisfy(\.deadlines.isEmpty) && loop.schedule.isEmpty)
+    }
+
+    @Test func whileManySessionsOpenOnlyBusyConnectionsWaitLonger() {
+        var loop = Loop()
+        let (busy, quiet) = (Connection(), Connection())
+        loop.schedule.isSlow = true
+        for time in stride(from: 0 as Int64, through: 600, by: 20) {
+            loop.run(until: time)
+            loop.deliver(.normal, to: time % 300 == 0 ? [busy, quiet] : [busy])
+        }
+        #expect(busy.writes == [0, 252, 504] && quiet.writes == [0, 300, 600])
+        loop.schedule.isSlow = false
+        loop.run(until: 900)
+        loop.deliver(.normal, to: busy)
+        loop.run(until: 920)
+        #expect(busy.writes.dropFirst(3) == [756, 900] && loop.schedule.isEmpty)
+    }
+
+    @Test func aLateLoopDoesNotStretchTheSlowTick() {
+        var loop = Loop()
+        let connection = Connection()
+        loop.schedule.isSlow = true
+        for _ in 0..<2 { loop.deliver(.normal, to: connection) }
+        loop.stall(for: 300)
+        loop.run(until: 301)
+        #expect(connection.writes == [0, 301])
     }
 
     @Test func aLateLoopDoesNotHurry() {

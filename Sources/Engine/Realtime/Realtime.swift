@@ -190,6 +190,9 @@ public final class Realtime: SessionService, Sendable {
     /// Whether sends or openings are late, so that less important work should wait.
     package var needsRoom: Bool { services.needsRoom }
 
+    /// Whether sessions open in such numbers that deliveries should be written in larger batches.
+    package var isOpeningMany: Bool { services.isOpeningMany }
+
     /// A new id. - Throws: `APIError.notCommitted` at the reserved high-water.
     public func mintID() throws(APIError) -> Snowflake { try services.identifiers.next() }
 

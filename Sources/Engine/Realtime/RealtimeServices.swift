@@ -64,6 +64,7 @@ public final class RealtimeServices: Sendable {
     let allowedEmoji = AllowedEmojiCache()
     private let draining = Atomic<Bool>(false)
     private let roomNeededUntil = Atomic<UInt64>(0)
+    private let openingManyUntil = Atomic<UInt64>(0)
     private let apart = Atomic<Bool>(false)
     private let members = NIOLockedValueBox<[NodeID: Health]?>(nil)
 
@@ -143,6 +144,11 @@ public final class RealtimeServices: Sendable {
     var needsRoom: Bool { clock.milliseconds < roomNeededUntil.load(ordering: .relaxed) }
 
     func askForRoom() { roomNeededUntil.store(clock.milliseconds + 250, ordering: .relaxed) }
+
+    /// Whether some loop had many sessions opening within the last half second, as after a node's death.
+    var isOpeningMany: Bool { clock.milliseconds < openingManyUntil.load(ordering: .relaxed) }
+
+    func noteManyOpenings() { openingManyUntil.store(clock.milliseconds + 500, ordering: .relaxed) }
 
     /// This node's number, which is part of its ids.
     var nodeID: UInt16 { system.identity.id.rawValue }

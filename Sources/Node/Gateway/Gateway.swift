@@ -32,6 +32,8 @@ public struct GatewayConfiguration: Sendable {
     public var payloadLimit: @Sendable () -> RateWindow.Rule = { GatewayConnectionState.Limits().payloads }
     /// Whether a login is known to have ended. Its connections are then closed at their next frame, a heartbeat at the latest.
     package var hasEnded: @Sendable (LoginID) -> Bool = { _ in false }
+    /// Whether the node opens so many sessions that busy connections should be written to less often. Called on the loops.
+    package var isOpeningMany: @Sendable () -> Bool = { false }
     /// Answers a request over the socket (protocol 10.9). It throws `APIError`, and runs on the connection's loop.
     package var respond: @Sendable (JSON, Caller) async throws -> CommandReply = { _, _ in throw APIError.notFound }
 
@@ -63,7 +65,9 @@ public final class Gateway: Sendable {
             uniqueKeysWithValues: mesh.executors.map { executor in
                 (
                     ObjectIdentifier(executor.eventLoop),
-                    GatewayLoop(executor: executor, mesh: mesh, pace: configuration.pace)
+                    GatewayLoop(
+                        executor: executor, mesh: mesh, pace: configuration.pace,
+                        isOpeningMany: configuration.isOpeningMany)
                 )
             })
     }

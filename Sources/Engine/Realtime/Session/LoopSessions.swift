@@ -10,6 +10,10 @@ final class LoopSessions {
 
     typealias Completion = (Result<any SessionHandle, SessionRefusal>) -> Void
 
+    /// How long a session waits for its turn to open, in milliseconds. One that is shed comes back on a new connection, which costs
+    /// nearly as much as its opening and so delays the others further. Hence this is close to the 30 s that the web client waits.
+    private static let longestWait: UInt64 = 20_000
+
     private unowned let loop: RealtimeLoop
     private let services: RealtimeServices
     private var sessions: [SessionKey: Session] = [:]
@@ -76,6 +80,7 @@ final class LoopSessions {
             places[key] = loop.now
             actor.assumeIsolated { $0.beginOpening() }
         }
+        if places.count > openings.concurrent / 8 { services.noteManyOpenings() }
         sortOpenings()
     }
 
@@ -126,8 +131,7 @@ final class LoopSessions {
 
     private func sweepOpenings(at now: UInt64) {
         let interval = StandingDelay.Rule.node.interval
-        // A new connection costs the node more than a wait, so openings wait far longer than reads.
-        for key in openings.shed(after: 10 * interval, at: now) {
+        for key in openings.shed(after: Self.longestWait, at: now) {
             guard let session = sessions[key] else { continue }
             shedOpenings.increment()
             end(session, with: .unknownError)

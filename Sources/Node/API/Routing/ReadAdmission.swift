@@ -14,7 +14,7 @@ package final class ReadAdmission: Sendable {
     private let state: NIOLockedValueBox<(queue: Queue, isShedDue: Bool)>
     private let mustYield: @Sendable () -> Bool
     private let guildOfChannel: @Sendable (ChannelID) -> GuildID?
-    private let waiting = Gauge(label: "flux_reads_waiting")
+    private let waiting: Gauge
     private let shedCounts = ReadPriority.allCases.map {
         Counter(label: "flux_shed_total", dimensions: [("kind", "\($0)")])
     }
@@ -22,10 +22,13 @@ package final class ReadAdmission: Sendable {
     /// - Parameters:
     ///   - mustYield: whether sends or openings are late.
     ///   - guildOfChannel: answers from memory, or not at all.
+    ///   - metric: the name of the gauge of waiting reads.
     package init(
         concurrency: Int, rule: StandingDelay.Rule = .node, mustYield: @escaping @Sendable () -> Bool = { false },
-        guildOfChannel: @escaping @Sendable (ChannelID) -> GuildID? = { _ in nil }
+        guildOfChannel: @escaping @Sendable (ChannelID) -> GuildID? = { _ in nil },
+        metric: String = "flux_reads_waiting"
     ) {
+        waiting = Gauge(label: metric)
         state = NIOLockedValueBox((Queue(concurrency: concurrency, rule: rule), false))
         (self.mustYield, self.guildOfChannel) = (mustYield, guildOfChannel)
     }

@@ -3,14 +3,18 @@ import FluxCore
 import Logging
 
 /// Answers the requests that a change of channels makes over the gateway (protocol 10.9), because HTTP costs more than their work.
-/// Each meets the rate limits and the queue of its route, and becomes the same command.
+/// Each meets the rate limits of its route, and becomes the same command.
+///
+/// Its reads have a queue of their own, which does not shrink when sends or openings are late. They come from memory, so a refusal and
+/// the client's retries would cost more than the answer.
 package final class SocketRequests: Sendable {
     private let services: Services
     private let limits: RateLimitGate
+    private let admission: ReadAdmission
     private let logger: Logger
 
-    package init(services: Services, limits: RateLimitGate, logger: Logger) {
-        (self.services, self.limits, self.logger) = (services, limits, logger)
+    package init(services: Services, limits: RateLimitGate, admission: ReadAdmission, logger: Logger) {
+        (self.services, self.limits, self.admission, self.logger) = (services, limits, admission, logger)
     }
 
     /// - Throws: `APIError`.
@@ -29,7 +33,7 @@ package final class SocketRequests: Sendable {
                 try await limits.admit(caller.userID, bucket: nil, major: channel.rawValue)
                 let command = ChannelCommand(
                     caller: caller, idempotencyKey: .random(in: 1 ... .max), operation: operation, body: options)
-                let reply = try await services.admission.run(.history, channel: channel, caller: caller.userID) {
+                let reply = try await admission.run(.history, channel: channel, caller: caller.userID) {
                     try await services.owners.perform(command, on: channel)
                 }
                 // Only HTTP can stream a page that is too large for one reply.

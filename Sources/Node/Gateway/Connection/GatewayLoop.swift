@@ -23,6 +23,7 @@ final class GatewayLoop: @unchecked Sendable {
     private let due = DueList<GatewayHandler>()
     private var isTurnEnding = false
     private var schedule: FlushSchedule<GatewayHandler>
+    private let isOpeningMany: @Sendable () -> Bool
     private var nextStep: (deadline: NIODeadline, timer: Scheduled<Void>)?
 
     let frameCache = FrameCache()
@@ -32,7 +33,8 @@ final class GatewayLoop: @unchecked Sendable {
     private var wheel = ConnectionWheel<GatewayHandler>()
     private var isTicking = false
 
-    init(executor: LoopExecutor, mesh: LoopMesh, pace: Pace) {
+    init(executor: LoopExecutor, mesh: LoopMesh, pace: Pace, isOpeningMany: @escaping @Sendable () -> Bool) {
+        self.isOpeningMany = isOpeningMany
         self.executor = executor
         eventLoop = executor.eventLoop
         self.mesh = mesh
@@ -76,6 +78,7 @@ final class GatewayLoop: @unchecked Sendable {
 
     private func step() {
         nextStep = nil
+        schedule.isSlow = isOpeningMany()
         for handler in schedule.step(at: .now()) where !handler.runs.isEmpty { handler.flushSoon() }
         endTurnSoon()
     }

@@ -30,16 +30,20 @@ struct FlushState {
 /// counted in steps, and late steps are not made up for. The loop also rests after a step for as long as its writes took, up to the
 /// length of a step. So a loop with many busy connections makes fewer and larger writes, instead of filling its core with them.
 ///
-/// A connection stands at most once in each of the three queues (I8). A write takes all that it holds, so order is kept.
+/// A connection waits for one tick at most, and stands at most once in each of the other two queues (I8). A write takes all that it holds, so order is kept.
 struct FlushSchedule<Connection: PacedConnection> {
     private typealias Delayed = Deque<(due: NIODeadline, connection: Connection)>
 
     /// The least time between a round of writes and the next step. NIO reads no socket while a task is ready.
     static var rest: TimeAmount { .microseconds(200) }
 
+    /// Whether the processor is needed for opening sessions. Busy connections then wait for `Pace.slowTick`.
+    var isSlow = false
     private let pace: Pace
     /// A ring of the busy connections, by the step of their next tick.
     private var steps: [[Connection]]
+    /// The busy connections that wait for a slow tick instead.
+    private var slow = Delayed()
     private var currentStep = 0
     private var lastStep: NIODeadline
     /// When the step began whose writes are not over yet.
@@ -79,7 +83,7 @@ struct FlushSchedule<Connection: PacedConnection> {
             state.tick = .written
             busyCount += 1
             arrivals &+= 1
-            insert(connection, after: 1 + Int(arrivals % UInt(tick(of: connection))))
+            insert(connection, after: 1 + Int(arrivals % UInt(tick(of: connection))), at: now())
             return true
         case .normal:
             state.tick = .hasEvents
@@ -109,10 +113,12 @@ struct FlushSchedule<Connection: PacedConnection> {
         writingSince = now
         currentStep = (currentStep + 1) % steps.count
         var due: [Connection] = []
-        for connection in exchange(&steps[currentStep], with: []) {
+        var ticking = exchange(&steps[currentStep], with: [])
+        Self.take(.max, from: &slow, at: now) { ticking.append($0) }
+        for connection in ticking {
             if connection.flushState.tick == .hasEvents {
                 connection.flushState.tick = .written
-                insert(connection, after: tick(of: connection))
+                insert(connection, after: tick(of: connection), at: now)
                 due.append(connection)
             } else {
                 connection.flushState.tick = .quiet
@@ -132,7 +138,9 @@ struct FlushSchedule<Connection: PacedConnection> {
 
     private func tick(of connection: Connection) -> Int { connection.isBatched ? pace.batchTick : pace.tick }
 
-    private mutating func insert(_ connection: Connection, after distance: Int) {
+    private mutating func insert(_ connection: Connection, after distance: Int, at now: @autoclosure () -> NIODeadline)
+    {
+        guard !isSlow else { return slow.append((now() + pace.slowTick, connection)) }
         steps[(currentStep + distance) % steps.count].append(connection)
     }
 

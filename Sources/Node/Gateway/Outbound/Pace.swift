@@ -8,6 +8,8 @@ public struct Pace: Sendable {
     public var tick = 4
     /// The same in batch mode.
     public var batchTick = 12
+    /// The time between two writes to a busy connection while many sessions open. It is not counted in steps, which are late then.
+    public var slowTick = TimeAmount.milliseconds(250)
     /// How long an event of low urgency waits.
     public var lowDelay = TimeAmount.milliseconds(200)
     /// How long a background event waits.

@@ -14,6 +14,10 @@ import ServiceLifecycle
 
 /// The client-facing side of a node: the API's routes, the gateway, and the port that both share.
 package struct NodeEdge: Sendable {
+    /// With NIO's default of four, a busy loop accepts only a few hundred connections a second. The clients of a dead node would then
+    /// time out in the kernel's queue, and every other new connection would wait behind them.
+    private static let acceptsPerTurn: UInt = 16
+
     let accounts: AccountSystem
     let copier: FileCopier
     /// They have to run as long as the port is open.
@@ -70,8 +74,9 @@ package struct NodeEdge: Sendable {
             files: StoredFiles(store.database), spool: spool, multipart: shared.current(\.uploads),
             publicOrigin: address.origin)
         services.messageLength = { shared.current(\.chat.messageLength) }
+        let concurrentReads = 16 * max(2, engine.system.mesh.count)
         admission = ReadAdmission(
-            concurrency: 16 * max(2, engine.system.mesh.count), mustYield: { realtime.needsRoom },
+            concurrency: concurrentReads, mustYield: { realtime.needsRoom },
             guildOfChannel: { realtime.knownGuild(of: $0) })
         services.admission = admission
         services.mediaBase = MediaBase(address.origin, signer: engine.proxySigner)
@@ -112,7 +117,12 @@ package struct NodeEdge: Sendable {
         settings.isBanned = answers.isBanned
         settings.payloadLimit = { shared.current(\.gatewayPayloads) }
         settings.hasEnded = accounts.ended.contains
-        settings.respond = SocketRequests(services: services, limits: limits, logger: logger).respond
+        settings.isOpeningMany = { realtime.isOpeningMany }
+        let socketReads = ReadAdmission(
+            concurrency: concurrentReads, guildOfChannel: { realtime.knownGuild(of: $0) },
+            metric: "flux_socket_reads_waiting")
+        settings.respond =
+            SocketRequests(services: services, limits: limits, admission: socketReads, logger: logger).respond
         gateway = Gateway(
             configuration: settings, mesh: engine.system.mesh, sessions: realtime,
             authenticator: accounts.authenticator,
@@ -130,6 +140,9 @@ package struct NodeEdge: Sendable {
             configuration: ServerConfiguration(
                 address: .hostname(listen.host, port: listen.port), backlog: 4_096),
             eventLoopGroup: group, logger: quietLogger, responder: responder.respond,
-            onServerRunning: { _ in onListening() })
+            onServerRunning: { listener in
+                try? await listener.setOption(.maxMessagesPerRead, value: Self.acceptsPerTurn).get()
+                onListening()
+            })
     }
 }

@@ -69,7 +69,8 @@ public enum MetricCatalog {
         MetricDefinition(
             "flux_call_expirations_total", .counter, "Calls dropped unstarted because their deadline had passed."),
         MetricDefinition("flux_shed_total", .counter, "Work refused or deferred in an overload, by kind."),
-        MetricDefinition("flux_reads_waiting", .gauge, "Reads that wait for their turn."),
+        MetricDefinition("flux_reads_waiting", .gauge, "Reads over HTTP that wait for their turn."),
+        MetricDefinition("flux_socket_reads_waiting", .gauge, "Reads over the gateway that wait for their turn."),
         MetricDefinition("flux_call_overloads_total", .counter, "Calls refused because too many waited."),
         MetricDefinition(
             "flux_call_stalls_total", .counter, "Calls that had to wait because no owner could be reached."),
