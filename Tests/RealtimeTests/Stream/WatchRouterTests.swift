@@ -262,6 +262,82 @@ import Testing
         #expect(batch.count == 2 && watcher.take() == ["channelDelete "])
     }
 
+    /// An event of private thread 71 with these readers.
+    private func publishInThread(_ kind: EventKind, to readers: [UInt64]) {
+        let head = ChannelHead(channelID: ChannelID(71), sequence: 1, epoch: 1)
+        registry.deliver(
+            StreamEvent(
+                kind: kind, body: [], audience: .threadReaders(readers.map { UserID($0) }, parent: channel),
+                mark: .log(head, kind, messageID: MessageID(1))), of: key)
+    }
+
+    /// Answers the next batch for that thread, which nobody has joined. - Returns: whether the count has reached the session.
+    private func isToldOfThread(_ watcher: Watcher) -> Bool {
+        var answer = MentionCount(count: 5, head: LogHead(seq: 1, epoch: 1, lastMessageID: MessageID(1)))
+        (answer.parentID, answer.isClosed) = (channel, true)
+        let (batch, head) = (recounts.take(), ChannelHead(channelID: ChannelID(71), sequence: 1, epoch: 1))
+        _ = recounts.finish(batch, with: batch.map { _ in answer }, relayed: [head])
+        return watcher.take().contains("mentionsUpdate 5")
+    }
+
+    /// The session loses a private thread, and the loop does not know whether that concerns thread 71.
+    private func doubtThreads(of watcher: Watcher) {
+        registry.deliver(StreamEvent(kind: .threadDelete, body: [], audience: .users([watcher.userID])), of: key)
+    }
+
+    @Test(arguments: [true, false]) func theOwnerDecidesWhoReturnsToAPrivateThread(mayView: Bool) throws {
+        recounts.checkAccess = { _, answer in answer(mayView) }
+        let other = try join(2)
+        // The thread's last event says the opposite.
+        publishInThread(.messageUpdate, to: mayView ? [] : [1])
+        var opening = WatchOpening(roles: [], isLarge: false)
+        opening.isAfterReady = true
+        let watcher = try join(1, opening)
+        var search = MentionCount(count: 0, head: LogHead())
+        search.found = [ChannelID(71): channel]
+        _ = recounts.finish(recounts.take(), with: [search], relayed: [])
+        #expect(!isToldOfThread(watcher))
+        #expect(isToldOfThread(watcher) == mayView)
+        #expect(recounts.take().isEmpty && other.take() == [])
+    }
+
+    @Test func aModeratorsCountWaitsForAnAccessCheckThatNoLossHasOvertaken() throws {
+        var checks: [(Bool?) -> Void] = []
+        recounts.checkAccess = { checks.append($1) }
+        let watcher = try join(1)
+        publishInThread(.messageDelete, to: [1])
+        doubtThreads(of: watcher)
+        for (answer, isOvertaken) in [(nil, false), (true, true), (true, false)] as [(Bool?, Bool)] {
+            #expect(!isToldOfThread(watcher))
+            if isOvertaken { doubtThreads(of: watcher) }
+            try #require(checks.count == 1)
+            checks.removeLast()(answer)
+        }
+        #expect(isToldOfThread(watcher))
+    }
+
+    @Test(arguments: [1, 2] as [UInt64]) func aModeratorsCountFollowsTheThreadsReaders(reader: UInt64) throws {
+        let watcher = try join(1)
+        publishInThread(.messageDelete, to: [1, 2])
+        publishInThread(.messageUpdate, to: [reader])
+        #expect(isToldOfThread(watcher) == (reader == 1))
+    }
+
+    @Test func accessChecksBeyondTheLimitWait() throws {
+        var checks: [(Bool?) -> Void] = []
+        recounts.checkAccess = { checks.append($1) }
+        var opening = WatchOpening(roles: [], isLarge: false)
+        (opening.isAfterReady, opening.outdated) = (true, [ChannelID(71)])
+        let watchers = try (0...RecountQueue.accessCheckLimit).map { try join(UInt64($0 + 1), opening) }
+        let last = try #require(watchers.last)
+        #expect(!isToldOfThread(last) && !isToldOfThread(last) && checks.count == RecountQueue.accessCheckLimit)
+        for check in exchange(&checks, with: []) { check(false) }
+        #expect(!isToldOfThread(last))
+        try #require(checks.count == 1)
+        checks[0](true)
+        #expect(isToldOfThread(last))
+    }
+
     @Test func aCountWaitsForTheEventsThatItIncludes() throws {
         let watcher = try join(1)
         publish(.messageDelete, 2, about: 1, Mentioned(everyone: true))

@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 import FluxStore
 
@@ -17,6 +18,23 @@ extension RealtimeLoop {
                     logger.warning("mentions could not be counted: \(error)")
                     finished(nil)
                 }
+            }
+        }
+    }
+
+    /// As `RecountQueue.checkAccess`. Only people watch channels.
+    func checkAccess(_ question: MentionQuestion, _ completion: @escaping (Bool?) -> Void) {
+        let (services, finished) = (services, onThisLoop(completion))
+        let command = GuildCommand(
+            caller: Caller(userID: question.userID, isBot: false), operation: .channel(question.channelID))
+        Task {
+            do {
+                _ = try await services.guild(question.guildID).perform(command)
+                finished(true)
+            } catch let error as APIError where error.status == 403 || error.status == 404 {
+                finished(false)
+            } catch {
+                finished(nil)
             }
         }
     }

@@ -113,6 +113,7 @@ final class RealtimeLoop: @unchecked Sendable {
         Self.thread.currentValue = self
         registry.watching.onLostMark = { [weak self] user, mark in self?.sentMarks.note(mark, by: user) }
         registry.watching.recounts.onWork = { [unowned self] in recountMentions() }
+        registry.watching.recounts.checkAccess = { [unowned self] in checkAccess($0, $1) }
     }
 
     func verify() { executor.eventLoop.preconditionInEventLoop() }

@@ -3,7 +3,9 @@ import pytest
 from harness.client import until
 from harness.guilds import make_channel
 from harness.messages import ack, say
-from harness.watch import FUTURE, VIEW
+from harness.watch import FUTURE, VIEW, watch
+
+MANAGE_THREADS = str(1 << 34)
 
 
 def ready(person):
@@ -94,6 +96,31 @@ def test_what_comes_into_view_brings_its_read_state(club, absence):
         owner.invite(member, channel)
     for place, mark in marks.items():
         tab.shows(place, 1 if absence == "overwrite" else 0, mark)
+
+
+@pytest.mark.parametrize("case", ["moderator", "archived", "no moderator"])
+def test_a_private_thread_brings_its_mark_only_to_a_returning_moderator(club, case):
+    owner, member, channel = club.owner, club.member, make_channel(club)
+    if case != "no moderator":
+        owner.put(f"/channels/{channel}/permissions/{club.guild}", {"type": 0, "allow": MANAGE_THREADS})
+    thread = owner.post(f"/channels/{channel}/threads", {"name": "t", "type": 12})["id"]
+    owner.put(f"/channels/{thread}/thread-members/{member.id}")
+    marks = {place: say(owner, place, "read", "unread")[0] for place in (channel, thread)}
+    for place, mark in marks.items():
+        ack(member, place, mark)
+    member.delete(f"/users/@me/guilds/{club.guild}")
+    if case == "archived":
+        owner.patch(f"/channels/{thread}", {"archived": True})
+    tab = Tab(member)
+    owner.invite(member, channel)
+    tab.shows(channel, 0, marks[channel])
+    if case == "archived":
+        owner.patch(f"/channels/{thread}", {"archived": False})
+    if case == "no moderator":
+        watch(tab.session)
+        assert [event for event in tab.session.passed if event["d"].get("channel_id") == thread] == []
+    else:
+        tab.shows(thread, 0, marks[thread])
 
 
 def test_a_thread_counts_while_it_is_followed_or_has_a_mark(club):

@@ -10,8 +10,10 @@ struct Recount {
     var shown: Int?
     /// Whether the client may also take the channel for read when it is not, or the other way round.
     var checksUnread: Bool
-    /// Whether the session is known to see the channel if it is a private thread. If not, only its members are told.
+    /// Whether the session is known to see the channel if it is a private thread. If not, and it is no member, the owner is asked.
     var isReader = true
+    /// Whether the owner is being asked, and the session has lost no access since.
+    var isCheckingAccess = false
     /// Names the question in flight; 0 while it is queued.
     var ticket: UInt64 = 0
     /// How many answers were compared with `needed`.
@@ -38,6 +40,8 @@ package final class RecountQueue {
     package static let batchSize = 256
     /// How long the first question waits for the commit, and a repeated one for the next attempt, in milliseconds.
     package static let delay: Int64 = 100
+    /// The most access checks in flight. Further ones stay queued.
+    static let accessCheckLimit = 64
 
     /// The heads that Postgres had, by stream, each with its guild's version.
     package typealias Heads = [StreamKey: [(head: ChannelHead, version: UInt64)]]
@@ -96,6 +100,9 @@ package final class RecountQueue {
 
     /// Called when the queue was idle and has work. Call `take` after `delay`, and again after each `finish`, until it gives nothing.
     package var onWork: () -> Void = {}
+    /// Asks a guild's owner whether a person may view a private thread. The answer is nil if the owner could not be asked.
+    var checkAccess: (MentionQuestion, @escaping (Bool?) -> Void) -> Void = { _, answer in answer(false) }
+    private var accessChecks = 0
     private var isIdle = true
     private var queue: Deque<Target> = []
     private var lastTicket: UInt64 = 0
@@ -128,7 +135,10 @@ package final class RecountQueue {
             if former.isReader { recount.isReader = true }
         }
         target.recount = recount
-        guard former?.ticket != 0 else { return }
+        if former?.ticket != 0 { enqueue(target) }
+    }
+
+    private func enqueue(_ target: Target) {
         queue.append(target)
         if exchange(&isIdle, with: false) { onWork() }
     }
@@ -183,7 +193,13 @@ package final class RecountQueue {
             if holds, asked.question.search == nil, let answer = answers?[position] {
                 holds = relayed[channel].map { recount.isMet(by: answer, relayed: $0, in: asked.epoch) } ?? false
             }
-            guard holds else {
+            // Postgres cannot tell whether somebody sees a private thread as a moderator.
+            let needsCheck = !recount.isReader && answers?[position]?.isClosed == true
+            if holds, needsCheck, accessChecks < Self.accessCheckLimit {
+                beginAccessCheck(of: asked)
+                continue
+            }
+            guard holds, !needsCheck else {
                 recount.ticket = 0
                 target.recount = recount
                 queue.append(target)
@@ -203,6 +219,25 @@ package final class RecountQueue {
         return isWaiting || queue.count < Self.batchSize ? Self.delay : Self.delay / 10
     }
 
+    /// If the session may view the thread, it is recounted as a reader. The recount stays in flight meanwhile, so it hears of a loss (I7).
+    private func beginAccessCheck(of asked: Question) {
+        asked.target.recount?.isCheckingAccess = true
+        accessChecks += 1
+        checkAccess(asked.question) { [weak self] mayView in
+            guard let self else { return }
+            accessChecks -= 1
+            guard var recount = asked.target.recount, recount.ticket == asked.ticket else { return }
+            guard mayView != false else {
+                asked.target.recount = nil
+                return
+            }
+            recount.isReader = mayView == true && recount.isCheckingAccess
+            (recount.ticket, recount.isCheckingAccess) = (0, false)
+            asked.target.recount = recount
+            enqueue(asked.target)
+        }
+    }
+
     private func found(_ found: [ChannelID: ChannelID], by search: MentionQuestion.Search, for guild: WatchedGuild) {
         var found = found
         let revealed = search == .marked ? exchange(&guild.revealed, with: []) : nil
@@ -213,15 +248,14 @@ package final class RecountQueue {
         for (id, parent) in found.sorted(by: { $0.key < $1.key }) where guild.mayView(parent) {
             // A channel that came into view by itself has its own recount.
             if let revealed, id == parent || !revealed.contains(parent) { continue }
-            request(.start(of: id), for: guild, checksUnread: search == .marked, isReader: guild.sees(id))
+            // The readers of a private thread's last event may not be today's.
+            request(.start(of: id), for: guild, checksUnread: search == .marked, isReader: false)
         }
     }
 
     private func tell(_ guild: WatchedGuild, _ answer: MentionCount, to recount: Recount) {
         let channel = recount.needed.channelID
-        guard guild.mayView(answer.parentID ?? channel), recount.isReader || !answer.isClosed,
-            let subscriber = guild.subscription?.subscriber
-        else { return }
+        guard guild.mayView(answer.parentID ?? channel), let subscriber = guild.subscription?.subscriber else { return }
         let (activity, last) = (guild.index.channels[channel], answer.head.lastMessageID ?? MessageID(0))
         guild.countedUpTo = max(guild.countedUpTo, last)
         if recount.checksUnread {

@@ -25,6 +25,11 @@ struct ThreadViewChange {
             }.compactMap(ChannelHead.init(ofUsed:))
         case .threadCreate:
             heads = [event.json].compactMap(ChannelHead.init(ofUsed:))
+        case .threadUpdate:
+            // A moderator may not have been told the mark of a private thread while it was archived.
+            let thread = event.json
+            guard thread["thread_metadata"]?["archived"] != true else { return nil }
+            heads = [thread].compactMap(ChannelHead.init(ofUsed:))
         case .threadMemberUpdate, .threadMembersUpdate:
             let body = event.json
             heads = body["id"]?.snowflakeValue.map { [.start(of: $0)] } ?? []

@@ -119,7 +119,10 @@ final class WatchedGuild: Hashable {
 
     /// The member may have lost a private thread, whose readers only the owner knows (I7).
     func doubtThreads() {
-        for channel in recounts.keys { recounts[channel]?.isReader = false }
+        for channel in recounts.keys {
+            recounts[channel]?.isReader = false
+            recounts[channel]?.isCheckingAccess = false
+        }
     }
 
     static func == (one: WatchedGuild, other: WatchedGuild) -> Bool { one === other }

@@ -19,6 +19,11 @@ extension WatchRouter {
         }
         for event in run.events where event.mark != nil || event.kind == .messageDelete || run.hasRollback {
             let activity = index.activity(of: channel, audience: audience)
+            if let former = activity.audience.users, activity.audience != audience {
+                // No other event tells a moderator of the loss of an archived thread.
+                let lost = Set(former).subtracting(audience.users ?? [])
+                for guild in index.sessions(of: Array(lost)) { guild.doubtThreads() }
+            }
             activity.saw(event)
             switch event.kind {
             case .messageCreate: announce(event, in: activity, of: guildID, index, except: watched)
