@@ -272,8 +272,8 @@ import Testing
     }
 
     /// Answers the next batch for that thread, which nobody has joined. - Returns: whether the count has reached the session.
-    private func isToldOfThread(_ watcher: Watcher) -> Bool {
-        var answer = MentionCount(count: 5, head: LogHead(seq: 1, epoch: 1, lastMessageID: MessageID(1)))
+    private func isToldOfThread(_ watcher: Watcher, seq: Int64 = 1) -> Bool {
+        var answer = MentionCount(count: 5, head: LogHead(seq: seq, epoch: 1, lastMessageID: MessageID(1)))
         (answer.parentID, answer.isClosed) = (channel, true)
         let (batch, head) = (recounts.take(), ChannelHead(channelID: ChannelID(71), sequence: 1, epoch: 1))
         _ = recounts.finish(batch, with: batch.map { _ in answer }, relayed: [head])
@@ -321,6 +321,17 @@ import Testing
         publishInThread(.messageDelete, to: [1, 2])
         publishInThread(.messageUpdate, to: [reader])
         #expect(isToldOfThread(watcher) == (reader == 1))
+    }
+
+    @Test func anAccessCheckCoversNoLaterMessage() throws {
+        var opening = WatchOpening(roles: [], isLarge: false)
+        (opening.isAfterReady, opening.outdated) = (true, [ChannelID(71)])
+        let watcher = try join(1, opening)
+        recounts.checkAccess = { _, answer in answer(true) }
+        #expect(!isToldOfThread(watcher))
+        recounts.checkAccess = { _, answer in answer(false) }
+        #expect(!isToldOfThread(watcher, seq: 2))
+        #expect(recounts.take().isEmpty)
     }
 
     @Test func accessChecksBeyondTheLimitWait() throws {

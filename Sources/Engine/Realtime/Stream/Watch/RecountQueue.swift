@@ -12,8 +12,8 @@ struct Recount {
     var checksUnread: Bool
     /// Whether the session is known to see the channel if it is a private thread. If not, and it is no member, the owner is asked.
     var isReader = true
-    /// Whether the owner is being asked, and the session has lost no access since.
-    var isCheckingAccess = false
+    /// The thread's seq before the owner was asked. Its yes covers nothing later: an archived thread may be lost without an event (I7).
+    var checkedUpTo: SequenceNumber?
     /// Names the question in flight; 0 while it is queued.
     var ticket: UInt64 = 0
     /// How many answers were compared with `needed`.
@@ -194,9 +194,10 @@ package final class RecountQueue {
                 holds = relayed[channel].map { recount.isMet(by: answer, relayed: $0, in: asked.epoch) } ?? false
             }
             // Postgres cannot tell whether somebody sees a private thread as a moderator.
-            let needsCheck = !recount.isReader && answers?[position]?.isClosed == true
+            let seq = answers?[position]?.head.seq
+            let needsCheck = !recount.isReader && answers?[position]?.isClosed == true && seq != recount.checkedUpTo
             if holds, needsCheck, accessChecks < Self.accessCheckLimit {
-                beginAccessCheck(of: asked)
+                beginAccessCheck(of: asked, at: seq)
                 continue
             }
             guard holds, !needsCheck else {
@@ -219,9 +220,9 @@ package final class RecountQueue {
         return isWaiting || queue.count < Self.batchSize ? Self.delay : Self.delay / 10
     }
 
-    /// If the session may view the thread, it is recounted as a reader. The recount stays in flight meanwhile, so it hears of a loss (I7).
-    private func beginAccessCheck(of asked: Question) {
-        asked.target.recount?.isCheckingAccess = true
+    /// If the session may view the thread, it is recounted. The recount stays in flight meanwhile, so it hears of a loss (I7).
+    private func beginAccessCheck(of asked: Question, at seq: SequenceNumber?) {
+        asked.target.recount?.checkedUpTo = seq
         accessChecks += 1
         checkAccess(asked.question) { [weak self] mayView in
             guard let self else { return }
@@ -231,8 +232,8 @@ package final class RecountQueue {
                 asked.target.recount = nil
                 return
             }
-            recount.isReader = mayView == true && recount.isCheckingAccess
-            (recount.ticket, recount.isCheckingAccess) = (0, false)
+            if mayView == nil { recount.checkedUpTo = nil }
+            recount.ticket = 0
             asked.target.recount = recount
             enqueue(asked.target)
         }

@@ -121,7 +121,7 @@ final class WatchedGuild: Hashable {
     func doubtThreads() {
         for channel in recounts.keys {
             recounts[channel]?.isReader = false
-            recounts[channel]?.isCheckingAccess = false
+            recounts[channel]?.checkedUpTo = nil
         }
     }
 
