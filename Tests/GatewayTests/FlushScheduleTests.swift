@@ -133,6 +133,8 @@ import Testing
         loop.stall(for: 300)
         loop.run(until: 301)
         #expect(connection.writes == [0, 301])
+        loop.run(until: 600)
+        #expect(loop.schedule.isEmpty && !loop.schedule.isSlow)
     }
 
     @Test func aLateLoopDoesNotHurry() {

@@ -20,7 +20,7 @@ package final class ReadAdmission: Sendable {
     }
 
     /// - Parameters:
-    ///   - mustYield: whether sends or openings are late.
+    ///   - mustYield: whether more important work is late.
     ///   - guildOfChannel: answers from memory, or not at all.
     ///   - metric: the name of the gauge of waiting reads.
     package init(

@@ -5,8 +5,8 @@ import Logging
 /// Answers the requests that a change of channels makes over the gateway (protocol 10.9), because HTTP costs more than their work.
 /// Each meets the rate limits of its route, and becomes the same command.
 ///
-/// Its reads have a queue of their own, which does not shrink when sends or openings are late. They come from memory, so a refusal and
-/// the client's retries would cost more than the answer.
+/// Its reads have a queue of their own, which does not shrink when sends or openings are late. Most come from memory or share a query,
+/// so a refusal and the client's retries would cost more than the answer.
 package final class SocketRequests: Sendable {
     private let services: Services
     private let limits: RateLimitGate

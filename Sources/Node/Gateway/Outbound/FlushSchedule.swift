@@ -133,6 +133,8 @@ struct FlushSchedule<Connection: PacedConnection> {
             $0.flushState.waitsBackground = false
             due.append($0)
         }
+        // No step follows that could end it.
+        if isEmpty { isSlow = false }
         return due
     }
 

@@ -75,8 +75,11 @@ package struct NodeEdge: Sendable {
             publicOrigin: address.origin)
         services.messageLength = { shared.current(\.chat.messageLength) }
         let concurrentReads = 16 * max(2, engine.system.mesh.count)
+        let socketReads = ReadAdmission(
+            concurrency: concurrentReads, guildOfChannel: { realtime.knownGuild(of: $0) },
+            metric: "flux_socket_reads_waiting")
         admission = ReadAdmission(
-            concurrency: concurrentReads, mustYield: { realtime.needsRoom },
+            concurrency: concurrentReads, mustYield: { realtime.needsRoom || socketReads.isOverloaded },
             guildOfChannel: { realtime.knownGuild(of: $0) })
         services.admission = admission
         services.mediaBase = MediaBase(address.origin, signer: engine.proxySigner)
@@ -118,9 +121,6 @@ package struct NodeEdge: Sendable {
         settings.payloadLimit = { shared.current(\.gatewayPayloads) }
         settings.hasEnded = accounts.ended.contains
         settings.isOpeningMany = { realtime.isOpeningMany }
-        let socketReads = ReadAdmission(
-            concurrency: concurrentReads, guildOfChannel: { realtime.knownGuild(of: $0) },
-            metric: "flux_socket_reads_waiting")
         settings.respond =
             SocketRequests(services: services, limits: limits, admission: socketReads, logger: logger).respond
         gateway = Gateway(
