@@ -59,7 +59,7 @@ extension UserActor {
                 recount(id)
             }
         }
-        guard hasUnstoredMarks || openCounters > 0 else { return }
+        guard hasUnstoredMarks || !unstoredCounters.isEmpty else { return }
         let versions = Dictionary(stored.map { ($0.state.channelID, $0.version) }, uniquingKeysWith: max)
         let unstored = state.changedMarks.compactMap { state.readMarks[$0] }.filter {
             $0.version > versions[$0.channelID] ?? 0

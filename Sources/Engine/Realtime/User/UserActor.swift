@@ -209,7 +209,7 @@ distributed actor UserActor: KeyedActor {
     distributed func open(_ attachment: SessionAttachment) async throws -> UserOpening {
         // A change that arrives while the parts are read is sent twice, in them and after them, but is never missed (I6).
         var position = publisher.position
-        let hasUnstoredMarks = openCounters > 0
+        let hasUnstoredMarks = !unstoredCounters.isEmpty
         expectMissedMessages()
         var parts = try await readyParts(isBot: attachment.isBot)
         if parts.outbox.isEmpty {
