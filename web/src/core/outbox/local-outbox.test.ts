@@ -147,6 +147,25 @@ test("a lost answer is asked for again under the same nonce, and nothing overtak
   assert.deepEqual([sender.tried, sender.stored, first.pending("1")], [["a", "a", "b"], ["a", "b"], []]);
 });
 
+test("a retry is not forgotten when its timer fires a millisecond early", async (context) => {
+  const { storage, sender, first, write } = browser();
+  const clock = Date.now;
+  context.after(() => {
+    Date.now = clock;
+  });
+  let now = clock();
+  Date.now = () => now;
+  await first.open(storage);
+  sender.errors = [new ApiError(0, 0, "no answer")];
+  write("a");
+  await rest();
+  now += 999;
+  Date.now = () => now++;
+  first.run();
+  await rest();
+  assert.deepEqual(sender.stored, ["a"]);
+});
+
 test("what failed for want of a line goes out as soon as there is one", async () => {
   const { storage, sender, first, write } = browser();
   await first.open(storage);

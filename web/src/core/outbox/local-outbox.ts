@@ -211,8 +211,9 @@ export class LocalOutbox implements Outbox {
   run(): void {
     this.#wake();
     if (this.#draining || !this.#deps.isOpen()) return;
-    if (this.#due().length === 0) {
-      this.#schedule();
+    const now = Date.now();
+    if (this.#due(now).length === 0) {
+      this.#schedule(now);
       return;
     }
     this.#draining = this.#deps
@@ -325,8 +326,7 @@ export class LocalOutbox implements Outbox {
     }
   }
 
-  #due(): Job[] {
-    const now = Date.now();
+  #due(now: number): Job[] {
     const keys = this.#inFlight.get();
     const busy = new Set(this.#jobs.get().flatMap((job) => (keys.has(job.key) ? [laneOf(job)] : [])));
     for (const [lane, { until }] of this.#backoffs) if (until > now) busy.add(lane);
@@ -337,15 +337,16 @@ export class LocalOutbox implements Outbox {
   async #drain(): Promise<void> {
     const running = new Set<Promise<void>>();
     for (;;) {
+      const now = Date.now();
       if (this.#deps.isOpen()) {
-        for (const job of this.#due()) {
+        for (const job of this.#due(now)) {
           const inFlight = this.#runJob(job).finally(() => running.delete(inFlight));
           running.add(inFlight);
         }
       }
       if (running.size === 0) return;
       // A job that waits for its time must not wait for a long upload as well.
-      this.#schedule();
+      this.#schedule(now);
       const woken = new Promise<void>((wake) => {
         this.#wake = wake;
       });
@@ -427,10 +428,9 @@ export class LocalOutbox implements Outbox {
     );
   }
 
-  /** Sets the timer for the next delayed job. */
-  #schedule(): void {
+  /** Sets the timer for the next delayed job. `now` must be what `#due` got, or a job could become due between the two. */
+  #schedule(now: number): void {
     clearTimeout(this.#timer);
-    const now = Date.now();
     const backoffs = [...this.#backoffs.values()].flatMap(({ until }) => (until > now ? [until] : []));
     const next = Math.min(nextDueTime(this.#jobs.get(), now), ...backoffs);
     // Longer than a day is longer than a timer counts.
