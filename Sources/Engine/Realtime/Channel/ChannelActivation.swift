@@ -20,6 +20,10 @@ extension ChannelActor {
         // here would be a gap for whoever listens (I6).
         guard stored.head.epoch <= epoch else { throw SlotLoss.notBegun }
         try await services.reserveIdentifiers(above: stored.head.lastMessageID)
+        // Before the wait for the guild: once that has loaded, each step here would queue behind all its returning sessions.
+        var state = try await state(from: stored, noncesSince: oldestNonce, epoch: epoch, services: services)
+        state.enqueueInherited(try await inheritedCorrections(of: stored.channel, services))
+        let slowmode = try await restoredSlowmode(of: stored.channel, services)
         let loop = try RealtimeLoop.requireCurrent()
         let conversation: any Conversation
         var voiceRows: [JSON] = []
@@ -34,9 +38,6 @@ extension ChannelActor {
                 throw APIError.notCommitted
             }
         }
-        var state = try await state(from: stored, noncesSince: oldestNonce, epoch: epoch, services: services)
-        state.enqueueInherited(try await inheritedCorrections(of: stored.channel, services))
-        let slowmode = try await restoredSlowmode(of: stored.channel, services)
         try await (conversation as? GuildHome)?.retain([id])
         let channel = ChannelActor(
             channelID: id, slot: address.slot, conversation: conversation, state: state, slowmode: slowmode, loop: loop,
