@@ -12,6 +12,7 @@ extension WireVersion {
     package static let v9 = WireVersion(rawValue: 9)
     package static let v10 = WireVersion(rawValue: 10)
     package static let v11 = WireVersion(rawValue: 11)
+    package static let v12 = WireVersion(rawValue: 12)
 
     package static let voice = v4
     /// Streams know who lacks READ_MESSAGE_HISTORY.

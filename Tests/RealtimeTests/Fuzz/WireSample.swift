@@ -70,7 +70,7 @@ struct WireSample {
             add(SessionAttachment(session: key, isBot: false, loginID: nil, presence: presence))
             add(SessionUpdate(session: key, home: nil, news: .presence(presence)))
             add(RollCallEntry(userID: UserID(7), session: key, node: NodeID(rawValue: 3)!))
-            add(GuildPresenceRequest(guildID: GuildID(9)))
+            add(GuildPresenceRequest(guildID: GuildID(9), others: [UserID(8)]))
         }
         let node = NodeID(rawValue: 1)!
         let address = ActorAddress(kind: .session, key: Snowflake(key.rawValue))
@@ -123,6 +123,7 @@ struct WireSample {
         let online = MemberPresence(
             Presence(userID: user, status: .online, activities: [], clientStatus: ["web": "online"]))
         add(online)
+        add(GuildPresenceResponse(own: online, others: [online]))
         add(head)
         add(members)
         add(Nothing())

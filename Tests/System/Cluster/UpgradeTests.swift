@@ -13,8 +13,8 @@ import Testing
             // A new node of the next version is let in by one of the present.
             try await cluster.add(environment: Self.next)
             try await cluster.waitUntilWhole()
-            #expect(await cluster.ask(0, .GET, "/status")?["wire"]?.stringValue == "versions 1 to 11")
-            #expect(await cluster.ask(2, .GET, "/status")?["wire"]?.stringValue == "versions 11 to 12")
+            #expect(await cluster.ask(0, .GET, "/status")?["wire"]?.stringValue == "versions 1 to 12")
+            #expect(await cluster.ask(2, .GET, "/status")?["wire"]?.stringValue == "versions 12 to 13")
             let run = try await ChaosRun("upgrade", on: cluster)
             for number in [0, 1] {
                 try await run.strike("upgrade \(number)", then: .seconds(1)) {
@@ -43,7 +43,7 @@ import Testing
                 ], environment: Self.nextButOne)
             #expect(join.ending == .exit(15))
             let words =
-                "no common wire version: the cluster speaks versions 1 to 11, the node that joins speaks versions 12 to 13"
+                "no common wire version: the cluster speaks versions 1 to 12, the node that joins speaks versions 13 to 14"
             #expect(join.errors.contains(words), "\(join.errors)")
             #expect(!FileManager.default.fileExists(atPath: directory.file("identity.json")))
             _ = try await eventually("the node that was asked to say so") {
@@ -55,9 +55,9 @@ import Testing
             try cluster.relaunch(1, environment: Self.nextButOne)
             _ = try await eventually("both to say what each of them speaks", within: .seconds(60)) {
                 cluster[0].log.contains(
-                    "speaks versions 12 to 13, this node speaks versions 1 to 11; upgrade this node first")
+                    "speaks versions 13 to 14, this node speaks versions 1 to 12; upgrade this node first")
                     && cluster[1].log.contains(
-                        "speaks versions 1 to 11, this node speaks versions 12 to 13; upgrade node")
+                        "speaks versions 1 to 12, this node speaks versions 13 to 14; upgrade node")
                     ? true : nil
             }
             // The right build is taken in again.

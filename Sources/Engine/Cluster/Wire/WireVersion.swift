@@ -12,7 +12,7 @@ public struct WireVersion: RawRepresentable, Hashable, Comparable, Sendable {
     }
 
     /// This build's wire version. Code that writes to a peer uses the version agreed with that peer (`WireDialect`, `Transport.version`).
-    public static let current = WireVersion(rawValue: 11)
+    public static let current = WireVersion(rawValue: 12)
     /// The oldest version that this build still reads and writes.
     public static let oldest = WireVersion(rawValue: 1)
 

@@ -7,13 +7,15 @@ import OrderedCollections
 ///
 /// `@unchecked Sendable` is sound because only the guild's loop touches it: replies and timers come there.
 final class PresenceQuestions: @unchecked Sendable {
-    /// How many members are asked at a time.
-    private static let concurrent = 64
+    /// How many calls are in flight at a time.
+    private static let concurrent = 32
+    /// How many members of a slot share a call. A call for each would take most of a large guild's loop after a take-over.
+    private static let batchSize = 32
     /// For how many milliseconds after its start an owner repeats a question that has failed, and makes member lists wait.
     private static let patience: UInt64 = 15_000
 
     private weak var home: GuildHome?
-    private var unasked: OrderedSet<UserID> = []
+    private var unasked: OrderedDictionary<Slot, OrderedSet<UserID>> = [:]
     private var inFlight = 0
 
     init(of home: GuildHome) { self.home = home }
@@ -35,33 +37,37 @@ final class PresenceQuestions: @unchecked Sendable {
     }
 
     private func enqueue(_ users: [UserID]) {
-        guard let home, home.loop.guilds[home.guildID] === home else { return }
-        unasked.append(contentsOf: users)
+        guard let home, home.isCurrent else { return }
+        for userID in users { unasked[Slot(of: userID), default: []].append(userID) }
         while inFlight < Self.concurrent, !unasked.isEmpty {
-            let userID = unasked.removeLast()
-            let known = home.state?.presences[userID]
+            var (slot, waiting) = unasked.removeLast()
+            let batch = (0..<min(Self.batchSize, waiting.count)).map { _ in waiting.removeLast() }
+            if !waiting.isEmpty { unasked[slot] = waiting }
+            let known = batch.map { home.state?.presences[$0] }
             inFlight += 1
             home.loop.services.system.invoke(
-                UserCalls.presenceInGuild, on: .user(userID), GuildPresenceRequest(guildID: home.guildID),
-                replyOn: home.loop.index
-            ) { self.heard($0, from: userID, known: known) }
+                UserCalls.presenceInGuild, on: .user(batch[0]),
+                GuildPresenceRequest(guildID: home.guildID, others: Array(batch.dropFirst())), replyOn: home.loop.index
+            ) { self.heard($0, from: batch, known: known) }
         }
     }
 
-    private func heard(_ result: Result<MemberPresence, CallError>, from userID: UserID, known: Presence?) {
-        guard let home, home.loop.guilds[home.guildID] === home else { return }
+    private func heard(_ result: Result<GuildPresenceResponse, CallError>, from batch: [UserID], known: [Presence?]) {
+        guard let home, home.isCurrent else { return }
         // A presence that the member has sent meanwhile is newer than the answer.
-        guard home.state?.presences[userID] == known else { return finished(askingAgain: []) }
+        let open = batch.indices.filter { home.state?.presences[batch[$0]] == known[$0] }
+        let answers: [Presence]
         switch result {
-        case .success(let answer): home.receive(answer.presence, isLearned: true)
+        case .success(let response): answers = [response.own.presence] + response.others.map(\.presence)
         // If the user still has a session, their next owner announces the presence by itself.
-        case .failure(.noSuchActor): if known != nil { home.receive(.offline(userID), isLearned: true) }
+        case .failure(.noSuchActor): answers = [.offline(batch[0])]
         case .failure:
-            let again = isPatient || known != nil ? [userID] : []
+            let again = open.filter { isPatient || known[$0] != nil }.map { batch[$0] }
             home.loop.executor.eventLoop.scheduleTask(in: .milliseconds(100)) { self.finished(askingAgain: again) }
             return
         }
-        finished(askingAgain: [])
+        for index in open where index < answers.count { home.receive(answers[index], isLearned: true) }
+        finished(askingAgain: open.filter { $0 >= answers.count }.map { batch[$0] })
     }
 
     private func finished(askingAgain users: [UserID]) {

@@ -22,7 +22,7 @@ enum UserCalls {
     static let presence = ActorCall<UserActor, PresenceRequest, MemberPresence>(
         number: 24, isIdempotent: true, wakes: false)
     /// How does the user look to the members of one of their guilds?
-    static let presenceInGuild = ActorCall<UserActor, GuildPresenceRequest, MemberPresence>(
+    static let presenceInGuild = ActorCall<UserActor, GuildPresenceRequest, GuildPresenceResponse>(
         number: 29, isIdempotent: true, wakes: false)
     /// Somebody else of a DM has read.
     static let receipt = ActorCall<UserActor, ReceiptUpdate, Nothing>(number: 25, isIdempotent: true, wakes: false)
@@ -61,7 +61,13 @@ enum UserCalls {
             respond(MemberPresence(user.presence(shownTo: question.asker)))
         }
         system.register(presenceInGuild) { user, question, respond in
-            respond(MemberPresence(user.presence(shownIn: question.guildID)))
+            let others = question.others.map { id in
+                user.loop.userActors[id]?.assumeIsolated { $0.presence(shownIn: question.guildID) } ?? .offline(id)
+            }
+            respond(
+                GuildPresenceResponse(
+                    own: MemberPresence(user.presence(shownIn: question.guildID)),
+                    others: others.map { MemberPresence($0) }))
         }
         system.register(receipt) { user, news, respond in
             user.receive(news.receipt)
