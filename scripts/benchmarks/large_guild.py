@@ -97,7 +97,7 @@ class LargeGuild(ExitStack):
         self.started += 1
         generator = Generator(
             [self.generator, load, "--people", people, *nodes, "--pid", f"{self.cluster.postgres.pid}:postgres", "--children",
-             "--json", *CONNECTING, *options], self.cluster.home / f"generator{self.started}")
+             "--source", f"127.0.1.{self.started}", "--json", *CONNECTING, *options], self.cluster.home / f"generator{self.started}")
         self.callback(generator.process.kill)
         return generator
 

@@ -14,6 +14,12 @@ struct LoadOptions: ParsableArguments {
         completion: .file())
     var authority: String?
 
+    @Option(
+        help:
+            "The local IP address to connect from. Beyond 14,000 connections to a node, Linux is slow to find a free port."
+    )
+    var source: String?
+
     @Option(help: "The people: what `flux admin provision` wrote; - for standard input.", completion: .file())
     var people: String
 
@@ -104,6 +110,10 @@ struct LoadOptions: ParsableArguments {
     func settings() throws -> LoadSettings {
         var settings = LoadSettings(targets: try urls.map { try Target($0) })
         if settings.targets.contains(where: \.isSecured) { settings.dialler = try Dialler(authority: authority) }
+        if let source {
+            settings.dialler.source = try? .init(ipAddress: source, port: 0)
+            guard settings.dialler.source != nil else { throw RunFailure("--source \(source): not an IP address") }
+        }
         settings.loops = loops
         settings.isBatched = batch
         settings.route = via

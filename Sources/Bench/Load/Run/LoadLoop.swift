@@ -52,6 +52,9 @@ final class LoadLoop {
     /// Those who behave badly beside the sessions.
     var crowd: HostileCrowd?
     private var lookedAt: UInt64 = 0
+    /// When to check each session's timeouts next. Checking 100,000 every time would take a tenth of a small machine from the server.
+    private var quietUntil: [UInt64] = []
+    private var looking: [LoadSession] = []
     private var ticking: Scheduled<Void>?
 
     init(
@@ -77,6 +80,8 @@ final class LoadLoop {
             let firstTarget = sessions.count * settings.loops + number
             sessions.append(LoadSession(of: person, number: sessions.count, in: self, firstTarget: firstTarget))
         }
+        quietUntil = sessions.map { _ in 0 }
+        looking = sessions.filter(\.person.isLooking)
     }
 
     /// Begins to connect, and to look after time.
@@ -134,9 +139,12 @@ final class LoadLoop {
         if Clock.elapsed(lookedAt, now) > 250_000_000 {
             let seconds = Double(Clock.elapsed(lookedAt, now)) / 1e9
             lookedAt = now
-            for session in sessions { session.lookAfterTime(now) }
+            for index in quietUntil.indices where now >= quietUntil[index] {
+                sessions[index].lookAfterTime(now)
+                quietUntil[index] = min(sessions[index].quietUntil, now + 5_000_000_000)
+            }
             if schedule != nil, settings.activity != nil {
-                for session in sessions { session.maySwitch(every: seconds) }
+                for session in looking { session.maySwitch(every: seconds) }
             }
         }
         flushDirty()

@@ -224,6 +224,9 @@ final class LoadSession {
 
     func heartbeatAnswered() { isBeatAnswered = true }
 
+    /// Until when `lookAfterTime` has nothing to do, unless the session sends or loses its connection.
+    var quietUntil: UInt64 { machine.state == .live && open.isEmpty ? nextBeat : 0 }
+
     func lookAfterTime(_ now: UInt64) {
         switch machine.state {
         case .away, .ended:

@@ -5,7 +5,12 @@ import NIOPosix
 
 /// Makes connections to nodes, over TLS where their URL says so.
 struct Dialler: Sendable {
+    /// Linux's `IP_BIND_ADDRESS_NO_PORT`, which leaves the choice of the port to `connect`.
+    private static let bindAddressOnly = NIOBSDSocket.Option(rawValue: 24)
+
     private let tls: TLSContext?
+    /// The local address of the connections; nil lets the system choose.
+    var source: SocketAddress?
 
     /// For plain connections only.
     init() { tls = nil }
@@ -30,7 +35,7 @@ struct Dialler: Sendable {
     func connect(
         to target: Target, on eventLoop: any EventLoop, _ prepare: @escaping @Sendable (any Channel) throws -> Void
     ) -> EventLoopFuture<any Channel> {
-        let bootstrap = ClientBootstrap(group: eventLoop)
+        var bootstrap = ClientBootstrap(group: eventLoop)
             .connectTimeout(.seconds(5))
             .channelOption(.tcpOption(.tcp_nodelay), value: 1)
             .channelInitializer { channel in
@@ -42,6 +47,9 @@ struct Dialler: Sendable {
                     try prepare(channel)
                 }
             }
+        if let source {
+            bootstrap = bootstrap.channelOption(.ipOption(Self.bindAddressOnly), value: 1).bind(to: source)
+        }
         // The resolver costs a thread's work for each connection, even for a number.
         if let address = try? SocketAddress(ipAddress: target.host, port: target.port) {
             return bootstrap.connect(to: address)
