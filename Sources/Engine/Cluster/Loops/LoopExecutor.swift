@@ -20,7 +20,7 @@ public final class LoopExecutor: SerialExecutor, TaskExecutor {
         self.index = index
         self.eventLoop = eventLoop
         turn = LoopTurn(eventLoop: eventLoop, index: index, targetCount: count, counters: counters)
-        inbox = LoopInbox(eventLoop: eventLoop, counters: counters)
+        inbox = LoopInbox(eventLoop: eventLoop, turn: turn, counters: counters)
     }
 
     /// Queues one step of a task.

@@ -9,12 +9,15 @@ import Synchronization
 /// the bytes of other nodes' frames that it keeps in memory.
 final class LoopInbox: Sendable {
     private let eventLoop: any EventLoop
+    private let receive: @Sendable (@escaping LoopWork) -> Void
     private let counters: LoopCounters
     private let waiting = NIOLockedValueBox<(work: [LoopWork], byteCount: Int)>(([], 0))
     private let waitingCount = Atomic<Int>(0)
     private let waitingByteCount = Atomic<Int>(0)
 
-    init(eventLoop: any EventLoop, counters: LoopCounters) {
+    init(eventLoop: any EventLoop, turn: LoopTurn, counters: LoopCounters) {
+        // Weak, because the turn holds all inboxes.
+        receive = { [weak turn] batch in if let turn { turn.receive(batch) } else { batch() } }
         self.eventLoop = eventLoop
         self.counters = counters
     }
@@ -34,8 +37,10 @@ final class LoopInbox: Sendable {
         }
         guard isFirst else { return }
         eventLoop.execute {
-            let batch = self.waiting.withLockedValue { exchange(&$0, with: ([], 0)) }
-            self.run(batch.work, byteCount: batch.byteCount)
+            self.receive {
+                let batch = self.waiting.withLockedValue { exchange(&$0, with: ([], 0)) }
+                self.run(batch.work, byteCount: batch.byteCount)
+            }
         }
     }
 
@@ -44,7 +49,7 @@ final class LoopInbox: Sendable {
         waitingCount.wrappingAdd(batch.count, ordering: .relaxed)
         if byteCount > 0 { waitingByteCount.wrappingAdd(byteCount, ordering: .relaxed) }
         eventLoop.execute {
-            self.run(batch, byteCount: byteCount)
+            self.receive { self.run(batch, byteCount: byteCount) }
         }
     }
 

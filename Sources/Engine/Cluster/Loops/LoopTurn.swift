@@ -19,8 +19,10 @@ final class LoopTurn: @unchecked Sendable {
     /// How long turns follow each other before the loop reads its sockets again. NIO runs tasks for as long as one is ready, and
     /// in a busy node each turn makes the next one ready.
     private static let longestStreak = TimeAmount.milliseconds(3)
-    /// With more local work waiting, the sockets stay unread. Their buffers then hold up the senders of an overloaded loop.
+    /// With more local work waiting, the sockets are seldom read. Their buffers then hold up the senders of an overloaded loop.
     private static let readingBound = 1_024
+    /// How long they then stay unread. A client whose heartbeats are never read would be closed, and add its return to the load.
+    private static let longestOverloadedStreak = TimeAmount.seconds(1)
     /// A loop that was without a turn for this long is taken to have read its sockets.
     private static let rest = TimeAmount.milliseconds(1)
     /// Long enough for NIO to find no task ready, which takes it far longer without optimisation and under a sanitizer.
@@ -34,6 +36,8 @@ final class LoopTurn: @unchecked Sendable {
     private let index: Int
     private let counters: LoopCounters
     private var isScheduled = false
+    /// Whether work waits beyond its turn. It stays true until `local` is empty, so nothing overtakes a batch that was queued there.
+    private var isBehind = false
     private var streakStart = NIODeadline.distantPast
     private var lastEnd = NIODeadline.distantPast
     private var local = Deque<LoopWork>()
@@ -65,6 +69,17 @@ final class LoopTurn: @unchecked Sendable {
         schedule()
     }
 
+    /// Runs a batch from another thread, at once unless the loop is behind. Otherwise a flood of calls from other nodes would starve the
+    /// local work that answers them, and the sockets too.
+    func receive(_ batch: @escaping LoopWork) {
+        eventLoop.assertInEventLoop()
+        if areSocketsDue { isBehind = true }
+        guard !isBehind else { return run(batch) }
+        if hasRested { streakStart = eventLoop.now }
+        batch()
+        lastEnd = eventLoop.now
+    }
+
     /// Hands the work to another loop when this turn ends. `byteCount`: of the frame that it keeps in memory.
     func post(_ work: @escaping LoopWork, to target: Int, byteCount: Int) {
         eventLoop.assertInEventLoop()
@@ -89,9 +104,17 @@ final class LoopTurn: @unchecked Sendable {
     private func schedule() {
         guard !isScheduled else { return }
         isScheduled = true
-        guard areSocketsDue else { return eventLoop.execute { self.end() } }
-        // The pause begins behind the tasks that are ready, which could outlast it.
+        eventLoop.execute { self.areSocketsDue ? self.pauseForSockets() : self.end() }
+    }
+
+    /// The pause begins when no other task is ready. One that outlasted it would keep NIO from the sockets.
+    private func pauseForSockets(attempts: Int = 4) {
+        isBehind = true
+        let start = eventLoop.now
         eventLoop.execute {
+            if attempts > 1, self.eventLoop.now - start > Self.pause {
+                return self.pauseForSockets(attempts: attempts - 1)
+            }
             self.eventLoop.scheduleTask(in: Self.pause) {
                 self.streakStart = self.eventLoop.now
                 self.end()
@@ -99,14 +122,15 @@ final class LoopTurn: @unchecked Sendable {
         }
     }
 
+    private var hasRested: Bool { !isBehind && eventLoop.now - lastEnd >= Self.rest }
+
     private var areSocketsDue: Bool {
-        lastEnd - streakStart > Self.longestStreak && local.count < Self.readingBound
-            && eventLoop.now - lastEnd < Self.rest
+        let longest = local.count < Self.readingBound ? Self.longestStreak : Self.longestOverloadedStreak
+        return lastEnd - streakStart > longest && !hasRested
     }
 
     private func end() {
-        let start = eventLoop.now
-        if start - lastEnd >= Self.rest { streakStart = start }
+        if hasRested { streakStart = eventLoop.now }
         var budget = Self.localBudget
         while budget > 0, let work = local.popFirst() {
             work()
@@ -117,6 +141,7 @@ final class LoopTurn: @unchecked Sendable {
         flushes.takeAll { $0() }
         handOver()
         isScheduled = false
+        isBehind = !local.isEmpty
         lastEnd = eventLoop.now
         if !local.isEmpty || !relays.isEmpty || !flushes.isEmpty {
             schedule()

@@ -21,7 +21,11 @@ extension GuildHome {
 
     private func answerMemberLists() {
         guard state?.placeMembers(limit: Self.placedInOneTurn, seed: .random(in: 0 ... .max)) == true else {
-            loop.executor.eventLoop.scheduleTask(in: .milliseconds(1)) { [weak self] in self?.answerMemberLists() }
+            loop.executor.eventLoop.scheduleTask(in: .milliseconds(1)) {
+                [weak self, mesh = loop.services.mesh, index = loop.index] in
+                // A timer alone would overtake the sends and openings in the loop's queue.
+                mesh.post(to: index) { [weak self] in self?.answerMemberLists() }
+            }
             return
         }
         for (request, respond) in exchange(&memberListRequests, with: []) {
