@@ -14,9 +14,9 @@ import ServiceLifecycle
 
 /// The client-facing side of a node: the API's routes, the gateway, and the port that both share.
 package struct NodeEdge: Sendable {
-    /// With NIO's default of four, a busy loop accepts only a few hundred connections a second. The clients of a dead node would then
-    /// time out in the kernel's queue, and every other new connection would wait behind them.
-    private static let acceptsPerTurn: UInt = 16
+    /// An overloaded loop reads its sockets only a few times a second. If it then accepts too few, clients give up in the kernel's queue
+    /// and join it again, and the node accepts nothing but closed connections from then on. `OpeningQueue` skips those at no cost.
+    private static let acceptsPerTurn: UInt = 256
 
     let accounts: AccountSystem
     let copier: FileCopier
