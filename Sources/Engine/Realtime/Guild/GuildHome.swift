@@ -69,7 +69,10 @@ final class GuildHome: Conversation, @unchecked Sendable {
     /// The guild of a channel that is being activated; its own actor is activated first where it is not here.
     static func active(_ id: GuildID, on loop: RealtimeLoop) async throws -> GuildHome {
         if let home = loop.guilds[id] { return home }
-        try await loop.services.guild(id).wake()
+        // A large guild may load for longer than a call waits by default, and all the channel's waiting sends would fail.
+        try await CallOptions.$current.withValue(CallOptions(deadline: .seconds(30))) {
+            try await loop.services.guild(id).wake()
+        }
         guard let home = loop.guilds[id] else { throw APIError.unknownChannel }
         return home
     }
