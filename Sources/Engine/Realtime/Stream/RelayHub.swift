@@ -233,7 +233,7 @@ package final class RelayHub {
         guard relays[key]?.registration == registration, relays[key]?.standing == .registering,
             let result = relays[key]?.welcomed(welcome, isHere: welcome.owner == node)
         else { return }
-        followed.insert(welcome.owner)
+        if welcome.owner != node { followed.insert(welcome.owner) }
         if result.isBroken { breakOff(key) }
         if let succession = result.succession { succeed(key, succession) }
         if !result.events.isEmpty, let loops = relays[key]?.loops {
@@ -288,7 +288,11 @@ package final class RelayHub {
     /// The nodes that streams come from.
     package var owners: Set<NodeID> {
         var owners: Set<NodeID> = []
-        for relay in relays.values { if case .following(let node) = relay.standing { owners.insert(node) } }
+        for relay in relays.values {
+            guard owners.count < followed.count else { break }
+            if case .following(let node) = relay.standing { owners.insert(node) }
+        }
+        followed = owners
         return owners
     }
 
@@ -376,6 +380,8 @@ package final class RelayHub {
             let expiry = since + Self.idleMilliseconds
             if now >= expiry { idle.append(relays.keys[index]) } else { nextExpiry = min(nextExpiry, expiry) }
         }
+        // After a node's death some expire in every second. A second for each thousand relays keeps the cost of sweeping constant.
+        nextExpiry = max(nextExpiry, now + UInt64(relays.count / 1_000) * 1_000)
         for key in idle { leave(key) }
     }
 
