@@ -11,9 +11,16 @@ import Testing
     private final class Watcher: StreamSubscriber {
         let userID: UserID
         let watchList: WatchList?
+        let readMarks: SessionMarks?
         private var received: [String] = []
 
-        init(_ id: UInt64) { (userID, watchList) = (UserID(id), WatchList([])) }
+        static let openedAt: Int64 = 1_000_000
+
+        init(_ id: UInt64, watches: Bool = true) {
+            userID = UserID(id)
+            watchList = watches ? WatchList([], at: Self.openedAt) : nil
+            readMarks = watchList ?? SessionMarks(at: Self.openedAt)
+        }
 
         func receive(_ event: StreamEvent) {
             if event.kind == .messageAck, let ack = ReadAck(event.json), ack.isManual {
@@ -112,12 +119,76 @@ import Testing
     }
 
     /// The user's owner dies, and the next one has these marks.
-    private func succeed(_ watcher: Watcher, with marks: [ChannelID: UInt64]) throws {
-        let stored = marks.mapValues { MessageID($0) }
+    private func succeed(_ watcher: Watcher, with marks: [ChannelID: UInt64], version: Int64 = 1) throws {
+        let stored = marks.mapValues { (id: MessageID($0), version: version) }
         _ = watcher.take()
-        registry.watching.forgetWhatWasTold(to: try #require(watcher.watchList))
+        if let list = watcher.watchList { registry.watching.forgetWhatWasTold(to: list) }
         registry.watching.follow(
             StreamEvent(kind: .messageAck, body: OwnerMarks(stored).body, audience: .nobody), for: watcher)
+    }
+
+    /// The user's owner publishes the mark of an own message.
+    private func repeatMark(_ id: UInt64, to watcher: Watcher) {
+        let body: JSON = ["channel_id": JSON(channel), "message_id": JSON(MessageID(id))]
+        registry.watching.follow(StreamEvent(kind: .messageAck, body: body.encoded(), audience: .nobody), for: watcher)
+    }
+
+    @Test(arguments: [true, false]) func aNewOwnerShowsTheMarksThatChangedSinceReady(watches: Bool) throws {
+        let watcher = watches ? try join(1) : Watcher(1, watches: false)
+        try succeed(watcher, with: [channel: 1], version: Watcher.openedAt - 10_000)
+        #expect(watcher.take() == [])
+        for expected in [["manualAck 2"], []] {
+            try succeed(watcher, with: [channel: 2], version: Watcher.openedAt + 1)
+            #expect(watcher.take() == expected)
+        }
+    }
+
+    @Test func aThousandLostAcksAreTakenBackAfterAMoveWithoutWatch() throws {
+        let (before, after) = (Watcher(1, watches: false), Watcher(1, watches: false))
+        for id: UInt64 in 1_001...2_000 {
+            let body: JSON = ["channel_id": JSON(ChannelID(id)), "message_id": "5"]
+            registry.watching.follow(StreamEvent(kind: .messageAck, body: body.encoded()), for: before)
+        }
+        registry.watching.restore(try #require(before.readMarks).state, into: try #require(after.readMarks))
+        try succeed(after, with: [:])
+        #expect(after.take() == Array(repeating: "manualAck 0", count: 1_000))
+    }
+
+    @Test func withoutWatchAnOwnMessageIsAckedOnlyAfterACorrection() throws {
+        let watcher = Watcher(1, watches: false)
+        repeatMark(2, to: watcher)
+        #expect(watcher.take() == [])
+        try succeed(watcher, with: [channel: 1])
+        for id: UInt64 in 3...4 { repeatMark(id, to: watcher) }
+        #expect(watcher.take() == ["manualAck 1", "messageAck "])
+    }
+
+    @Test func aNewOwnerIsToldOnlyOfTheOwnMessagesThatItLacks() throws {
+        let watcher = try join(1)
+        var repeated: [MessageID] = []
+        registry.watching.onLostMark = { repeated.append($1.messageID) }
+        publish(.messageCreate, 2, Mentioned(author: watcher.userID))
+        for stored: UInt64 in 1...2 { try succeed(watcher, with: [channel: stored]) }
+        #expect(repeated == [MessageID(2)])
+    }
+
+    @Test func aLateOwnMessageDoesNotUndoAManualAck() throws {
+        let watcher = try join(1)
+        publish(.messageCreate, 1)
+        repeatMark(2, to: watcher)
+        try ack(1, watcher, isManual: true)
+        publish(.messageCreate, 2, Mentioned(author: watcher.userID))
+        #expect(questions().map(\.readUpTo) == [MessageID(1)])
+    }
+
+    @Test func anOwnMessageOutdatesTheRecountOfAQuietThread() throws {
+        var opening = WatchOpening(roles: [], isLarge: false)
+        (opening.isAfterReady, opening.outdated) = (true, [ChannelID(71)])
+        let watcher = try join(1, opening)
+        #expect(questions().map(\.readUpTo) == [nil])
+        let body: JSON = ["channel_id": "71", "message_id": "5"]
+        registry.watching.follow(StreamEvent(kind: .messageAck, body: body.encoded(), audience: .nobody), for: watcher)
+        #expect(questions().map(\.readUpTo) == [MessageID(5)])
     }
 
     @Test func aNewOwnerTakesBackOnlyTheAcksThatWereLost() throws {
@@ -137,8 +208,13 @@ import Testing
         var ack = ReadAck(channelID: ChannelID(71), messageID: MessageID(5))
         ack.guildID = key.id
         registry.watching.acknowledged(ack, for: try #require(watcher.watchList))
-        #expect(questions().map(\.readUpTo) == [MessageID(5)])
+        let batch = recounts.take()
+        #expect(batch.map(\.question.readUpTo) == [MessageID(5)])
+        _ = recounts.finish(batch, with: [nil], relayed: [])
         try succeed(watcher, with: [:])
+        var search = MentionCount(count: 0, head: LogHead())
+        search.found = [ChannelID(71): channel]
+        _ = recounts.finish(recounts.take(), with: [search], relayed: [])
         #expect(questions().map(\.readUpTo) == [MessageID(0)])
     }
 
@@ -229,6 +305,23 @@ import Testing
         #expect(watcher.take() == ["manualAck \(read)", "messageCreate 4", "channelUnread 5"])
         // The own message has cancelled the recount, so nothing else would take the mark back.
         #expect(questions().isEmpty)
+    }
+
+    /// The client's last id stays at the retracted one, so the deleted tail decides whether the channel is unread.
+    @Test func theDeletedTailFollowsMessagesBelowARetractedID() throws {
+        let watcher = try join(1)
+        publish(.messageCreate, 1)
+        publish(.messageCreate, 2, about: 90)
+        publish(.messageDelete, 3, about: 90)
+        for seq: UInt64 in 4...5 {
+            publish(.messageCreate, seq)
+            _ = watcher.take()
+            answer(recounts.take(), 0, upTo: seq - 1)
+            answer(recounts.take(), 0, upTo: seq)
+            #expect(watcher.take() == ["channelUnread \(seq)"])
+        }
+        publish(.messageCreate, 6, about: 91)
+        #expect(recounts.take().isEmpty)
     }
 
     @Test func aRetractionKeepsTheAcksAroundIt() throws {
@@ -347,6 +440,22 @@ import Testing
         try #require(checks.count == 1)
         checks[0](true)
         #expect(isToldOfThread(last))
+    }
+
+    @Test func aGuildWithoutAnOwnerHoldsUpNoOthersAccessChecks() throws {
+        let (silent, answering) = (StreamKey.guild(GuildID(8)), key.id)
+        recounts.checkAccess = { question, answer in if question.guildID == answering { answer(true) } }
+        var opening = WatchOpening(roles: [], isLarge: false)
+        (opening.isAfterReady, opening.outdated) = (true, [ChannelID(71)])
+        for id: UInt64 in 2...100 {
+            let other = Watcher(id)
+            let (subscription, _) = registry.register(other, to: silent)
+            registry.watching.open(silent.id, opening, for: try #require(other.watchList))
+            registry.becomeLive(subscription, at: .none, visibility: ChannelVisibility([channel]))
+        }
+        let watcher = try join(1, opening)
+        #expect(!isToldOfThread(watcher))
+        #expect(isToldOfThread(watcher))
     }
 
     @Test func aCountWaitsForTheEventsThatItIncludes() throws {

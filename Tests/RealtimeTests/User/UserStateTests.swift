@@ -31,27 +31,28 @@ struct UserStateTests {
         #expect(mark(world) == 5)
         #expect(world.people[ada]?.readMarks[channel]?.markedCount == 3)
         // The same message again clears what was marked by hand.
+        let now = world.now
         try world.perform(.acknowledge(channel, MessageID(5)), by: ada)
         #expect(world.people[ada]?.readMarks[channel]?.markedCount == 0)
-        #expect(world.people[ada]?.readMarks[channel]?.version == 3)
+        #expect(world.people[ada]?.readMarks[channel]?.version == now.milliseconds)
     }
 
     @Test func onesOwnMessageIsReadSilently() throws {
         var state = try #require(PeerWorld().people[ada])
-        #expect(state.apply(state.plan(sent: MessageID(7), in: channel).changes).events.isEmpty)
+        #expect(state.apply(state.plan(sent: MessageID(7), in: channel, at: PeerWorld().now).changes).events.isEmpty)
         #expect(state.readMarks[channel]?.lastMessageID == MessageID(7))
-        #expect(state.plan(sent: MessageID(6), in: channel).changes.isEmpty)
+        #expect(state.plan(sent: MessageID(6), in: channel, at: PeerWorld().now).changes.isEmpty)
     }
 
-    @Test(arguments: [(5, 7, 1), (9, 9, 2)] as [(UInt64, UInt64, Int64)])
-    func anOwnMessageMayOvertakeAPlannedAck(acked: UInt64, read: UInt64, version: Int64) throws {
+    @Test(arguments: [(5, 7, 0), (9, 9, 1)] as [(UInt64, UInt64, Int64)])
+    func anOwnMessageMayOvertakeAPlannedAck(acked: UInt64, read: UInt64, raised: Int64) throws {
         var world = PeerWorld()
         var state = try #require(world.people[ada])
         let plan = try world.perform(.acknowledge(channel, MessageID(acked)), by: ada)
-        _ = state.apply(state.plan(sent: MessageID(7), in: channel).changes)
+        _ = state.apply(state.plan(sent: MessageID(7), in: channel, at: PeerWorld().now).changes)
         _ = state.apply(state.rebased(plan.changes))
         #expect(state.readMarks[channel]?.lastMessageID == MessageID(read))
-        #expect(state.readMarks[channel]?.version == version)
+        #expect(state.readMarks[channel]?.version == PeerWorld().now.milliseconds + raised)
     }
 
     @Test func manyAtOnceTakeTheFurthestAndSkipWhatOneIsNotIn() throws {

@@ -7,9 +7,10 @@ package struct ReadMark: Sendable, Equatable {
     var lastMessageID: MessageID
     /// Mentions marked as unread by hand.
     var markedCount: Int
-    /// Grows with each change, so that clients and the store know which is later.
+    /// Grows with each change, so that clients and the store know which is later. It is at least the time of the change in
+    /// milliseconds, so that a session can tell what has changed since it opened.
     var version: Int64
-    /// Whether the user's sessions are told: not for one's own messages, which each session sees itself.
+    /// Whether an own message has set it. Only the sessions that have missed the message are told.
     var isSilent: Bool
     /// Whether it was set by hand, perhaps backwards.
     var isManual: Bool

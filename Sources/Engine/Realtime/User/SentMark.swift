@@ -3,18 +3,18 @@ import FluxCore
 import FluxStore
 
 /// The newest message that the user has sent in a channel.
-struct SentMark: Equatable {
-    var channelID: ChannelID
-    var messageID: MessageID
+package struct SentMark: Equatable {
+    package var channelID: ChannelID
+    package var messageID: MessageID
 }
 
 extension SentMark: WireCodable {
-    func encode(to writer: inout WireWriter) {
+    package func encode(to writer: inout WireWriter) {
         writer.value(channelID)
         writer.value(messageID)
     }
 
-    init(from reader: inout WireReader) throws(WireError) {
+    package init(from reader: inout WireReader) throws(WireError) {
         self.init(channelID: try reader.value(), messageID: try reader.value())
     }
 }

@@ -21,9 +21,6 @@ extension UserActor {
     /// The most read marks that one opening repeats.
     private static var repeatedMarkLimit: Int { 100 }
 
-    /// For the time that an opening may take, a session may miss one of the user's own messages.
-    func expectMissedMessages() { repeatsMarksUntil = services.clock.milliseconds + 15_000 }
-
     /// Recounts what an event may change. - Returns: its body; that of an ack with its guild, where its sessions recount.
     func followBadges(_ kind: EventKind, body: [UInt8]) -> [UInt8] {
         switch kind {
@@ -48,8 +45,8 @@ extension UserActor {
     }
 
     /// Makes up for what a READY may lack, because Postgres was behind this actor.
-    /// - Parameter hasUnstoredMarks: whether a mark was on its way to Postgres when `stored` was read.
-    func correctReady(_ stored: [StoredReadState], hasUnstoredMarks: Bool, hasMissedEvents: Bool) {
+    /// - Parameter unstored: `unstoredMarks` before `stored` was read. Later marks follow READY as events.
+    func correctReady(_ stored: [StoredReadState], unstored: Set<ChannelID>, hasMissedEvents: Bool) {
         for entry in stored where entry.guildID == nil {
             let id = entry.state.channelID
             // A message that is both in READY and after it is counted twice.
@@ -59,28 +56,16 @@ extension UserActor {
                 recount(id)
             }
         }
-        guard hasUnstoredMarks || !unstoredCounters.isEmpty else { return }
+        guard !unstored.isEmpty else { return }
         let versions = Dictionary(stored.map { ($0.state.channelID, $0.version) }, uniquingKeysWith: max)
-        let unstored = state.changedMarks.compactMap { state.readMarks[$0] }.filter {
-            $0.version > versions[$0.channelID] ?? 0
-        }
-        for mark in unstored.sorted(by: { $0.lastMessageID < $1.lastMessageID }).suffix(Self.repeatedMarkLimit) {
+        let newer = unstored.compactMap { state.readMarks[$0] }.filter { $0.version > versions[$0.channelID] ?? 0 }
+        for mark in newer.sorted(by: { $0.lastMessageID < $1.lastMessageID }).suffix(Self.repeatedMarkLimit) {
             repeatMark(mark)
         }
     }
 
-    /// An own message has moved a mark. Sessions take that from the message, unless they may have missed it.
-    func announce(_ mark: ReadMark, former: ReadMark?) {
-        guard loop.relays.hasSubscribers(publisher.key) else { return }
-        // An ack by hand may have come between the message and its mark. So may a DM's recount.
-        if former?.isManual != false || services.clock.milliseconds < repeatsMarksUntil { repeatMark(mark) }
-    }
-
-    /// In a guild, `WatchRouter` passes it to the sessions that lack it.
-    private func repeatMark(_ mark: ReadMark) {
-        guard !openDirects.contains(mark.channelID) else { return recount(mark.channelID) }
-        emit(.messageAck, body: mark.event.body, audience: .nobody)
-    }
+    /// `WatchRouter` passes it to the sessions that lack it.
+    func repeatMark(_ mark: ReadMark) { emit(.messageAck, body: mark.event.body, audience: .nobody) }
 
     func recountUnreadDirects() {
         for id in openDirects where isUnread(id) { recount(id) }
@@ -147,8 +132,6 @@ extension UserActor {
             emit(.channelUnread, body: StreamEvent.unread(tail, in: id, of: nil).body, audience: .users([userID]))
         }
         let count = state.isMessageRequest(id) ? 0 : answer.count
-        // One of the unread messages may be the user's own, whose mark is still on its way.
-        if isUnread(id) { expectMissedMessages() }
         emit(
             .mentionsUpdate, body: StreamEvent.mentions(count, after: answer.mark, in: id, of: nil).body,
             audience: .users([userID]))

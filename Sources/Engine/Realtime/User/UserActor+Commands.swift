@@ -249,12 +249,12 @@ extension UserActor {
         // A mark comes a moment late, and would bring back the read state of a group that the user has left meanwhile.
         guard !leftGroups.contains(mark.channelID) else { return }
         if state.isMessageRequest(mark.channelID) { Task { await self.acceptMessageRequest(mark.channelID) } }
-        let plan = state.plan(sent: mark.messageID, in: mark.channelID)
-        guard !plan.changes.isEmpty else { return }
+        guard state.readMarks[mark.channelID]?.lastMessageID != mark.messageID else { return }
+        let plan = state.plan(sent: mark.messageID, in: mark.channelID, at: .now())
         let pending = PendingCounters()
         for counter in state.writes(for: plan.changes, at: .now()).counters { commit(counter, pending) }
-        let former = state.readMarks[mark.channelID]
         _ = state.apply(plan.changes)
-        for case .read(let moved) in plan.changes { announce(moved, former: former) }
+        // Only a session knows whether it has missed the message, or has taken an old one for its mark.
+        if let current = state.readMarks[mark.channelID] { repeatMark(current) }
     }
 }

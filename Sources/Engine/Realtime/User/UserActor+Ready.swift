@@ -24,8 +24,9 @@ extension UserActor {
     }
 
     /// The sections, of parts that were just read, and where in them the read states are.
+    /// - Parameter unstored: `unstoredMarks` before they were read.
     func personSections(
-        _ parts: ReadyParts
+        _ parts: ReadyParts, unstored: Set<ChannelID>
     ) async throws -> (sections: [UserOpening.Section], readStates: [ReadStateSpan]) {
         if parts.directMessages.count == DirectMessages.pageLimit {
             directActivity.omit(openDirects.subtracting(parts.directMessages.map(\.channel.id)))
@@ -53,7 +54,9 @@ extension UserActor {
                 writer.endArray()
             },
             section("read_state") { writer in
-                readStates = state.writeReadStates(stored, at: .now(), to: &writer) {
+                readStates = state.writeReadStates(
+                    stored, unstored: unstored.union(unstoredMarks), at: .now(), to: &writer
+                ) {
                     services.channels.known($0)?.guildID
                 }
             },
@@ -94,9 +97,10 @@ extension UserState {
     /// Writes the stored read states, or those still being stored where they are newer. - Returns: where each entry stands.
     /// - Parameter guild: that of a channel which is not stored yet.
     func writeReadStates(
-        _ stored: [StoredReadState], at now: Timestamp, to writer: inout JSONWriter, guild: (ChannelID) -> GuildID?
+        _ stored: [StoredReadState], unstored: Set<ChannelID>, at now: Timestamp, to writer: inout JSONWriter,
+        guild: (ChannelID) -> GuildID?
     ) -> [ReadStateSpan] {
-        var unwritten = readMarks.filter { changedMarks.contains($0.key) }
+        var unwritten = unstored
         var spans: [ReadStateSpan] = []
         func write(_ state: ReadState, _ guildID: GuildID?, _ entry: StoredReadState? = nil) {
             let start = writer.bytes.count + (spans.isEmpty ? 0 : 1)
@@ -111,16 +115,16 @@ extension UserState {
         writer.beginArray()
         for entry in stored {
             var shown = entry.state
-            if let mark = unwritten.removeValue(forKey: shown.channelID), mark.version > entry.version {
+            unwritten.remove(shown.channelID)
+            if let mark = readMarks[shown.channelID], mark.version > entry.version {
                 shown.lastMessageID = mark.lastMessageID
                 shown.mentionCount = mark.markedCount
             }
             if entry.guildID == nil, isMessageRequest(shown.channelID) { shown.mentionCount = 0 }
             write(shown, entry.guildID, entry)
         }
-        // The store leaves out channels that are gone or of guilds that were left; what is newer than a second is missing
-        // there as well, and known by being the first mark of its channel.
-        for mark in unwritten.values.sorted(by: { $0.channelID < $1.channelID }) where mark.version == 1 {
+        // A channel's first mark may have no row yet.
+        for mark in unwritten.sorted().compactMap({ readMarks[$0] }) {
             write(
                 ReadState(
                     userID: userID, channelID: mark.channelID, lastMessageID: mark.lastMessageID,

@@ -25,20 +25,13 @@ distributed actor UserActor: KeyedActor {
     /// Relationships, read states, settings and notes.
     var state: UserState
     /// Oldest first.
-    var guildIDs: [GuildID] {
-        didSet {
-            ownDigest = nil
-            expectMissedMessages()
-        }
-    }
+    var guildIDs: [GuildID] { didSet { ownDigest = nil } }
     /// The DMs that the user is known to be in, open or not, as they were when they were read.
     var directs: [ChannelID: Channel]
     /// DMs that the user has open.
     var openDirects: Set<ChannelID> { didSet { ownDigest = nil } }
     var directActivity = DirectActivity()
     var directRecounts = DirectRecounts()
-    /// Until when the marks of the user's own messages are repeated, in milliseconds of the engine's clock.
-    var repeatsMarksUntil: UInt64 = 0
     /// The groups that the user has left last. Events from before may still be on their way.
     var leftGroups: [ChannelID] = []
     /// How far the conversations were shown.
@@ -85,8 +78,6 @@ distributed actor UserActor: KeyedActor {
 
     /// The state that this owner's part of the stream continues from.
     private(set) var succession: UserSuccession
-    /// The user's read marks since shortly before this owner began.
-    let lateMarks: [ReadMark]
     /// Whether what the owner before this one may have told in vain was told again.
     var isMadeUpFor = false
 
@@ -109,7 +100,6 @@ distributed actor UserActor: KeyedActor {
         shownPresence = .offline(loaded.user.id)
         conversations = ConversationLogs(of: loaded.user.id)
         for direct in loaded.directMessages { conversations.begin(direct.channel) }
-        lateMarks = Self.lateMarks(in: loaded, at: .now())
         publisher = loop.beginStream(.user(loaded.user.id), epoch: epoch)
         succession = UserSuccession(epoch: epoch, start: publisher.position)
     }
@@ -138,6 +128,8 @@ distributed actor UserActor: KeyedActor {
 
     /// The unstored state that the user's next owner needs.
     var memory: UserHandoverState {
+        // A mark whose write has failed ends with this actor. The version then differs from the stored one, so the next owner takes it back.
+        let version = version &+ UInt64(unstoredMarks.count)
         var memory = UserHandoverState(
             userID: userID, position: publisher.position, version: version, sessions: presence.memory,
             conversations: conversations.memory)
@@ -209,15 +201,14 @@ distributed actor UserActor: KeyedActor {
     distributed func open(_ attachment: SessionAttachment) async throws -> UserOpening {
         // A change that arrives while the parts are read is sent twice, in them and after them, but is never missed (I6).
         var position = publisher.position
-        let hasUnstoredMarks = !unstoredCounters.isEmpty
-        expectMissedMessages()
+        var unstored = unstoredMarks
         var parts = try await readyParts(isBot: attachment.isBot)
         if parts.outbox.isEmpty {
             isCaughtUp = true
         } else {
             // READY lists no guild that the user has been put out of, though the guild's hint may be lost.
             await takeFromOutbox()
-            position = publisher.position
+            (position, unstored) = (publisher.position, unstoredMarks)
             parts = try await readyParts(isBot: attachment.isBot)
         }
         let hasMissedEvents = position != publisher.position
@@ -225,8 +216,8 @@ distributed actor UserActor: KeyedActor {
         refreshChosenPresence()
         announcePresence(anew: true)
         showCalls(to: attachment.session)
-        let (sections, readStates) = attachment.isBot ? ([], []) : try await personSections(parts)
-        correctReady(parts.readStates, hasUnstoredMarks: hasUnstoredMarks, hasMissedEvents: hasMissedEvents)
+        let (sections, readStates) = attachment.isBot ? ([], []) : try await personSections(parts, unstored: unstored)
+        correctReady(parts.readStates, unstored: unstored, hasMissedEvents: hasMissedEvents)
         var writer = JSONWriter()
         user.writeOwn(to: &writer)
         return UserOpening(
@@ -371,6 +362,11 @@ distributed actor UserActor: KeyedActor {
             pending.ended(.withdrawn)
             counterSettled()
         }
+    }
+
+    /// The channels whose latest mark is not committed.
+    var unstoredMarks: Set<ChannelID> {
+        Set(unstoredCounters.keys.filter { $0 == .readState(userID, $0.second) }.map(\.second))
     }
 
     private func counterStored(_ key: CounterKey, by writer: ObjectIdentifier) {

@@ -47,11 +47,10 @@ extension UserState {
             })
     }
 
-    /// The user sent a message: everything up to it counts as read, and nobody is told.
-    func plan(sent messageID: MessageID, in channelID: ChannelID) -> UserPlan {
+    /// The user sent a message: everything up to it counts as read.
+    func plan(sent messageID: MessageID, in channelID: ChannelID, at now: Timestamp) -> UserPlan {
         guard !isBot,
-            let mark = mark(
-                messageID, in: channelID, markedCount: 0, isManual: false, isSilent: true, at: messageID.timestamp)
+            let mark = mark(messageID, in: channelID, markedCount: 0, isManual: false, isSilent: true, at: now)
         else {
             return UserPlan()
         }
@@ -61,11 +60,9 @@ extension UserState {
     /// Fits planned marks to those that own messages have set since, which wait for no turn.
     func rebased(_ changes: [UserChange]) -> [UserChange] {
         changes.compactMap { change in
-            guard case .read(var mark) = change, let current = readMarks[mark.channelID],
-                current.version >= mark.version
-            else { return change }
-            mark.version = current.version + 1
-            return mark.isManual || mark.lastMessageID > current.lastMessageID ? .read(mark) : nil
+            guard case .read(var mark) = change, let current = readMarks[mark.channelID] else { return change }
+            mark.version = max(mark.version, current.version + 1)
+            return mark.isManual || mark.lastMessageID >= current.lastMessageID ? .read(mark) : nil
         }
     }
 
@@ -118,11 +115,9 @@ extension UserState {
         let isForward = messageID > former?.lastMessageID ?? Snowflake(0)
         let clears = messageID == former?.lastMessageID && (former?.markedCount ?? 0) > 0
         guard isManual || isForward || clears else { return nil }
-        // At the limit, a stored mark may not have been loaded. The time in milliseconds is above its version.
-        let unknownVersion = readMarks.count < ReadStates.pageLimit ? 0 : now.milliseconds
         return ReadMark(
             channelID: channelID, lastMessageID: messageID, markedCount: markedCount,
-            version: (former?.version ?? unknownVersion) + 1, isSilent: isSilent, isManual: isManual)
+            version: max((former?.version ?? 0) + 1, now.milliseconds), isSilent: isSilent, isManual: isManual)
     }
 
     /// Returns the receipt for the DM's other recipients, if any of them may see it.

@@ -15,8 +15,6 @@ package struct UserState: Sendable {
     let locale: String
     package private(set) var relationships: [UserID: RelationshipSide] = [:]
     private(set) var readMarks: [ChannelID: ReadMark] = [:]
-    /// The channels whose marks have changed since they were loaded.
-    private(set) var changedMarks: Set<ChannelID> = []
     private(set) var settings: UserSettings
     /// The values of each `UserSubject`.
     private(set) var entries: [PersonalTable: PersonalTable.Entries]
@@ -105,7 +103,6 @@ package struct UserState: Sendable {
             break
         case .read(let mark):
             readMarks[mark.channelID] = mark
-            changedMarks.insert(mark.channelID)
             if !mark.isSilent { outcome.events.append(mark.event) }
         case .receipt(let receipt, let recipients):
             throttle.offer(ReceiptThrottle.Outgoing(receipt: receipt, recipients: recipients))

@@ -80,6 +80,7 @@ final class ChatNode {
         relays = RelayHub(loopCount: 1, node: identity.id, ways: outbox.ways(world: world))
         outbox.node = self
         registry.watching.recounts.onWork = { [unowned self] in recountMentions() }
+        registry.watching.onLostMark = { [unowned self] in noteSent($1.messageID, in: $1.channelID, by: $0) }
     }
 
     var id: NodeID { identity.id }

@@ -200,3 +200,11 @@ def test_a_message_just_before_a_session_is_read_there(club):
         session = club.owner.connect(watch=[])
         if own not in [entry["last_message_id"] for entry in session.ready["read_state"]["entries"]]:
             session.expect("MESSAGE_ACK", message_id=own)
+
+
+def test_an_own_message_in_a_dm_is_acked(club):
+    dm = open_dm(club.owner, club.member)
+    session = club.owner.connect(watch=[])
+    for text in "ab":
+        [own] = say(club.owner, dm, text)
+        session.expect("MESSAGE_ACK", channel_id=dm, message_id=own)

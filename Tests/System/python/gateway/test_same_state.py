@@ -1,5 +1,6 @@
 """A session that follows its events ends up with what a new session is told (I12), also when owners change."""
 import json
+import re
 import signal
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -317,6 +318,51 @@ def test_a_node_that_thaws_moves_no_read_mark_back(own_cluster):
     ada.patch("/users/@me", {"global_name": "Later"})
     session.expect("USER_UPDATE")
     assert {event["d"]["message_id"] for event in session.passed if event["t"] == "MESSAGE_ACK"} <= {new["id"]}
+
+
+def actors(node):
+    text = node.get("/metrics")
+    loaded, dropped = (float(re.search(rf"^flux_actor_{name}_total (.+)$", text, re.M)[1]) for name in ("activations", "passivations"))
+    return loaded - dropped
+
+
+@pytest.mark.long
+def test_a_node_that_thaws_shows_the_acks_that_it_has_missed(own_cluster):
+    staying, frozen = own_cluster(2, "--set", "limits.passivation=1s").nodes
+    ada = person_on(frozen)
+    _, channel = guild_on(frozen, ada)
+    sessions = [Client(frozen.url, ada.token).connect(**options) for options in ({}, {"watch": []})]
+    an_hour_ago = str(int(channel) - (3_600_000 << 22))
+    frozen.process.send_signal(signal.SIGSTOP)
+    try:
+        until(lambda: owns(staying, ada.id))
+        ack(ada, {"channel_id": channel, "id": an_hour_ago})
+        # The ack's event ends with the actor.
+        until(lambda: actors(staying) == 0)
+    finally:
+        frozen.process.send_signal(signal.SIGCONT)
+    for session in sessions:
+        session.expect("MESSAGE_ACK", channel_id=channel, message_id=an_hour_ago)
+
+
+@pytest.mark.long
+def test_a_drain_takes_back_a_refused_ack(own_cluster):
+    cluster = own_cluster(2)
+    staying, leaving = cluster.nodes
+    ada, bob = person_on(leaving), person_on(staying)
+    _, channel = guild_on(staying, bob)
+    bob.invite(ada, channel)
+    stored, refused = (bob.send(channel, f"<@{ada.id}>") for _ in range(2))
+    ack(ada, stored)
+    plain, watching = ada.connect(), ada.connect(watch=[])
+    sql(cluster.database, "ALTER TABLE read_states ADD CHECK (false) NOT VALID")
+    assert ada.request("POST", f"/channels/{channel}/messages/{refused['id']}/ack", {}).status_code >= 500
+    for session in plain, watching:
+        session.expect("MESSAGE_ACK", message_id=refused["id"])
+    run(cluster.program, "node", "drain", "--admin", leaving.admin_url)
+    for session in plain, watching:
+        session.expect("MESSAGE_ACK", message_id=stored["id"], manual=True)
+    watching.expect("MENTIONS_UPDATE", message_id=stored["id"], mention_count=1)
 
 
 @pytest.mark.long

@@ -10,7 +10,7 @@ final class ChannelActivity {
     private(set) var audience: Audience
     /// The last entry of its log; nil after a retraction.
     private(set) var head: ChannelHead?
-    /// The id of its newest message; nil if that is not known.
+    /// The id of its newest message; nil if that is not known, or if clients may know a higher one that is gone.
     private(set) var newest: MessageID?
     /// No message after this one mentioned anybody when it was sent; nil if that is not known.
     private(set) var mentionsUpTo: MessageID?
@@ -20,6 +20,8 @@ final class ChannelActivity {
     private var first: MessageID?
     /// The greatest id that was deleted, and the head after the last deletion.
     private(set) var deletion: (upTo: MessageID, head: ChannelHead)?
+    /// Whether the last message has a lower id than a retracted one, as a new owner's may. It then lies inside the deleted tail.
+    private(set) var isBelowRetraction = false
     /// The open question whether the channel ends in deleted messages, and the last answer that its viewers got.
     var tailCheck: Recount?
     var toldTail: DeletedTail?
@@ -51,7 +53,9 @@ final class ChannelActivity {
     func created(_ id: MessageID, _ mentioned: Mentioned) {
         let mentionsAnybody = !mentioned.isEmpty || mentioned.isEdited
         mentionedRoles.formUnion(mentioned.roles)
-        (newest, first) = (id, first ?? id)
+        isBelowRetraction = id < deletion?.upTo ?? id
+        if isBelowRetraction, let head { deletion?.head = head }
+        (newest, first) = (isBelowRetraction ? nil : id, first ?? id)
         let known = mentionsUpTo ?? MessageID(max(id.rawValue, 1) - 1)
         mentionsUpTo = mentionsAnybody ? max(id, known) : known
     }
@@ -65,7 +69,7 @@ final class ChannelActivity {
     /// Whether a live session needs no word of a deleted tail: it has read all of it, or surely not the message before.
     func isUnchanged(by tail: DeletedTail, for guild: WatchedGuild) -> Bool {
         if guild.list.hasRead(tail.newest, in: id) { return guild.list.hasRead(tail.upTo, in: id) }
-        guard let first, guild.list.marks.count < WatchList.markLimit else { return false }
+        guard let first, !isBelowRetraction, guild.list.marks.count < WatchList.markLimit else { return false }
         return tail.newest >= first && tail.newest > guild.liveAfter
     }
 

@@ -40,8 +40,8 @@ package final class RecountQueue {
     package static let batchSize = 256
     /// How long the first question waits for the commit, and a repeated one for the next attempt, in milliseconds.
     package static let delay: Int64 = 100
-    /// The most access checks in flight. Further ones stay queued.
-    static let accessCheckLimit = 64
+    /// The most access checks in flight for one guild, so that one without an owner holds up no other. Further ones stay queued.
+    static let accessCheckLimit = 16
 
     /// The heads that Postgres had, by stream, each with its guild's version.
     package typealias Heads = [StreamKey: [(head: ChannelHead, version: UInt64)]]
@@ -102,7 +102,6 @@ package final class RecountQueue {
     package var onWork: () -> Void = {}
     /// Asks a guild's owner whether a person may view a private thread. The answer is nil if the owner could not be asked.
     var checkAccess: (MentionQuestion, @escaping (Bool?) -> Void) -> Void = { _, answer in answer(false) }
-    private var accessChecks = 0
     private var isIdle = true
     private var queue: Deque<Target> = []
     private var lastTicket: UInt64 = 0
@@ -196,7 +195,7 @@ package final class RecountQueue {
             // Postgres cannot tell whether somebody sees a private thread as a moderator.
             let seq = answers?[position]?.head.seq
             let needsCheck = !recount.isReader && answers?[position]?.isClosed == true && seq != recount.checkedUpTo
-            if holds, needsCheck, accessChecks < Self.accessCheckLimit {
+            if holds, needsCheck, target.index.accessChecks < Self.accessCheckLimit {
                 beginAccessCheck(of: asked, at: seq)
                 continue
             }
@@ -223,10 +222,10 @@ package final class RecountQueue {
     /// If the session may view the thread, it is recounted. The recount stays in flight meanwhile, so it hears of a loss (I7).
     private func beginAccessCheck(of asked: Question, at seq: SequenceNumber?) {
         asked.target.recount?.checkedUpTo = seq
-        accessChecks += 1
+        asked.target.index.accessChecks += 1
         checkAccess(asked.question) { [weak self] mayView in
             guard let self else { return }
-            accessChecks -= 1
+            asked.target.index.accessChecks -= 1
             guard var recount = asked.target.recount, recount.ticket == asked.ticket else { return }
             guard mayView != false else {
                 asked.target.recount = nil

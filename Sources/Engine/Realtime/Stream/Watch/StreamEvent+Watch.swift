@@ -71,7 +71,7 @@ extension StreamEvent {
         }
     }
 
-    /// A manual MESSAGE_ACK that takes back a mark which was never stored.
+    /// A manual MESSAGE_ACK that corrects a client's mark.
     static func correctedMark(_ id: MessageID, in channel: ChannelID) -> StreamEvent {
         let mark = ReadMark(
             channelID: channel, lastMessageID: id, markedCount: 0, version: 0, isSilent: false, isManual: true)

@@ -12,6 +12,8 @@ final class WatchIndex {
     var newest = MessageID(0)
     /// How many subscriptions it has, live or not.
     var count = 0
+    /// How many of `RecountQueue`'s questions to the guild's owner are in flight.
+    var accessChecks = 0
     private(set) var channels: [ChannelID: ChannelActivity] = [:]
     /// The live sessions by number. An entry is outdated if its session has ended or has another number.
     private var numbered: [(number: UInt64, guild: WatchedGuild)] = []

@@ -3,56 +3,27 @@ import FluxCore
 /// What one session watches, and what decides which events of other channels it gets (protocol 10.7).
 ///
 /// Nothing here grows with the channels that the session merely may view. Confined to the session's loop, and changed by its `WatchRouter`.
-package final class WatchList {
+package final class WatchList: SessionMarks {
     /// The most channels of a list.
     package static let limit = 100
-    /// The most read marks that are kept. Postgres has the older ones.
-    static let markLimit = 256
 
     /// In the client's order, each once. Access is checked at delivery, so any id may stand here.
     package internal(set) var channels: [ChannelID]
     /// By guild; only where the person wants all messages of some channel.
     var rules: [GuildID: NotificationRule] = [:]
-    /// How far the person has read, where that has changed during the session.
-    var marks: [ChannelID: MessageID] = [:]
-    var recentMarks = RecentMarks()
-    /// The guilds of the threads among `marks`. The loop knows only those threads that have had an event.
-    var threadGuilds: [ChannelID: GuildID] = [:]
     /// One for each subscription to a guild.
     var guilds: [GuildID: WatchedGuild] = [:]
 
-    package init(_ channels: [ChannelID]) { self.channels = Self.distinct(channels) }
+    /// - Parameter now: as for `SessionMarks`.
+    package init(_ channels: [ChannelID], at now: Int64) {
+        self.channels = Self.distinct(channels)
+        super.init(at: now)
+    }
 
     static func distinct(_ channels: [ChannelID]) -> [ChannelID] {
         var seen: Set<ChannelID> = []
         return channels.filter { seen.insert($0).inserted }
     }
-
-    /// Moves a read mark: only forward, unless by hand. - Returns: the mark.
-    @discardableResult
-    func mark(_ id: MessageID, in channel: ChannelID, by cause: RecentMarks.Cause) -> MessageID {
-        if marks[channel] == nil, marks.count >= Self.markLimit, let oldest = marks.min(by: { $0.value < $1.value }) {
-            (marks[oldest.key], threadGuilds[oldest.key]) = (nil, nil)
-        }
-        let mark = cause == .manualAck ? id : max(id, marks[channel] ?? id)
-        marks[channel] = mark
-        recentMarks.append(id, in: channel, by: cause)
-        return mark
-    }
-
-    /// One's own message that is retracted was no ack. - Returns: whether the mark has gone back.
-    func retract(_ id: MessageID, in channel: ChannelID) -> Bool {
-        let former = recentMarks.retract(id, in: channel)
-        guard marks[channel] == id, former != id else { return false }
-        marks[channel] = former
-        if former == nil { threadGuilds[channel] = nil }
-        return true
-    }
-
-    /// The marks that the person's latest messages have set. They may not be stored yet.
-    var ownMarks: [SentMark] { recentMarks.ownMessages.filter { marks[$0.channelID] == $0.messageID } }
-
-    func hasRead(_ id: MessageID, in channel: ChannelID) -> Bool { marks[channel].map { $0 >= id } ?? false }
 
     /// In an order that does not depend on hashing, so that a simulation repeats.
     var orderedGuilds: [WatchedGuild] { guilds.values.sorted { $0.id < $1.id } }
@@ -109,6 +80,9 @@ final class WatchedGuild: Hashable {
 
     /// The same, also for a thread whose last event the loop has seen.
     func sees(_ channel: ChannelID) -> Bool { mayView(channel) || index.channels[channel]?.isVisible(to: self) == true }
+
+    /// Whether an ack is known to be of this guild.
+    func has(_ ack: ReadAck) -> Bool { ack.guildID == id || sees(ack.channelID) || recounts[ack.channelID] != nil }
 
     /// Whether it gets the joins, changes and departures of other members. In a large guild they would cost as much as messages.
     var hearsMembers: Bool { !isLarge || list.channels.contains(where: mayView) }

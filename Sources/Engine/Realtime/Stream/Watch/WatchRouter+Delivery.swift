@@ -41,6 +41,7 @@ extension WatchRouter {
     ) {
         guard let message = NewMessage(event, in: activity.id, of: guildID) else { return }
         activity.created(message.id, message.mentioned)
+        if activity.isBelowRetraction { checkTail(message.head, of: activity, index) }
         index.newest = max(index.newest, message.id)
         lastDelivery += 1
         let delivery = lastDelivery
@@ -84,8 +85,13 @@ extension WatchRouter {
     private func count(_ message: NewMessage, for guild: WatchedGuild) {
         let channel = message.head.channelID
         if message.mentioned.author == guild.subscription?.subscriber.userID {
-            guild.list.mark(message.id, in: channel, by: .ownMessage)
-            guild.recounts[channel] = nil
+            if message.id <= guild.list.rewound[channel] ?? MessageID(0) {
+                // Its mark and a later manual ack have overtaken it in the user's stream.
+                recounts.request(message.head, for: guild, checksUnread: true)
+            } else {
+                guild.list.mark(message.id, in: channel, by: .ownMessage)
+                guild.recounts[channel] = nil
+            }
             guild.shownUnread[channel] = nil
             if !guild.list.channels.contains(channel) { guild.index.channels[channel]?.arm(guild) }
         } else if guild.recounts[channel] != nil || message.id <= guild.countedUpTo {
@@ -97,14 +103,7 @@ extension WatchRouter {
         let id = event.kind == .messageDeleteBulk ? nil : event.messageID
         let head = event.head(in: activity.id)
         activity.deleted(event.newestDeleted, at: head)
-        if activity.newest == nil {
-            // A private thread may lose a reader before the answer, so each is asked for singly.
-            if event.audience.users == nil {
-                recounts.checkTail(head, of: activity, in: index)
-            } else {
-                recountAll(head, in: activity, index)
-            }
-        }
+        if activity.newest == nil { checkTail(head, of: activity, index) }
         if event.mentioned == nil, let id, activity.hasNoMentions(from: id) { return }
         let changed = event.deletedMentions
         let own = changed.author.map { index.sessions(of: [$0]) } ?? []
@@ -118,6 +117,15 @@ extension WatchRouter {
         for guild in own + concerned {
             guard guild.subscription.flatMap({ readers.version(for: $0) }) != nil else { continue }
             recount(activity.id, after: event, for: guild)
+        }
+    }
+
+    private func checkTail(_ head: ChannelHead, of activity: ChannelActivity, _ index: WatchIndex) {
+        // A private thread may lose a reader before the answer, so each is asked for singly.
+        if activity.audience.users == nil {
+            recounts.checkTail(head, of: activity, in: index)
+        } else {
+            recountAll(head, in: activity, index)
         }
     }
 

@@ -13,7 +13,7 @@ package final class WatchRouter {
     /// How many times an event was handed to a subscriber here.
     var deliveries: UInt64 = 0
     /// Called with an own message whose mark may have been lost with an owner.
-    var onLostMark: (UserID, SentMark) -> Void = { _, _ in }
+    package var onLostMark: (UserID, SentMark) -> Void = { _, _ in }
 
     // MARK: Subscriptions
 
@@ -73,10 +73,12 @@ package final class WatchRouter {
         }
     }
 
-    /// Gives a session that has moved here its list back. Call it after subscribing, and before the streams go on.
-    package func restore(_ state: WatchState, into list: WatchList) {
+    /// Gives a session that has moved here its marks and its list back. Call it after subscribing, and before the streams go on.
+    package func restore(_ state: WatchState, into shown: SessionMarks) {
+        (shown.marks, shown.recentMarks) = (state.marks, state.recentMarks)
+        guard let list = shown as? WatchList else { return }
         replaceChannels(of: list, with: state.channels)
-        (list.rules, list.marks, list.recentMarks) = (state.rules, state.marks, state.recentMarks)
+        list.rules = state.rules
         for guild in list.orderedGuilds {
             guard let former = state.guilds[guild.id] else { continue }
             (guild.roles, guild.isLarge) = (former.roles, former.isLarge)
@@ -90,7 +92,7 @@ package final class WatchRouter {
 
     /// The subscription has its snapshot, so it knows which channels are its guild's.
     func takeEarlyAcks(of guild: WatchedGuild) {
-        for ack in exchange(&guild.earlyAcks, with: []) where has(guild, ack) { read(ack, in: guild) }
+        for ack in exchange(&guild.earlyAcks, with: []) where guild.has(ack) { read(ack, in: guild) }
     }
 
     /// The member's view has changed from `former`.
@@ -118,7 +120,7 @@ package final class WatchRouter {
         for head in change.heads { recounts.request(head, for: guild, checksUnread: true) }
     }
 
-    /// An owner has died, perhaps with the marks of the user's last messages, which nobody waits for.
+    /// A guild's owner has died, perhaps with the marks of the user's last messages, which nobody waits for.
     func repeatOwnMarks(of list: WatchList) {
         guard let user = list.guilds.values.first?.subscription?.subscriber.userID else { return }
         for mark in list.ownMarks { onLostMark(user, mark) }
@@ -126,7 +128,6 @@ package final class WatchRouter {
 
     /// The user has a new owner, and an ack may have been lost with the former one.
     func forgetWhatWasTold(to list: WatchList) {
-        repeatOwnMarks(of: list)
         // Postgres has all that is left of the former owner's marks, perhaps also one that the session never got.
         let repeated = list.ownMarks
         list.recentMarks = RecentMarks()
@@ -194,20 +195,9 @@ package final class WatchRouter {
 
     /// Follows an event of the user's stream, after the session has got it.
     func follow(_ event: StreamEvent, for subscriber: any StreamSubscriber) {
+        if event.kind == .messageAck { return followAck(event, for: subscriber) }
         guard let list = subscriber.watchList else { return }
         switch event.kind {
-        case .messageAck:
-            let body = event.json
-            if let marks = OwnerMarks(body: body) { correct(list, of: subscriber, by: marks) }
-            guard let ack = ReadAck(body) else { break }
-            // A mark that only those sessions need which opened after its cause.
-            if event.audience == .nobody {
-                guard !list.hasRead(ack.messageID, in: ack.channelID) else { break }
-                subscriber.receive(StreamEvent(kind: event.kind, body: event.body))
-                // Nobody waits for its commit, so the session repeats it if the owner dies.
-                if !ack.isManual { list.mark(ack.messageID, in: ack.channelID, by: .ownMessage) }
-            }
-            acknowledged(ack, for: list)
         case _ where event.changesBlock:
             for guild in list.orderedGuilds { recounts.search(.mentioned, for: guild) }
         case .userGuildSettingsUpdate: setNotifications(event.json, for: list)
@@ -227,7 +217,7 @@ package final class WatchRouter {
         for guild in list.orderedGuilds {
             if guild.isBuffering {
                 if guild.earlyAcks.count < WatchedGuild.earlyAckLimit { guild.earlyAcks.append(ack) }
-            } else if has(guild, ack) {
+            } else if guild.has(ack) {
                 return read(ack, in: guild)
             }
         }
@@ -235,15 +225,10 @@ package final class WatchRouter {
         list.mark(ack.messageID, in: ack.channelID, by: ack.isManual ? .manualAck : .ack)
     }
 
-    private func has(_ guild: WatchedGuild, _ ack: ReadAck) -> Bool {
-        ack.guildID == guild.id || guild.sees(ack.channelID)
-    }
-
     /// The client now takes the channel for read and has the ack's count. Both are wrong if newer messages have come.
     private func read(_ ack: ReadAck, in guild: WatchedGuild) {
         let (channel, list) = (ack.channelID, guild.list)
         let mark = list.mark(ack.messageID, in: channel, by: ack.isManual ? .manualAck : .ack)
-        if !guild.mayView(channel) { list.threadGuilds[channel] = guild.id }
         let activity = guild.sees(channel) ? guild.index.channels[channel] : nil
         // Until it is live, the session is elsewhere in the stream than the loop.
         let newest = guild.isLive ? activity?.newest : nil

@@ -1,7 +1,7 @@
 import FluxCluster
 import FluxCore
 
-/// A `WatchList` on its way to another loop or node.
+/// A `WatchList` on its way to another loop or node. Of a session without one, it holds only the read marks.
 ///
 /// It does not say which channels the client knows to be unread, so CHANNEL_UNREAD may repeat after a move.
 package struct WatchState: Sendable, Equatable {
@@ -21,12 +21,13 @@ package struct WatchState: Sendable, Equatable {
     var recentMarks: RecentMarks
 }
 
-extension WatchList {
+extension SessionMarks {
     /// The list as of now, at the session's places in its streams.
     package var state: WatchState {
-        WatchState(
-            channels: channels, rules: rules, marks: marks,
-            guilds: guilds.mapValues { guild in
+        let list = self as? WatchList
+        return WatchState(
+            channels: list?.channels ?? [], rules: list?.rules ?? [:], marks: marks,
+            guilds: (list?.guilds ?? [:]).mapValues { guild in
                 let tails = guild.index.channels.values.compactMap(\.tailCheck)
                 return WatchState.Guild(
                     roles: guild.roles, isLarge: guild.isLarge, joinedAt: guild.joinedAt,

@@ -16,6 +16,9 @@ final class UserOwner {
     @exclusivity(unchecked) private var conversations: ConversationLogs
     private(set) var isActive = true
     var readMarks: [ChannelID: StoredMark]
+    /// The channels whose latest mark is not committed.
+    var unstoredMarks: Set<ChannelID> = []
+    var hasCorrectedMarks = false
 
     // Changes, one after the other.
     let turns = Turns()
@@ -54,7 +57,7 @@ final class UserOwner {
     /// The unstored state that the user's next owner needs.
     var memory: UserHandoverState {
         UserHandoverState(
-            userID: userID, position: publisher.position, version: version, sessions: [],
+            userID: userID, position: publisher.position, version: version &+ UInt64(unstoredMarks.count), sessions: [],
             conversations: conversations.memory)
     }
 
@@ -116,7 +119,10 @@ final class UserOwner {
             request.node, registration: request.number, to: key, at: publisher.position, replaying: next.replayed,
             now: node.now)
         perform(conversations.followed())
-        if next.needsResend { compareSoon() }
+        if next.needsResend {
+            correctMarks()
+            compareSoon()
+        }
         // Only the case's name, because a view's heads print in another order each time.
         trace(
             "node \(request.node), that stands at \(request.position.map { "\($0)" } ?? "-"): "

@@ -20,7 +20,10 @@ extension ChatWorld {
             {
                 auditor.violate(now, "I12: \(name): shows as unread by \(badge.newest), which is deleted")
             }
-            // The two marks differ if a mark or its event was lost with the user's owner, or the member's own message was retracted.
+            if let mark = messages.readMarks[client.userID]?[channel]?.messageID, badge.readMark < mark {
+                auditor.violate(now, "I12: \(name): has read up to \(badge.readMark), but \(mark) is stored")
+            }
+            // The client's mark is ahead if its write has failed.
             let stored =
                 messages.readMarks[client.userID]?[channel]?.messageID
                 ?? .lowest(atMilliseconds: member.joinedAt.milliseconds)

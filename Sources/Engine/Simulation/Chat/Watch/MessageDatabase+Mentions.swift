@@ -36,7 +36,7 @@ extension MessageDatabase {
     func count(_ question: MentionQuestion) -> MentionCount? {
         let (userID, channel) = (question.userID, question.channelID)
         guard question.search == nil else {
-            // Nobody blocks, so it is the search for read marks. Those of other guilds are not in the session's view there.
+            // Both searches find the channels with a mark. Those of other guilds are not in the session's view there.
             var answer = MentionCount(count: 0, head: LogHead())
             for id in (readMarks[userID] ?? [:]).keys { answer.found[id] = id }
             return answer

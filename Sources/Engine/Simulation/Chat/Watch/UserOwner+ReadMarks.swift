@@ -36,18 +36,31 @@ extension UserOwner {
         emit(.messageAck, body: body.encoded(), audience: .nobody, version: version)
     }
 
+    /// Publishes all marks, once, for the sessions that have followed an earlier owner.
+    func correctMarks() {
+        guard !hasCorrectedMarks, world.clients[ChatClient.number(of: userID)].watch != nil else { return }
+        hasCorrectedMarks = true
+        let marks = OwnerMarks(readMarks.mapValues { ($0.messageID, $0.version) })
+        emit(.messageAck, body: marks.body, audience: .nobody, version: version)
+    }
+
     /// Moves a mark: only forward, unless by hand. - Returns: whether it has moved.
     @discardableResult
     func mark(_ ack: ReadAck) -> Bool {
         let (channel, former) = (ack.channelID, readMarks[ack.channelID])
         guard isActive, ack.isManual || ack.messageID > former?.messageID ?? MessageID(0) else { return false }
-        let mark = StoredMark(messageID: ack.messageID, version: (former?.version ?? 0) + 1)
+        let mark = StoredMark(
+            messageID: ack.messageID, version: max((former?.version ?? 0) + 1, node.timestamp.milliseconds))
         readMarks[channel] = mark
         let state = ReadState(
             userID: userID, channelID: channel, lastMessageID: mark.messageID, mentionCount: 0,
             updatedAt: node.timestamp)
         let change = Change.counter(CounterKey(kind: 1, userID, channel), .setReadState(state, version: mark.version))
-        try? node.commit(change, slot: slot, epoch: epoch) { _ in }
+        unstoredMarks.insert(channel)
+        try? node.commit(change, slot: slot, epoch: epoch) { [weak self] result in
+            guard let self, result == .committed, readMarks[channel]?.version == mark.version else { return }
+            unstoredMarks.remove(channel)
+        }
         return true
     }
 
@@ -73,14 +86,22 @@ extension UserOwner {
 }
 
 extension ChatNode {
-    /// A message is durable. A moment later it counts as its author's ack. Production repeats that only soon after an opening.
+    /// A message is durable. A moment later it counts as its author's ack.
     func noteSent(_ message: Message) {
         guard message.guildID != nil, world.clients[ChatClient.number(of: message.authorID)].watch != nil else {
             return
         }
+        noteSent(message.id, in: message.channelID, by: message.authorID)
+    }
+
+    func noteSent(_ id: MessageID, in channel: ChannelID, by author: UserID) {
         schedule(in: 100) { [unowned self] in
-            let ack = ReadAck(channelID: message.channelID, messageID: message.id)
-            tell(message.authorID, { if $0.mark(ack) { $0.repeatMark(in: ack.channelID) } }, { _ in })
+            tell(author) { user in
+                guard user.isActive, user.readMarks[channel]?.messageID != id else { return }
+                user.mark(ReadAck(channelID: channel, messageID: id))
+                user.repeatMark(in: channel)
+            } _: { _ in
+            }
         }
     }
 }
