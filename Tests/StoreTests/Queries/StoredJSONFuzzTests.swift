@@ -55,7 +55,6 @@ import Testing
             stored.write(
                 to: &writer, author: User(id: stored.authorID, username: "u"), mentions: [], mediaBase: "http://x")
             #expect((try? JSON.parse(writer.bytes)) != nil)
-            _ = try? MessageColumns.nonce(String(decoding: bytes, as: UTF8.self))
         }
         #expect(read > FuzzBudget.inputs / 10)
     }

@@ -67,6 +67,13 @@ public struct Row: Sendable {
         try decode(column) { type, bytes in BinaryFormat.json(bytes, as: type) }
     }
 
+    /// JSON from a column of JSON, bytes or text.
+    func parsed(_ column: Column) throws(StoreError) -> JSON {
+        let text = try decode(column) { [.bytea, .text].contains($0) ? Array($1) : BinaryFormat.json($1, as: $0) }
+        guard let text, let json = try? JSON.parse(text) else { throw .corrupt("\(column) is no JSON") }
+        return json
+    }
+
     /// A moment.
     public func timestamp(_ column: Column) throws(StoreError) -> Timestamp {
         try required(column, optionalTimestamp(column))

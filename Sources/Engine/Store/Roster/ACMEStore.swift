@@ -30,17 +30,7 @@ package struct ACMEStore: Sendable {
 
     /// This directory's entry first, then that of a former directory, if they exist.
     package func entries() async throws(StoreError) -> [Entry] {
-        var entries: [Entry] = []
-        for row in try await database.run(Statement(Queries.entries, [.text(domain), .text(directory)])) {
-            entries.append(
-                Entry(
-                    directory: try row.text(0), accountKey: try row.secretText(1, of: .acmeAccountKey),
-                    chain: try row.optionalText(2),
-                    privateKey: try row.optionalSecretText(3, of: .certificateKey), attempt: try row.int(4),
-                    claimedUntil: try row.optionalTimestamp(5), failures: try row.integer(6),
-                    error: try row.optionalText(7), retryAt: try row.optionalTimestamp(8)))
-        }
-        return entries
+        try await database.run(Statement(Queries.entries, [.text(domain), .text(directory)])).map(Self.columns.read)
     }
 
     /// Creates the entry, unless another node has.
@@ -88,12 +78,19 @@ package struct ACMEStore: Sendable {
                 [.text(domain), .text(directory), .int(entry.attempt + 1), .text(error), .timestamp(retryAt)]))
     }
 
+    static let columns = Columns<Entry> { row in
+        Entry(
+            directory: row["directory"], accountKey: row.secret("account_key", .acmeAccountKey), chain: row["chain"],
+            privateKey: row.secret("private_key", .certificateKey), attempt: row["attempt"],
+            claimedUntil: row["claimed_until"], failures: row["failures"], error: row["error"], retryAt: row["retry_at"]
+        )
+    }
+
     enum Queries {
         static let entries = PreparedQuery(
             "acme.entries",
             """
-            SELECT directory, account_key, chain, private_key, attempt, claimed_until, failures, error, retry_at
-            FROM acme_certificates WHERE domain = $1 ORDER BY directory <> $2, expires_at DESC NULLS LAST LIMIT 2
+            SELECT \(columns) FROM acme_certificates WHERE domain = $1 ORDER BY directory <> $2, expires_at DESC NULLS LAST LIMIT 2
             """, [.text, .text])
 
         static let create = PreparedQuery(

@@ -86,10 +86,6 @@ extension Row {
         String(decoding: try secretBytes(position, of: column), as: UTF8.self)
     }
 
-    func optionalSecretBytes(_ position: Column, of column: SealedColumn) throws(StoreError) -> [UInt8]? {
-        try isNull(position) ? nil : secretBytes(position, of: column)
-    }
-
     func optionalSecretText(_ position: Column, of column: SealedColumn) throws(StoreError) -> String? {
         try isNull(position) ? nil : secretText(position, of: column)
     }

@@ -33,13 +33,9 @@ public struct SearchIndex: Sendable {
     public func behind(among channels: [ChannelID]) async throws(StoreError) -> [Cursor] {
         var cursors: [Cursor] = []
         for row in try await database.lookUp(Statement(Queries.behind, [.ids(channels)])) {
-            var cursor = Cursor(
-                channel: try row.id(0), isBuilt: try row.bool(1), guild: try row.optionalID(2),
-                message: MessageID(try row.integer(3, as: UInt64.self)), logSeq: try row.int(4),
-                version: try row.int(5),
-                outdated: MessageID(try row.integer(7, as: UInt64.self)), title: try row.optionalText(8))
+            var (cursor, purgedHead) = try Self.columns.read(row)
             // The log was purged before it was applied, so any entry may be stale.
-            if let head = try row.optionalInt(6) {
+            if let head = purgedHead {
                 try await database.run(
                     Statement(Queries.restart, [.id(cursor.channel), .int(cursor.version), .int(head)]),
                     timeout: .seconds(300))
@@ -133,7 +129,16 @@ public struct SearchIndex: Sendable {
             ])
     }
 
-    private enum Queries {
+    static let columns = Columns<(Cursor, purgedHead: SequenceNumber?)> { row in
+        let cursor = Cursor(
+            channel: row["c.id"], isBuilt: row["coalesce(s.is_built, newest.id IS NULL)"], guild: row["c.guild_id"],
+            message: row["coalesce(s.message_id, 0)"],
+            logSeq: row["coalesce(s.log_seq, greatest(logged.seq, f.seq, 0))"], version: row["coalesce(s.version, 0)"],
+            outdated: row["own.outdated"], title: row["own.title"])
+        return (cursor, row["CASE WHEN f.seq > s.log_seq THEN greatest(logged.seq, f.seq) END"])
+    }
+
+    enum Queries {
         static let queued = PreparedQuery(
             "search.queuedThreads",
             """
@@ -146,9 +151,7 @@ public struct SearchIndex: Sendable {
         static let behind = PreparedQuery(
             "search.behind",
             """
-            SELECT c.id, coalesce(s.is_built, newest.id IS NULL), c.guild_id, coalesce(s.message_id, 0),
-                coalesce(s.log_seq, greatest(logged.seq, f.seq, 0)), coalesce(s.version, 0),
-                CASE WHEN f.seq > s.log_seq THEN greatest(logged.seq, f.seq) END, own.outdated, own.title
+            SELECT \(columns)
             FROM channels c LEFT JOIN LATERAL (SELECT * FROM search_cursors WHERE channel_id = c.id LIMIT 1) s ON true
             LEFT JOIN LATERAL (
                 SELECT * FROM message_spans WHERE channel_id = c.id

@@ -28,7 +28,7 @@ public struct Accounts: Sendable {
     public func credentials(login: String) async throws(StoreError) -> (user: User, passwordHash: String)? {
         let query = login.contains("@") ? Queries.byEmail : Queries.byUsername
         guard let row = try await database.run(Statement(query, [.text(login.lowercased())])).first else { return nil }
-        return (try UserRow.read(row), try row.text(.position(UserRow.count)))
+        return (try User.columns.read(row), try row.text("hash"))
     }
 
     /// The hash of somebody's password, for questions that ask for it again.
@@ -51,14 +51,14 @@ public struct Accounts: Sendable {
         static let byUsername = PreparedQuery(
             "accounts.byUsername",
             """
-            SELECT \(UserRow.columns), p.hash FROM users u JOIN passwords p ON p.user_id = u.id
+            SELECT \(User.columns), p.hash FROM users u JOIN passwords p ON p.user_id = u.id
             WHERE u.username = $1 AND NOT u.is_bot LIMIT 1
             """, [.text])
 
         static let byEmail = PreparedQuery(
             "accounts.byEmail",
             """
-            SELECT \(UserRow.columns), p.hash FROM users u JOIN passwords p ON p.user_id = u.id
+            SELECT \(User.columns), p.hash FROM users u JOIN passwords p ON p.user_id = u.id
             WHERE lower(u.email) = $1 AND u.email IS NOT NULL AND NOT u.is_bot LIMIT 1
             """, [.text])
 

@@ -29,11 +29,11 @@ public struct ApplicationEmojis: Sendable {
 
     /// By growing id.
     public func list(of applicationID: ApplicationID) async throws(StoreError) -> [ApplicationEmoji] {
-        try await database.run(Statement(Queries.list, [.id(applicationID)])).map(Self.read)
+        try await database.run(Statement(Queries.list, [.id(applicationID)])).map(Self.columns.read)
     }
 
     public func find(_ id: EmojiID, of applicationID: ApplicationID) async throws(StoreError) -> ApplicationEmoji? {
-        try await database.run(Statement(Queries.find, [.id(applicationID), .id(id)])).map(Self.read).first
+        try await database.run(Statement(Queries.find, [.id(applicationID), .id(id)])).map(Self.columns.read).first
     }
 
     /// Adds an emoji, unless the application is gone.
@@ -70,17 +70,14 @@ public struct ApplicationEmojis: Sendable {
         return (try row.bool(0), try row.integer(1))
     }
 
-    private static func read(_ row: Row) throws(StoreError) -> ApplicationEmoji {
+    static let columns = Columns<ApplicationEmoji> { row in
         ApplicationEmoji(
-            id: try row.id(0), name: try row.text(1), animated: try row.bool(2), creator: try UserRow.read(row, from: 3)
-        )
+            id: row["e.id"], name: row["e.name"], animated: row["e.animated"], creator: row.read(User.columns))
     }
 
     enum Queries {
-        private static let ofApplication = """
-            SELECT e.id, e.name, e.animated, \(UserRow.columns) FROM application_emojis e JOIN users u ON u.id = e.creator_id
-            WHERE e.application_id = $1
-            """
+        private static let ofApplication =
+            "SELECT \(columns) FROM application_emojis e JOIN users u ON u.id = e.creator_id WHERE e.application_id = $1"
         private static let isTaken =
             "EXISTS (SELECT FROM application_emojis WHERE application_id = $1 AND id <> $2 AND name = $3)"
         private static let count = "(SELECT count(*) FROM application_emojis WHERE application_id = $1 AND id <> $2)"

@@ -58,15 +58,14 @@ public struct Applications: Sendable {
 
     /// One application.
     public func find(_ id: ApplicationID) async throws(StoreError) -> Application? {
-        guard let row = try await database.run(Statement(Queries.find, [.id(id)])).first else { return nil }
-        return try Self.read(row)
+        try await database.run(Statement(Queries.find, [.id(id)])).first.map(Self.columns.read)
     }
 
     /// A person's applications by growing id.
     public func list(ownedBy ownerID: UserID) async throws(StoreError) -> [Application] {
         var applications: [Application] = []
         for row in try await database.run(Statement(Queries.list, [.id(ownerID), .int(Self.pageLimit)])) {
-            applications.append(try Self.read(row))
+            applications.append(try Self.columns.read(row))
         }
         return applications
     }
@@ -84,7 +83,7 @@ public struct Applications: Sendable {
     /// The hash of the bot's valid token, and the bot, or nil if it has none.
     public func token(of botID: UserID) async throws(StoreError) -> (hash: [UInt8], bot: User)? {
         guard let row = try await database.run(Statement(Queries.token, [.id(botID)])).first else { return nil }
-        return (try row.bytes(.position(UserRow.count)), try UserRow.read(row))
+        return (try row.bytes("hash"), try User.columns.read(row))
     }
 
     /// In how many guilds the bot is.
@@ -105,29 +104,26 @@ public struct Applications: Sendable {
         ]
     }
 
-    static func read(_ row: Row) throws(StoreError) -> Application {
+    static let columns = Columns<Application> { row in
         var application = Application(
-            id: try row.id(0), name: try row.text(3), description: try row.text(4), icon: try row.optionalText(5),
-            ownerID: try row.id(1), isPublic: try row.bool(2), verifyKey: try row.text(6),
-            interactionsEndpointURL: try row.optionalText(7), createdAt: try row.timestamp(8))
-        application.signingKey = try row.optionalSecretBytes(9, of: .applicationKey)
-        application.redirectURIs = try row.texts(10)
-        application.isPublicClient = try row.bool(11)
-        application.secretHash = try row.optionalBytes(12)
+            id: row["id"], name: row["name"], description: row["description"], icon: row["icon"],
+            ownerID: row["owner_id"], isPublic: row["bot_public"], verifyKey: row["verify_key"],
+            interactionsEndpointURL: row["interactions_endpoint_url"], createdAt: row["created_at"])
+        application.signingKey = row.secret("signing_key", .applicationKey)
+        (application.redirectURIs, application.isPublicClient) = (row["redirect_uris"], row["public_client"])
+        application.secretHash = row["secret_hash"]
         return application
     }
 
     enum Queries {
-        static let columns = """
-            id, owner_id, bot_public, name, description, icon, verify_key, interactions_endpoint_url, created_at, signing_key,
-            redirect_uris, public_client, secret_hash
-            """
         static let types: [SQLType] = [.int8, .int8, .bool, .text, .text, .text, .text, .text]
 
         static let insert = PreparedQuery(
             "applications.insert",
-            "INSERT INTO applications (\(columns)) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, NULL)",
-            types + [.timestamptz, .bytea, .textArray, .bool])
+            """
+            INSERT INTO applications (id, owner_id, bot_public, name, description, icon, verify_key, interactions_endpoint_url,
+                created_at, signing_key, redirect_uris, public_client) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)
+            """, types + [.timestamptz, .bytea, .textArray, .bool])
 
         static let update = PreparedQuery(
             "applications.update",
@@ -199,7 +195,7 @@ public struct Applications: Sendable {
         static let token = PreparedQuery(
             "botTokens.find",
             """
-            SELECT \(UserRow.columns), t.hash FROM bot_tokens t JOIN users u ON u.id = t.bot_id WHERE t.bot_id = $1
+            SELECT \(User.columns), t.hash FROM bot_tokens t JOIN users u ON u.id = t.bot_id WHERE t.bot_id = $1
             """, [.int8])
 
         static let guildCount = PreparedQuery(

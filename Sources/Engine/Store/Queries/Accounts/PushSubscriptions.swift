@@ -83,15 +83,20 @@ public struct PushSubscriptions: Sendable {
         for places: [(channel: ChannelID, message: MessageID)], limit: Int
     ) async throws(StoreError) -> [Candidate] {
         let values: [SQLValue] = [.ids(places.map(\.channel)), .ids(places.map(\.message)), .int(limit)]
-        var found: [Candidate] = []
-        for row in try await database.run(Statement(Queries.candidates, values)) {
-            found.append(
-                Candidate(
-                    user: try row.id(0), logins: try row.ids(1), channels: try row.ids(2), message: try row.id(3),
-                    calling: Calling(rawValue: try row.text(4)) ?? .person,
-                    settings: try row.optionalBytes(5).flatMap { try? JSON.parse($0) } ?? [:]))
-        }
-        return found
+        return try await database.run(Statement(Queries.candidates, values)).map(Self.columns.read)
+    }
+
+    static let columns = Columns<Candidate> { row in
+        let channels =
+            "array_remove(ARRAY[n.id, n.parent_id, (SELECT parent_id FROM channels WHERE id = n.parent_id)], NULL)"
+        let settings =
+            "(SELECT settings FROM user_guild_settings WHERE user_id = n.user_id AND guild_id = coalesce(n.guild_id, 0))"
+        return Candidate(
+            user: row["n.user_id"],
+            logins: row["ARRAY(SELECT login_id FROM push_subscriptions WHERE user_id = n.user_id)"],
+            channels: row[channels], message: row["n.message_id"],
+            calling: Calling(rawValue: row["n.calling"]) ?? .person,
+            settings: (row[settings] as [UInt8]?).flatMap { try? JSON.parse($0) } ?? [:])
     }
 
     enum Queries {
@@ -145,11 +150,7 @@ public struct PushSubscriptions: Sendable {
                         OR NOT EXISTS (SELECT FROM message_requests WHERE user_id = called.user_id AND channel_id = c.id))
                 GROUP BY 1, 2, c.id LIMIT $3
             )
-            SELECT n.user_id, ARRAY(SELECT login_id FROM push_subscriptions WHERE user_id = n.user_id),
-                array_remove(ARRAY[n.id, n.parent_id, (SELECT parent_id FROM channels WHERE id = n.parent_id)], NULL),
-                n.message_id, n.calling,
-                (SELECT settings FROM user_guild_settings WHERE user_id = n.user_id AND guild_id = coalesce(n.guild_id, 0))
-            FROM newest n
+            SELECT \(columns) FROM newest n
             """, [.int8Array, .int8Array, .int4])
     }
 }

@@ -49,8 +49,8 @@ public struct SignInMethods: Sendable {
 
     /// The account that the identity leads to.
     public func user(with identity: ProviderIdentity) async throws(StoreError) -> User? {
-        try UserRow.readAll(
-            await database.run(Statement(Queries.byIdentity, [.text(identity.issuer), .text(identity.subject)]))
+        try await database.run(Statement(Queries.byIdentity, [.text(identity.issuer), .text(identity.subject)])).map(
+            User.columns.read
         ).first
     }
 
@@ -76,7 +76,7 @@ public struct SignInMethods: Sendable {
 
     /// The person with this name or address, if their address is verified.
     public func verifiedUser(login: String) async throws(StoreError) -> User? {
-        try UserRow.readAll(await database.run(Statement(Queries.verified, [.text(login.lowercased())]))).first
+        try await database.run(Statement(Queries.verified, [.text(login.lowercased())])).map(User.columns.read).first
     }
 
     private static func linking(_ identity: ProviderIdentity, to userID: UserID) -> Statement {
@@ -102,7 +102,7 @@ public struct SignInMethods: Sendable {
         static let byIdentity = PreparedQuery(
             "signIn.byIdentity",
             """
-            SELECT \(UserRow.columns) FROM identities i JOIN users u ON u.id = i.user_id
+            SELECT \(User.columns) FROM identities i JOIN users u ON u.id = i.user_id
             WHERE i.issuer = $1 AND i.subject = $2
             """, [.text, .text])
 
@@ -126,7 +126,7 @@ public struct SignInMethods: Sendable {
         static let verified = PreparedQuery(
             "signIn.verified",
             """
-            SELECT \(UserRow.columns) FROM \(verifiedUsers)
+            SELECT \(User.columns) FROM \(verifiedUsers)
             WHERE u.username = $1 AND NOT u.is_bot OR lower(u.email) = $1 AND u.email IS NOT NULL LIMIT 1
             """, [.text])
     }

@@ -26,9 +26,7 @@ extension Row {
         case .bool: return .bool(try bool(column))
         case .int2, .int4, .int8: return .number(.integer(try int(column)))
         case .timestamptz: return .string(try timestamp(column).iso8601)
-        case .json:
-            guard let value = try? JSON.parse(json(column)) else { throw .corrupt("\(name) is no JSON") }
-            return value
+        case .json: return try parsed(column)
         default: return .string(try text(column))
         }
     }

@@ -32,15 +32,18 @@ public struct ChannelEvents: Sendable {
             Statement(Queries.after, cursor + [.int(limit), .int(Self.rollbackLimit), .int(bytes), .int(start)]))
         // The query is a left join to its one row of facts, so there is always a first row.
         guard let facts = rows.first else { throw .corrupt("no facts about channel \(channelID)") }
-        let standing = try facts.int(0)
-        let head = try LogHead.read(facts, from: 1)
-        let purged = try facts.optionalInt(7) ?? 0
+        let (standing, head, purged) = try Self.facts.read(facts)
         let (events, isCut) = try await rows.decoded { rows throws(StoreError) -> ([ChannelEvent], Bool) in
             var events: [ChannelEvent] = []
             events.reserveCapacity(rows.count)
-            for row in rows where try !row.isNull(9) {
-                guard try row.bool(.position(14 + MessageColumns.count)) else { return (events, true) }
-                events.append(try Self.event(row, guildID: guildID))
+            for row in rows {
+                guard case (var event, let fits)? = try Self.columns.read(row) else { continue }
+                guard fits else { return (events, true) }
+                if case .created(var message) = event.body {
+                    message.guildID = guildID
+                    event.body = .created(message)
+                }
+                events.append(event)
             }
             return (events, false)
         }
@@ -50,23 +53,29 @@ public struct ChannelEvents: Sendable {
         return page
     }
 
-    private static func event(_ row: Row, guildID: GuildID?) throws(StoreError) -> ChannelEvent {
-        ChannelEvent(seq: try row.int(9), epoch: try row.int(10), body: try body(row, guildID: guildID))
+    private static let facts = Columns<(SequenceNumber, LogHead, SequenceNumber)> { row in
+        (row["standing.seq"], row.read(LogHead.columns), row["coalesce(f.seq, 0)"])
     }
 
-    private static func body(_ row: Row, guildID: GuildID?) throws(StoreError) -> ChannelEvent.Body {
-        guard let kind = try row.optionalInt(11) else {
-            return .created(try MessageColumns.read(row, guildID: guildID, from: 14).message)
+    static let columns = Columns { row in (row.read(facts), entry: row.readIfPresent(entry)).entry }
+    private static let message = MessageColumns.columns(extras: "CASE WHEN \(Queries.fits) THEN m.extras END")
+
+    private static let entry = Columns<(ChannelEvent, Bool)> { row in
+        var event = ChannelEvent(seq: row["entry.seq"], epoch: row["entry.epoch"], body: .void)
+        let (number, messageID): (Int64?, MessageID?) = (row["entry.kind"], row["entry.message_id"])
+        let payload: [UInt8]? = row["CASE WHEN \(Queries.fits) THEN entry.payload END"]
+        if let stored = row.readIfPresent(message) {
+            event.body = .created(stored.message)
+        } else if number != Int64(LoggedEntry.voidKind) {
+            let kind = number.flatMap(UInt8.init(exactly:)).flatMap(EventKind.init(rawValue:))
+            if kind == nil { row.fail(.corrupt("log entry of kind \(number ?? -1)")) }
+            event.body = kind.map { .logged($0, messageID: messageID, payload: payload ?? []) } ?? .void
         }
-        guard kind != Int64(LoggedEntry.voidKind) else { return .void }
-        guard let kind = UInt8(exactly: kind).flatMap(EventKind.init(rawValue:)) else {
-            throw .corrupt("log entry of kind \(kind)")
-        }
-        return .logged(kind, messageID: try row.optionalID(12), payload: try row.bytes(13))
+        return (event, row[Queries.fits])
     }
 
     enum Queries {
-        private static let fits = MessageColumns.fits(
+        fileprivate static let fits = MessageColumns.fits(
             "octet_length(coalesce(entry.payload, m.extras))", within: "$6", order: "entry.seq")
 
         // A recent message that the client has. Ids grow with seq (I2), so `after` needs no partition before it.
@@ -103,11 +112,7 @@ public struct ChannelEvents: Sendable {
             ), logged AS MATERIALIZED (
                 SELECT seq, epoch FROM channel_log WHERE channel_id = $1 ORDER BY seq DESC LIMIT 1
             )
-            SELECT standing.seq, newest.id, newest.seq, newest.epoch, logged.seq, logged.epoch, floor.last_message_id,
-                floor.seq, floor.epoch, entry.seq, entry.epoch, entry.kind, entry.message_id,
-                CASE WHEN \(fits) THEN entry.payload END,
-                \(MessageColumns.columns(extras: "CASE WHEN \(fits) THEN m.extras END")), \(fits)
-            FROM standing CROSS JOIN floor LEFT JOIN newest ON true LEFT JOIN logged ON true
+            SELECT \(columns) FROM standing CROSS JOIN floor f LEFT JOIN newest ON true LEFT JOIN logged ON true
             LEFT JOIN LATERAL (
                 (SELECT seq, epoch, NULL::smallint AS kind, id AS message_id, NULL::bytea AS payload FROM messages
                 WHERE \(ofChannel) AND seq > standing.seq ORDER BY seq LIMIT $4)

@@ -2,14 +2,6 @@ import FluxCore
 
 /// A channel in a row, with the head of its log.
 enum ChannelRow {
-    /// The columns of `channels c` and of `heads`, which must be joined.
-    static let columns = """
-        c.id, c.kind, c.guild_id, c.name, c.position, c.topic, c.parent_id, c.nsfw, c.slowmode_seconds, c.bitrate,
-        c.user_limit, c.recipients, c.owner_id, c.icon, c.last_pin_at, newest.id, newest.seq, newest.epoch, logged.seq,
-        logged.epoch, f.last_message_id, f.seq, f.epoch, c.thread_idle_minutes, c.thread_slowmode_seconds, c.forum
-        """
-    static let count = 26
-
     /// The joins that the columns need besides `channels c`: the newest message, whose id and seq are the greatest (I2), the newest entry
     /// of the log, and the floor that the purge left. One probe of an index each.
     static let heads = """
@@ -26,22 +18,19 @@ enum ChannelRow {
         LEFT JOIN LATERAL (SELECT * FROM channel_floors WHERE channel_id = c.id LIMIT 1) f ON true
         """
 
-    /// A channel without its overwrites.
-    static func read(_ row: Row) throws(StoreError) -> Channel {
-        let rawKind: Int = try row.integer(1)
-        guard let kind = ChannelKind(rawValue: rawKind) else { throw .corrupt("channel of kind \(rawKind)") }
-        let head = try LogHead.read(row, from: 15)
+    /// A channel without its overwrites, from `channels c` and `heads`.
+    static let columns = Columns<Channel> { row in
         var channel = Channel(
-            id: try row.id(0), kind: kind, guildID: try row.optionalID(2), name: try row.text(3),
-            position: try row.integer(4), topic: try row.optionalText(5), parentID: try row.optionalID(6),
-            nsfw: try row.bool(7), slowmodeSeconds: try row.integer(8), bitrate: try row.integer(9),
-            userLimit: try row.integer(10), recipients: try row.ids(11), ownerID: try row.optionalID(12),
-            icon: try row.optionalText(13), lastMessageID: head.lastMessageID, lastPinAt: try row.optionalTimestamp(14),
-            lastSeq: head.seq, epoch: head.epoch)
-        channel.threadDefaults.idleMinutes = try row.integer(23)
-        channel.threadDefaults.slowmodeSeconds = try row.integer(24)
-        if let stored = try row.optionalJSON(25) {
-            guard let json = try? JSON.parse(stored) else { throw .corrupt("forum settings") }
+            id: row["c.id"], kind: row["c.kind"], guildID: row["c.guild_id"], name: row["c.name"],
+            position: row["c.position"], topic: row["c.topic"], parentID: row["c.parent_id"], nsfw: row["c.nsfw"],
+            slowmodeSeconds: row["c.slowmode_seconds"], bitrate: row["c.bitrate"], userLimit: row["c.user_limit"],
+            recipients: row["c.recipients"], ownerID: row["c.owner_id"], icon: row["c.icon"],
+            lastPinAt: row["c.last_pin_at"])
+        let head = row.read(LogHead.columns)
+        (channel.lastMessageID, channel.lastSeq, channel.epoch) = (head.lastMessageID, head.seq, head.epoch)
+        channel.threadDefaults.idleMinutes = row["c.thread_idle_minutes"]
+        channel.threadDefaults.slowmodeSeconds = row["c.thread_slowmode_seconds"]
+        if let json = row["c.forum"] as JSON? {
             var reader = BodyReader(json)
             channel.forum?.read(&reader)
         }
@@ -64,17 +53,15 @@ public struct LogHead: Sendable, Equatable {
         self.lastMessageID = lastMessageID
     }
 
-    /// Reads newest (id, seq, epoch), logged (seq, epoch), floor (last message id, seq, epoch), any of which may be NULL.
-    static func read(_ row: Row, from first: Int) throws(StoreError) -> LogHead {
-        func optional(_ offset: Int) throws(StoreError) -> Int64? { try row.optionalInt(.position(first + offset)) }
-        var head = LogHead()
-        let ids = [try optional(0), try optional(5)].compactMap(\.self).filter { $0 > 0 }
-        head.lastMessageID = ids.max().flatMap(Snowflake.init(signed:))
-        for offset in [1, 3, 6] {
-            guard let seq = try optional(offset), let epoch = try optional(offset + 1), seq > head.seq else { continue }
-            head.seq = seq
-            head.epoch = epoch
+    /// The columns of `ChannelRow.heads`.
+    static let columns = Columns<LogHead> { row in
+        var head = LogHead(lastMessageID: row["nullif(greatest(newest.id, f.last_message_id, 0), 0)"])
+        for source in ["newest", "logged", "f"] {
+            let (seq, epoch): (SequenceNumber?, Epoch?) = (row["\(source).seq"], row["\(source).epoch"])
+            if let seq, let epoch, seq > head.seq { (head.seq, head.epoch) = (seq, epoch) }
         }
         return head
     }
 }
+
+extension ChannelKind: ColumnValue { static let sample = text }

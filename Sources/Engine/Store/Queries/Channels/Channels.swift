@@ -76,19 +76,14 @@ public struct Channels: Sendable {
 
     /// A channel with its head, without overwrites.
     public func find(_ id: ChannelID) async throws(StoreError) -> Channel? {
-        guard let row = try await database.lookUp(Statement(Queries.find, [.id(id)])).first else { return nil }
-        return try ChannelRow.read(row)
+        try await database.lookUp(Statement(Queries.find, [.id(id)])).first.map(ChannelRow.columns.read)
     }
 
     /// Channels by their ids, with their heads, without overwrites; those that do not exist are missing in the answer. At
     /// most `batchLimit` ids count.
     public func batch(_ ids: [ChannelID]) async throws(StoreError) -> [ChannelID: Channel] {
-        var channels: [ChannelID: Channel] = [:]
-        for row in try await database.lookUp(Statement(Queries.batch, [.ids(ids.prefix(Self.batchLimit))])) {
-            let channel = try ChannelRow.read(row)
-            channels[channel.id] = channel
-        }
-        return channels
+        let rows = try await database.lookUp(Statement(Queries.batch, [.ids(ids.prefix(Self.batchLimit))]))
+        return Dictionary(try rows.map(ChannelRow.columns.read).map { ($0.id, $0) }) { $1 }
     }
 
     /// Loads the state that a new owner needs, in one round trip; nil if there is no such channel. To be asked after the acquisition has
@@ -103,7 +98,7 @@ public struct Channels: Sendable {
             nonces(of: id, from: noncesSince),
         ])
         guard let row = answers[1].first else { return nil }
-        var channel = try ChannelRow.read(row)
+        var channel = try ChannelRow.columns.read(row)
         let tail = try await MessageColumns.decodeAll(answers[0], guildID: channel.guildID)
         if let newest = tail.first?.message {
             channel.lastMessageID = max(newest.id, channel.lastMessageID ?? newest.id)
@@ -141,29 +136,24 @@ public struct Channels: Sendable {
     private func page(_ rows: Rows) throws(StoreError) -> NoncePage {
         var page = NoncePage(records: [])
         page.records.reserveCapacity(rows.count)
-        for row in rows { page.records.append(contentsOf: try Self.nonces(row)) }
+        for row in rows { page.records.append(contentsOf: try Self.nonceColumns.read(row)) }
         if rows.count == noncePage, let last = page.records.last?.messageID {
             page.next = Snowflake(last.rawValue + 1)
         }
         return page
     }
 
-    private static func nonces(_ row: Row) throws(StoreError) -> [NonceRecord] {
+    static let nonceColumns = Columns<[NonceRecord]> { row in
         var keys: [NonceRecord.Key] = []
-        switch try MessageColumns.nonce(row.optionalText(0)) {
+        switch row["nonce"] as JSON? {
         case .string(let text): keys.append(.nonce(text))
         case let number?: keys.append(.nonce(String(decoding: number.encoded(), as: UTF8.self)))
         case nil: break
         }
-        if let key = try row.optionalInt(1) { keys.append(.idempotency(UInt64(bitPattern: key))) }
-        var records: [NonceRecord] = []
-        for key in keys {
-            records.append(
-                NonceRecord(
-                    key: key, authorID: try row.id(2), messageID: try row.id(3), seq: try row.int(4),
-                    epoch: try row.int(5)))
-        }
-        return records
+        if let key = row["idempotency_key"] as Int64? { keys.append(.idempotency(UInt64(bitPattern: key))) }
+        let (authorID, id): (UserID, MessageID) = (row["author_id"], row["id"])
+        let (seq, epoch): (SequenceNumber, Epoch) = (row["seq"], row["epoch"])
+        return keys.map { NonceRecord(key: $0, authorID: authorID, messageID: id, seq: seq, epoch: epoch) }
     }
 
     enum Queries {
@@ -215,7 +205,7 @@ public struct Channels: Sendable {
         static let nonces = PreparedQuery(
             "channels.nonces",
             """
-            SELECT nonce, idempotency_key, author_id, id, seq, epoch FROM messages
+            SELECT \(nonceColumns) FROM messages
             WHERE channel_id = $1 AND id >= $2 AND (nonce IS NOT NULL OR idempotency_key IS NOT NULL)
             ORDER BY id LIMIT $3
             """, [.int8, .int8, .int4])

@@ -28,13 +28,17 @@ package struct DeletedTail: Sendable, Equatable {
             OR f.last_message_id > coalesce(CASE WHEN c.forum IS NULL THEN newest.id ELSE \(newestPost) END, 0))
         """
 
-    /// The columns `newest` and `upTo`. Only the log knows a retracted message.
-    static let columns = """
+    /// Only the log knows a retracted message.
+    static let columns = Columns<DeletedTail?> { row in DeletedTail(after: row[newestID], upTo: row[lastID]) }
+
+    private static let newestID = """
         coalesce(CASE WHEN c.forum IS NOT NULL THEN \(newestPost) WHEN newest.deleted_seq IS NULL THEN newest.id ELSE (
             SELECT id FROM (
                 SELECT id, deleted_seq, row_number() OVER (ORDER BY id DESC ROWS CURRENT ROW) AS place
                 FROM messages WHERE channel_id = c.id AND \(MessageSpans.bound(in: "c.id")) ORDER BY id DESC LIMIT \(limit + 1)) last
-            WHERE deleted_seq IS NULL OR place > \(limit) LIMIT 1) END, 0),
+            WHERE deleted_seq IS NULL OR place > \(limit) LIMIT 1) END, 0)
+        """
+    private static let lastID = """
         greatest(newest.id, f.last_message_id, 0,
             (SELECT max(message_id) FROM (SELECT message_id FROM channel_log WHERE channel_id = c.id ORDER BY seq DESC LIMIT 16) last))
         """

@@ -91,7 +91,7 @@ public struct DirectMessages: Sendable {
         of userID: UserID, closed: Bool = false, after: ChannelID?, limit: Int = pageLimit
     ) async throws(StoreError) -> [DirectMessage] {
         let parameters: [SQLValue] = [.ids([userID]), .bool(closed), .int(limit), .id(after ?? ChannelID(0))]
-        return try Self.readAll(try await database.run(Statement(Queries.page, parameters)))
+        return try await database.run(Statement(Queries.page, parameters)).map(Self.columns.read)
     }
 
     /// Every conversation of a person, open or closed, for what must miss none.
@@ -106,19 +106,15 @@ public struct DirectMessages: Sendable {
 
     /// A person's most recently active DMs with their heads and recipients, by growing id. With `closed`, closed ones fill up the list.
     public func list(of userID: UserID, closed: Bool = false) async throws(StoreError) -> [DirectMessage] {
-        try Self.readAll(try await database.run(Self.statement(of: [userID], closed: closed)))
+        try await database.run(Self.statement(of: [userID], closed: closed)).map(Self.columns.read)
     }
 
     static func statement(of userIDs: [UserID], closed: Bool) -> Statement {
         Statement(Queries.list, [.ids(userIDs), .bool(closed), .int(pageLimit)])
     }
 
-    static func readAll(_ rows: some Sequence<Row>) throws(StoreError) -> [DirectMessage] {
-        var list: [DirectMessage] = []
-        for row in rows {
-            list.append(DirectMessage(channel: try ChannelRow.read(row), isOpen: try row.bool("is_open")))
-        }
-        return list
+    static let columns = Columns<DirectMessage> { row in
+        DirectMessage(channel: row.read(ChannelRow.columns), isOpen: row[Queries.isOpenByHead])
     }
 
     /// How far the people of a DM let each other know that they have read.
@@ -162,7 +158,7 @@ public struct DirectMessages: Sendable {
             """
 
         /// The same where `ChannelRow.heads` is joined. Each scan of `messages` in a query has a price, even if it never runs.
-        private static let isOpenByHead = "(d.is_open OR newest.id > d.closed_after) IS TRUE"
+        fileprivate static let isOpenByHead = "(d.is_open OR newest.id > d.closed_after) IS TRUE"
 
         static let pair = PreparedQuery(
             "directMessages.pair",
@@ -238,7 +234,7 @@ public struct DirectMessages: Sendable {
         // OFFSET 0 keeps Postgres from beginning with all channels where it has no statistics.
         private static func listing(where condition: String, order: String) -> String {
             """
-            SELECT \(ChannelRow.columns), \(isOpenByHead) AS is_open FROM (
+            SELECT \(columns) FROM (
                 SELECT * FROM dm_members d WHERE user_id = wanted.id AND \(condition) ORDER BY \(order) OFFSET 0) d
             CROSS JOIN LATERAL (SELECT * FROM channels WHERE id = d.channel_id OFFSET 0) c \(ChannelRow.heads)
             WHERE ($2 OR \(isOpenByHead)) AND c.deleted_at IS NULL

@@ -7,9 +7,7 @@ enum ThreadRow {
 
     /// Every thread that is not deleted. More conditions may follow. OFFSET 0 keeps Postgres from walking all threads to join them.
     static let all = """
-        SELECT \(ChannelRow.columns), t.created_at, t.changed_at, t.idle_minutes, t.archived, t.locked, t.invitable,
-            t.message_count + later.standing, t.total_sent + later.sent, t.unarchived_by, p.tags, p.is_pinned, p.answer_id
-        FROM channels c CROSS JOIN LATERAL (SELECT * FROM threads WHERE id = c.id OFFSET 0) t
+        SELECT \(columns) FROM channels c CROSS JOIN LATERAL (SELECT * FROM threads WHERE id = c.id OFFSET 0) t
         LEFT JOIN LATERAL (SELECT * FROM posts WHERE id = c.id OFFSET 0) p ON true \(ChannelRow.heads)
         CROSS JOIN LATERAL (
             SELECT count(*) AS sent, count(*) - count(deleted_seq) AS standing FROM messages
@@ -23,30 +21,28 @@ enum ThreadRow {
         WHERE c.guild_id = wanted.id AND NOT c.is_unloaded AND c.deleted_at IS NULL
         """
 
+    static let columns = Columns<Channel> { row in
+        var channel = row.read(ChannelRow.columns)
+        var details = ThreadDetails(createdAt: row["t.created_at"])
+        (details.changedAt, details.idleMinutes) = (row["t.changed_at"], row["t.idle_minutes"])
+        (details.isArchived, details.unarchivedBy) = (row["t.archived"], row["t.unarchived_by"])
+        (details.isLocked, details.isInvitable) = (row["t.locked"], row["t.invitable"])
+        details.messageCount = row["t.message_count + later.standing"]
+        details.totalSent = row["t.total_sent + later.sent"]
+        details.post = row.readIfPresent(post)
+        channel.thread = details
+        return channel
+    }
+
+    private static let post = Columns<PostDetails> { row in
+        PostDetails(tags: row["p.tags"], isPinned: row["p.is_pinned"], answerID: row["p.answer_id"])
+    }
+
     static func read(_ rows: [Row], members memberRows: [Row]) throws(StoreError) -> [Channel] {
-        func at(_ offset: Int) -> Column { .position(ChannelRow.count + offset) }
         var members: [ChannelID: [UserID: Timestamp]] = [:]
         for row in memberRows { members[try row.id(0), default: [:]][try row.id(1)] = try row.timestamp(2) }
-        var threads: [Channel] = []
-        for row in rows {
-            var channel = try ChannelRow.read(row)
-            var details = ThreadDetails(createdAt: try row.timestamp(at(0)))
-            details.changedAt = try row.timestamp(at(1))
-            details.idleMinutes = try row.integer(at(2))
-            details.isArchived = try row.bool(at(3))
-            details.isLocked = try row.bool(at(4))
-            details.isInvitable = try row.bool(at(5))
-            details.messageCount = try row.integer(at(6))
-            details.totalSent = try row.integer(at(7))
-            details.unarchivedBy = try row.optionalID(at(8))
-            if try !row.isNull(at(9)) {
-                details.post = PostDetails(
-                    tags: try row.ids(at(9)), isPinned: try row.bool(at(10)), answerID: try row.optionalID(at(11)))
-            }
-            details.members = members[channel.id] ?? [:]
-            channel.thread = details
-            threads.append(channel)
-        }
+        var threads = try rows.map(columns.read)
+        for (index, id) in threads.map(\.id).enumerated() { threads[index].thread?.members = members[id] ?? [:] }
         return threads
     }
 }

@@ -16,21 +16,18 @@ public struct Outbox: Sendable {
         in slots: [Slot], after: Snowflake = Snowflake(0), limit: Int = pageLimit
     ) async throws(StoreError) -> [OutboxEntry] {
         let slots = SQLValue.intArray(slots.map { Int64($0.rawValue) })
-        return try Self.readAll(
-            await database.run(Statement(Queries.pending, [slots, .id(after), .int(Self.clamp(limit))])))
+        return try await database.run(Statement(Queries.pending, [slots, .id(after), .int(Self.clamp(limit))])).map(
+            Self.columns.read)
     }
 
     /// Returns the pending entries for one key, in id order. An actor asks when it is activated.
     public func pending(
         for key: Snowflake, kind: UInt8, slot: Slot? = nil, limit: Int = pageLimit
     ) async throws(StoreError) -> [OutboxEntry] {
-        try Self.readAll(
-            await database.run(
-                Statement(
-                    Queries.pendingForKey,
-                    [
-                        .int((slot ?? Slot(of: key)).rawValue), .id(key), .int(kind), .int(Self.clamp(limit)),
-                    ])))
+        let values: [SQLValue] = [
+            .int((slot ?? Slot(of: key)).rawValue), .id(key), .int(kind), .int(Self.clamp(limit)),
+        ]
+        return try await database.run(Statement(Queries.pendingForKey, values)).map(Self.columns.read)
     }
 
     private static func clamp(_ limit: Int) -> Int { max(0, min(limit, pageLimit)) }
@@ -44,22 +41,15 @@ public struct Outbox: Sendable {
             ])
     }
 
-    static func readAll(_ rows: some Sequence<Row>) throws(StoreError) -> [OutboxEntry] {
-        var entries: [OutboxEntry] = []
-        for row in rows {
-            let slot: UInt16 = try row.integer(2)
-            guard let slot = Slot(rawValue: slot) else { throw .corrupt("slot \(slot)") }
-            entries.append(
-                OutboxEntry(
-                    id: try row.id(0), targetKind: try row.integer(1), targetKey: try row.id(3), targetSlot: slot,
-                    createdAt: try row.timestamp(4), payload: try row.bytes(5)))
-        }
-        return entries
+    static let columns = Columns<OutboxEntry> { row in
+        let slot = UInt16(exactly: row["target_slot"] as Int).flatMap { Slot(rawValue: $0) }
+        if slot == nil { row.fail(.corrupt("slot of an outbox entry")) }
+        return OutboxEntry(
+            id: row["id"], targetKind: row["target_kind"], targetKey: row["target_key"], targetSlot: slot,
+            createdAt: row["created_at"], payload: row["payload"])
     }
 
     enum Queries {
-        static let columns = "id, target_kind, target_slot, target_key, created_at, payload"
-
         static let pending = PreparedQuery(
             "outbox.pending",
             "SELECT \(columns) FROM outbox WHERE target_slot = ANY ($1) AND id > $2 ORDER BY id LIMIT $3",
@@ -73,7 +63,7 @@ public struct Outbox: Sendable {
             CROSS JOIN LATERAL (
                 SELECT \(columns) FROM outbox
                 WHERE target_slot = wanted.slot AND target_key = wanted.id AND target_kind = $3 ORDER BY id LIMIT \(Outbox.pageLimit)
-            ) found ORDER BY wanted_id, 1
+            ) found ORDER BY wanted_id, found.id
             """, [.int8Array, .int2Array, .int2])
 
         static let pendingForKey = PreparedQuery(

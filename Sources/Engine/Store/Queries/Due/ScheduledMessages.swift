@@ -25,7 +25,7 @@ public struct ScheduledMessages: Sendable {
 
     /// A person's, the earliest first.
     public func list(of user: UserID) async throws(StoreError) -> [ScheduledMessage] {
-        try await database.run(Statement(Queries.list, [.id(user)])).map(Self.read)
+        try await database.run(Statement(Queries.list, [.id(user)])).map(Self.columns.read)
     }
 
     public func find(_ id: Snowflake, of user: UserID) async throws(StoreError) -> ScheduledMessage? {
@@ -40,7 +40,7 @@ public struct ScheduledMessages: Sendable {
             .lockUserRow(message.authorID, requiring: login), .insertScheduledMessage(message, nonce: nonce),
             Statement(Queries.added, [.id(message.id), .id(message.authorID), .text(nonce)]),
         ])
-        return try answers.last?.first.map(Self.read)
+        return try answers.last?.first.map(Self.columns.read)
     }
 
     /// Stores an edit. False if the message has changed since it was read, or is being sent.
@@ -108,7 +108,7 @@ public struct ScheduledMessages: Sendable {
     }
 
     private func first(_ statement: Statement) async throws(StoreError) -> ScheduledMessage? {
-        try await database.run(statement).first.map(Self.read)
+        try await database.run(statement).first.map(Self.columns.read)
     }
 
     /// The value of the column `files`.
@@ -117,24 +117,16 @@ public struct ScheduledMessages: Sendable {
         return attachments.isEmpty ? .null : .bytes(files.encoded())
     }
 
-    private static func read(_ row: Row) throws(StoreError) -> ScheduledMessage {
-        let id = try row.id(0)
-        func json(_ column: Column) throws(StoreError) -> JSON? {
-            guard let bytes = try row.optionalBytes(column) else { return nil }
-            guard let json = try? JSON.parse(bytes) else { throw .corrupt("scheduled message \(id)") }
-            return json
-        }
+    static let columns = Columns<ScheduledMessage> { row in
         var message = ScheduledMessage(
-            id: id, authorID: try row.id(1), channelID: try row.id(2), sendAt: try row.timestamp(3),
-            body: try json(4) ?? [:],
-            attachments: try json(5)?.elements("attachments").compactMap(MessageExtras.attachment) ?? [])
-        (message.failure, message.revision, message.retries) = (try json(6), try row.int(7), try row.int(8))
+            id: row["id"], authorID: row["user_id"], channelID: row["channel_id"], sendAt: row["send_at"],
+            body: row["body"],
+            attachments: (row["files"] as JSON?)?.elements("attachments").compactMap(MessageExtras.attachment) ?? [])
+        (message.failure, message.revision, message.retries) = (row["failure"], row["revision"], row["retries"])
         return message
     }
 
     enum Queries {
-        private static let columns = "id, user_id, channel_id, send_at, body, files, failure, revision, retries"
-
         private static func query(_ name: String, _ sql: String, _ types: [SQLType]) -> PreparedQuery {
             PreparedQuery("scheduledMessages.\(name)", sql, types)
         }

@@ -17,9 +17,7 @@ public struct Bans: Sendable {
 
     /// The ban of one person in a guild.
     public func find(_ userID: UserID, guildID: GuildID) async throws(StoreError) -> BannedUser? {
-        let rows = try await database.run(Statement(Queries.find, [.id(guildID), .id(userID)]))
-        guard let row = rows.first else { return nil }
-        return try Self.read(row)
+        try await database.run(Statement(Queries.find, [.id(guildID), .id(userID)])).first.map(Self.columns.read)
     }
 
     /// A page of a guild's bans by growing user id: those above `after`, or the last ones below `before`.
@@ -32,8 +30,7 @@ public struct Bans: Sendable {
             Statement(
                 isBackward ? Queries.backward : Queries.forward,
                 [.id(guildID), .id(after ?? Snowflake(0)), .id(before ?? .maximum), .int(limit)]))
-        var bans: [BannedUser] = []
-        for row in rows { bans.append(try Self.read(row)) }
+        let bans = try rows.map(Self.columns.read)
         return isBackward ? bans.reversed() : bans
     }
 
@@ -42,23 +39,18 @@ public struct Bans: Sendable {
         -> [BannedUser]
     {
         let page: [SQLValue] = [.int(offset), .int(limit)]
-        return try await database.run(
-            Statement(Queries.search, [.id(guildID)] + NamePattern.parameters(for: text) + page)
-        )
-        .map { row throws(StoreError) in try Self.read(row) }
+        let statement = Statement(Queries.search, [.id(guildID)] + NamePattern.parameters(for: text) + page)
+        return try await database.run(statement).map(Self.columns.read)
     }
 
-    private static func read(_ row: Row) throws(StoreError) -> BannedUser {
-        BannedUser(
-            ban: Ban(
-                guildID: try row.id(0), userID: try row.id(1), reason: try row.optionalText(2),
-                createdAt: try row.timestamp(3)),
-            user: try UserRow.read(row, from: 4))
+    static let columns = Columns<BannedUser> { row in
+        let ban = Ban(
+            guildID: row["b.guild_id"], userID: row["b.user_id"], reason: row["b.reason"],
+            createdAt: row["b.created_at"])
+        return BannedUser(ban: ban, user: row.read(User.columns))
     }
 
     enum Queries {
-        static let columns = "b.guild_id, b.user_id, b.reason, b.created_at, \(UserRow.columns)"
-
         static let find = PreparedQuery(
             "bans.find",
             """

@@ -16,14 +16,8 @@ public struct BotIntegration: Sendable, Equatable {
 
     /// The integrations of these bots, in one query.
     public static func load(_ botIDs: [UserID], from database: Database) async throws(StoreError) -> [UserID: Self] {
-        var integrations: [UserID: Self] = [:]
-        for row in try await database.run(Statement(query, [.ids(botIDs)])) {
-            var integration = Self(bot: try UserRow.read(row, from: 3))
-            (integration.name, integration.icon) = (try row.text(0), try row.optionalText(1))
-            integration.description = try row.text(2)
-            integrations[integration.bot.id] = integration
-        }
-        return integrations
+        let found = try await database.run(Statement(query, [.ids(botIDs)])).map(columns.read)
+        return Dictionary(found.map { ($0.bot.id, $0) }) { $1 }
     }
 
     /// The integration object.
@@ -39,10 +33,13 @@ public struct BotIntegration: Sendable, Equatable {
         ]
     }
 
-    private static let query = PreparedQuery(
-        "integrations.load",
-        """
-        SELECT a.name, a.icon, a.description, \(UserRow.columns) FROM applications a JOIN users u ON u.id = a.id
-        WHERE a.id = ANY ($1)
-        """, [.int8Array])
+    static let columns = Columns<BotIntegration> { row in
+        var found = BotIntegration(bot: row.read(User.columns))
+        (found.name, found.icon, found.description) = (row["a.name"], row["a.icon"], row["a.description"])
+        return found
+    }
+
+    static let query = PreparedQuery(
+        "integrations.load", "SELECT \(columns) FROM applications a JOIN users u ON u.id = a.id WHERE a.id = ANY ($1)",
+        [.int8Array])
 }

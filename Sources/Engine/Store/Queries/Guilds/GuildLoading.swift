@@ -37,7 +37,7 @@ public struct GuildLoading: Sendable {
     /// Returns the preview that an invite shows, if the guild exists: the guild's row and the number of its members.
     public func preview(_ id: GuildID) async throws(StoreError) -> (guild: Guild, memberCount: Int)? {
         guard let row = try await database.run(Statement(Self.preview, [.id(id)])).first else { return nil }
-        return (try GuildRow.read(row), try row.integer(.position(GuildRow.count)))
+        return (try Guild.columns.read(row), try row.integer("members"))
     }
 
     /// The guild's roles and one channel's overwrites.
@@ -45,11 +45,11 @@ public struct GuildLoading: Sendable {
         let answers = try await database.lookUp([
             Statement(Self.guildRoles, [.id(id)]), Statement(Self.channelOverwrites, [.id(id), .id(channel)]),
         ])
-        return (try answers[0].map(RoleRow.read), try answers[1].map(OverwriteRow.read).map(\.overwrite))
+        return (try answers[0].map(Role.columns.read), try answers[1].map(OverwriteRow.read).map(\.overwrite))
     }
 
     private static let guildRoles = PreparedQuery(
-        "guildLoading.guildRoles", "SELECT \(RoleRow.columns) FROM roles r WHERE r.guild_id = $1", [.int8])
+        "guildLoading.guildRoles", "SELECT \(Role.columns) FROM roles r WHERE r.guild_id = $1", [.int8])
 
     private static let channelOverwrites = PreparedQuery(
         "guildLoading.channelOverwrites",
@@ -59,14 +59,14 @@ public struct GuildLoading: Sendable {
     private static let members = PreparedQuery(
         "guildLoading.allMembers",
         """
-        SELECT \(MemberRow.columns), \(UserRow.columns) FROM members m JOIN users u ON u.id = m.user_id
+        SELECT \(GuildMember.columns) FROM members m JOIN users u ON u.id = m.user_id
         WHERE m.guild_id = $1 LIMIT \(Guild.maximumMembers)
         """, [.int8])
 
     private static let preview = PreparedQuery(
         "guildLoading.preview",
         """
-        SELECT \(GuildRow.columns), (SELECT count(*) FROM members WHERE guild_id = $1)
+        SELECT \(Guild.columns), (SELECT count(*) FROM members WHERE guild_id = $1) AS members
         FROM guilds g WHERE g.id = $1 AND g.deleted_at IS NULL
         """, [.int8])
 
@@ -80,21 +80,25 @@ public struct GuildLoading: Sendable {
         return guilds.filter { $0.value[.guild] != nil }
     }
 
+    static let columns = Columns<(Guild, invites: Int, bans: Int, version: Int64)> { row in
+        func count(_ table: String) -> Int { row["(SELECT count(*) FROM \(table) WHERE guild_id = g.id)"] }
+        return (row.read(Guild.columns), count("invites"), count("bans"), row["g.version"])
+    }
+
     private static func read(_ parts: [GuildPart: [Row]]) throws(StoreError) -> LoadedGuild {
         func rows(_ part: GuildPart) -> [Row] { parts[part] ?? [] }
         guard let row = rows(.guild).first else { throw .corrupt("a guild without its row") }
+        let (guild, invites, bans, version) = try columns.read(row)
         var loaded = LoadedGuild(
-            guild: try GuildRow.read(row), roles: try rows(.roles).map(RoleRow.read).sorted { $0.id < $1.id },
+            guild: guild, roles: try rows(.roles).map(Role.columns.read).sorted { $0.id < $1.id },
             channels: try channels(rows(.channels), overwrites: rows(.overwrites)),
             members: try members(rows(.members)),
-            emojis: try rows(.emojis).map(EmojiRow.read).sorted { $0.id < $1.id },
-            inviteCount: try row.integer(.position(GuildRow.count)),
-            banCount: try row.integer(.position(GuildRow.count + 1)),
-            version: try row.integer(.position(GuildRow.count + 2)))
+            emojis: try rows(.emojis).map(GuildEmoji.columns.read).sorted { $0.id < $1.id },
+            inviteCount: invites, banCount: bans, version: UInt64(bitPattern: version))
         try PublicationRow.read(rows(.publications), into: &loaded.channels)
         try Retentions.read(rows(.retentions), into: &loaded)
-        loaded.stickers = try rows(.stickers).map(Stickers.read).sorted { $0.id < $1.id }
-        loaded.sounds = try rows(.sounds).map(SoundboardSounds.read).sorted { $0.id < $1.id }
+        loaded.stickers = try rows(.stickers).map(Stickers.columns.read).sorted { $0.id < $1.id }
+        loaded.sounds = try rows(.sounds).map(SoundboardSounds.columns.read).sorted { $0.id < $1.id }
         for row in rows(.timeOuts) { loaded.absentTimeOuts[try row.id(0)] = try row.timestamp(1) }
         for row in rows(.absentMutes) {
             loaded.absentMutes[try row.id(0)] = AbsentMute(
@@ -104,19 +108,13 @@ public struct GuildLoading: Sendable {
         for row in rows(.mentions) { loaded.newestMentions[try row.id(0)] = try row.id(1) }
         loaded.threads = try ThreadRow.read(rows(.threads), members: rows(.threadMembers)).sorted { $0.id < $1.id }
         for row in rows(.rules) {
-            guard let json = try? JSON.parse(row.json(0)), let rule = ModerationRule(json: json) else {
-                throw .corrupt("moderation rule")
-            }
+            guard let rule = ModerationRule(json: try row.parsed(0)) else { throw .corrupt("moderation rule") }
             loaded.rules.append(rule)
         }
         loaded.rules.sort { $0.id < $1.id }
-        if let row = rows(.safety).first {
-            guard let json = try? JSON.parse(row.json(0)) else { throw .corrupt("safety settings") }
-            loaded.safety = GuildSafety(json: json)
-        }
+        if let row = rows(.safety).first { loaded.safety = GuildSafety(json: try row.parsed(0)) }
         if let row = rows(.newMembers).first {
-            guard let json = try? JSON.parse(row.json(0)) else { throw .corrupt("settings for new members") }
-            var reader = BodyReader(json)
+            var reader = BodyReader(try row.parsed(0))
             loaded.newMembers = NewMemberSettings(&reader)
         }
         for row in rows(.stages) { loaded.stages.append(try StageInstance(row)) }
@@ -132,7 +130,7 @@ public struct GuildLoading: Sendable {
     private static func members(_ rows: [Row]) throws(StoreError) -> [GuildMember] {
         let ids = try rows.map { row throws(StoreError) in try row.int(0) }
         return try rows.indices.sorted { ids[$0] < ids[$1] }.map { index throws(StoreError) in
-            try MemberRow.readWithUser(rows[index])
+            try GuildMember.columns.read(rows[index])
         }
     }
 
@@ -144,7 +142,7 @@ public struct GuildLoading: Sendable {
         }
         var channels: [Channel] = []
         for row in rows {
-            var channel = try ChannelRow.read(row)
+            var channel = try ChannelRow.columns.read(row)
             channel.overwrites = byChannel[channel.id]?.sorted { $0.id < $1.id } ?? []
             channels.append(channel)
         }

@@ -40,13 +40,8 @@ enum GuildPart: String, CaseIterable {
 
     private var selection: String {
         switch self {
-        case .guild:
-            """
-            SELECT \(GuildRow.columns), (SELECT count(*) FROM invites WHERE guild_id = g.id),
-                (SELECT count(*) FROM bans WHERE guild_id = g.id), g.version
-            FROM guilds g WHERE g.id = wanted.id AND g.deleted_at IS NULL
-            """
-        case .roles: "SELECT \(RoleRow.columns) FROM roles r WHERE r.guild_id = wanted.id ORDER BY r.id"
+        case .guild: "SELECT \(GuildLoading.columns) FROM guilds g WHERE g.id = wanted.id AND g.deleted_at IS NULL"
+        case .roles: "SELECT \(Role.columns) FROM roles r WHERE r.guild_id = wanted.id ORDER BY r.id"
         case .channels:
             """
             SELECT \(ChannelRow.columns) FROM channels c \(ChannelRow.heads)
@@ -62,11 +57,11 @@ enum GuildPart: String, CaseIterable {
         // OFFSET 0 keeps Postgres from reading all users for each guild.
         case .members:
             """
-            SELECT \(MemberRow.columns), \(UserRow.columns)
+            SELECT \(GuildMember.columns)
             FROM members m CROSS JOIN LATERAL (SELECT * FROM users WHERE id = m.user_id OFFSET 0) u
             WHERE m.guild_id = wanted.id ORDER BY m.user_id
             """
-        case .emojis: "SELECT \(EmojiRow.columns) FROM emojis e WHERE e.guild_id = wanted.id ORDER BY e.id"
+        case .emojis: "SELECT \(GuildEmoji.columns) FROM emojis e WHERE e.guild_id = wanted.id ORDER BY e.id"
         case .stickers: "SELECT \(Stickers.columns) FROM stickers s WHERE s.guild_id = wanted.id ORDER BY s.id"
         case .sounds: SoundboardSounds.ofGuild
         case .timeOuts:

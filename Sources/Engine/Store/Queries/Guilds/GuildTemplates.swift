@@ -48,20 +48,21 @@ package struct GuildTemplates: Sendable {
     }
 
     private func read(_ query: PreparedQuery, _ key: SQLValue) async throws(StoreError) -> Template? {
-        guard let row = try await database.run(Statement(query, [key])).first else { return nil }
-        guard let source = try? JSON.parse(row.json(4)) else { throw .corrupt("template") }
+        try await database.run(Statement(query, [key])).first.map(Self.columns.read)
+    }
+
+    static let columns = Columns<Template> { row in
         var template = Template(
-            code: try row.text(0), guild: try row.id(1), creator: try row.id(2), name: try row.text(3), source: source)
-        (template.description, template.usageCount) = (try row.optionalText(5), try row.integer(6))
-        (template.createdAt, template.updatedAt) = (try row.timestamp(7), try row.timestamp(8))
+            code: row["code"], guild: row["guild_id"], creator: row["creator_id"], name: row["t.name"],
+            source: row["source"])
+        (template.description, template.usageCount) = (row["t.description"], row["usage_count"])
+        (template.createdAt, template.updatedAt) = (row["t.created_at"], row["updated_at"])
         return template
     }
 
-    private static let select = """
-        SELECT code, guild_id, creator_id, t.name, source, t.description, usage_count, t.created_at, updated_at
-        FROM guild_templates t JOIN guilds g ON g.id = t.guild_id AND g.deleted_at IS NULL
-        """
-    private static let byCode = PreparedQuery("templates.byCode", "\(select) WHERE code = $1", [.text])
+    private static let select =
+        "SELECT \(columns) FROM guild_templates t JOIN guilds g ON g.id = t.guild_id AND g.deleted_at IS NULL"
+    static let byCode = PreparedQuery("templates.byCode", "\(select) WHERE code = $1", [.text])
     private static let byGuild = PreparedQuery("templates.byGuild", "\(select) WHERE guild_id = $1", [.int8])
 
     private static let put = PreparedQuery(

@@ -11,9 +11,8 @@ public struct Invites: Sendable {
 
     /// The invite of a code, spent or not, unless its guild is gone.
     public func find(_ code: String) async throws(StoreError) -> Invite? {
-        guard let row = try await database.run(Statement(Queries.find, [.storedForms(of: code, in: .inviteCode)])).first
-        else { return nil }
-        return try Self.read(row)
+        let rows = try await database.run(Statement(Queries.find, [.storedForms(of: code, in: .inviteCode)]))
+        return try rows.first.map(Self.columns.read)
     }
 
     /// Whether it is the invite of a public page that the operator's setting hides.
@@ -25,24 +24,17 @@ public struct Invites: Sendable {
     public func list(guildID: GuildID, channelID: ChannelID? = nil) async throws(StoreError) -> [Invite] {
         let rows = try await database.run(
             Statement(Queries.list, [.id(guildID), .id(channelID), .int(Self.pageLimit)]))
-        var invites: [Invite] = []
-        for row in rows { invites.append(try Self.read(row)) }
-        return invites
+        return try rows.map(Self.columns.read)
     }
 
-    private static func read(_ row: Row) throws(StoreError) -> Invite {
+    static let columns = Columns<Invite> { row in
         Invite(
-            code: try row.secretText(0, of: .inviteCode), guildID: try row.id(1), channelID: try row.id(2),
-            inviterID: try row.optionalID(3),
-            uses: try row.integer(4), maxUses: try row.integer(5), maxAge: try row.integer(6),
-            temporary: try row.bool(7), createdAt: try row.timestamp(8))
+            code: row.secret("i.code", .inviteCode), guildID: row["i.guild_id"], channelID: row["i.channel_id"],
+            inviterID: row["i.inviter_id"], uses: row["i.uses"], maxUses: row["i.max_uses"], maxAge: row["i.max_age"],
+            temporary: row["i.temporary"], createdAt: row["i.created_at"])
     }
 
     enum Queries {
-        static let columns = """
-            i.code, i.guild_id, i.channel_id, i.inviter_id, i.uses, i.max_uses, i.max_age, i.temporary, i.created_at
-            """
-
         static let find = PreparedQuery(
             "invites.find",
             """

@@ -36,20 +36,19 @@ package struct MemberSearch: Sendable {
             .id(roleID), .timestamp(joinedAfter), .id(oldest), .storedForms(of: invite, in: .memberInvite),
             .int(offset), .int(limit),
         ]
-        var page = Page()
-        for row in try await database.run(
-            Statement(query, [.id(guildID)] + NamePattern.parameters(for: text) + filters))
-        {
-            page.total = try row.integer(0)
-            let (code, channelID) = (try row.optionalSecretText(1, of: .memberInvite), try row.optionalID(2))
-            let found = GuildMember(
-                member: try MemberRow.read(row, from: 3), user: try UserRow.read(row, from: 3 + MemberRow.count))
-            page.members.append((found, code.map { Source(code: $0, channelID: channelID) }))
-        }
-        return page
+        let statement = Statement(query, [.id(guildID)] + NamePattern.parameters(for: text) + filters)
+        let rows = try await database.run(statement).map(Self.columns.read)
+        return Page(members: rows.map { ($0.member, $0.source) }, total: rows.first?.total ?? 0)
     }
 
-    private var query: PreparedQuery {
+    static let columns = Columns<(member: GuildMember, source: Source?, total: Int)> { row in
+        let code: String? = row.secret("m.invite", .memberInvite)
+        let channelID: ChannelID? = row["(SELECT channel_id FROM invites WHERE code = m.invite)"]
+        let source = code.map { Source(code: $0, channelID: channelID) }
+        return (row.read(GuildMember.columns), source, row["(SELECT count(*) FROM found)"])
+    }
+
+    var query: PreparedQuery {
         let (key, direction) =
             switch order {
             case .newest: ("joined_at", "DESC")
@@ -70,9 +69,7 @@ package struct MemberSearch: Sendable {
                 WHERE guild_id = $1 AND user_id >= $6 AND ($4 IS NULL OR $4 = $1 OR $4 = ANY (roles))
                     AND ($5 IS NULL OR joined_at >= $5) AND ($7 IS NULL OR invite = ANY ($7))
                     AND \(NamePattern.condition(user: "user_id", or: "nick")))
-            SELECT (SELECT count(*) FROM found), m.invite, (SELECT channel_id FROM invites WHERE code = m.invite),
-                \(MemberRow.columns), \(UserRow.columns)
-            FROM (SELECT * FROM found ORDER BY key \(direction), user_id DESC OFFSET $8 LIMIT $9) page
+            SELECT \(Self.columns) FROM (SELECT * FROM found ORDER BY key \(direction), user_id DESC OFFSET $8 LIMIT $9) page
             CROSS JOIN LATERAL (SELECT * FROM members WHERE guild_id = $1 AND user_id = page.user_id OFFSET 0) m
             CROSS JOIN LATERAL (SELECT * FROM users WHERE id = page.user_id OFFSET 0) u
             ORDER BY page.key \(direction), page.user_id DESC

@@ -2,14 +2,12 @@ import FluxCore
 
 /// The rows of a guild's soundboard. They are loaded with the guild.
 enum SoundboardSounds {
-    static let ofGuild = """
-        SELECT id, guild_id, creator_id, name, volume, emoji_id, emoji_name FROM soundboard_sounds WHERE guild_id = wanted.id
-        """
+    static let ofGuild = "SELECT \(columns) FROM soundboard_sounds WHERE guild_id = wanted.id"
 
-    static func read(_ row: Row) throws(StoreError) -> SoundboardSound {
-        var sound = SoundboardSound(id: try row.id(0), guildID: try row.id(1), creatorID: try row.optionalID(2))
-        (sound.name, sound.volume) = (try row.text(3), try row.double(4))
-        let (emojiID, emojiName) = (try row.optionalID(5), try row.optionalText(6))
+    static let columns = Columns<SoundboardSound> { row in
+        var sound = SoundboardSound(id: row["id"], guildID: row["guild_id"], creatorID: row["creator_id"])
+        (sound.name, sound.volume) = (row["name"], row["volume"])
+        let (emojiID, emojiName): (EmojiID?, String?) = (row["emoji_id"], row["emoji_name"])
         sound.emoji = emojiID.map(ForumEmoji.custom) ?? emojiName.map(ForumEmoji.standard)
         return sound
     }

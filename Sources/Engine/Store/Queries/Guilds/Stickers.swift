@@ -2,23 +2,19 @@ import FluxCore
 
 /// Finds stickers across guilds. A guild's own are loaded with it.
 public struct Stickers: Sendable {
-    /// The columns of `stickers s`.
-    static let columns = "s.id, s.guild_id, s.format, s.creator_id, s.name, s.tags, s.description"
-
     private let database: Database
 
     public init(_ database: Database) { self.database = database }
 
     /// Those of the stickers that belong to one of the user's guilds, in any order.
     public func find(_ ids: [Snowflake], of userID: UserID) async throws(StoreError) -> [Sticker] {
-        try await database.run(Statement(Queries.ofMember, [.ids(ids), .id(userID)])).map(Self.read)
+        try await database.run(Statement(Queries.ofMember, [.ids(ids), .id(userID)])).map(Self.columns.read)
     }
 
-    static func read(_ row: Row) throws(StoreError) -> Sticker {
-        guard let format = Sticker.Format(rawValue: try row.integer(2)) else { throw .corrupt("format of a sticker") }
+    static let columns = Columns<Sticker> { row in
         var sticker = Sticker(
-            id: try row.id(0), guildID: try row.id(1), format: format, creatorID: try row.optionalID(3))
-        (sticker.name, sticker.tags, sticker.description) = (try row.text(4), try row.text(5), try row.optionalText(6))
+            id: row["s.id"], guildID: row["s.guild_id"], format: row["s.format"], creatorID: row["s.creator_id"])
+        (sticker.name, sticker.tags, sticker.description) = (row["s.name"], row["s.tags"], row["s.description"])
         return sticker
     }
 
@@ -55,3 +51,5 @@ extension Statement {
 
     public static func deleteSticker(_ id: Snowflake) -> Statement { Statement(Stickers.Queries.delete, [.id(id)]) }
 }
+
+extension Sticker.Format: ColumnValue { static let sample = png }

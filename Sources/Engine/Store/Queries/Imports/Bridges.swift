@@ -39,13 +39,7 @@ package struct Bridges: Sendable {
     private func load(after head: Statement) async throws(StoreError) -> Bridge? {
         let answers = try await database.transaction([head, Statement(Queries.channels, [guild])])
         guard let row = answers[0].first else { return nil }
-        let channels = try answers[1].map { row throws(StoreError) in
-            let (id, token) = (try row.optionalID(5), try row.optionalSecretText(6, of: .bridgeWebhook))
-            return BridgedChannel(
-                id: try row.id(0), start: MessageID(try row.integer(1)), remoteCursor: MessageID(try row.integer(2)),
-                localSeq: try row.int(3), pending: try row.optionalID(4), webhook: id.map { ($0, token ?? "") },
-                error: try row.optionalText(7))
-        }
+        let channels = try answers[1].map(Self.columns.read)
         return Bridge(
             token: try row.secretText(0, of: .bridgeToken), error: try row.optionalText(1), channels: channels)
     }
@@ -85,7 +79,15 @@ package struct Bridges: Sendable {
         try await database.run(Statement(Queries.report, [guild, .int(run), .text(error)]))
     }
 
-    private enum Queries {
+    static let columns = Columns<BridgedChannel> { row in
+        let (id, token): (WebhookID?, String?) = (row["webhook_id"], row.secret("webhook_token", .bridgeWebhook))
+        return BridgedChannel(
+            id: row["b.channel_id"], start: row["start_id"], remoteCursor: row["remote_cursor"],
+            localSeq: row["local_seq"], pending: row["pending_id"], webhook: id.map { ($0, token ?? "") },
+            error: row["error"])
+    }
+
+    enum Queries {
         static let find = PreparedQuery("bridges.find", "SELECT token, error FROM bridges WHERE guild_id = $1", [.int8])
 
         static let takeOver = PreparedQuery(
@@ -95,8 +97,8 @@ package struct Bridges: Sendable {
         static let channels = PreparedQuery(
             "bridges.channels",
             """
-            SELECT b.channel_id, start_id, remote_cursor, local_seq, pending_id, webhook_id, webhook_token, error
-            FROM bridged_channels b JOIN channels c ON c.id = b.channel_id AND c.deleted_at IS NULL WHERE b.guild_id = $1 ORDER BY 1
+            SELECT \(columns)
+            FROM bridged_channels b JOIN channels c ON c.id = b.channel_id AND c.deleted_at IS NULL WHERE b.guild_id = $1 ORDER BY b.channel_id
             """, [.int8])
 
         static let put = PreparedQuery(

@@ -11,9 +11,9 @@ public struct HistoryReader: Sendable {
         var page: [ImportedMessage] = []
         var places: [MessageID: Int] = [:]
         for row in try await database.run(Statement(Self.messages, [.id(channel.id), .id(last)])) {
-            let message = try MessageColumns.read(row, guildID: channel.guildID, from: 1).message
+            let message = try MessageColumns.read(row, guildID: channel.guildID).message
             places[message.id] = page.count
-            page.append(ImportedMessage(message, pinnedAt: try row.optionalTimestamp(0)))
+            page.append(ImportedMessage(message, pinnedAt: try row.optionalTimestamp("pinned_at")))
         }
         guard let newest = page.last?.message.id else { return [] }
         for row in try await database.run(Statement(Self.reactions, [.id(channel.id), .id(last), .id(newest)])) {
@@ -34,10 +34,10 @@ public struct HistoryReader: Sendable {
         "SELECT ARRAY(SELECT id FROM guilds WHERE $1 IN (name, id::text) AND deleted_at IS NULL ORDER BY id LIMIT 20)",
         [.text])
 
-    private static let messages = PreparedQuery(
+    static let messages = PreparedQuery(
         "past.messages",
         """
-        SELECT m.pinned_at, \(MessageColumns.columns) FROM messages m
+        SELECT \(MessageColumns.columns), m.pinned_at FROM messages m
         WHERE m.channel_id = $1 AND m.id > $2 AND m.deleted_seq IS NULL ORDER BY m.id LIMIT 500
         """, [.int8, .int8])
 

@@ -36,7 +36,7 @@ public struct ImportedAuthor: Sendable {
 
     /// Reads `ImportedAuthors.columns`.
     fileprivate init(_ row: Row) throws(StoreError) {
-        self.init(user: try UserRow.read(row), name: try row.text("former_name"), roles: try row.ids("roles"))
+        self.init(user: try User.columns.read(row), name: try row.text("former_name"), roles: try row.ids("roles"))
         (messageCount, isBanned) = (try row.integer("message_count"), try row.bool("is_banned"))
         (rights.nick, rights.timedOutUntil) = (
             try row.optionalText("nick"), try row.optionalTimestamp("timed_out_until")
@@ -153,7 +153,7 @@ public struct ImportedAuthors: Sendable {
 
     private static let isBanned = "EXISTS (SELECT FROM bans b WHERE b.guild_id = $1 AND b.user_id = a.user_id)"
     private static let columns = """
-        \(UserRow.columns), a.name AS former_name, a.roles, a.message_count, a.nick, a.timed_out_until, a.threads, a.is_member,
+        \(User.columns), a.name AS former_name, a.roles, a.message_count, a.nick, a.timed_out_until, a.threads, a.is_member,
         a.claimed_by, CASE WHEN NOT a.is_forgotten THEN a.claimed_at END AS claimed_at, a.is_proven, a.granted,
         a.is_moving, \(isBanned) AS is_banned
         """

@@ -18,12 +18,7 @@ package struct ImportedGuild: Sendable {
         async throws(StoreError)
         -> ImportedGuild?
     {
-        guard let row = try await database.run(Statement(findQuery, [.id(guild), .id(reader)])).first else {
-            return nil
-        }
-        return ImportedGuild(
-            closedChannels: try row.ids(0), blankRoles: try row.ids(1), bridgedChannels: try row.ids(2),
-            clientID: try row.optionalID(3), hasClaimed: try row.bool(4), hasUnclaimed: try row.bool(5))
+        try await database.run(Statement(findQuery, [.id(guild), .id(reader)])).first.map(columns.read)
     }
 
     /// The text and announcement channels that came by an import.
@@ -39,15 +34,22 @@ package struct ImportedGuild: Sendable {
         Statement(setClient, [.id(guild), .id(id)])
     }
 
-    private static let findQuery = PreparedQuery(
+    static let columns = Columns<ImportedGuild> { row in
+        let closed = "SELECT id FROM channels WHERE id = ANY (closed_channels) AND deleted_at IS NULL ORDER BY id"
+        let authors = "imported_authors a JOIN users u ON u.id = a.user_id WHERE a.guild_id = $1"
+        return ImportedGuild(
+            closedChannels: row["ARRAY(\(closed))"],
+            blankRoles: row["ARRAY(SELECT id FROM roles WHERE guild_id = $1 AND id = ANY (blank_roles) ORDER BY id)"],
+            bridgedChannels: row["ARRAY(SELECT channel_id FROM bridged_channels WHERE guild_id = $1 ORDER BY 1)"],
+            clientID: row["client_id"],
+            hasClaimed: row["EXISTS (SELECT FROM imported_authors WHERE guild_id = $1 AND claimed_by = $2)"],
+            hasUnclaimed: row["EXISTS (SELECT FROM \(authors) AND a.claimed_by IS NULL AND NOT u.is_bot)"])
+    }
+
+    static let findQuery = PreparedQuery(
         "importedGuild.find",
         """
-        SELECT ARRAY(SELECT id FROM channels WHERE id = ANY (closed_channels) AND deleted_at IS NULL ORDER BY id),
-            ARRAY(SELECT id FROM roles WHERE guild_id = $1 AND id = ANY (blank_roles) ORDER BY id),
-            ARRAY(SELECT channel_id FROM bridged_channels WHERE guild_id = $1 ORDER BY 1), client_id,
-            EXISTS (SELECT FROM imported_authors WHERE guild_id = $1 AND claimed_by = $2),
-            EXISTS (SELECT FROM imported_authors a JOIN users u ON u.id = a.user_id
-                WHERE a.guild_id = $1 AND a.claimed_by IS NULL AND NOT u.is_bot)
+        SELECT \(columns)
         FROM imports i JOIN guilds g ON g.id = i.guild_id AND g.deleted_at IS NULL WHERE i.guild_id = $1 AND fingerprint <> 0
         """, [.int8, .int8])
 

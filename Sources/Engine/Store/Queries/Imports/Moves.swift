@@ -46,15 +46,7 @@ package struct Moves: Sendable {
     package func list(of user: UserID) async throws(StoreError) -> [Move] { try await read(Queries.list, user) }
 
     private func read(_ query: PreparedQuery, _ id: Snowflake) async throws(StoreError) -> [Move] {
-        try await database.run(Statement(query, [.id(id)])).map { row throws(StoreError) in
-            guard let state = State(rawValue: try row.text(2)), let progress = try? JSON.parse(row.json(7)) else {
-                throw .corrupt("move")
-            }
-            return Move(
-                guild: try row.id(0), user: try row.id(1), state: state, name: try row.text(3),
-                token: try row.optionalSecretText(4, of: .moveToken), readsReactors: try row.bool(5),
-                channels: try row.isNull(6) ? nil : try row.ids(6), progress: progress)
-        }
+        try await database.run(Statement(query, [.id(id)])).map(Self.columns.read)
     }
 
     /// Starts a move, or starts the person's own again. Returns false while somebody else's runs.
@@ -88,7 +80,14 @@ package struct Moves: Sendable {
         try await database.run(Statement(Queries.delete, [.id(work.guild), .int(work.revision)]))
     }
 
-    private enum Queries {
+    static let columns = Columns<Move> { row in
+        Move(
+            guild: row["guild_id"], user: row["user_id"], state: row["state"], name: row["name"],
+            token: row.secret("token", .moveToken), readsReactors: row["reads_reactors"], channels: row["channels"],
+            progress: row["progress"])
+    }
+
+    enum Queries {
         static let work = PreparedQuery(
             "moves.work",
             """
@@ -98,8 +97,7 @@ package struct Moves: Sendable {
             WHERE EXISTS (SELECT FROM leases WHERE slot = 0 AND node = $1)
             """, [.int2])
 
-        private static let select =
-            "SELECT guild_id, user_id, state, name, token, reads_reactors, channels, progress FROM moves"
+        private static let select = "SELECT \(columns) FROM moves"
         static let find = PreparedQuery("moves.find", "\(select) WHERE guild_id = $1", [.int8])
         static let list = PreparedQuery(
             "moves.list", "\(select) WHERE user_id = $1 AND state <> 'cancelled' ORDER BY guild_id LIMIT 200", [.int8])
@@ -131,3 +129,5 @@ package struct Moves: Sendable {
             "moves.delete", "DELETE FROM moves WHERE guild_id = $1 AND revision = $2", [.int8, .int8], repeatable: true)
     }
 }
+
+extension Moves.State: ColumnValue { static let sample = done }

@@ -60,7 +60,7 @@ public struct ApplicationCommands: Sendable {
         for row in try await database.run(Statement(Queries.permissions, [.id(guild), .id(application)])) {
             found[try row.id(0)] = CommandPermissions(
                 id: try row.id(0), applicationID: try row.id(1), guildID: guild,
-                rules: try row.parsedBytes(2).arrayValue ?? [])
+                rules: try row.parsed(2).arrayValue ?? [])
         }
         return found
     }
@@ -68,7 +68,7 @@ public struct ApplicationCommands: Sendable {
     private static func read(_ row: Row) throws(StoreError) -> ApplicationCommand {
         ApplicationCommand(
             id: try row.id(2), applicationID: try row.id(0), guildID: try row.optionalID(1), version: try row.id(3),
-            definition: CommandDefinition(stored: try row.parsedBytes(4)))
+            definition: CommandDefinition(stored: try row.parsed(4)))
     }
 
     enum Queries {
@@ -138,13 +138,5 @@ extension Statement {
         guard !permissions.rules.isEmpty else { return Statement(ApplicationCommands.Queries.deletePermissions, key) }
         return Statement(
             ApplicationCommands.Queries.putPermissions, key + [.bytes(JSON.array(permissions.rules).encoded())])
-    }
-}
-
-extension Row {
-    /// JSON that a `bytea` column holds.
-    func parsedBytes(_ column: Column) throws(StoreError) -> JSON {
-        let bytes = try bytes(column)
-        do { return try JSON.parse(bytes) } catch { throw .corrupt("JSON in column \(column)") }
     }
 }

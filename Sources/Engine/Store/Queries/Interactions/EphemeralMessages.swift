@@ -8,7 +8,7 @@ public struct EphemeralMessages: Sendable {
 
     public func find(_ id: MessageID, for interaction: Interaction) async throws(StoreError) -> EphemeralMessage? {
         guard let row = try await database.run(Statement(Queries.find, key(id, interaction))).first else { return nil }
-        let content = try row.parsedBytes(0)
+        let content = try row.parsed(0)
         return EphemeralMessage(
             body: content["body"] ?? .null, files: content.elements("files").compactMap(MessageExtras.attachment),
             shown: content["shown"] ?? .null)

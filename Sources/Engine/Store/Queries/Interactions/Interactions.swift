@@ -23,12 +23,12 @@ public struct Interactions: Sendable {
 
     /// The interaction of a valid token. A token ends early when its interaction fails or its bot leaves the guild.
     public func find(tokenHash: [UInt8]) async throws(StoreError) -> Interaction? {
-        try await database.run(Statement(Queries.byToken, [.bytes(tokenHash)])).map(Self.read).first
+        try await database.run(Statement(Queries.byToken, [.bytes(tokenHash)])).map(Self.columns.read).first
     }
 
     /// An interaction whose modal is still open.
     public func find(withModal id: Snowflake) async throws(StoreError) -> Interaction? {
-        try await database.run(Statement(Queries.withModal, [.id(id)])).map(Self.read).first
+        try await database.run(Statement(Queries.withModal, [.id(id)])).map(Self.columns.read).first
     }
 
     /// Returns whether the interaction was in the former state.
@@ -55,7 +55,7 @@ public struct Interactions: Sendable {
 
     /// Fails interactions that were not answered in time, and returns each to one caller.
     public func failOverdue() async throws(StoreError) -> [Interaction] {
-        try await database.run(Statement(Queries.failOverdue)).map(Self.read)
+        try await database.run(Statement(Queries.failOverdue)).map(Self.columns.read)
     }
 
     /// Deletes expired interactions and ephemeral messages.
@@ -69,38 +69,26 @@ public struct Interactions: Sendable {
         try await database.run(Statement(query, parameters)).affectedCount > 0
     }
 
-    private static func read(_ row: Row) throws(StoreError) -> Interaction {
-        guard let kind = InteractionKind(rawValue: try row.integer(1)),
-            let state = Interaction.State(rawValue: try row.integer(12))
-        else { throw .corrupt("the kind or state of an interaction") }
+    static let columns = Columns<Interaction> { row in
         var found = Interaction(
-            id: try row.id(0), kind: kind, applicationID: try row.id(2), userID: try row.id(3), channelID: try row.id(4)
-        )
-        found.guildID = try row.optionalID(5)
-        found.nonce = try row.optionalText(6)
-        found.commandID = try row.optionalID(7)
-        found.sourceID = try row.optionalID(8)
-        found.focusedType = try row.optionalInt(9).map { Int($0) }
-        found.isPrivate = try row.bool(10)
-        found.metadata = try row.parsedBytes(11)
-        found.state = state
-        found.originalID = try row.optionalID(13)
-        if try !row.isNull(14) { found.modal = try row.parsedBytes(14) }
+            id: row["id"], kind: row["kind"], applicationID: row["application_id"], userID: row["user_id"],
+            channelID: row["channel_id"])
+        (found.guildID, found.commandID, found.sourceID) = (row["guild_id"], row["command_id"], row["source_id"])
+        (found.nonce, found.focusedType, found.isPrivate) = (row["nonce"], row["focused_type"], row["is_private"])
+        (found.metadata, found.modal) = (row["metadata"], row["modal"])
+        (found.state, found.originalID) = (row["state"], row["original_id"])
         return found
     }
 
     enum Queries {
-        static let fixed = """
-            id, kind, application_id, user_id, channel_id, guild_id, nonce, command_id, source_id, focused_type, is_private, metadata
-            """
-        static let columns = fixed + ", state, original_id, modal"
-
         static func isOlder(than seconds: Int) -> String { "created_at < now() - interval '\(seconds) seconds'" }
 
         static let insert = PreparedQuery(
             "interactions.insert",
             """
-            INSERT INTO interactions (\(fixed), token_hash) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
+            INSERT INTO interactions (id, kind, application_id, user_id, channel_id, guild_id, nonce, command_id, source_id,
+                focused_type, is_private, metadata, token_hash)
+            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
             ON CONFLICT (user_id, nonce) DO NOTHING
             """, [.int8, .int2, .int8, .int8, .int8, .int8, .text, .int8, .int8, .int2, .bool, .bytea, .bytea])
 
@@ -153,3 +141,7 @@ public struct Interactions: Sendable {
         }
     }
 }
+
+extension InteractionKind: ColumnValue { static let sample = command }
+
+extension Interaction.State: ColumnValue { static let sample = failed }

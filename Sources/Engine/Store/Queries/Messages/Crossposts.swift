@@ -33,10 +33,7 @@ public struct Crossposts: Sendable {
 
     /// The delivery that has waited longest. Unless `renew` or `finish` follows within 10 seconds, its page is given out again.
     public func takeDue() async throws(StoreError) -> Delivery? {
-        guard let row = try await database.run(Statement(Queries.takeDue)).first else { return nil }
-        return Delivery(
-            channelID: try row.id(0), messageID: try row.id(1), guildID: try row.optionalID(2),
-            isDeleted: try row.bool(3), isNew: try row.bool(4), afterID: try row.id(5), attempt: try row.int(6))
+        try await database.run(Statement(Queries.takeDue)).first.map(Self.columns.read)
     }
 
     /// Keeps the page with this node for another 10 seconds.
@@ -81,6 +78,13 @@ public struct Crossposts: Sendable {
         try await database.run(Statement(Queries.wait, [.id(channelID), .int(count), .int(window)])).first?.int(0)
     }
 
+    static let columns = Columns<Delivery> { row in
+        Delivery(
+            channelID: row["channel_id"], messageID: row["message_id"],
+            guildID: row["(SELECT guild_id FROM channels WHERE id = channel_id)"], isDeleted: row["is_deleted"],
+            isNew: row["is_new"], afterID: row["after_id"], attempt: row["attempt"])
+    }
+
     enum Queries {
         // A channel's messages arrive in the order of their publication, but none waits more than a minute for another.
         static let takeDue = PreparedQuery(
@@ -93,8 +97,7 @@ public struct Crossposts: Sendable {
                     SELECT FROM crossposts e WHERE e.channel_id = p.channel_id AND e.is_new
                         AND e.published_at < p.published_at AND e.published_at > now() - interval '1 minute'))
                 ORDER BY due LIMIT 1 FOR NO KEY UPDATE SKIP LOCKED)
-            RETURNING channel_id, message_id, (SELECT guild_id FROM channels WHERE id = channel_id), is_deleted, is_new,
-                after_id, attempt
+            RETURNING \(columns)
             """)
         static let renew = PreparedQuery(
             "crossposts.renew",

@@ -65,7 +65,7 @@ public struct MessageReactions: Sendable {
                     .id(channelID), .id(messageID), .text(emoji), .id(after),
                     .int(max(0, min(limit, Self.pageLimit))),
                 ]))
-        return try UserRow.readAll(rows)
+        return try rows.map(User.columns.read)
     }
 
     /// Who has reacted to each of the messages, by `Emoji.key`. The caller knows from their counts that these are few.
@@ -162,7 +162,7 @@ public struct MessageReactions: Sendable {
         static let users = PreparedQuery(
             "reactions.users",
             """
-            SELECT \(UserRow.columns) FROM reactions r JOIN users u ON u.id = r.user_id
+            SELECT \(User.columns) FROM reactions r JOIN users u ON u.id = r.user_id
             WHERE r.channel_id = $1 AND r.message_id = $2 AND r.emoji = $3 AND r.user_id > $4
             ORDER BY r.user_id LIMIT $5
             """, [.int8, .int8, .text, .int8, .int4])

@@ -74,7 +74,7 @@ public struct Messages: Sendable {
         var isWhole = true
         for (rows, isAscending) in [(ascending, true), (descending, false)] {
             guard let rows else { continue }
-            if let last = rows.last, try !last.bool(.position(MessageColumns.count)) { isWhole = false }
+            if let last = rows.last, try !last.bool("fits") { isWhole = false }
             let read = try await standing(rows, guildID: guildID)
             messages += isAscending ? read.reversed() : read
         }
@@ -151,7 +151,7 @@ public struct Messages: Sendable {
             return PreparedQuery(
                 name,
                 """
-                SELECT \(MessageColumns.columns(extras: "CASE WHEN \(fits) THEN m.extras END")), \(fits) FROM (
+                SELECT \(MessageColumns.columns(extras: "CASE WHEN \(fits) THEN m.extras END")), \(fits) AS fits FROM (
                     SELECT * FROM messages WHERE channel_id = $1 AND \(condition) AND \(MessageSpans.bound(in: "$1")) AND deleted_seq IS NULL
                     ORDER BY \(order) LIMIT $3
                 ) m ORDER BY m.\(order)

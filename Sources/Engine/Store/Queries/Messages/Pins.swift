@@ -24,7 +24,7 @@ public struct Pins: Sendable {
                 Queries.list, [.id(channelID), .timestamp(before), .int(max(0, min(limit, Self.pageLimit)))]))
         var pins: [Pin] = []
         for (row, stored) in zip(rows, try await MessageColumns.decodeAll(rows, guildID: guildID)) {
-            pins.append(Pin(message: stored.message, pinnedAt: try row.timestamp(.position(MessageColumns.count))))
+            pins.append(Pin(message: stored.message, pinnedAt: try row.timestamp("pinned_at")))
         }
         return pins
     }

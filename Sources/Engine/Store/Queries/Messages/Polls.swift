@@ -23,9 +23,9 @@ public struct Polls: Sendable {
     public func voters(
         for answer: Int, of id: MessageID, in channelID: ChannelID, after: UserID, limit: Int
     ) async throws(StoreError) -> [User] {
-        try UserRow.readAll(
-            try await database.run(
-                Statement(Queries.voters, [.id(channelID), .id(id), .int(answer), .id(after), .int(limit)])))
+        try await database.run(
+            Statement(Queries.voters, [.id(channelID), .id(id), .int(answer), .id(after), .int(limit)])
+        ).map(User.columns.read)
     }
 
     /// Forgets a poll whose message or channel is gone.
@@ -45,7 +45,7 @@ public struct Polls: Sendable {
         static let voters = PreparedQuery(
             "polls.voters",
             """
-            SELECT \(UserRow.columns) FROM poll_votes v JOIN users u ON u.id = v.user_id
+            SELECT \(User.columns) FROM poll_votes v JOIN users u ON u.id = v.user_id
             WHERE v.channel_id = $1 AND v.message_id = $2 AND $3 = ANY (v.answers) AND v.user_id > $4
             ORDER BY v.user_id LIMIT $5
             """, [.int8, .int8, .int8, .int8, .int4])

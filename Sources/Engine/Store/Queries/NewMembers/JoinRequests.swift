@@ -21,11 +21,8 @@ package struct JoinRequests: Sendable {
     package func list(of userID: UserID, withApproved: Bool, limit: Int) async throws(StoreError)
         -> [(request: GuildJoinRequest, guild: Guild)]
     {
-        var found: [(request: GuildJoinRequest, guild: Guild)] = []
-        for row in try await database.run(Statement(Queries.ofUser, [.id(userID), .bool(withApproved), .int(limit)])) {
-            found.append((try Self.read(row), try GuildRow.read(row, from: 8)))
-        }
-        return found
+        try await database.run(Statement(Queries.ofUser, [.id(userID), .bool(withApproved), .int(limit)]))
+            .map(Self.withGuild.read)
     }
 
     /// The oldest first if only `after` is given, otherwise the newest first.
@@ -52,27 +49,22 @@ package struct JoinRequests: Sendable {
     }
 
     private func read(_ statement: Statement) async throws(StoreError) -> [GuildJoinRequest] {
-        var requests: [GuildJoinRequest] = []
-        for row in try await database.run(statement) { requests.append(try Self.read(row)) }
-        return requests
+        try await database.run(statement).map(Self.columns.read)
     }
 
-    private static func read(_ row: Row) throws(StoreError) -> GuildJoinRequest {
-        guard let status = GuildJoinRequest.Status(rawValue: try row.text(3)),
-            let responses = (try? JSON.parse(row.json(4)))?.arrayValue
-        else { throw .corrupt("join request") }
+    static let withGuild = Columns { row in (request: row.read(columns), guild: row.read(Guild.columns)) }
+    static let columns = Columns<GuildJoinRequest> { row in
+        let responses = (row["r.responses"] as JSON).arrayValue
+        if responses == nil { row.fail(.corrupt("join request")) }
         var request = GuildJoinRequest(
-            id: try row.id(0), guildID: try row.id(1), userID: try row.id(2), status: status, responses: responses)
-        request.reviewerID = try row.optionalID(5)
-        request.reviewedAt = try row.optionalTimestamp(6)
-        request.rejectionReason = try row.optionalText(7)
+            id: row["r.id"], guildID: row["r.guild_id"], userID: row["r.user_id"], status: row["r.status"],
+            responses: responses ?? [])
+        (request.reviewerID, request.reviewedAt) = (row["r.reviewer_id"], row["r.reviewed_at"])
+        request.rejectionReason = row["r.rejection_reason"]
         return request
     }
 
     enum Queries {
-        private static let columns =
-            "r.id, r.guild_id, r.user_id, r.status, r.responses, r.reviewer_id, r.reviewed_at, r.rejection_reason"
-
         static let find = PreparedQuery(
             "joinRequests.find", "SELECT \(columns) FROM join_requests r WHERE guild_id = $1 AND id = $2",
             [.int8, .int8])
@@ -87,8 +79,7 @@ package struct JoinRequests: Sendable {
         static let ofUser = PreparedQuery(
             "joinRequests.ofUser",
             """
-            SELECT \(columns), \(GuildRow.columns)
-            FROM join_requests r JOIN guilds g ON g.id = r.guild_id AND g.deleted_at IS NULL
+            SELECT \(withGuild) FROM join_requests r JOIN guilds g ON g.id = r.guild_id AND g.deleted_at IS NULL
             WHERE r.user_id = $1 AND ($2 OR r.status <> 'APPROVED') ORDER BY r.id DESC LIMIT $3
             """, [.int8, .bool, .int4])
 
@@ -119,3 +110,5 @@ package struct JoinRequests: Sendable {
             """, [.int8, .int4])
     }
 }
+
+extension GuildJoinRequest.Status: ColumnValue { static let sample = approved }

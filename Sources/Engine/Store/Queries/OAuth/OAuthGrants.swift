@@ -47,7 +47,7 @@ public struct OAuthGrants: Sendable {
     public func list(of userID: UserID) async throws(StoreError) -> [Grant] {
         try await database.run(Statement(Queries.list, [.id(userID)])).map { row throws(StoreError) in
             Grant(
-                application: try Applications.read(row), scopes: Set(names: try row.texts("scopes")),
+                application: try Applications.columns.read(row), scopes: Set(names: try row.texts("scopes")),
                 createdAt: try row.timestamp("granted_at"))
         }
     }
@@ -79,16 +79,19 @@ public struct OAuthGrants: Sendable {
 
     /// A code that has not expired, used or not. Nil while its person is locked.
     public func code(_ hash: [UInt8]) async throws(StoreError) -> Code? {
-        guard let row = try await database.run(Statement(Queries.code, [.bytes(hash)])).first else { return nil }
-        return Code(
-            userID: try row.id(0), applicationID: try row.id(1), scopes: Set(names: try row.texts(2)),
-            redirectURI: try row.text(3), namesRedirect: try row.bool(4), challenge: try row.optionalText(5),
-            guildID: try row.optionalID(6), webhookID: try row.optionalID(7))
+        try await database.run(Statement(Queries.code, [.bytes(hash)])).first.map(Self.columns.read)
     }
 
     /// Ends a grant. False if there was none.
     public func delete(of userID: UserID, for id: ApplicationID) async throws(StoreError) -> Bool {
         try await database.run(Statement(Queries.delete, [.id(userID), .id(id)])).affectedCount > 0
+    }
+
+    static let columns = Columns<Code> { row in
+        Code(
+            userID: row["user_id"], applicationID: row["application_id"], scopes: Set(names: row["scopes"] as [String]),
+            redirectURI: row["redirect_uri"], namesRedirect: row["names_redirect"], challenge: row["challenge"],
+            guildID: row["guild_id"], webhookID: row["webhook_id"])
     }
 
     enum Queries {
@@ -100,7 +103,7 @@ public struct OAuthGrants: Sendable {
         static let list = PreparedQuery(
             "oauthGrants.list",
             """
-            SELECT \(Applications.Queries.columns), scopes, granted_at FROM applications
+            SELECT \(Applications.columns), scopes, granted_at FROM applications
             JOIN (SELECT application_id AS id, scopes, created_at AS granted_at FROM oauth_grants WHERE user_id = $1) g USING (id)
             ORDER BY granted_at DESC
             """, [.int8])
@@ -137,7 +140,7 @@ public struct OAuthGrants: Sendable {
         static let code = PreparedQuery(
             "oauthCodes.find",
             """
-            SELECT user_id, application_id, scopes, redirect_uri, names_redirect, challenge, guild_id, webhook_id FROM oauth_codes c
+            SELECT \(columns) FROM oauth_codes c
             WHERE hash = $1 AND expires_at > now() AND NOT EXISTS (SELECT FROM account_locks l WHERE l.user_id = c.user_id)
             """, [.bytea])
 

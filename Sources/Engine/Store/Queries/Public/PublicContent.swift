@@ -15,15 +15,18 @@ package struct PublicContent: Sendable {
 
     /// Nil unless the channel is public now.
     package func channel(_ id: ChannelID) async throws(StoreError) -> PublicChannel? {
-        guard let row = try await database.run(Statement(Queries.channel, [.id(id)])).first else { return nil }
+        try await database.run(Statement(Queries.channel, [.id(id)])).first.map(Self.channelColumns.read)
+    }
+
+    static let channelColumns = Columns<PublicChannel> { row in
+        let invite =
+            "(SELECT code FROM invites WHERE code = p.invite_code AND guild_id = g.id AND coalesce(expires_at > now(), true))"
         var channel = PublicChannel(
-            id: id, isForum: try row.bool(0), name: try row.text(1), topic: try row.optionalText(2),
-            afterID: try row.id(3), publishedAt: try row.timestamp(4),
-            inviteCode: try row.optionalSecretText(5, of: .inviteCode),
-            guildID: try row.id(6), guildName: try row.text(7), guildIcon: try row.optionalText(8),
-            locale: try row.text(9))
-        let forum = try row.optionalJSON(10).flatMap { try? JSON.parse($0) }
-        for tag in forum?["available_tags"]?.arrayValue ?? [] {
+            id: row["c.id"], isForum: row["c.forum IS NOT NULL"], name: row["c.name"], topic: row["c.topic"],
+            afterID: row[Queries.afterID], publishedAt: row["p.published_at"],
+            inviteCode: row.secret(invite, .inviteCode), guildID: row["g.id"], guildName: row["g.name"],
+            guildIcon: row["g.icon"], locale: row["g.preferred_locale"])
+        for tag in (row["c.forum"] as JSON?)?["available_tags"]?.arrayValue ?? [] {
             if let id = tag["id"]?.snowflakeValue { channel.tagNames[id] = tag["name"]?.stringValue }
         }
         return channel
@@ -53,12 +56,16 @@ package struct PublicContent: Sendable {
     private func posts(_ query: PreparedQuery, in forum: PublicChannel, _ replies: Int, _ more: [SQLValue])
         async throws(StoreError) -> [PublicPost]
     {
-        try await database.run(Statement(query, [.id(forum.id), .id(forum.afterID), .int(replies)] + more)).map {
-            row throws(StoreError) in
-            PublicPost(
-                id: try row.id(0), title: try row.text(1), tags: try row.ids(2), isPinned: try row.bool(3),
-                answerID: try row.optionalID(4), replyCount: try row.integer(5))
-        }
+        try await database.run(Statement(query, [.id(forum.id), .id(forum.afterID), .int(replies)] + more))
+            .map(Self.postColumns.read)
+    }
+
+    static let postColumns = Columns<PublicPost> { row in
+        let replies = "SELECT FROM messages m WHERE m.channel_id = t.id AND m.id > t.id"
+        return PublicPost(
+            id: row["t.id"], title: row[Queries.title], tags: row["t.tags"], isPinned: row["t.is_pinned"],
+            answerID: row["t.answer_id"],
+            replyCount: row["(SELECT count(*) FROM (\(replies) AND \(Queries.isShown) LIMIT $3) replies)"])
     }
 
     // MARK: Messages
@@ -143,20 +150,14 @@ package struct PublicContent: Sendable {
         static let channel = PreparedQuery(
             "publicContent.channel",
             """
-            SELECT c.forum IS NOT NULL, c.name, c.topic, \(afterID), p.published_at,
-                (SELECT code FROM invites WHERE code = p.invite_code AND guild_id = g.id AND coalesce(expires_at > now(), true)),
-                g.id, g.name, g.icon, g.preferred_locale, c.forum
-            FROM \(published) WHERE p.channel_id = $1
+            SELECT \(channelColumns) FROM \(published) WHERE p.channel_id = $1
             """, [.int8])
 
         private static func posts(_ name: String, _ rest: String, _ types: [SQLType]) -> PreparedQuery {
             PreparedQuery(
                 "publicContent.\(name)",
                 """
-                SELECT t.id, \(title), t.tags, t.is_pinned, t.answer_id,
-                    (SELECT count(*) FROM (
-                        SELECT FROM messages m WHERE m.channel_id = t.id AND m.id > t.id AND \(isShown) LIMIT $3) replies)
-                FROM posts t WHERE t.forum_id = $1 AND t.id > $2 AND \(rest)
+                SELECT \(postColumns) FROM posts t WHERE t.forum_id = $1 AND t.id > $2 AND \(rest)
                 """, [.int8, .int8, .int4] + types)
         }
 

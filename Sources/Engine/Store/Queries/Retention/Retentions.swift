@@ -18,7 +18,7 @@ package struct Retentions: Sendable {
 
     /// The policy of a channel or thread; with nil, that of the guild.
     package func inForce(in channel: ChannelID?, of guild: GuildID) async throws(StoreError) -> Retention? {
-        try await database.run(Statement(Queries.inForce, [.id(guild), .id(channel)])).first.map(Self.read)
+        try await database.run(Statement(Queries.inForce, [.id(guild), .id(channel)])).first.map(Self.columns.read)
     }
 
     /// Nil if the policy has been removed.
@@ -26,8 +26,10 @@ package struct Retentions: Sendable {
         let key = item.keys.map { SQLValue.id($0) }
         guard let row = try await database.run(Statement(Queries.pass, key)).first else { return nil }
         return Pass(
-            messages: ExpiredMessages(try Self.read(row), in: item.keys[1], of: item.keys[0], at: item.now, database),
-            cursor: (try row.id(3), try row.id(4)), key: key + [.timestamp(try row.timestamp(5))])
+            messages: ExpiredMessages(
+                try Self.columns.read(row), in: item.keys[1], of: item.keys[0], at: item.now, database),
+            cursor: (try row.id("after_channel"), try row.id("after_message")),
+            key: key + [.timestamp(try row.timestamp("changed_at"))])
     }
 
     /// Stores the cursor and the time of the next step, unless the policy has changed meanwhile. Nil asks for no step.
@@ -46,24 +48,22 @@ package struct Retentions: Sendable {
         return [Statement(Queries.put, key + values)]
     }
 
-    private static let columns = "message_seconds, file_seconds, keeps_pinned"
     /// The guild is `wanted.id`, as in every `GuildPart`.
     static let ofGuild = "SELECT \(columns), channel_id FROM retentions WHERE guild_id = wanted.id"
 
     static func read(_ rows: [Row], into loaded: inout LoadedGuild) throws(StoreError) {
         var policies: [ChannelID: Retention] = [:]
-        for row in rows { policies[try row.id(3)] = try read(row) }
+        for row in rows { policies[try row.id("channel_id")] = try columns.read(row) }
         loaded.guild.retention = policies[ChannelID(0)]
         for index in loaded.channels.indices { loaded.channels[index].retention = policies[loaded.channels[index].id] }
     }
 
-    private static func read(_ row: Row) throws(StoreError) -> Retention {
+    static let columns = Columns<Retention> { row in
         Retention(
-            messageSeconds: try row.optionalInt(0).map { Int($0) }, fileSeconds: try row.optionalInt(1).map { Int($0) },
-            keepsPinned: try row.bool(2))
+            messageSeconds: row["message_seconds"], fileSeconds: row["file_seconds"], keepsPinned: row["keeps_pinned"])
     }
 
-    private enum Queries {
+    enum Queries {
         private static let isGiven = "guild_id = $1 AND channel_id = $2"
         private static let startOver = "changed_at = DEFAULT, due = DEFAULT, after_channel = 0, after_message = 0"
         static let inForce = PreparedQuery(
@@ -87,7 +87,7 @@ package struct Retentions: Sendable {
             "retentions.put",
             """
             INSERT INTO retentions VALUES ($1, $2, $3, $4, $5)
-            ON CONFLICT (guild_id, channel_id) DO UPDATE SET (\(columns)) = ($3, $4, $5), \(startOver)
+            ON CONFLICT (guild_id, channel_id) DO UPDATE SET (message_seconds, file_seconds, keeps_pinned) = ($3, $4, $5), \(startOver)
             """, [.int8, .int8, .int4, .int4, .bool])
         static let delete = PreparedQuery(
             "retentions.delete", "DELETE FROM retentions WHERE \(isGiven)", [.int8, .int8])

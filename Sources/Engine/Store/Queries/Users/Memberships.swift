@@ -70,7 +70,7 @@ public struct Memberships: Sendable {
                 isBackward ? Queries.guildsBackward : Queries.guildsForward,
                 [.id(userID), .id(after ?? Snowflake(0)), .id(before ?? .maximum), .int(Self.clamp(limit))]))
         var guilds: [Guild] = []
-        for row in rows { guilds.append(try GuildRow.read(row)) }
+        for row in rows { guilds.append(try Guild.columns.read(row)) }
         return isBackward ? guilds.reversed() : guilds
     }
 
@@ -90,7 +90,7 @@ public struct Memberships: Sendable {
         guard let row = try await database.run(Statement(Queries.emoji, [.id(id), .id(userID)])).first else {
             return nil
         }
-        return try EmojiRow.read(row)
+        return try GuildEmoji.columns.read(row)
     }
 
     /// Those of the emoji that are reserved for roles which the user lacks, or for another bot.
@@ -102,7 +102,7 @@ public struct Memberships: Sendable {
     public func member(_ userID: UserID, guildID: GuildID) async throws(StoreError) -> GuildMember? {
         guard let row = try await database.run(Statement(Queries.member, [.id(guildID), .id(userID)])).first
         else { return nil }
-        return try MemberRow.readWithUser(row)
+        return try GuildMember.columns.read(row)
     }
 
     /// Members with a user id above `after`, ascending.
@@ -112,7 +112,7 @@ public struct Memberships: Sendable {
         let rows = try await database.run(
             Statement(Queries.members, [.id(guildID), .id(after), .int(Self.clamp(limit))]))
         var members: [GuildMember] = []
-        for row in rows { members.append(try MemberRow.readWithUser(row)) }
+        for row in rows { members.append(try GuildMember.columns.read(row)) }
         return members
     }
 
@@ -149,14 +149,14 @@ public struct Memberships: Sendable {
         static let guildsForward = PreparedQuery(
             "memberships.guildsForward",
             """
-            SELECT \(GuildRow.columns) FROM members m JOIN guilds g ON g.id = m.guild_id AND g.deleted_at IS NULL
+            SELECT \(Guild.columns) FROM members m JOIN guilds g ON g.id = m.guild_id AND g.deleted_at IS NULL
             WHERE m.user_id = $1 AND m.guild_id > $2 AND m.guild_id < $3 ORDER BY m.guild_id LIMIT $4
             """, [.int8, .int8, .int8, .int4])
 
         static let guildsBackward = PreparedQuery(
             "memberships.guildsBackward",
             """
-            SELECT \(GuildRow.columns) FROM members m JOIN guilds g ON g.id = m.guild_id AND g.deleted_at IS NULL
+            SELECT \(Guild.columns) FROM members m JOIN guilds g ON g.id = m.guild_id AND g.deleted_at IS NULL
             WHERE m.user_id = $1 AND m.guild_id > $2 AND m.guild_id < $3 ORDER BY m.guild_id DESC LIMIT $4
             """, [.int8, .int8, .int8, .int4])
 
@@ -171,8 +171,8 @@ public struct Memberships: Sendable {
         static let emoji = PreparedQuery(
             "memberships.emoji",
             """
-            SELECT \(EmojiRow.columns) FROM members m JOIN emojis e ON e.guild_id = m.guild_id AND e.id = $1
-            WHERE m.user_id = $2 AND \(EmojiRow.isUsable) LIMIT 1
+            SELECT \(GuildEmoji.columns) FROM members m JOIN emojis e ON e.guild_id = m.guild_id AND e.id = $1
+            WHERE m.user_id = $2 AND \(GuildEmoji.usableCondition) LIMIT 1
             """, [.int8, .int8])
 
         static let deniedEmojis = PreparedQuery(
@@ -180,21 +180,21 @@ public struct Memberships: Sendable {
             """
             SELECT ARRAY(
                 SELECT e.id FROM emojis e WHERE e.id = ANY ($1) AND e.roles <> '{}' AND NOT EXISTS (
-                    SELECT FROM members m WHERE m.guild_id = e.guild_id AND m.user_id = $2 AND \(EmojiRow.isUsable))
+                    SELECT FROM members m WHERE m.guild_id = e.guild_id AND m.user_id = $2 AND \(GuildEmoji.usableCondition))
                 UNION ALL SELECT id FROM application_emojis WHERE id = ANY ($1) AND application_id <> $2)
             """, [.int8Array, .int8])
 
         static let member = PreparedQuery(
             "memberships.member",
             """
-            SELECT \(MemberRow.columns), \(UserRow.columns) FROM members m JOIN users u ON u.id = m.user_id
+            SELECT \(GuildMember.columns) FROM members m JOIN users u ON u.id = m.user_id
             WHERE m.guild_id = $1 AND m.user_id = $2
             """, [.int8, .int8])
 
         static let members = PreparedQuery(
             "memberships.members",
             """
-            SELECT \(MemberRow.columns), \(UserRow.columns) FROM members m JOIN users u ON u.id = m.user_id
+            SELECT \(GuildMember.columns) FROM members m JOIN users u ON u.id = m.user_id
             WHERE m.guild_id = $1 AND m.user_id > $2 ORDER BY m.user_id LIMIT $3
             """, [.int8, .int8, .int4])
     }

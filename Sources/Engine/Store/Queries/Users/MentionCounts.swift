@@ -73,12 +73,7 @@ extension ReadStates {
         ]
         var counts = [MentionCount?](repeating: nil, count: questions.count)
         for row in try await database.lookUp(Statement(Queries.count, asked + marks)) {
-            let position: Int = try row.integer(0)
-            var answer = MentionCount(count: try row.integer(1), head: try LogHead.read(row, from: 2))
-            answer.mark = try row.id(10)
-            answer.deletedTail = DeletedTail(after: try row.id(11), upTo: try row.id(12))
-            (answer.parentID, answer.isClosed) = (try row.optionalID(13), try row.bool(14))
-            answer.guildVersion = UInt64(bitPattern: try row.int(15))
+            let (position, answer) = try Queries.countColumns.read(row)
             counts[position - 1] = answer
         }
         guard questions.contains(where: { $0.search != nil }) else { return counts }
@@ -105,15 +100,24 @@ extension ReadStates {
 
 // OFFSET 0 keeps each lookup a probe of its index.
 extension ReadStates.Queries {
+    static let countColumns = Columns<(position: Int, MentionCount)> { row in
+        let position: Int = row["asked.position"]
+        let isCounted =
+            "asked.user_id <> 0 AND (thread.id IS NULL OR mark.id IS NOT NULL OR thread.is_joined AND NOT thread.archived)"
+        let mark = "coalesce(mark.id, 0)"
+        let count: Int = row["CASE WHEN \(isCounted) THEN \(badge(of: "asked.user_id", after: mark)) ELSE 0 END"]
+        var answer = MentionCount(count: count, head: row.read(LogHead.columns))
+        (answer.mark, answer.deletedTail) = (row[mark], row.read(DeletedTail.columns))
+        answer.parentID = row["CASE WHEN thread.id IS NOT NULL THEN c.parent_id END"]
+        answer.isClosed = row["c.kind = 12 AND thread.is_joined IS NOT TRUE"]
+        answer.guildVersion = UInt64(bitPattern: row["coalesce((SELECT version FROM guilds WHERE id = c.guild_id), 0)"])
+        return (position, answer)
+    }
+
     static let count = PreparedQuery(
         "readStates.count",
         """
-        SELECT asked.position,
-            CASE WHEN asked.user_id <> 0 AND (thread.id IS NULL OR mark.id IS NOT NULL OR thread.is_joined AND NOT thread.archived)
-                THEN \(badge(of: "asked.user_id", after: "coalesce(mark.id, 0)")) ELSE 0 END,
-            newest.id, newest.seq, newest.epoch, logged.seq, logged.epoch, f.last_message_id, f.seq, f.epoch,
-            coalesce(mark.id, 0), \(DeletedTail.columns), CASE WHEN thread.id IS NOT NULL THEN c.parent_id END,
-            c.kind = 12 AND thread.is_joined IS NOT TRUE, coalesce((SELECT version FROM guilds WHERE id = c.guild_id), 0)
+        SELECT \(countColumns)
         FROM unnest($1, $2, $3, $4) WITH ORDINALITY AS asked (user_id, channel_id, is_read, after_id, position)
         CROSS JOIN LATERAL (SELECT * FROM channels WHERE id = asked.channel_id AND deleted_at IS NULL OFFSET 0) c
         LEFT JOIN LATERAL (SELECT * FROM members WHERE guild_id = c.guild_id AND user_id = asked.user_id OFFSET 0) member ON true

@@ -47,11 +47,8 @@ public struct ReadStates: Sendable {
 
     /// The same for many people. Those without any are missing.
     public func list(of userIDs: [UserID]) async throws(StoreError) -> [UserID: [StoredReadState]] {
-        var lists: [UserID: [StoredReadState]] = [:]
-        for (id, rows) in try await database.lookUp(Self.statement(of: userIDs)).byWanted() {
-            lists[id] = try Self.readAll(rows, of: id)
-        }
-        return lists
+        let states = try await database.lookUp(Self.statement(of: userIDs)).map(Self.columns.read)
+        return Dictionary(grouping: states, by: \.state.userID)
     }
 
     /// How often people are mentioned in channels that they have never opened. Where nobody is, nothing is said.
@@ -75,25 +72,23 @@ public struct ReadStates: Sendable {
     /// How far people have read, without counts, heads and guilds.
     static func marks(of userIDs: [UserID]) -> Statement { Statement(Queries.marks, [.ids(userIDs), .int(pageLimit)]) }
 
-    static func readMark(_ row: Row, of userID: UserID) throws(StoreError) -> StoredReadState {
-        let last = try row.id(1)
-        return StoredReadState(
-            state: ReadState(
-                userID: userID, channelID: try row.id(0), lastMessageID: last, mentionCount: 0,
-                updatedAt: last.timestamp),
-            markedCount: try row.integer(2), version: try row.int(3))
+    static let markColumns = Columns<StoredReadState> { row in
+        let (channelID, last): (ChannelID, MessageID) = (row["k.channel_id"], row["k.last_message_id"])
+        let state = ReadState(
+            userID: row["wanted.id"], channelID: channelID, lastMessageID: last, mentionCount: 0,
+            updatedAt: last.timestamp)
+        return StoredReadState(state: state, markedCount: row["k.mention_count"], version: row["k.version"])
     }
 
-    static func readAll(_ rows: some Collection<Row>, of userID: UserID) throws(StoreError) -> [StoredReadState] {
-        try rows.map { row throws(StoreError) in
-            var stored = try readMark(row, of: userID)
-            stored.state.mentionCount = try row.integer(4)
-            stored.head = try LogHead.read(row, from: 5)
-            stored.lastPinAt = try row.optionalTimestamp(13)
-            stored.guildID = try row.optionalID(14)
-            stored.hasDeletedTail = try row.bool(15)
-            return stored
-        }
+    static let columns = Columns<StoredReadState> { row in
+        var stored = row.read(markColumns)
+        var badge: String { Queries.badge(of: "wanted.id", after: "k.last_message_id") }
+        stored.state.mentionCount = row["CASE WHEN newest.id > k.last_message_id THEN \(badge) ELSE 0 END"]
+        stored.head = row.read(LogHead.columns)
+        (stored.lastPinAt, stored.guildID) = (row["c.last_pin_at"], row["c.guild_id"])
+        stored.hasDeletedTail =
+            row["(greatest(newest.id, f.last_message_id) > k.last_message_id AND \(DeletedTail.exists)) IS TRUE"]
+        return stored
     }
 
     enum Queries {
@@ -171,10 +166,7 @@ public struct ReadStates: Sendable {
 
         static let marks = PreparedQuery.forEach(
             "readStates.marks", order: 1, [.int4],
-            """
-            SELECT channel_id, last_message_id, mention_count, version FROM read_states WHERE user_id = wanted.id
-            ORDER BY last_message_id DESC LIMIT $2
-            """)
+            "SELECT \(markColumns) FROM read_states k WHERE user_id = wanted.id ORDER BY last_message_id DESC LIMIT $2")
 
         // OFFSET 0 fixes the order of the join. Without statistics the planner would read every channel for each person.
         static let list = PreparedQuery.forEach(
@@ -188,11 +180,7 @@ public struct ReadStates: Sendable {
                 WHERE d.user_id = wanted.id
                     AND NOT EXISTS (SELECT FROM read_states r WHERE r.user_id = wanted.id AND r.channel_id = d.channel_id OFFSET 0)
             )
-            SELECT k.channel_id, k.last_message_id, k.mention_count, k.version,
-                CASE WHEN newest.id > k.last_message_id THEN \(badge(of: "wanted.id", after: "k.last_message_id")) ELSE 0 END,
-                newest.id, newest.seq, newest.epoch, logged.seq, logged.epoch, f.last_message_id, f.seq, f.epoch,
-                c.last_pin_at, c.guild_id,
-                (greatest(newest.id, f.last_message_id) > k.last_message_id AND \(DeletedTail.exists)) IS TRUE
+            SELECT \(columns)
             FROM known k CROSS JOIN LATERAL (SELECT * FROM channels c WHERE id = k.channel_id AND \(isListed) OFFSET 0) c
             \(ChannelRow.heads)
             LEFT JOIN LATERAL (SELECT * FROM members WHERE guild_id = c.guild_id AND user_id = wanted.id OFFSET 0) member ON true

@@ -12,55 +12,39 @@ public struct Relationships: Sendable {
 
     /// All of a person's relationships, by the other one's id, those that are over among them.
     public func list(of userID: UserID) async throws(StoreError) -> [RelationshipSide] {
-        try Self.readAll(try await database.run(Self.statement(of: [userID])))
+        try await database.run(Self.statement(of: [userID])).map(Self.columns.read)
     }
 
     /// Returns a person's side of their relationship with a peer.
     public func find(of userID: UserID, with peerID: UserID) async throws(StoreError) -> RelationshipSide? {
-        try Self.readAll(try await database.run(Statement(Queries.find, [.id(userID), .id(peerID)]))).first
+        try await database.run(Statement(Queries.find, [.id(userID), .id(peerID)])).map(Self.columns.read).first
     }
 
     /// The friends that both have, by id, at most `limit`.
     public func mutualFriends(_ userID: UserID, _ otherID: UserID, limit: Int = 1_000) async throws(StoreError)
         -> [User]
     {
-        try UserRow.readAll(
-            await database.run(
-                Statement(Queries.mutualFriends, [.id(userID), .id(otherID), .int(max(0, min(limit, 1_000)))])))
+        try await database.run(
+            Statement(Queries.mutualFriends, [.id(userID), .id(otherID), .int(max(0, min(limit, 1_000)))])
+        ).map(User.columns.read)
     }
 
     static func statement(of userIDs: [UserID]) -> Statement {
         Statement(Queries.list, [.ids(userIDs), .int(pageLimit)])
     }
 
-    static func readAll(_ rows: some Sequence<Row>) throws(StoreError) -> [RelationshipSide] {
-        var sides: [RelationshipSide] = []
-        for row in rows {
-            let kind: Int = try row.integer(2)
-            guard kind == 0 || Relationship.Kind(rawValue: kind) != nil else {
-                throw .corrupt("relationship of kind \(kind)")
-            }
-            sides.append(
-                RelationshipSide(
-                    userID: try row.id(0), peerID: try row.id(1), kind: Relationship.Kind(rawValue: kind),
-                    nickname: try row.optionalText(4), since: try row.timestamp(3), own: try half(row, from: 5),
-                    peer: try half(row, from: 9)))
+    static let columns = Columns<RelationshipSide> { row in
+        func half(_ side: String) -> RelationshipHalf {
+            RelationshipHalf(
+                version: row["\(side)_version"], want: row["\(side)_want"], dismissed: row["\(side)_dismissed"],
+                blocks: row["\(side)_blocks"])
         }
-        return sides
-    }
-
-    private static func half(_ row: Row, from first: Int) throws(StoreError) -> RelationshipHalf {
-        RelationshipHalf(
-            version: try row.id(.position(first)), want: try row.id(.position(first + 1)),
-            dismissed: try row.id(.position(first + 2)), blocks: try row.bool(.position(first + 3)))
+        return RelationshipSide(
+            userID: row["user_id"], peerID: row["other_id"], kind: row["nullif(kind, 0)"], nickname: row["nickname"],
+            since: row["since"], own: half("own"), peer: half("peer"))
     }
 
     enum Queries {
-        static let columns = """
-            user_id, other_id, kind, since, nickname, own_version, own_want, own_dismissed, own_blocks, peer_version,
-            peer_want, peer_dismissed, peer_blocks
-            """
-
         static let list = PreparedQuery.forEach(
             "relationships.list", order: 2, [.int4],
             "SELECT \(columns) FROM relationships WHERE user_id = wanted.id ORDER BY other_id LIMIT $2")
@@ -72,10 +56,12 @@ public struct Relationships: Sendable {
         static let mutualFriends = PreparedQuery(
             "relationships.mutualFriends",
             """
-            SELECT \(UserRow.columns) FROM relationships a
+            SELECT \(User.columns) FROM relationships a
                 JOIN relationships b ON b.other_id = a.other_id AND b.user_id = $2 AND b.kind = 1
                 JOIN users u ON u.id = a.other_id
             WHERE a.user_id = $1 AND a.kind = 1 ORDER BY a.other_id LIMIT $3
             """, [.int8, .int8, .int4])
     }
 }
+
+extension Relationship.Kind: ColumnValue { static let sample = friend }

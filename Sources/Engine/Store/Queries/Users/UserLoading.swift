@@ -61,19 +61,17 @@ public struct UserLoading: Sendable {
         let guilds = try answers[5].byWanted()
         let outbox = try answers[6].byWanted()
         var loaded: [UserID: LoadedUser] = [:]
-        for user in try UserRow.readAll(answers[0]) {
+        for user in try answers[0].map(User.columns.read) {
             let id = user.id
             var guildIDs: [GuildID] = []
             for row in guilds[id] ?? [] { guildIDs.append(try row.id(0)) }
             loaded[id] = LoadedUser(
-                user: user, relationships: try Relationships.readAll(relationships[id] ?? []),
-                directMessages: try DirectMessages.readAll(directMessages[id] ?? []),
-                readStates: try (readStates[id] ?? []).map { row throws(StoreError) in
-                    try ReadStates.readMark(row, of: id)
-                },
+                user: user, relationships: try (relationships[id] ?? []).map(Relationships.columns.read),
+                directMessages: try (directMessages[id] ?? []).map(DirectMessages.columns.read),
+                readStates: try (readStates[id] ?? []).map(ReadStates.markColumns.read),
                 settings: try Settings.read(settings[id] ?? []),
                 guildIDs: guildIDs,
-                outbox: try Outbox.readAll(outbox[id] ?? []))
+                outbox: try (outbox[id] ?? []).map(Outbox.columns.read))
         }
         for (table, answer) in zip(PersonalTable.all, answers.dropFirst(statements.count)) {
             for (id, rows) in try answer.byWanted() { loaded[id]?.entries[table] = try table.read(rows) }
@@ -86,7 +84,7 @@ public struct UserLoading: Sendable {
         let answers = try await database.lookUp([DirectMessages.statement(of: ids, closed: true)])
         let rows = try answers[0].byWanted()
         var lists: [UserID: [DirectMessage]] = [:]
-        for id in ids { lists[id] = try DirectMessages.readAll(rows[id] ?? []) }
+        for id in ids { lists[id] = try (rows[id] ?? []).map(DirectMessages.columns.read) }
         return lists
     }
 
@@ -102,9 +100,9 @@ public struct UserLoading: Sendable {
         var parts: [UserID: ReadyParts] = [:]
         for id in ids {
             parts[id] = ReadyParts(
-                directMessages: try DirectMessages.readAll(directMessages[id] ?? []),
-                readStates: try ReadStates.readAll(readStates[id] ?? [], of: id),
-                outbox: try Outbox.readAll(outbox[id] ?? []))
+                directMessages: try (directMessages[id] ?? []).map(DirectMessages.columns.read),
+                readStates: try (readStates[id] ?? []).map(ReadStates.columns.read),
+                outbox: try (outbox[id] ?? []).map(Outbox.columns.read))
         }
         return parts
     }

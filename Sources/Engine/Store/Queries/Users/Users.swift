@@ -21,7 +21,7 @@ public struct Users: Sendable {
         var start = 0
         while start < ids.count {
             let piece = ids[start..<min(start + Self.batchLimit, ids.count)]
-            for user in try UserRow.readAll(await database.run(Statement(Queries.batch, [.ids(piece)]))) {
+            for user in try await database.run(Statement(Queries.batch, [.ids(piece)])).map(User.columns.read) {
                 users[user.id] = user
             }
             start += Self.batchLimit
@@ -33,7 +33,7 @@ public struct Users: Sendable {
     public func person(named username: String) async throws(StoreError) -> User? {
         guard let row = try await database.run(Statement(Queries.named, [.text(username.lowercased())])).first
         else { return nil }
-        return try UserRow.read(row)
+        return try User.columns.read(row)
     }
 
     /// People whose name begins with `prefix`, by name.
@@ -45,23 +45,36 @@ public struct Users: Sendable {
             Statement(
                 Queries.search,
                 [.text(prefix), .text(prefix + "\u{10FFFF}"), .int(max(0, min(limit, Self.batchLimit)))]))
-        return try UserRow.readAll(rows)
+        return try rows.map(User.columns.read)
     }
 
     enum Queries {
         static let batch = PreparedQuery(
-            "users.batch", "SELECT \(UserRow.columns) FROM users u WHERE u.id = ANY (\(PreparedQuery.unsized("$1")))",
+            "users.batch", "SELECT \(User.columns) FROM users u WHERE u.id = ANY (\(PreparedQuery.unsized("$1")))",
             [.int8Array])
 
         static let named = PreparedQuery(
             "users.named",
-            "SELECT \(UserRow.columns) FROM users u WHERE u.username = $1 AND NOT u.is_bot LIMIT 1", [.text])
+            "SELECT \(User.columns) FROM users u WHERE u.username = $1 AND NOT u.is_bot LIMIT 1", [.text])
 
         static let search = PreparedQuery(
             "users.search",
             """
-            SELECT \(UserRow.columns) FROM users u WHERE u.username >= $1 AND u.username < $2 AND NOT u.is_bot
+            SELECT \(User.columns) FROM users u WHERE u.username >= $1 AND u.username < $2 AND NOT u.is_bot
             ORDER BY u.username LIMIT $3
             """, [.text, .text, .int4])
+    }
+}
+
+extension User {
+    static let columns = Columns<User> { row in
+        var user = User(
+            id: row["u.id"], username: row["u.username"], discriminator: row["u.discriminator"],
+            globalName: row["u.global_name"], avatar: row["u.avatar"], banner: row["u.banner"],
+            accentColor: row["u.accent_color"], bio: row["u.bio"], pronouns: row["u.pronouns"], isBot: row["u.is_bot"],
+            publicFlags: row["u.public_flags"], email: row["u.email"], locale: row["u.locale"],
+            createdAt: row["u.created_at"])
+        user.hasSecondFactor = row["u.mfa_enabled"]
+        return user
     }
 }

@@ -21,12 +21,7 @@ public struct VoiceStates: Sendable {
     }
 
     static func read(_ rows: some Sequence<Row>) throws(StoreError) -> [JSON] {
-        var states: [JSON] = []
-        for row in rows {
-            guard let json = try? JSON.parse(row.json(0)) else { throw .corrupt("voice state") }
-            states.append(json)
-        }
-        return states
+        try rows.map { row throws(StoreError) in try row.parsed(0) }
     }
 
     enum Queries {

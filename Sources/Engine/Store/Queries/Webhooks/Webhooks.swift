@@ -8,12 +8,12 @@ public struct Webhooks: Sendable {
 
     /// Nil if there is none, or its channel or guild is deleted.
     public func find(_ id: WebhookID) async throws(StoreError) -> Webhook? {
-        try Self.read(try await database.run(Statement(Queries.find, [.id(id)]))).first
+        try await database.run(Statement(Queries.find, [.id(id)])).map(Self.columns.read).first
     }
 
     /// A guild's webhooks by growing id.
     public func list(in guildID: GuildID) async throws(StoreError) -> [Webhook] {
-        try Self.read(try await database.run(Statement(Queries.list, [.id(guildID)])))
+        try await database.run(Statement(Queries.list, [.id(guildID)])).map(Self.columns.read)
     }
 
     /// Those of the channels that exist, as their followers show them.
@@ -38,24 +38,18 @@ public struct Webhooks: Sendable {
         try await !database.run(Statement(Queries.thread, [.id(id), .id(parentID)])).isEmpty
     }
 
-    private static func read(_ rows: Rows) throws(StoreError) -> [Webhook] {
-        try rows.map { row throws(StoreError) in
-            var webhook = Webhook(
-                id: try row.id(0), guildID: try row.id(1), channelID: try row.id(2),
-                creator: try UserRow.read(row, from: 8),
-                face: WebhookProfile(name: try row.text(3), avatar: try row.optionalText(4)),
-                token: try row.secretText(5, of: .webhookToken))
-            webhook.grantedTo = try row.optionalID(6)
-            webhook.sourceChannelID = try row.optionalID(7)
-            return webhook
-        }
+    static let columns = Columns<Webhook> { row in
+        var webhook = Webhook(
+            id: row["w.id"], guildID: row["w.guild_id"], channelID: row["w.channel_id"],
+            creator: row.read(User.columns), face: WebhookProfile(name: row["w.name"], avatar: row["w.avatar"]),
+            token: row.secret("w.token", .webhookToken))
+        (webhook.grantedTo, webhook.sourceChannelID) = (row["w.application_id"], row["w.source_channel_id"])
+        return webhook
     }
 
     enum Queries {
         private static let standing = """
-            SELECT w.id, w.guild_id, w.channel_id, w.name, w.avatar, w.token, w.application_id, w.source_channel_id,
-                \(UserRow.columns)
-            FROM webhooks w JOIN users u ON u.id = w.creator_id
+            SELECT \(columns) FROM webhooks w JOIN users u ON u.id = w.creator_id
                 JOIN channels c ON c.id = w.channel_id AND c.deleted_at IS NULL
                 JOIN guilds g ON g.id = w.guild_id AND g.deleted_at IS NULL
             """
