@@ -28,27 +28,15 @@ extension Statement {
         UPDATE performed_commands SET body = blank_users(body, key, username) FROM person WHERE position(mark IN body) > 0
         """, [.int8], repeatable: true)
 
-    // Receipts are found by their channels.
+    // One statement, so that each part sees the rows that the others delete.
     private static let forgetPersonQuery = PreparedQuery(
-        "users.forgetPerson",
-        """
-        WITH passwords AS (DELETE FROM passwords WHERE user_id = $1),
-            logins AS (UPDATE logins SET ended_at = now() WHERE user_id = $1 AND ended_at IS NULL),
-            factor AS (DELETE FROM second_factors WHERE user_id = $1),
-            factor_flag AS (UPDATE users SET mfa_enabled = false WHERE id = $1),
-            identities AS (DELETE FROM identities WHERE user_id = $1),
-            claims AS (UPDATE imported_authors SET is_forgotten = true WHERE claimed_by = $1),
-            calendar AS (DELETE FROM calendar_feeds WHERE user_id = $1),
-            nicknames AS (DELETE FROM lost_nicknames WHERE user_id = $1),
-            email AS (DELETE FROM verified_emails WHERE user_id = $1),
-            tickets AS (DELETE FROM account_tickets WHERE holder = $1::text),
-            relationships AS (DELETE FROM relationships WHERE user_id = $1),
-            settings AS (DELETE FROM user_settings WHERE user_id = $1),
-            read_states AS (DELETE FROM read_states WHERE user_id = $1),
-            receipts AS (
-                DELETE FROM receipts WHERE user_id = $1
-                    AND channel_id = ANY (ARRAY(SELECT channel_id FROM dm_members WHERE user_id = $1))
-            )
-        DELETE FROM dm_members WHERE user_id = $1
-        """, [.int8])
+        "users.forgetPerson", "WITH \(Table.all.compactMap(forgetting).joined(separator: ", ")) SELECT", [.int8])
+
+    private static func forgetting(_ table: Table) -> String? {
+        switch table.account {
+        case .purge(let column): "of_\(table.name) AS (DELETE FROM \(table.name) WHERE \(column) = $1)"
+        case .run(let sql): "of_\(table.name) AS (\(sql))"
+        default: nil
+        }
+    }
 }

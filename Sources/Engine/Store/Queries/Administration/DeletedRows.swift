@@ -1,44 +1,33 @@
 import FluxCore
 
 /// The rows that belong to deleted channels, or to deleted guilds. They are removed in pieces, and the owner's own row last, so that
-/// any node can go on after a crash.
-///
-/// A table with a few rows for each owner needs only `ON DELETE CASCADE`. One that can have many is listed here.
+/// any node can go on after a crash. `Table.all` says which tables have them.
 struct DeletedRows: Sendable {
     static let ofChannels = DeletedRows(
-        owner: "channels", column: "channel_id",
+        owner: "channels",
         deleted: """
             (SELECT id FROM channels WHERE deleted_at IS NOT NULL ORDER BY id LIMIT 100) UNION
             (SELECT c.id FROM guilds g CROSS JOIN LATERAL (SELECT id FROM channels WHERE guild_id = g.id ORDER BY id LIMIT 100) c
                 WHERE g.deleted_at IS NOT NULL LIMIT 100)
-            """,
-        tables: [
-            "messages", "reactions", "reaction_counts", "channel_log", "channel_floors", "read_states", "receipts",
-            "poll_votes", "polls", "bridged_messages", "crosspost_copies", "search_stale", "thread_members",
-        ], swept: ["read_states", "receipts"])
+            """)
 
     static let ofGuilds = DeletedRows(
-        owner: "guilds", column: "guild_id", deleted: "SELECT id FROM guilds WHERE deleted_at IS NOT NULL LIMIT 100",
-        tables: [
-            "emojis", "stickers", "soundboard_sounds", "guild_event_users", "members", "bans", "overwrites", "roles",
-            "audit_entries", "join_requests", "time_outs", "absent_mutes", "lost_nicknames", "imported_ids",
-            "imported_authors", "import_cursors", "imports", "user_guild_settings",
-        ], awaited: ["channels"], swept: ["user_guild_settings", "bans", "overwrites", "soundboard_sounds"])
+        owner: "guilds", deleted: "SELECT id FROM guilds WHERE deleted_at IS NOT NULL LIMIT 100")
 
     private let deleted: PreparedQuery
     private let purges: [PreparedQuery]
     private let sweeps: [(find: PreparedQuery, purge: PreparedQuery)]
 
-    /// - Parameters:
-    ///   - awaited: tables that something else empties first.
-    ///   - swept: tables in which a late write or an older build may have left rows.
-    private init(
-        owner: String, column: String, deleted: String, tables: [String], awaited: [String] = [], swept: [String]
-    ) {
-        func key(of table: String) -> String { table == "thread_members" ? "thread_id" : column }
-        let isEmpty = (tables + awaited).map {
-            " AND (SELECT true FROM \($0) WHERE \(key(of: $0)) = x.id LIMIT 1) IS NULL"
-        }
+    private init(owner: String, deleted: String) {
+        let tables = Table.all.compactMap { table -> (name: String, key: String, isSwept: Bool)? in
+            switch table.guild {
+            case .purge(let key), .sweep(let key): (table.name, key, table.guild == .sweep(key))
+            default: nil
+            }
+        }.filter { ["guild_id", "host_id"].contains($0.key) == (owner == "guilds") }
+        // A guild also waits for the purge of its channels.
+        let awaited = tables.map { ($0.name, $0.key) } + (owner == "guilds" ? [("channels", "guild_id")] : [])
+        let isEmpty = awaited.map { " AND (SELECT true FROM \($0) WHERE \($1) = x.id LIMIT 1) IS NULL" }
         // An import may bring an id back, so each piece checks again that its owners are gone.
         let isGone =
             owner == "guilds"
@@ -50,10 +39,10 @@ struct DeletedRows: Sendable {
             """
         self.deleted = PreparedQuery("deleted.\(owner)", deleted, repeatable: true)
         purges =
-            tables.map { Self.removal("purge", from: $0, where: "\(key(of: $0)) = ANY (\(doomed))") }
+            tables.map { Self.removal("purge", from: $0.name, where: "\($0.key) = ANY (\(doomed))") }
             + [Self.removal("purge", from: owner, where: "id = ANY (\(doomed))" + isEmpty.joined())]
-        sweeps = swept.map {
-            (Self.owners(in: $0, column), Self.removal("sweep", from: $0, where: "\(column) = ANY (\(missing))"))
+        sweeps = tables.filter(\.isSwept).map { name, key, _ in
+            (Self.owners(in: name, key), Self.removal("sweep", from: name, where: "\(key) = ANY (\(missing))"))
         }
     }
 
@@ -85,7 +74,7 @@ struct DeletedRows: Sendable {
         async throws(StoreError) -> Int
     {
         let piece = Statement(query, [.ids(ids), .int(limit)])
-        return try await database.lookUp([Statement(replanning), piece])[1].first?.integer(0) ?? 0
+        return try await database.lookUp([Statement(replanning), piece])[1].affectedCount
     }
 
     // A plan that was made while a partition was empty reads the whole channel for each of its rows.
@@ -109,8 +98,6 @@ struct DeletedRows: Sendable {
         let piece = "SELECT \(key ?? "ctid") FROM \(table) x WHERE \(condition) LIMIT $2 FOR UPDATE SKIP LOCKED"
         let isInPiece = key.map { "(\($0)) IN (\(piece))" } ?? "ctid = ANY (ARRAY(\(piece)))"
         return PreparedQuery(
-            "deleted.\(name).\(table)",
-            "WITH gone AS (DELETE FROM \(table) WHERE \(isInPiece) RETURNING 1) SELECT count(*) FROM gone",
-            [.int8Array, .int4])
+            "deleted.\(name).\(table)", "DELETE FROM \(table) WHERE \(isInPiece)", [.int8Array, .int4])
     }
 }

@@ -20,43 +20,48 @@ public struct FilesInUse: Sendable {
             }
             if page.count < Self.pageSize { break }
         }
-        for row in try await database.run(Statement(Queries.others), timeout: .seconds(300)) {
-            keys.insert(try row.text(0))
-        }
-        // A backup also reads databases that have not been upgraded.
-        for (table, query) in Queries.laterTables
-        where try await database.run(Statement(Queries.hasTable, [.text(table)])).first?.bool(0) == true {
-            for row in try await database.run(Statement(query)) { keys.insert(try row.text(0)) }
-        }
-        return keys
+        return keys.union(try await self.keys("others") { $0 })
     }
 
     /// Up to `count` attachments and as many other files, drawn at random.
     public func sample(_ count: Int) async throws(StoreError) -> Set<String> {
-        var keys: Set<String> = []
-        for row in try await database.run(Statement(Queries.sample, [.int(count)]), timeout: .seconds(300)) {
-            keys.insert(try row.text(0))
+        try await keys("sample", [.int(count)]) { others in
+            """
+            SELECT \(Queries.attachmentKey) FROM (SELECT * FROM uploads ORDER BY random() LIMIT $1) AS drawn
+            UNION ALL (SELECT * FROM (\(others)) AS others ORDER BY random() LIMIT $1)
+            """
         }
-        return keys
+    }
+
+    /// - Parameter sql: makes the query from one for all files except attachments.
+    private func keys(_ name: String, _ limit: [SQLValue] = [], _ sql: (String) -> String) async throws(StoreError)
+        -> Set<String>
+    {
+        // A backup also reads databases that have not been upgraded.
+        let present = try await database.run(Statement(Queries.tables)).first?.texts(0) ?? []
+        let parts = Table.all.filter { present.contains($0.name) }.compactMap(Queries.keys)
+        let query = PreparedQuery(
+            "filesInUse.\(name).\(parts.count)", sql(parts.joined(separator: " UNION ")), limit.map { _ in .int4 })
+        let rows = try await database.run(Statement(query, limit), timeout: .seconds(300))
+        return Set(try rows.map { row throws(StoreError) in try row.text(0) })
     }
 
     enum Queries {
-        private static let attachmentKey = """
+        static let attachmentKey = """
             format('attachments/%s/%s/%s', channel_id, id, left(encode(sha256(convert_to(filename, 'UTF8')), 'hex'), 32))
             """
 
-        // The columns of `is_picture_shown`, the emoji, and the attachments that only forwards still show.
-        private static let otherKeys = """
-            SELECT format('images/%s/%s', left(right(picture, 32), 2), right(picture, 32)) AS key FROM (
-                SELECT unnest(ARRAY[avatar, banner]) FROM users WHERE avatar IS NOT NULL OR banner IS NOT NULL
-                UNION SELECT unnest(ARRAY[avatar, banner]) FROM members WHERE avatar IS NOT NULL OR banner IS NOT NULL
-                UNION SELECT unnest(ARRAY[icon, splash, banner]) FROM guilds
-                UNION SELECT icon FROM roles WHERE icon IS NOT NULL UNION SELECT icon FROM channels WHERE icon IS NOT NULL
-                UNION SELECT icon FROM applications UNION SELECT avatar FROM webhooks UNION SELECT picture FROM webhook_pictures
-            ) AS shown (picture) WHERE picture IS NOT NULL
-            UNION ALL SELECT format('emojis/%s', id) FROM emojis
-            UNION ALL SELECT key FROM files WHERE is_left AND holds > 0 AND removal = 0 AND key LIKE 'attachments/%'
-            """
+        static func keys(in table: Table) -> String? {
+            switch table.files {
+            case .pictures(let columns):
+                columns.map {
+                    "SELECT format('images/%s/%s', left(right(\($0), 32), 2), right(\($0), 32)) FROM \(table.name) WHERE \($0) IS NOT NULL"
+                }.joined(separator: " UNION ")
+            case .expression: "SELECT format('emojis/%s', id) FROM \(table.name)"
+            case .keys(let sql): sql
+            case nil: nil
+            }
+        }
 
         static let attachments = PreparedQuery(
             "filesInUse.attachments",
@@ -65,24 +70,7 @@ public struct FilesInUse: Sendable {
             ORDER BY channel_id, message_id, id LIMIT \(pageSize)
             """, [.int8, .int8, .int8])
 
-        static let others = PreparedQuery("filesInUse.others", otherKeys)
-
-        static let hasTable = PreparedQuery("filesInUse.hasTable", "SELECT to_regclass($1) IS NOT NULL", [.text])
-        static let laterTables = [
-            "guild_events":
-                "SELECT format('images/%s/%s', left(right(image, 32), 2), right(image, 32)) FROM guild_events WHERE image IS NOT NULL",
-            "stickers": "SELECT format('emojis/%s', id) FROM stickers",
-            "soundboard_sounds": "SELECT format('emojis/%s', id) FROM soundboard_sounds",
-            "application_emojis": "SELECT format('emojis/%s', id) FROM application_emojis",
-            "scheduled_uploads":
-                "SELECT key FROM scheduled_uploads JOIN files ON name = id::text WHERE key IS NOT NULL",
-        ].map { table, sql in (table, PreparedQuery("filesInUse.\(table)", sql)) }
-
-        static let sample = PreparedQuery(
-            "filesInUse.sample",
-            """
-            SELECT \(attachmentKey) FROM (SELECT * FROM uploads ORDER BY random() LIMIT $1) AS drawn
-            UNION ALL (SELECT key FROM (\(otherKeys)) AS others ORDER BY random() LIMIT $1)
-            """, [.int4])
+        static let tables = PreparedQuery(
+            "filesInUse.tables", "SELECT ARRAY(SELECT relname::text FROM pg_class WHERE pg_table_is_visible(oid))")
     }
 }

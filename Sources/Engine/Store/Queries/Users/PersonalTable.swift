@@ -6,13 +6,14 @@ import FluxCore
 public struct PersonalTable: Sendable, Hashable {
     public static let notes = PersonalTable("notes", key: "other_id", value: "note", limit: 5_000)
     public static let guildSettings = PersonalTable(
-        "user_guild_settings", key: "guild_id", value: "settings", isJSON: true, limit: 1_000)
+        "user_guild_settings", key: "guild_id", value: "settings", isJSON: true, limit: 1_000, guild: .sweep("guild_id")
+    )
     public static let savedMessages = PersonalTable(
-        "saved_messages", key: "message_id", value: "save_data", isJSON: true, limit: 500)
+        "saved_messages", key: "message_id", value: "save_data", isJSON: true, limit: 500, guild: .orphaned)
     public static let dismissedMentions = PersonalTable(
-        "dismissed_mentions", key: "message_id", value: "dismissed_at", limit: 2_000)
+        "dismissed_mentions", key: "message_id", value: "dismissed_at", limit: 2_000, guild: .keep("only ids"))
     public static let reminders = PersonalTable(
-        "reminders", key: "subject_id", value: "reminder", isJSON: true, limit: 200)
+        "reminders", key: "subject_id", value: "reminder", isJSON: true, limit: 200, guild: .orphaned)
     public static let messageRequests = PersonalTable(
         "message_requests", key: "channel_id", value: "sender_id", limit: 1_000)
 
@@ -21,15 +22,18 @@ public struct PersonalTable: Sendable, Hashable {
     /// One person's values, in UTF-8.
     public typealias Entries = [Snowflake: [UInt8]]
 
-    public let name: String
+    let table: Table
+    public var name: String { table.name }
     /// Whether the values are JSON in a `bytea` column. Otherwise they are `text`.
     public let isJSON: Bool
     /// The most entries of one person.
     public let limit: Int
     private let list, put, remove, forget: PreparedQuery
 
-    private init(_ name: String, key: String, value: String, isJSON: Bool = false, limit: Int) {
-        self.name = name
+    private init(
+        _ name: String, key: String, value: String, isJSON: Bool = false, limit: Int, guild: Table.Deletion? = nil
+    ) {
+        table = Table(name, guild: guild, account: .code("PersonalTable.forgetting"), export: .person)
         self.isJSON = isJSON
         self.limit = limit
         list = .forEach(
