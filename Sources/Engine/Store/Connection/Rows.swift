@@ -1,3 +1,5 @@
+import FluxCore
+
 /// The result of a statement: a collection of rows, held once in libpq's memory however often it is copied.
 public struct Rows: Sendable, RandomAccessCollection {
     let storage: ResultStorage
@@ -11,6 +13,16 @@ public struct Rows: Sendable, RandomAccessCollection {
     public subscript(position: Int) -> Row {
         precondition(indices.contains(position), "row \(position) of \(count)")
         return Row(storage: storage, index: position)
+    }
+
+    /// As `map`. Swift does not infer a closure's type of error, so this spares each caller from naming it.
+    func list<Value>(_ read: (Row) throws -> Value) throws(StoreError) -> [Value] {
+        do { return try map(read) } catch { throw error as? StoreError ?? .corrupt("\(error)") }
+    }
+
+    /// The rows' values by the id in their first column.
+    func byID<Value>(_ read: (Row) throws -> Value) throws(StoreError) -> [Snowflake: Value] {
+        Dictionary(try list { try ($0.id(0), read($0)) }) { $1 }
     }
 
     /// Runs `decode`, on another thread if the result is large: callers are on an event loop, and 100 messages can have 70 MB of JSON.

@@ -32,11 +32,7 @@ extension ClusterStore {
 
     /// SHA-256 of every certificate by which a member is known.
     public func fingerprints() async throws(StoreError) -> [[UInt8]] {
-        var fingerprints: [[UInt8]] = []
-        for row in try await database.run(Statement(ClusterStore.allFingerprints)) {
-            fingerprints.append(try row.bytes("fingerprint"))
-        }
-        return fingerprints
+        try await database.run(Statement(ClusterStore.allFingerprints)).list { try $0.bytes("fingerprint") }
     }
 
     /// Adds a certificate to those of a member. Throws `.fenced` when it is none any more.

@@ -34,11 +34,8 @@ extension ClusterStore {
 
     /// The tokens that are known, the newest first, at most `tokenLimit`.
     public func tokens() async throws(StoreError) -> [JoinTokenRow] {
-        var tokens: [JoinTokenRow] = []
-        for row in try await database.run(Statement(ClusterStore.allTokens, [.int(ClusterStore.tokenLimit)])) {
-            tokens.append(try ClusterStore.token(row))
-        }
-        return tokens
+        try await database.run(Statement(ClusterStore.allTokens, [.int(ClusterStore.tokenLimit)])).map(
+            ClusterStore.token)
     }
 
     /// Forgets the token whose hash begins so. Whether there was one.

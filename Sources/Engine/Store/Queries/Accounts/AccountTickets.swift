@@ -68,12 +68,8 @@ public struct AccountTickets: Sendable {
     }
 
     enum Queries {
-        static let purge = PreparedQuery(
-            "tickets.purge",
-            """
-            DELETE FROM account_tickets WHERE (holder, purpose) IN (
-                SELECT holder, purpose FROM account_tickets WHERE expires_at < now() LIMIT 100 FOR UPDATE SKIP LOCKED)
-            """)
+        static let purge = PreparedQuery.purge(
+            "account_tickets", key: "holder, purpose", where: "expires_at < now()", limit: 100)
 
         static let insert = PreparedQuery(
             "tickets.insert",

@@ -63,11 +63,7 @@ public struct Applications: Sendable {
 
     /// A person's applications by growing id.
     public func list(ownedBy ownerID: UserID) async throws(StoreError) -> [Application] {
-        var applications: [Application] = []
-        for row in try await database.run(Statement(Queries.list, [.id(ownerID), .int(Self.pageLimit)])) {
-            applications.append(try Self.columns.read(row))
-        }
-        return applications
+        try await database.run(Statement(Queries.list, [.id(ownerID), .int(Self.pageLimit)])).map(Self.columns.read)
     }
 
     /// Sets the hash of the bot's one valid token; the former one is void from then on.

@@ -71,13 +71,9 @@ public struct Logins: Sendable {
     public func end(
         _ loginIDs: [LoginID], of userID: UserID, at now: Timestamp
     ) async throws(StoreError) -> [LoginID] {
-        var ended: [LoginID] = []
-        for row in try await database.run(
-            Statement(Queries.end, [.id(userID), .ids(loginIDs), .timestamp(now)]))
-        {
-            ended.append(try row.id(0))
+        try await database.run(Statement(Queries.end, [.id(userID), .ids(loginIDs), .timestamp(now)])).list { row in
+            try row.id(0)
         }
-        return ended
     }
 
     /// Up to 1,000 logins that have not ended, and were last refreshed before `moment`.
@@ -93,25 +89,20 @@ public struct Logins: Sendable {
 
     /// The person's logins that have not ended, the newest use first, at most 100.
     public func current(of userID: UserID) async throws(StoreError) -> [Login] {
-        var logins: [Login] = []
-        for row in try await database.run(Statement(Queries.current, [.id(userID)])) {
-            logins.append(
-                Login(
-                    id: try row.id(0), userID: userID, createdAt: try row.timestamp(1),
-                    lastUsedAt: try row.timestamp(2),
-                    clientInfo: try row.text(3), address: try row.optionalText(4)))
+        try await database.run(Statement(Queries.current, [.id(userID)])).list { row in
+            Login(
+                id: try row.id(0), userID: userID, createdAt: try row.timestamp(1),
+                lastUsedAt: try row.timestamp(2),
+                clientInfo: try row.text(3), address: try row.optionalText(4))
         }
-        return logins
     }
 
     /// Logins that ended at or after `moment`, the oldest first: whose access tokens must not be believed any more. At
     /// most 10,000 a call; a full answer means that there are more.
     public func ended(since moment: Timestamp) async throws(StoreError) -> [(loginID: LoginID, endedAt: Timestamp)] {
-        var ended: [(loginID: LoginID, endedAt: Timestamp)] = []
-        for row in try await database.run(Statement(Queries.ended, [.timestamp(moment)])) {
-            ended.append((try row.id(0), try row.timestamp(1)))
+        try await database.run(Statement(Queries.ended, [.timestamp(moment)])).list { row in
+            (try row.id(0), try row.timestamp(1))
         }
-        return ended
     }
 
     enum Queries {

@@ -47,11 +47,9 @@ package struct Passkeys: Sendable {
 
     /// What a browser finds a person's passkeys by.
     package func credentials(of userID: UserID) async throws(StoreError) -> [(id: [UInt8], transports: [String])] {
-        var found: [(id: [UInt8], transports: [String])] = []
-        for row in try await database.run(Statement(Queries.credentials, [.id(userID)])) {
-            found.append((try row.bytes(0), try row.texts(1)))
+        try await database.run(Statement(Queries.credentials, [.id(userID)])).list { row in
+            (try row.bytes(0), try row.texts(1))
         }
-        return found
     }
 
     package func find(credentialID: [UInt8]) async throws(StoreError) -> Key? {

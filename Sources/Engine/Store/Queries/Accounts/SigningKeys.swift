@@ -27,15 +27,12 @@ public struct SigningKeys: Sendable {
 
     /// The keys that still check something at `now`, the newest first, at most 100.
     public func inUse(at now: Timestamp) async throws(StoreError) -> [StoredSigningKey] {
-        var keys: [StoredSigningKey] = []
-        for row in try await database.run(Statement(Queries.inUse, [.timestamp(now)])) {
-            keys.append(
-                StoredSigningKey(
-                    keyID: try row.text(0), privateKey: try row.secretBytes(1, of: .signingKey),
-                    createdAt: try row.timestamp(2),
-                    signsFrom: try row.timestamp(3), checksUntil: try row.timestamp(4)))
+        try await database.run(Statement(Queries.inUse, [.timestamp(now)])).list { row in
+            StoredSigningKey(
+                keyID: try row.text(0), privateKey: try row.secretBytes(1, of: .signingKey),
+                createdAt: try row.timestamp(2),
+                signsFrom: try row.timestamp(3), checksUntil: try row.timestamp(4))
         }
-        return keys
     }
 
     /// Adds a key; one with its name stays as it is.

@@ -35,32 +35,32 @@ public struct Maintenance: Sendable {
 
     /// Removes log entries that were committed before `moment`.
     public func purgeLog(before moment: Timestamp) async throws(StoreError) -> Int {
-        try await count(Queries.purgeLog, [.timestamp(moment), .int(Self.pieceSize)])
+        try await count(Queries.purgeLog, [.timestamp(moment)])
     }
 
     /// Removes tombstones of messages that were deleted before `moment`.
     public func purgeTombstones(before moment: Timestamp) async throws(StoreError) -> Int {
-        try await count(Queries.purgeTombstones, [.timestamp(moment), .int(Self.pieceSize)])
+        try await count(Queries.purgeTombstones, [.timestamp(moment)])
     }
 
     /// Removes refresh tokens that are out of date.
     public func purgeTokens(at now: Timestamp) async throws(StoreError) -> Int {
-        try await count(Queries.purgeTokens, [.timestamp(now), .int(Self.pieceSize)])
+        try await purge("refresh_tokens", key: "hash", by: "expires_at", before: now)
     }
 
     /// Removes logins that ended before `moment`.
     public func purgeLogins(endedBefore moment: Timestamp) async throws(StoreError) -> Int {
-        try await count(Queries.purgeLogins, [.timestamp(moment), .int(Self.pieceSize)])
+        try await purge("logins", key: "id", by: "ended_at", before: moment)
     }
 
     /// Forgets which commands were performed before `moment`.
     public func purgePerformedCommands(before moment: Timestamp) async throws(StoreError) -> Int {
-        try await count(Queries.purgePerformedCommands, [.timestamp(moment), .int(Self.pieceSize)])
+        try await purge("performed_commands", key: "target_key, idempotency_key", by: "performed_at", before: moment)
     }
 
     /// Forgets time-outs of absent people that are over.
     public func purgeTimeOuts(at now: Timestamp) async throws(StoreError) -> Int {
-        try await count(Queries.purgeTimeOuts, [.timestamp(now), .int(Self.pieceSize)])
+        try await purge("time_outs", key: "guild_id, user_id", by: "ends_at", before: now)
     }
 
     /// Removes a piece of what deleted guilds and channels have left behind; 0 when nothing is left.
@@ -83,6 +83,13 @@ public struct Maintenance: Sendable {
             ? [] : try await database.run(Statement(Queries.deletedGuilds, [.ids(guilds)])).first?.ids(0) ?? []
     }
 
+    private func purge(_ table: String, key: String, by time: String, before end: Timestamp) async throws(StoreError)
+        -> Int
+    {
+        let query = PreparedQuery.purge(table, key: key, where: "\(time) < $1 ORDER BY \(time)", [.timestamptz])
+        return try await database.run(Statement(query, [.timestamp(end)])).affectedCount
+    }
+
     private func count(_ query: PreparedQuery, _ parameters: [SQLValue]) async throws(StoreError) -> Int {
         try await database.run(Statement(query, parameters)).first?.integer(0) ?? 0
     }
@@ -102,77 +109,19 @@ public struct Maintenance: Sendable {
                     last_message_id = greatest(f.last_message_id, excluded.last_message_id)
             """
 
-        static let purgeLog = PreparedQuery(
-            "maintenance.purgeLog",
-            """
-            WITH gone AS (
-                DELETE FROM channel_log WHERE (channel_id, seq) IN (
-                    SELECT channel_id, seq FROM channel_log WHERE created_at < $1 ORDER BY created_at LIMIT $2
-                    FOR UPDATE SKIP LOCKED)
-                RETURNING channel_id, seq, epoch, 0::bigint AS id
-            ), noted AS (\(raiseFloors))
-            SELECT count(*) FROM gone
-            """, [.timestamptz, .int4])
+        static let purgeLog = raisingFloors(
+            .purge("channel_log", key: "channel_id, seq", where: "created_at < $1 ORDER BY created_at", [.timestamptz]),
+            messageID: "0::bigint")
+        static let purgeTombstones = raisingFloors(
+            .purge("messages", key: "channel_id, id", where: "deleted_at < $1 ORDER BY deleted_at", [.timestamptz]),
+            messageID: "id")
 
-        static let purgeTombstones = PreparedQuery(
-            "maintenance.purgeTombstones",
-            """
-            WITH gone AS (
-                DELETE FROM messages WHERE (channel_id, id) IN (
-                    SELECT channel_id, id FROM messages WHERE deleted_at < $1 AND deleted_at IS NOT NULL
-                    ORDER BY deleted_at LIMIT $2 FOR UPDATE SKIP LOCKED)
-                RETURNING channel_id, seq, epoch, id
-            ), noted AS (\(raiseFloors))
-            SELECT count(*) FROM gone
-            """, [.timestamptz, .int4])
-
-        static let purgeTokens = PreparedQuery(
-            "maintenance.purgeTokens",
-            """
-            WITH gone AS (
-                DELETE FROM refresh_tokens WHERE hash IN (
-                    SELECT hash FROM refresh_tokens WHERE expires_at < $1 ORDER BY expires_at LIMIT $2
-                    FOR UPDATE SKIP LOCKED)
-                RETURNING 1
-            )
-            SELECT count(*) FROM gone
-            """, [.timestamptz, .int4])
-
-        static let purgeLogins = PreparedQuery(
-            "maintenance.purgeLogins",
-            """
-            WITH gone AS (
-                DELETE FROM logins WHERE id IN (
-                    SELECT id FROM logins WHERE ended_at < $1 AND ended_at IS NOT NULL ORDER BY ended_at LIMIT $2
-                    FOR UPDATE SKIP LOCKED)
-                RETURNING 1
-            )
-            SELECT count(*) FROM gone
-            """, [.timestamptz, .int4])
-
-        static let purgePerformedCommands = PreparedQuery(
-            "maintenance.purgePerformedCommands",
-            """
-            WITH gone AS (
-                DELETE FROM performed_commands WHERE (target_key, idempotency_key) IN (
-                    SELECT target_key, idempotency_key FROM performed_commands WHERE performed_at < $1
-                    ORDER BY performed_at LIMIT $2 FOR UPDATE SKIP LOCKED)
-                RETURNING 1
-            )
-            SELECT count(*) FROM gone
-            """, [.timestamptz, .int4])
-
-        static let purgeTimeOuts = PreparedQuery(
-            "maintenance.purgeTimeOuts",
-            """
-            WITH gone AS (
-                DELETE FROM time_outs WHERE (guild_id, user_id) IN (
-                    SELECT guild_id, user_id FROM time_outs WHERE ends_at < $1 ORDER BY ends_at LIMIT $2
-                    FOR UPDATE SKIP LOCKED)
-                RETURNING 1
-            )
-            SELECT count(*) FROM gone
-            """, [.timestamptz, .int4])
+        private static func raisingFloors(_ purge: PreparedQuery, messageID: String) -> PreparedQuery {
+            let gone = "\(purge.sql) RETURNING channel_id, seq, epoch, \(messageID) AS id"
+            return PreparedQuery(
+                purge.name, "WITH gone AS (\(gone)), noted AS (\(raiseFloors)) SELECT count(*) FROM gone",
+                [.timestamptz])
+        }
 
         static let deletedGuilds = PreparedQuery(
             "maintenance.deletedGuilds",

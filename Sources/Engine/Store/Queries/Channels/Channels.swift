@@ -122,11 +122,9 @@ public struct Channels: Sendable {
     public func newestMessages(
         in id: ChannelID, from first: MessageID, limit: Int
     ) async throws(StoreError) -> [(authorID: UserID, id: MessageID)] {
-        var newest: [(authorID: UserID, id: MessageID)] = []
-        for row in try await database.run(Statement(Queries.newestMessages, [.id(id), .id(first), .int(limit)])) {
-            newest.append((try row.id(0), try row.id(1)))
+        try await database.run(Statement(Queries.newestMessages, [.id(id), .id(first), .int(limit)])).list { row in
+            (try row.id(0), try row.id(1))
         }
-        return newest
     }
 
     private func nonces(of id: ChannelID, from first: MessageID) -> Statement {

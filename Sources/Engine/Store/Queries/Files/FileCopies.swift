@@ -28,11 +28,9 @@ public struct FileCopies: Sendable {
     }
 
     public func peers() async throws(StoreError) -> [Peer] {
-        var peers: [Peer] = []
-        for row in try await database.run(Statement(Queries.peers, [.int(node)])) {
-            peers.append(Peer(node: try row.integer(0), isLiving: try row.bool(1), isOffered: try row.bool(2)))
+        try await database.run(Statement(Queries.peers, [.int(node)])).list { row in
+            Peer(node: try row.integer(0), isLiving: try row.bool(1), isOffered: try row.bool(2))
         }
-        return peers
     }
 
     /// Tells one peer, or all, of files that this node has.
@@ -48,11 +46,9 @@ public struct FileCopies: Sendable {
 
     /// Gives out the next copies to make. One that is not finished is given out again after five seconds.
     public func takeDue() async throws(StoreError) -> [Copy] {
-        var copies: [Copy] = []
-        for row in try await database.run(Statement(Queries.take, [.int(node)])) {
-            copies.append(Copy(source: try row.integer(0), key: try row.text(1)))
+        try await database.run(Statement(Queries.take, [.int(node)])).list { row in
+            Copy(source: try row.integer(0), key: try row.text(1))
         }
-        return copies
     }
 
     /// Notes that the file is here, or that its source has it no more.

@@ -42,8 +42,7 @@ public struct FilesInUse: Sendable {
         let parts = Table.all.filter { present.contains($0.name) }.compactMap(Queries.keys)
         let query = PreparedQuery(
             "filesInUse.\(name).\(parts.count)", sql(parts.joined(separator: " UNION ")), limit.map { _ in .int4 })
-        let rows = try await database.run(Statement(query, limit), timeout: .seconds(300))
-        return Set(try rows.map { row throws(StoreError) in try row.text(0) })
+        return Set(try await database.run(Statement(query, limit), timeout: .seconds(300)).list { try $0.text(0) })
     }
 
     enum Queries {

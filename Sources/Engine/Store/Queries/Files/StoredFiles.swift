@@ -38,11 +38,9 @@ public struct StoredFiles: Sendable {
     /// Gives out files that a node is to remove from the storage that it reaches, within half a minute. What it does not report as removed
     /// is given out again. Nothing is given out during a backup.
     public func takeDoomed(for node: UInt16) async throws(StoreError) -> [Doomed] {
-        var doomed: [Doomed] = []
-        for row in try await database.run(Statement(Queries.take, [.int(Int(node)), .int(Self.pieceSize)])) {
-            doomed.append(Doomed(name: try row.text(0), key: try row.text(1)))
+        try await database.run(Statement(Queries.take, [.int(Int(node)), .int(Self.pieceSize)])).list { row in
+            Doomed(name: try row.text(0), key: try row.text(1))
         }
-        return doomed
     }
 
     /// The node's storage has these files no more.

@@ -21,11 +21,9 @@ public struct UploadedGIFs: Sendable {
         -> [Place]
     {
         let parameters: [SQLValue] = channels.parameters + [.textArray(words), .int(offset), .int(limit)]
-        var places: [Place] = []
-        for row in try await database.run(Statement(Self.query, parameters)) {
-            places.append(Place(channelID: try row.id(0), messageID: try row.id(1), fileID: try row.id(2)))
+        return try await database.run(Statement(Self.query, parameters)).list { row in
+            Place(channelID: try row.id(0), messageID: try row.id(1), fileID: try row.id(2))
         }
-        return places
     }
 
     // The conditions on the name repeat those of the index `uploads_gifs`.

@@ -41,11 +41,9 @@ public struct WebFiles: Sendable {
 
     /// Those of some files that are here.
     public func find(_ paths: [String]) async throws(StoreError) -> [File] {
-        var files: [File] = []
-        for row in try await database.run(Statement(Queries.find, [.textArray(paths)])) {
-            files.append(File(path: try row.text(0), content: try row.bytes(1)))
+        try await database.run(Statement(Queries.find, [.textArray(paths)])).list { row in
+            File(path: try row.text(0), content: try row.bytes(1))
         }
-        return files
     }
 
     /// Removes the files that no node has had of late, and those beyond the limit.

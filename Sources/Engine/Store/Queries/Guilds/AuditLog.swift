@@ -30,8 +30,8 @@ public struct AuditLog: Sendable {
     /// Removes the entries that are too old, a piece at a time.
     public func purge(at now: Timestamp) async throws(StoreError) {
         let oldest = Snowflake.lowest(atMilliseconds: now.adding(seconds: -Self.seconds).milliseconds)
-        let piece = Statement(Queries.purge, [.id(oldest), .int(Maintenance.pieceSize)])
-        while try await database.run(piece).count == Maintenance.pieceSize, !Task.isCancelled {}
+        let piece = Statement(Queries.purge, [.id(oldest)])
+        while try await database.run(piece).affectedCount == Maintenance.pieceSize, !Task.isCancelled {}
     }
 
     enum Queries {
@@ -56,13 +56,8 @@ public struct AuditLog: Sendable {
             ON CONFLICT DO NOTHING
             """, [.int8, .int8, .int8, .int2, .json])
 
-        static let purge = PreparedQuery(
-            "auditLog.purge",
-            """
-            DELETE FROM audit_entries WHERE (guild_id, id) IN (
-                SELECT guild_id, id FROM audit_entries WHERE id < $1 ORDER BY id LIMIT $2 FOR UPDATE SKIP LOCKED)
-            RETURNING 1
-            """, [.int8, .int4])
+        static let purge = PreparedQuery.purge(
+            "audit_entries", key: "guild_id, id", where: "id < $1 ORDER BY id", [.int8])
     }
 }
 

@@ -124,11 +124,7 @@ public struct ImportRun: Sendable {
 
     /// For each channel, the last message that a move by token has read.
     package func cursors() async throws(StoreError) -> [ChannelID: MessageID] {
-        var cursors: [ChannelID: MessageID] = [:]
-        for row in try await database.run(Statement(Queries.cursors, [.id(guild)])) {
-            cursors[try row.id(0)] = try row.id(1)
-        }
-        return cursors
+        try await database.run(Statement(Queries.cursors, [.id(guild)])).byID { try $0.id(1) }
     }
 
     /// It stops where a bridge has begun, which may end before it has carried the rest.

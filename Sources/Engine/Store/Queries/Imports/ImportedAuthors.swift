@@ -79,10 +79,8 @@ public struct ImportedAuthors: Sendable {
 
     /// The confirmed claims in which one of `ids` is the author or the claimant.
     package func claimants(among ids: [UserID]) async throws(StoreError) -> [UserID: UserID] {
-        var claimants: [UserID: UserID] = [:]
         let statement = Statement(Self.claimants, [guild, .ids(ids)])
-        for row in try await database.run(statement) { claimants[try row.id(0)] = try row.id(1) }
-        return claimants
+        return try await database.run(statement).byID { try $0.id(1) }
     }
 
     /// Whether the author, or the account that has claimed them, is banned. A deleted account keeps its ban.

@@ -56,13 +56,11 @@ public struct ApplicationCommands: Sendable {
     public func permissions(in guild: GuildID, of application: ApplicationID? = nil) async throws(StoreError)
         -> [Snowflake: CommandPermissions]
     {
-        var found: [Snowflake: CommandPermissions] = [:]
-        for row in try await database.run(Statement(Queries.permissions, [.id(guild), .id(application)])) {
-            found[try row.id(0)] = CommandPermissions(
+        try await database.run(Statement(Queries.permissions, [.id(guild), .id(application)])).byID { row in
+            CommandPermissions(
                 id: try row.id(0), applicationID: try row.id(1), guildID: guild,
                 rules: try row.parsed(2).arrayValue ?? [])
         }
-        return found
     }
 
     private static func read(_ row: Row) throws(StoreError) -> ApplicationCommand {

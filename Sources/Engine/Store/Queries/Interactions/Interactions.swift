@@ -131,13 +131,7 @@ public struct Interactions: Sendable {
             """)
 
         static let forget = [("interactions", Interaction.modalSeconds), ("ephemeral_messages", 86_400)].map {
-            table, seconds in
-            PreparedQuery(
-                "\(table).forget",
-                """
-                DELETE FROM \(table) WHERE id IN (
-                    SELECT id FROM \(table) WHERE \(isOlder(than: seconds)) LIMIT \(pieceSize) FOR UPDATE SKIP LOCKED)
-                """)
+            PreparedQuery.purge($0, where: isOlder(than: $1), limit: pieceSize)
         }
     }
 }

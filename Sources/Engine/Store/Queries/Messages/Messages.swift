@@ -88,13 +88,8 @@ public struct Messages: Sendable {
 
     /// `size(of:)` of stored messages, without reading them.
     public func sizes(of ids: [MessageID], in channelID: ChannelID) async throws(StoreError) -> [MessageID: Int] {
-        var sizes: [MessageID: Int] = [:]
-        for row in try await database.lookUp(
-            Statement(Queries.sizes, [.id(channelID), .ids(ids)] + MessageSpans.range(of: ids)))
-        {
-            sizes[try row.id(0)] = try row.integer(1)
-        }
-        return sizes
+        try await database.lookUp(Statement(Queries.sizes, [.id(channelID), .ids(ids)] + MessageSpans.range(of: ids)))
+            .byID { try $0.integer(1) }
     }
 
     /// One message, or nil if there is none or it was deleted.
@@ -132,9 +127,7 @@ public struct Messages: Sendable {
                 Queries.sequences,
                 [.ids(asked.map(\.channelID)), .ids(asked.map(\.messageID))]
                     + MessageSpans.range(of: asked.map(\.messageID))))
-        var sequences: [MessageID: SequenceNumber] = [:]
-        for row in rows { sequences[try row.id(0)] = try row.int(1) }
-        return sequences
+        return try rows.byID { try $0.int(1) }
     }
 
     private func standing(_ rows: Rows, guildID: GuildID?) async throws(StoreError) -> [Message] {

@@ -44,8 +44,8 @@ package struct JoinRequests: Sendable {
     /// Removes the requests that are too old, a piece at a time.
     package func purge(at now: Timestamp) async throws(StoreError) {
         let oldest = Snowflake.lowest(atMilliseconds: now.adding(seconds: -Self.seconds).milliseconds)
-        let piece = Statement(Queries.purge, [.id(oldest), .int(Maintenance.pieceSize)])
-        while try await database.run(piece).count == Maintenance.pieceSize, !Task.isCancelled {}
+        let piece = Statement(Queries.purge, [.id(oldest)])
+        while try await database.run(piece).affectedCount == Maintenance.pieceSize, !Task.isCancelled {}
     }
 
     private func read(_ statement: Statement) async throws(StoreError) -> [GuildJoinRequest] {
@@ -101,13 +101,7 @@ package struct JoinRequests: Sendable {
             "joinRequests.count", "SELECT count(*) FROM join_requests WHERE guild_id = $1 AND status = ANY ($2)",
             [.int8, .textArray])
 
-        static let purge = PreparedQuery(
-            "joinRequests.purge",
-            """
-            DELETE FROM join_requests WHERE id IN (
-                SELECT id FROM join_requests WHERE id < $1 ORDER BY id LIMIT $2 FOR UPDATE SKIP LOCKED)
-            RETURNING id
-            """, [.int8, .int4])
+        static let purge = PreparedQuery.purge("join_requests", where: "id < $1 ORDER BY id", [.int8])
     }
 }
 

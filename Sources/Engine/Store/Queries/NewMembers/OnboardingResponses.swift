@@ -12,11 +12,7 @@ package struct OnboardingResponses: Sendable {
 
     /// A person's answers in all their guilds.
     package func all(of userID: UserID) async throws(StoreError) -> [GuildID: [Snowflake]] {
-        var found: [GuildID: [Snowflake]] = [:]
-        for row in try await database.run(Statement(Self.ofUser, [.id(userID)])) {
-            found[try row.id(0)] = try row.ids(1)
-        }
-        return found
+        try await database.run(Statement(Self.ofUser, [.id(userID)])).byID { try $0.ids(1) }
     }
 
     private static let find = PreparedQuery(

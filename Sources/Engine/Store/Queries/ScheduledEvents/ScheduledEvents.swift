@@ -25,11 +25,9 @@ package struct ScheduledEvents: Sendable {
 
     /// The events that a user is interested in, as the ids of guild and event.
     package func interests(of userID: UserID) async throws(StoreError) -> [(guild: GuildID, event: Snowflake)] {
-        var interests: [(guild: GuildID, event: Snowflake)] = []
-        for row in try await database.run(Statement(Queries.interests, [.id(userID)])) {
-            interests.append((try row.id(0), try row.id(1)))
+        try await database.run(Statement(Queries.interests, [.id(userID)])).list { row in
+            (try row.id(0), try row.id(1))
         }
-        return interests
     }
 
     static func read(_ row: Row) throws(StoreError) -> Loaded {

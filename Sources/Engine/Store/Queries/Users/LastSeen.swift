@@ -30,9 +30,8 @@ public struct LastSeen: Sendable {
 
     /// Forgets the records that no prune needs, a piece at a time.
     public func purge(at now: Timestamp) async throws(StoreError) {
-        let piece = Statement(
-            Queries.purge, [.timestamp(now.adding(seconds: -Self.keptSeconds)), .int(Maintenance.pieceSize)])
-        while try await database.run(piece).count == Maintenance.pieceSize, !Task.isCancelled {}
+        let piece = Statement(Queries.purge, [.timestamp(now.adding(seconds: -Self.keptSeconds))])
+        while try await database.run(piece).affectedCount == Maintenance.pieceSize, !Task.isCancelled {}
     }
 
     enum Queries {
@@ -54,12 +53,6 @@ public struct LastSeen: Sendable {
                 ORDER BY m.user_id LIMIT $4)
             """, [.int8, .int8, .timestamptz, .int4])
 
-        static let purge = PreparedQuery(
-            "lastSeen.purge",
-            """
-            DELETE FROM last_seen WHERE user_id IN (
-                SELECT user_id FROM last_seen WHERE seen_at < $1 LIMIT $2 FOR UPDATE SKIP LOCKED)
-            RETURNING 1
-            """, [.timestamptz, .int4])
+        static let purge = PreparedQuery.purge("last_seen", key: "user_id", where: "seen_at < $1", [.timestamptz])
     }
 }

@@ -15,11 +15,7 @@ public struct Memberships: Sendable {
 
     /// The ids of all the person's guilds, ascending. Older builds and provisioning may have left more than the limit.
     public func guildIDs(of userID: UserID) async throws(StoreError) -> [GuildID] {
-        var ids: [GuildID] = []
-        for row in try await database.run(Self.statement(of: [userID])) {
-            ids.append(try row.id(0))
-        }
-        return ids
+        try await database.run(Self.statement(of: [userID])).list { try $0.id(0) }
     }
 
     static func statement(of userIDs: [UserID]) -> Statement {
@@ -28,11 +24,7 @@ public struct Memberships: Sendable {
 
     /// For each of these people who has a guild, the one that they share with most of the others.
     package func commonestGuilds(of userIDs: [UserID]) async throws(StoreError) -> [UserID: GuildID] {
-        var guilds: [UserID: GuildID] = [:]
-        for row in try await database.lookUp(Statement(Queries.commonestGuilds, [.ids(userIDs)])) {
-            guilds[try row.id(0)] = try row.id(1)
-        }
-        return guilds
+        try await database.lookUp(Statement(Queries.commonestGuilds, [.ids(userIDs)])).byID { try $0.id(1) }
     }
 
     /// Reserves a place for a membership that is about to be committed. The limit holds however many guilds ask at once.
@@ -44,9 +36,7 @@ public struct Memberships: Sendable {
 
     /// The guilds that keep an overwrite or a mute for somebody, who may have left them.
     public func guildIDs(restricting userID: UserID) async throws(StoreError) -> [GuildID] {
-        var ids: [GuildID] = []
-        for row in try await database.run(Statement(Queries.restricting, [.id(userID)])) { ids.append(try row.id(0)) }
-        return ids
+        try await database.run(Statement(Queries.restricting, [.id(userID)])).list { try $0.id(0) }
     }
 
     /// All the person's guilds by growing id.
@@ -78,11 +68,9 @@ public struct Memberships: Sendable {
     public func mutualGuilds(
         _ userID: UserID, _ otherID: UserID
     ) async throws(StoreError) -> [(guildID: GuildID, nick: String?)] {
-        var mutual: [(guildID: GuildID, nick: String?)] = []
         let rows = try await database.run(
             Statement(Queries.mutualGuilds, [.id(userID), .id(otherID), .int(Self.pageLimit)]))
-        for row in rows { mutual.append((try row.id(0), try row.optionalText(1))) }
-        return mutual
+        return try rows.list { (try $0.id(0), try $0.optionalText(1)) }
     }
 
     /// A custom emoji of one of the person's guilds; nil if there is none that they may use.
@@ -111,9 +99,7 @@ public struct Memberships: Sendable {
     ) async throws(StoreError) -> [GuildMember] {
         let rows = try await database.run(
             Statement(Queries.members, [.id(guildID), .id(after), .int(Self.clamp(limit))]))
-        var members: [GuildMember] = []
-        for row in rows { members.append(try GuildMember.columns.read(row)) }
-        return members
+        return try rows.map(GuildMember.columns.read)
     }
 
     private static func clamp(_ limit: Int) -> Int { max(0, min(limit, pageLimit)) }

@@ -13,11 +13,7 @@ public struct VoiceStates: Sendable {
 
     /// Every host that has a state.
     public func hosts() async throws(StoreError) -> [(id: Snowflake, isGuild: Bool)] {
-        var hosts: [(id: Snowflake, isGuild: Bool)] = []
-        for row in try await database.run(Statement(Queries.hosts, [])) {
-            hosts.append((try row.id(0), try row.bool(1)))
-        }
-        return hosts
+        try await database.run(Statement(Queries.hosts, [])).list { (try $0.id(0), try $0.bool(1)) }
     }
 
     static func read(_ rows: some Sequence<Row>) throws(StoreError) -> [JSON] {

@@ -19,13 +19,11 @@ public struct Webhooks: Sendable {
     /// Those of the channels that exist, as their followers show them.
     public func followedChannels(_ ids: [ChannelID]) async throws(StoreError) -> [ChannelID: FollowedChannel] {
         guard !ids.isEmpty else { return [:] }
-        var found: [ChannelID: FollowedChannel] = [:]
-        for row in try await database.run(Statement(Queries.followed, [.ids(ids)])) {
-            found[try row.id(0)] = FollowedChannel(
+        return try await database.run(Statement(Queries.followed, [.ids(ids)])).byID { row in
+            FollowedChannel(
                 id: try row.id(0), name: try row.text(1), guildID: try row.id(2), guildName: try row.text(3),
                 guildIcon: try row.optionalText(4))
         }
-        return found
     }
 
     /// Keeps an avatar for as long as the channel exists, because a message there shows it.
