@@ -1,10 +1,14 @@
 """Nothing piles up: rows of deleted channels and guilds, expired logins and emptied partitions."""
+import re
 import signal
 import subprocess
+from contextlib import suppress
+from pathlib import Path
 
 import pytest
 from harness.client import Client, until
-from harness.machine import sql
+from harness.machine import log_in, run, sql
+from nodes import Node
 
 pytestmark = pytest.mark.standalone
 
@@ -53,6 +57,39 @@ def test_what_is_deleted_or_expired_leaves_no_row(own_cluster):
     assert until(lambda: sql(database, "SELECT user_id FROM logins WHERE ended_at IS NOT NULL")) == away.id
     assert sql(database, "SELECT guild_id FROM user_guild_settings ORDER BY 1").split() == ["0", kept]
     assert sql(database, "SELECT channel_id FROM read_states ORDER BY 1").split() == staying
+
+
+def test_only_declared_tables_keep_the_ids_of_a_deleted_guild(own_cluster):
+    cluster = own_cluster(0)
+    node, database = Node(cluster, 1), cluster.database
+    cluster.nodes.append(node)
+    run(cluster.program, "demo", "--password", "correct horse", "--name", node.name, *node.options)
+    node.start()
+    guild, name = sql(database, "SELECT g.id, username FROM guilds g JOIN users u ON u.id = owner_id ORDER BY 1 LIMIT 1").split("|")
+    parts = "channels", "roles", "emojis", "stickers", "soundboard_sounds", "guild_events", "webhooks"
+    sql(database, f"""CREATE TABLE doomed AS SELECT m.id FROM messages m JOIN channels c ON c.id = channel_id WHERE guild_id = {guild}
+        {" ".join(f"UNION SELECT id FROM {part} WHERE guild_id = {guild}" for part in parts)}""")
+    # Another guild follows this one. Its webhook and its copies go on naming their source.
+    follower, = sql(database, "SELECT channel_id FROM webhooks WHERE source_channel_id IS NOT NULL").split()
+    # SchemaTests holds these comments against the declarations.
+    schema = (Path(__file__).parents[4] / "docs/internals/schema.sql").read_text()
+    tables = [table for rules, table in re.findall(r"((?:^--.*\n)+)CREATE (?:UNLOGGED )?TABLE (\w+)", schema, re.MULTILINE)
+              if not re.search("guild deletion: (keep|expire)", rules)]
+
+    def holders():
+        """Reads whole rows as text, so it also finds ids in arrays and in JSON."""
+        found = sql(database, "SET bytea_output = escape; SET jit = off;" + " UNION ".join(
+            f"""SELECT '{table}' FROM {table} t, regexp_matches(t::text, '[0-9]{{17,}}', 'g') found
+                WHERE found[1] IN (SELECT id::text FROM doomed) AND t::text !~ '{follower}' """ for table in tables))
+        return set(found.split()) - {"SET"}
+
+    assert {"guilds", "messages", "members", "read_states", "soundboard_sounds"} <= holders()
+    log_in(node.url, name, "correct horse").delete(f"/guilds/{guild}")
+    until(lambda: not sql(database, f"SELECT id FROM guilds WHERE id = {guild}"))
+    # Jobs clean the search index and people's entries afterwards. On a timeout, the last line names the tables.
+    with suppress(AssertionError):
+        until(lambda: not holders())
+    assert holders() == set()
 
 
 def test_empty_partitions_are_merged_but_not_during_a_backup(own_cluster):
