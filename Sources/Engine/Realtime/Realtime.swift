@@ -105,27 +105,7 @@ public final class Realtime: SessionService, Sendable {
     /// Carries out a command on a guild, wherever it lives; of one that does not exist yet, its founding.
     /// - Throws: `APIError`.
     public func perform(_ command: GuildCommand, on guild: GuildID) async throws(APIError) -> CommandReply {
-        try await carryOut {
-            do {
-                return try await self.services.guild(guild).perform(command)
-            } catch CallError.unknownTarget {
-                if command.operation == .listIntegrations {
-                    return try await self.services.listIntegrationsBesideOlderOwner(for: command.caller, in: guild)
-                }
-                if command.operation == .scheduledEvent(.list) {
-                    // An older owner has no events, and libraries ask unprompted. It still refuses strangers.
-                    _ = try await self.services.guild(guild).perform(
-                        GuildCommand(caller: command.caller, operation: .access(.none)))
-                    return .ok { $0.json([]) }
-                }
-                if case .sound(.list, _) = command.operation {
-                    return try await self.services.listSoundsBesideOlderOwner(for: command.caller, in: guild)
-                }
-                guard case .integration(let operation) = command.operation, command.operation.versionOfCluster == nil
-                else { throw CallError.unknownTarget }
-                return try await self.services.performBesideOlderOwner(operation, command, on: guild)
-            }
-        }
+        try await carryOut { try await self.services.perform(command, on: guild) }
     }
 
     /// Carries out a command on a channel or DM.

@@ -17,7 +17,7 @@ import Testing
             })
         let command = GuildCommand(
             caller: Caller(userID: UserID(1), isBot: false), operation: .create, body: ["name": " my guild "])
-        let plan = try GuildState.found(GuildID(50), command, planning)
+        let plan = try GuildFounding.plan(GuildID(50), command, planning)
         #expect(plan.reply.status == 201)
         #expect(plan.usersConcerned(among: []) == [UserID(1)])
         guard case .guildCreated(let founding)? = plan.changes.first else { throw APIError.unknownGuild }
@@ -26,7 +26,7 @@ import Testing
         #expect(founding.channels.map(\.name) == ["general"])
         #expect(founding.statements.count == 4)
         #expect(throws: APIError.self) {
-            try GuildState.found(
+            try GuildFounding.plan(
                 GuildID(50), GuildCommand(caller: command.caller, operation: .create, body: ["name": "  "]), planning)
         }
     }
@@ -68,9 +68,9 @@ import Testing
         var world = GuildWorld()
         let banned = try world.perform(.ban(GuildWorld.plain), ["delete_message_seconds": 60])
         let (purge, later) = (try #require(banned.plan.purge), world.now.adding(seconds: 5))
-        #expect(world.state.extending(purge, to: later).map(\.until) == [later])
+        #expect(world.state.bans.extending(purge, to: later, world.state).map(\.until) == [later])
         _ = try world.perform(.unban(GuildWorld.plain))
-        #expect(world.state.extending(purge, to: later) == [purge])
+        #expect(world.state.bans.extending(purge, to: later, world.state) == [purge])
     }
 
     @Test func unknownThingsAreToldApart() {
@@ -204,7 +204,7 @@ import Testing
         // An expired invite makes room for a new one.
         #expect(
             try world.perform(.createInvite(GuildWorld.general, code: "new")).kinds == [.inviteDelete, .inviteCreate])
-        #expect(world.state.invites.keys.sorted() == ["new"])
+        #expect(world.state.invites.all.keys.sorted() == ["new"])
     }
 
     @Test func aBanCarriesThePurgeAndIsDoneOnce() throws {
@@ -324,7 +324,7 @@ import Testing
         for (id, isOvertaken) in [(ChannelID(72), false), (ChannelID(71), true)] {
             var post = Channel(id: id, kind: .publicThread, guildID: forum.guildID, parentID: forum.id)
             post.thread = ThreadDetails(createdAt: world.now)
-            let last = world.state.create(post: post).last
+            let last = GuildThreads.create(post: post, &world.state).last
             #expect((last?.kind == .channelUpdate) == isOvertaken)
             #expect(world.state.channels[forum.id]?.lastMessageID == ChannelID(72))
         }

@@ -91,7 +91,7 @@ import Testing
         _ = try world.perform(.createInvite(general, code: "other"), by: GuildWorld.bot, body)
         world.now = world.now.adding(seconds: 60)
         _ = try world.perform(.createInvite(general, code: "later"), by: plain, body)
-        #expect(world.state.invites.count == 102 - GuildLimits.invitesCleared)
+        #expect(world.state.invites.all.count == 102 - GuildLimits.invitesCleared)
     }
 
     @Test func startedAndUnarchivedThreadsCountAgainstAMember() throws {
@@ -146,7 +146,7 @@ import Testing
             let command = GuildCommand(
                 caller: Caller(userID: plain, isBot: false), operation: .create,
                 body: ["name": "g", "channels": .array(channels)])
-            do throws(APIError) { _ = try GuildState.found(GuildID(7), command, planning) } catch { return error.code }
+            do throws(APIError) { _ = try GuildFounding.plan(GuildID(7), command, planning) } catch { return error.code }
             return nil
         }
         let category: JSON = ["id": 1, "name": "c", "type": 4, "permission_overwrites": overwrites(250)]
@@ -216,7 +216,8 @@ import Testing
         #expect(created == [nil, 50035])
 
         let stored = ["b{900}", "b{800}", "b{700}c"]
-        world.state.filters = [RuleFilter(try #require(ModerationRule(json: rule(stored))))]
+        let old = try #require(ModerationRule(json: rule(stored)))
+        _ = world.state.apply([.subject(AutoModChange.ruleChanged(old))], at: world.now)
         let verdicts = ["b", String(repeating: "b", count: 700) + "c"].map { text -> Int in
             let message = Message(
                 id: Snowflake(5), channelID: general, guildID: GuildWorld.guildID, authorID: plain, content: text,

@@ -84,13 +84,14 @@ import Testing
         let world = GuildWorld()
         let left = User(id: GuildWorld.owner, username: "olga").deleted(number: 7)
         let changes = world.state.changes(with: left)
-        guard case .userChanged(left)? = changes.first, case .guildUpdated(let guild)? = changes.dropFirst().first
+        guard case .userChanged(left)? = changes.first, case .guildUpdated(let guild)? = changes.dropFirst().first,
+            case .memberRemoved(let removed)? = changes.last
         else {
             Issue.record("\(changes)")
             return
         }
         #expect(guild.ownerID == GuildWorld.moderator)
-        #expect(changes.last == .memberRemoved(GuildWorld.owner))
+        #expect(removed == GuildWorld.owner)
         #expect(world.state.changes(with: User(id: GuildWorld.owner, username: "olga")).isEmpty)
     }
 }

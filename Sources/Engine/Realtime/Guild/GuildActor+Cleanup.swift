@@ -34,7 +34,8 @@ extension GuildActor {
         // Messages that were accepted while the ban was being committed are stored after this.
         try await commit([])
         let now = try services.identifiers.next().timestamp
-        for part in home.state?.extending(purge, to: now) ?? [purge] { try await purgeChannels(part) }
+        let parts = home.state.map { $0.bans.extending(purge, to: now, $0) }
+        for part in parts ?? [purge] { try await purgeChannels(part) }
         try await commitInTurn([.takeFromOutbox(entry)])
     }
 
@@ -47,7 +48,7 @@ extension GuildActor {
                 guard home.state?.isDeleted == false, home.channel(channelID) != nil else { continue }
                 try await services.channel(channelID).purgeAuthors(
                     purge.authorIDs, since: purge.since, until: purge.until)
-                if first == channelID { try await applyUnaudited { $0.deletions(after: purge) } }
+                if first == channelID { try await applyUnaudited { GuildThreads.deletions(after: purge, $0) } }
             } catch let error as APIError where error.code == APIError.unknownChannel.code {
                 // Deleted meanwhile, with its messages.
                 continue

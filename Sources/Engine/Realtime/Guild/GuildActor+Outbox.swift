@@ -52,7 +52,8 @@ extension GuildActor: OutboxReader {
     func notices(for plan: GuildPlan) throws(APIError) -> [OutboxEntry] {
         let (identifiers, members) = (services.identifiers, home.state?.memberIDs ?? [])
         let isBatched =
-            members.count > Self.awaitedNotices && plan.changes.contains(.guildDeleted)
+            members.count > Self.awaitedNotices
+            && plan.changes.contains { if case .guildDeleted = $0 { true } else { false } }
             && !services.system.hasOwner(olderThan: .v10)
         var entries = try plan.notices(of: home.guildID, members: isBatched ? [] : members, at: .now()) {
             () throws(APIError) in try identifiers.next()
@@ -75,7 +76,7 @@ extension GuildPlan {
         for userID in usersConcerned(among: members) {
             entries.append(UserNotice.membership(guildID).entry(id: try mint(), to: userID, at: now))
         }
-        for case .newMembers(let change) in changes {
+        for case .subject(let change as NewMemberChange) in changes {
             guard let (request, kind, body) = change.event(forModerators: false) else { continue }
             entries.append(UserNotice.joinRequest(kind, body).entry(id: try mint(), to: request.userID, at: now))
         }

@@ -121,7 +121,7 @@ distributed actor GuildActor: KeyedActor {
         case .thread(let list, let id, _) where list.listsArchived: return try await listArchived(list, in: id, command)
         case .permissions(.preview, _, _): return try await preview(command)
         // A user's actor asks this within its own turn, for which the guild's turn may be waiting.
-        case .channel: return try plan(command, [:], StoredIntegrations(), StoredNewMembers(), [:]).reply
+        case .channel: return try plan(command).reply
         default: break
         }
         let (reply, purge) = try await performInTurn(command)
@@ -141,7 +141,7 @@ distributed actor GuildActor: KeyedActor {
     private func preview(_ command: GuildCommand) async throws -> CommandReply {
         guard await previewTurns.enter() else { throw APIError.notCommitted }
         defer { previewTurns.leave() }
-        let plan = try plan(command, [:], StoredIntegrations(), StoredNewMembers(), [:])
+        let plan = try plan(command)
         return await Task.detached { plan.preview?.reply() ?? plan.reply }.value
     }
 
@@ -151,9 +151,11 @@ distributed actor GuildActor: KeyedActor {
         guard await turns.enter() else { throw APIError.notCommitted }
         defer { turns.leave() }
         if let reply = try await replyToEarlierTry(of: command) { return (reply, nil) }
-        let stored = try await integrations(for: command)
-        let newMembers = try await storedNewMembers(for: command)
-        let plan = try plan(command, people, stored, newMembers, await timeZones(in: command))
+        var preloads: [any Sendable] = []
+        for read in home.state?.preloads(for: command) ?? [] {
+            do { preloads.append(try await read(services)) } catch { throw APIError.notCommitted }
+        }
+        let plan = try plan(command, people, preloads)
         if plan.changes.contains(where: \.createsStage), services.system.hasOwner(olderThan: .voice) {
             throw APIError.voiceNeedsUpgrade
         }
@@ -220,26 +222,20 @@ distributed actor GuildActor: KeyedActor {
     }
 
     private func plan(
-        _ command: GuildCommand, _ people: [UserID: User], _ stored: StoredIntegrations, _ newMembers: StoredNewMembers,
-        _ zones: TimeZones
-    )
-        throws(APIError) -> GuildPlan
-    {
+        _ command: GuildCommand, _ people: [UserID: User] = [:], _ preloads: [any Sendable] = []
+    ) throws(APIError) -> GuildPlan {
         let identifiers = services.identifiers
         var planning = GuildPlanning(now: .now(), users: people) { () throws(APIError) in try identifiers.next() }
-        planning.integrations = stored
-        planning.zones = zones
-        planning.newMembers = newMembers
+        planning.preloads = preloads
         planning.isConnected = home.watchers.isListening
         if case .create = command.operation {
             guard home.state == nil else { throw .missingAccess }
-            let plan = try GuildState.found(home.guildID, command, planning)
+            let plan = try GuildFounding.plan(home.guildID, command, planning)
             try requireVersion(for: plan, command)
             return plan
         }
         guard var plan = try home.state?.plan(command, planning) else { throw .unknownGuild }
-        home.state?.addConsequences(to: &plan, GuildRequest(command, planning))
-        plan.changes = home.state?.unpublishingClosedChannels(plan.changes) ?? plan.changes
+        home.state?.complete(&plan, GuildRequest(command, planning))
         try requireVersion(for: plan, command)
         let entries = try home.state?.auditEntries(for: plan.changes, GuildRequest(command, planning)) ?? []
         plan.changes += entries.map(GuildChange.audited)
@@ -260,17 +256,13 @@ distributed actor GuildActor: KeyedActor {
         do { return try await services.userReads.batch(ids) } catch { throw APIError.notCommitted }
     }
 
-    private func timeZones(in command: GuildCommand) async throws(APIError) -> TimeZones {
-        guard let names = home.state?.timeZones(in: command), !names.isEmpty else { return [:] }
-        do { return try await services.timeZones.zones(named: names) } catch { throw .notCommitted }
-    }
-
     /// After the commit: the caller's answer waits until the change is in force (I7), and until those whom it concerns have
     /// taken in what it means for them, or cannot be reached now: then they find it in the outbox.
     private func settle(_ plan: GuildPlan, _ notices: [OutboxEntry]) async {
         for change in plan.changes {
             switch change {
-            case .channelCreated(let channel), .threadCreated(let channel), .threadImported(let channel):
+            case .channelCreated(let channel), .subject(ThreadChange.created(let channel)),
+                .subject(ThreadChange.imported(let channel)):
                 services.channels.learn(channel.id, ChannelLocation(guildID: home.guildID))
             case .guildCreated(let founding):
                 for channel in founding.channels {

@@ -1,16 +1,23 @@
 import FluxCommands
 import FluxCore
+import FluxStore
 
-/// Keeping people out.
-extension GuildState {
-    func banPage(before: UserID?, after: UserID?, limit: Int) -> [Ban] {
-        let ordered = bans.keys.filter { id in (before.map { id < $0 } ?? true) && (after.map { id > $0 } ?? true) }
+/// A guild's bans, by user.
+struct GuildBans: GuildSubject {
+    fileprivate(set) var all: [UserID: Ban] = [:]
+
+    init(_ bans: [Ban] = []) { for ban in bans { all[ban.userID] = ban } }
+
+    subscript(userID: UserID) -> Ban? { all[userID] }
+
+    private func banPage(before: UserID?, after: UserID?, limit: Int) -> [Ban] {
+        let ordered = all.keys.filter { id in (before.map { id < $0 } ?? true) && (after.map { id > $0 } ?? true) }
             .sorted()
         // Before a cursor the nearest ones are wanted, still by growing id.
-        return (before != nil && after == nil ? ordered.suffix(limit) : ordered.prefix(limit)).compactMap { bans[$0] }
+        return (before != nil && after == nil ? ordered.suffix(limit) : ordered.prefix(limit)).compactMap { all[$0] }
     }
 
-    func listBans(
+    func list(
         before: UserID?, after: UserID?, limit: Int, _ request: GuildRequest, _ actor: ActingMember
     ) throws(APIError) -> GuildPlan {
         try actor.require(.banMembers)
@@ -25,32 +32,36 @@ extension GuildState {
             })
     }
 
-    func showBan(_ userID: UserID, _ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
+    func show(_ userID: UserID, _ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.banMembers)
-        guard let ban = bans[userID], let user = request.planning.users[userID] else { throw .unknownBan }
+        guard let ban = all[userID], let user = request.planning.users[userID] else { throw .unknownBan }
         return GuildPlan(reply: .ok { ban.write(to: &$0, user: user) })
     }
 
-    func ban(_ userID: UserID, _ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
+    func ban(
+        _ userID: UserID, _ request: GuildRequest, _ actor: ActingMember, _ state: GuildState
+    ) throws(APIError) -> GuildPlan {
         try actor.require(.banMembers)
-        let target = members[userID]
+        let target = state.members[userID]
         guard let user = target?.user ?? request.planning.users[userID] else { throw .unknownUser }
         if let target {
-            guard hierarchy.mayAct(on: place(of: target.member), from: actor.place) else { throw .missingPermissions }
+            guard state.hierarchy.mayAct(on: state.place(of: target.member), from: actor.place) else {
+                throw .missingPermissions
+            }
         }
         var reader = request.reader
         let seconds = reader.integer("delete_message_seconds", in: GuildLimits.purge).value
         let days = reader.integer("delete_message_days", in: 0...7).value
         try reader.finish()
-        guard bans[userID] == nil else { return GuildPlan(reply: .nothing) }
-        guard bans.count < GuildLimits.bans else {
+        guard all[userID] == nil else { return GuildPlan(reply: .nothing) }
+        guard all.count < GuildLimits.bans else {
             throw APIError(status: 400, code: 30035, message: "Maximum number of bans reached (\(GuildLimits.bans))")
         }
-        return ban([user], purging: seconds ?? days.map { $0 * 86_400 } ?? 0, request, reply: .nothing)
+        return ban([user], purging: seconds ?? days.map { $0 * 86_400 } ?? 0, request, reply: .nothing, state)
     }
 
     /// Bans those whom the caller may ban, in one change, and lists the others as failed.
-    func bulkBan(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
+    func bulkBan(_ request: GuildRequest, _ actor: ActingMember, _ state: GuildState) throws(APIError) -> GuildPlan {
         try actor.require([.banMembers, .manageGuild])
         var reader = request.reader
         let ids =
@@ -58,9 +69,9 @@ extension GuildState {
         let seconds = reader.integer("delete_message_seconds", in: GuildLimits.purge).value ?? 0
         try reader.finish()
         let users = ids.compactMap { id -> User? in
-            guard let target = members[id] else { return bans[id] == nil ? request.planning.users[id] : nil }
-            return hierarchy.mayAct(on: place(of: target.member), from: actor.place) ? target.user : nil
-        }.prefix(max(0, GuildLimits.bans - bans.count))
+            guard let target = state.members[id] else { return all[id] == nil ? request.planning.users[id] : nil }
+            return state.hierarchy.mayAct(on: state.place(of: target.member), from: actor.place) ? target.user : nil
+        }.prefix(max(0, GuildLimits.bans - all.count))
         guard !users.isEmpty else { throw APIError(status: 400, code: 500_000, message: "Failed to ban users") }
         let banned = users.map(\.id)
         let reply = CommandReply.ok { writer in
@@ -69,41 +80,84 @@ extension GuildState {
             writer.field("failed_users", ids.filter { !banned.contains($0) })
             writer.endObject()
         }
-        return ban(Array(users), purging: seconds, request, reply: reply)
+        return ban(Array(users), purging: seconds, request, reply: reply, state)
     }
 
-    private func ban(_ users: [User], purging seconds: Int, _ request: GuildRequest, reply: CommandReply) -> GuildPlan {
+    private func ban(
+        _ users: [User], purging seconds: Int, _ request: GuildRequest, reply: CommandReply, _ state: GuildState
+    ) -> GuildPlan {
         let (ids, now) = (users.map(\.id), request.now)
         let added = users.map { user in
-            let ban = Ban(guildID: guild.id, userID: user.id, reason: request.reason, createdAt: now)
-            return GuildChange.banAdded(ban, user: user, by: request.callerID)
+            let ban = Ban(guildID: state.id, userID: user.id, reason: request.reason, createdAt: now)
+            return GuildChange.subject(BanChange.added(ban, user: user, by: request.callerID))
         }
         let purge = MessagePurge(
-            authorIDs: ids, since: now.adding(seconds: -Int64(seconds)), until: endOfMessages(at: now))
+            authorIDs: ids, since: now.adding(seconds: -Int64(seconds)), until: endOfMessages(at: now, state))
         return GuildPlan(
-            changes: added + departure(of: ids.filter(isMember), keepingRestrictionsFrom: now), reply: reply,
+            changes: added + state.departure(of: ids.filter(state.isMember), keepingRestrictionsFrom: now),
+            reply: reply,
             purge: seconds > 0 ? purge : nil)
     }
 
     /// Ids run ahead of the clock for minutes after a node's restart, and messages are found by theirs.
-    private func endOfMessages(at now: Timestamp) -> Timestamp {
-        max(now, channelsAndThreads.compactMap(\.lastMessageID).max()?.timestamp ?? now)
+    private func endOfMessages(at now: Timestamp, _ state: GuildState) -> Timestamp {
+        max(now, state.channelsAndThreads.compactMap(\.lastMessageID).max()?.timestamp ?? now)
     }
 
     /// A ban's cut-off is set before its commit, during which a raider goes on writing. So it moves to now for those who are still
     /// under that ban.
-    func extending(_ purge: MessagePurge, to now: Timestamp) -> [MessagePurge] {
-        let banned = purge.authorIDs.filter { bans[$0].map { $0.createdAt <= purge.until } ?? false }
+    func extending(_ purge: MessagePurge, to now: Timestamp, _ state: GuildState) -> [MessagePurge] {
+        let banned = purge.authorIDs.filter { all[$0].map { $0.createdAt <= purge.until } ?? false }
         var unbanned = purge
         unbanned.authorIDs.removeAll(where: Set(banned).contains)
         let extended = MessagePurge(
-            authorIDs: banned, since: purge.since, until: endOfMessages(at: max(now, purge.until)))
+            authorIDs: banned, since: purge.since, until: endOfMessages(at: max(now, purge.until), state))
         return [extended, unbanned].filter { !$0.authorIDs.isEmpty }
     }
 
     func unban(_ userID: UserID, _ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.banMembers)
-        guard bans[userID] != nil, let user = request.planning.users[userID] else { throw .unknownBan }
-        return GuildPlan(changes: [.banRemoved(userID, user: user)], reply: .nothing)
+        guard all[userID] != nil, let user = request.planning.users[userID] else { throw .unknownBan }
+        return GuildPlan(changes: [.subject(BanChange.removed(user))], reply: .nothing)
+    }
+
+    static func users(in command: GuildCommand, _ state: GuildState) -> [UserID] {
+        switch command.operation {
+        case .ban(let id), .unban(let id), .getBan(let id): state.isMember(id) ? [] : [id]
+        case .bulkBan: command.subjects.filter { !state.isMember($0) }
+        case .listBans(let before, let after, let limit):
+            state.bans.banPage(before: before, after: after, limit: limit).map(\.userID)
+        default: []
+        }
+    }
+}
+
+enum BanChange: SubjectChange {
+    case added(Ban, user: User, by: UserID)
+    case removed(User)
+
+    func statements(_ state: GuildState) -> [Statement] {
+        switch self {
+        case .added(let ban, _, let moderator): [.insertBan(ban, by: moderator)]
+        case .removed(let user): [.deleteBan(user.id, guildID: state.id)]
+        }
+    }
+
+    func deeds(of operation: GuildOperation, _ state: GuildState) -> [Deed] {
+        switch self {
+        case .added(let ban, _, _): [Deed(action: .ban, target: ban.userID)]
+        case .removed(let user): [Deed(action: .unban, target: user.id)]
+        }
+    }
+
+    func apply(at now: Timestamp, listens: (UserID) -> Bool, _ state: inout GuildState) -> [GuildEvent] {
+        switch self {
+        case .added(let ban, let user, _):
+            state.bans.all[ban.userID] = ban
+            return [state.userEvent(.guildBanAdd, user)]
+        case .removed(let user):
+            state.bans.all[user.id] = nil
+            return [state.userEvent(.guildBanRemove, user)]
+        }
     }
 }

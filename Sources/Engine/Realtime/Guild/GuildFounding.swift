@@ -1,12 +1,29 @@
 import FluxCommands
 import FluxCore
+import FluxStore
 
-/// Making a guild (protocol 5.4).
-extension GuildState {
+/// A guild at its beginning.
+struct GuildFounding: Sendable {
+    var guild: Guild
+    var everyone: Role
+    /// The roles above that of everyone, the lowest first.
+    var roles: [Role] = []
+    var channels: [Channel]
+    var owner: Member
+    var user: User
+
+    /// The writes that make the guild durable.
+    var statements: [Statement] {
+        var statements: [Statement] = [.insertGuild(guild), .insertRole(everyone)]
+        statements += roles.map { Statement.insertRole($0) }
+        statements += channels.flatMap { GuildState.insertion(of: $0, guild.id) }
+        return statements + [.insertMember(owner)]
+    }
+
     /// Founds a guild: the state that `.create` makes where there is none.
     ///
     /// - Parameter id: minted by the edge, the key of the actor.
-    static func found(_ id: GuildID, _ command: GuildCommand, _ planning: GuildPlanning) throws(APIError) -> GuildPlan {
+    static func plan(_ id: GuildID, _ command: GuildCommand, _ planning: GuildPlanning) throws(APIError) -> GuildPlan {
         let request = GuildRequest(command, planning)
         guard let user = planning.users[request.callerID] else { throw .unauthorized }
         let founding = try FoundingForm(id, by: user, request).founding

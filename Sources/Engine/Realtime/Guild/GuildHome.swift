@@ -135,7 +135,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
             if case .memberRemoved(let userID) = change { watchers.forget(userID) }
         }
         reviewVoice(after: plan.changes)
-        for case .threadUpdated(let thread) in plan.changes where thread.thread?.isArchived == false {
+        for case .subject(ThreadChange.updated(let thread)) in plan.changes where thread.thread?.isArchived == false {
             threadUses.storedAsUnloaded.remove(thread.id)
         }
         unloadThreads()
@@ -184,9 +184,9 @@ final class GuildHome: Conversation, @unchecked Sendable {
 
     func isMentionable(_ role: RoleID) -> Bool? { role == guildID ? nil : state?.roles[role]?.mentionable }
 
-    func emoji(_ id: EmojiID) -> GuildEmoji? { state?.emojis[id] }
+    func emoji(_ id: EmojiID) -> GuildEmoji? { state?.expressions.emojis[id] }
 
-    func sticker(_ id: Snowflake) -> Sticker? { state?.stickers[id] }
+    func sticker(_ id: Snowflake) -> Sticker? { state?.expressions.stickers[id] }
 
     func checkMaySend(_ userID: UserID) throws(APIError) {
         // An edit and joining a reaction need no permission that a time-out takes away.

@@ -1,17 +1,25 @@
 import FluxCommands
 import FluxCore
+import FluxStore
 
-/// The ways in: making, showing, taking and withdrawing invites, and adding bots.
-extension GuildState {
-    mutating func createInvite(
-        _ code: String, to channelID: ChannelID, _ request: GuildRequest, _ actor: ActingMember
+/// A guild's invites, by their codes.
+struct GuildInvites: GuildSubject {
+    fileprivate(set) var all: [String: Invite] = [:]
+
+    init(_ invites: [Invite] = []) { for invite in invites { all[invite.code] = invite } }
+
+    subscript(code: String) -> Invite? { all[code] }
+
+    func create(
+        _ code: String, to channelID: ChannelID, _ request: GuildRequest, _ actor: ActingMember,
+        _ state: inout GuildState
     ) throws(APIError) -> GuildPlan {
-        let held = try checkedPermissions(of: actor.userID, in: channelID, at: request.now)
-        guard threads[channelID] == nil else { throw .wrongChannelKind }
+        let held = try state.checkedPermissions(of: actor.userID, in: channelID, at: request.now)
+        guard state.threads[channelID] == nil else { throw .wrongChannelKind }
         guard held.contains(.createInstantInvite) else { throw .missingPermissions }
         var reader = request.reader
         let invite = Invite(
-            code: code, guildID: guild.id, channelID: channelID, inviterID: actor.userID,
+            code: code, guildID: state.id, channelID: channelID, inviterID: actor.userID,
             maxUses: reader.integer("max_uses", in: GuildLimits.inviteUses).value ?? 0,
             maxAge: reader.integer("max_age", in: GuildLimits.inviteAge).value ?? 86_400,
             temporary: reader.bool("temporary").value ?? false, createdAt: request.now)
@@ -22,152 +30,205 @@ extension GuildState {
                 "target_users_file", code: "BASE_TYPE_INVALID", message: "This server has no invites for listed users.")
         }
         try reader.finish()
-        if !isUnique, let same = reusable(like: invite, at: request.now) {
-            return GuildPlan(reply: .ok { write(same, to: &$0, request, counts: true) })
+        if !isUnique, let same = reusable(like: invite, at: request.now, state) {
+            return GuildPlan(reply: .ok { write(same, to: &$0, request, counts: true, state) })
         }
-        let standing = invites.values.filter { !$0.isSpent(at: request.now) }
+        let standing = all.values.filter { !$0.isSpent(at: request.now) }
         try Quota.invites.requireRoom(
             used: standing.count, own: standing.count { $0.inviterID == actor.userID },
             isModerator: actor.permissions.contains(.manageGuild))
         // Those that let nobody in any more make room. A few at a time, because each event costs a look at every member.
-        let spent = invites.values.filter { $0.isSpent(at: request.now) }.map(\.code).sorted()
-        let changes = spent.prefix(GuildLimits.invitesCleared).map { GuildChange.inviteDeleted(code: $0) }
+        let spent = all.values.filter { $0.isSpent(at: request.now) }.map(\.code).sorted()
+        let changes = Self.deletion(of: Array(spent.prefix(GuildLimits.invitesCleared)))
         return GuildPlan(
-            changes: changes + [.inviteCreated(invite)], reply: .ok { write(invite, to: &$0, request, counts: true) })
+            changes: changes + [.subject(InviteChange.created(invite))],
+            reply: .ok { write(invite, to: &$0, request, counts: true, state) })
     }
 
-    func showInvite(_ code: String, withCounts: Bool, _ request: GuildRequest) throws(APIError) -> GuildPlan {
+    func show(
+        _ code: String, withCounts: Bool, _ request: GuildRequest, _ state: GuildState
+    ) throws(APIError) -> GuildPlan {
         let invite = try standingInvite(code, at: request.now)
         return GuildPlan(
-            reply: .ok { write(invite, to: &$0, request, counts: false, approximates: withCounts) })
+            reply: .ok { write(invite, to: &$0, request, counts: false, approximates: withCounts, state) })
     }
 
-    func acceptInvite(_ code: String, _ request: GuildRequest) throws(APIError) -> GuildPlan {
+    func accept(_ code: String, _ request: GuildRequest, _ state: GuildState) throws(APIError) -> GuildPlan {
         let invite = try standingInvite(code, at: request.now)
         guard !request.command.caller.isBot else { throw .onlyPeople }
-        guard bans[request.callerID] == nil else { throw .bannedFromGuild }
-        if isMember(request.callerID) {
-            return GuildPlan(reply: .ok { write(invite, to: &$0, request, counts: false) })
+        guard state.bans[request.callerID] == nil else { throw .bannedFromGuild }
+        if state.isMember(request.callerID) {
+            return GuildPlan(reply: .ok { write(invite, to: &$0, request, counts: false, state) })
         }
-        try requireOpenToNewcomers(request)
+        try state.requireOpenToNewcomers(request)
         guard let user = request.planning.users[request.callerID] else { throw .unauthorized }
-        var use = [GuildChange.inviteUsed(code: code, by: user.id)]
-        if invite.maxUses > 0, invite.uses + 1 >= invite.maxUses { use.append(.inviteDeleted(code: code)) }
-        guard newMembers.screening.needsApproval else {
+        var use = [GuildChange.subject(InviteChange.used(code: code, by: user.id))]
+        if invite.maxUses > 0, invite.uses + 1 >= invite.maxUses { use += Self.deletion(of: [code]) }
+        guard state.newMembers.settings.screening.needsApproval else {
             return GuildPlan(
-                changes: arrival(of: user, at: request.now) + use,
-                reply: .ok { write(invite, to: &$0, request, counts: false) })
+                changes: state.arrival(of: user, at: request.now) + use,
+                reply: .ok { write(invite, to: &$0, request, counts: false, state) })
         }
-        let shown = JSON.written { write(invite, to: &$0, request, counts: false) }
+        let shown = JSON.written { write(invite, to: &$0, request, counts: false, state) }
         return GuildPlan(
-            changes: try startApplication(request).map { [$0] + use } ?? [],
+            changes: try state.newMembers.startApplication(request, state).map { [$0] + use } ?? [],
             reply: .ok { $0.json(shown.overlaid(with: ["new_member": false, "show_verification_form": true])) })
     }
 
-    /// Refuses while invites are paused or the guild is full.
-    func requireOpenToNewcomers(_ request: GuildRequest) throws(APIError) {
-        guard !guild.features.contains("INVITES_DISABLED"), safety.lockdownFrom == nil,
-            !guild.incidents.pausesInvites(at: request.now)
-        else { throw .invitesPaused }
-        try requireRoomForMember()
-    }
-
-    func requireRoomForMember() throws(APIError) {
-        guard members.count < Guild.maximumMembers else {
-            throw APIError(status: 400, code: 30031, message: "Maximum number of members reached")
-        }
-    }
-
-    mutating func deleteInvite(
-        _ code: String, _ request: GuildRequest, _ actor: ActingMember
+    func delete(
+        _ code: String, _ request: GuildRequest, _ actor: ActingMember, _ state: inout GuildState
     ) throws(APIError) -> GuildPlan {
         let invite = try standingInvite(code, at: request.now)
-        let held = permissions(of: actor.userID, in: invite.channelID, at: request.now)
+        let held = state.permissions(of: actor.userID, in: invite.channelID, at: request.now)
         guard held.contains(.manageChannels) || actor.permissions.contains(.manageGuild) else {
             throw .missingPermissions
         }
         return GuildPlan(
-            changes: [.inviteDeleted(code: code)], reply: .ok { write(invite, to: &$0, request, counts: false) })
+            changes: Self.deletion(of: [code]), reply: .ok { write(invite, to: &$0, request, counts: false, state) })
     }
 
-    mutating func listInvites(
-        of channelID: ChannelID?, _ request: GuildRequest, _ actor: ActingMember
+    func list(
+        of channelID: ChannelID?, _ request: GuildRequest, _ actor: ActingMember, _ state: inout GuildState
     ) throws(APIError) -> GuildPlan {
         var mayList = actor.permissions.contains(.manageGuild)
         if let channelID {
-            let held = try checkedPermissions(of: actor.userID, in: channelID, at: request.now)
+            let held = try state.checkedPermissions(of: actor.userID, in: channelID, at: request.now)
             mayList = mayList || held.contains(.manageChannels)
         }
         guard mayList else { throw .missingPermissions }
         // Hiding the channel's name would not do, because the code tells it.
-        let visible = visibility(of: actor.userID)?.channels ?? []
-        let listed = invites.values
+        let visible = state.visibility(of: actor.userID)?.channels ?? []
+        let listed = all.values
             .filter { visible.contains($0.channelID) }
             .filter { !$0.isSpent(at: request.now) && (channelID == nil || $0.channelID == channelID) }
             .sorted { ($0.createdAt, $0.code) < ($1.createdAt, $1.code) }
         return GuildPlan(
             reply: .ok { writer in
                 writer.beginArray()
-                for invite in listed { write(invite, to: &writer, request, counts: true) }
+                for invite in listed { write(invite, to: &writer, request, counts: true, state) }
                 writer.endArray()
             })
     }
 
-    func addBot(
-        _ botID: UserID, permissions: Permissions, _ request: GuildRequest, _ actor: ActingMember
-    ) throws(APIError) -> GuildPlan {
-        guard !request.command.caller.isBot else { throw .onlyPeople }
-        try actor.require(.manageGuild)
-        let reply = CommandReply.ok { writer in
-            writer.beginObject()
-            writer.endObject()
-        }
-        if isMember(botID) { return GuildPlan(reply: reply) }
-        guard let bot = request.planning.users[botID], bot.isBot else { throw .unknownApplication }
-        guard bans[botID] == nil else { throw .bannedFromGuild }
-        let granted = permissions.intersection(.all)
-        guard hierarchy.mayGrant(granted, holding: actor.permissions, from: actor.place) else {
-            throw .missingPermissions
-        }
-        var held: [RoleID] = []
-        var changes: [GuildChange] = []
-        if !granted.isEmpty {
-            if roles.count >= GuildLimits.roles { throw .tooManyRoles }
-            let role = Role(
-                id: try request.mint(), guildID: guild.id, name: bot.username, permissions: granted, position: 1,
-                managed: true, botID: botID)
-            changes += insertion(of: role)
-            held = [role.id]
-        }
-        changes += arrival(of: bot, roles: held, at: request.now)
-        changes.append(.integrationCreated(request.planning.integrations.integration(of: bot)))
-        return GuildPlan(changes: changes, reply: reply)
-    }
-
     private func standingInvite(_ code: String, at now: Timestamp) throws(APIError) -> Invite {
-        guard let invite = invites[code], !invite.isSpent(at: now) else { throw .unknownInvite }
+        guard let invite = all[code], !invite.isSpent(at: now) else { throw .unknownInvite }
         return invite
     }
 
-    private func reusable(like wanted: Invite, at now: Timestamp) -> Invite? {
-        invites.values.filter { known in
+    private func reusable(like wanted: Invite, at now: Timestamp, _ state: GuildState) -> Invite? {
+        all.values.filter { known in
             known.channelID == wanted.channelID && known.inviterID == wanted.inviterID
                 && known.maxAge == wanted.maxAge && known.maxUses == wanted.maxUses
                 && known.temporary == wanted.temporary && !known.isSpent(at: now)
-                && known.code != channels[known.channelID]?.publication?.inviteCode
+                && known.code != state.channels[known.channelID]?.publication?.inviteCode
         }.min { ($0.createdAt, $0.code) < ($1.createdAt, $1.code) }
     }
 
     private func write(
         _ invite: Invite, to writer: inout JSONWriter, _ request: GuildRequest, counts: Bool,
-        approximates: Bool = false
+        approximates: Bool = false, _ state: GuildState
     ) {
-        let channel = channels[invite.channelID] ?? Channel(id: invite.channelID, kind: .text)
+        let channel = state.channels[invite.channelID] ?? Channel(id: invite.channelID, kind: .text)
         // Everybody on the web has the code of a public page, and its inviter may have withheld their name.
         let inviterID = !counts && channel.publication?.inviteCode == invite.code ? nil : invite.inviterID
-        let inviter = inviterID.flatMap { members[$0]?.user ?? request.planning.users[$0] }
+        let inviter = inviterID.flatMap { state.members[$0]?.user ?? request.planning.users[$0] }
         invite.write(
-            to: &writer, channel: channel, guild: guild, inviter: inviter, withCounts: counts,
-            memberCount: approximates ? members.count : nil, presenceCount: approximates ? presences.count : nil)
+            to: &writer, channel: channel, guild: state.guild, inviter: inviter, withCounts: counts,
+            memberCount: approximates ? state.members.count : nil,
+            presenceCount: approximates ? state.presences.count : nil)
+    }
+
+    static func deletion(of codes: [String]) -> [GuildChange] {
+        codes.isEmpty ? [] : [.subject(InviteChange.deleted(codes))]
+    }
+
+    static func changes(beforeDeleting channelID: ChannelID, _ state: GuildState) -> [GuildChange] {
+        deletion(of: state.invites.all.values.filter { $0.channelID == channelID }.map(\.code).sorted())
+    }
+
+    static func users(in command: GuildCommand, _ state: GuildState) -> [UserID] {
+        let named: [UserID?] =
+            switch command.operation {
+            case .acceptInvite(let code): [command.caller.userID, state.invites[code]?.inviterID]
+            case .invite(let code, _), .deleteInvite(let code): [state.invites[code]?.inviterID]
+            case .listInvites: Array(Set(state.invites.all.values.map(\.inviterID)))
+            default: []
+            }
+        return named.compactMap(\.self).filter { !state.isMember($0) }
+    }
+
+    fileprivate static func announce(_ invite: Invite, at now: Timestamp, _ state: inout GuildState) -> GuildEvent {
+        let inviter = invite.inviterID.flatMap { state.members[$0]?.user }
+        let audience = Audience.users(state.holders(of: .manageChannels, in: invite.channelID, at: now))
+        return GuildEvent(.inviteCreate, audience: audience) { writer in
+            writer.beginObject()
+            writer.field("channel_id", invite.channelID)
+            writer.field("guild_id", invite.guildID)
+            writer.field("code", invite.code)
+            if let inviter {
+                writer.key("inviter")
+                inviter.write(to: &writer)
+            }
+            writer.field("uses", invite.uses)
+            writer.field("max_uses", invite.maxUses)
+            writer.field("max_age", invite.maxAge)
+            writer.field("temporary", invite.temporary)
+            writer.field("created_at", invite.createdAt)
+            writer.field("expires_at", invite.expiresAt)
+            writer.field("type", 0)
+            writer.endObject()
+        }
+    }
+
+    fileprivate static func delete(_ codes: [String], at now: Timestamp, _ state: inout GuildState) -> [GuildEvent] {
+        var managers: [ChannelID: [UserID]] = [:]
+        return codes.compactMap { code -> GuildEvent? in
+            guard let invite = state.invites.all.removeValue(forKey: code) else { return nil }
+            let readers =
+                managers[invite.channelID] ?? state.holders(of: .manageChannels, in: invite.channelID, at: now)
+            managers[invite.channelID] = readers
+            return GuildEvent(.inviteDelete, audience: .users(readers)) { writer in
+                writer.beginObject()
+                writer.field("channel_id", invite.channelID)
+                writer.field("guild_id", invite.guildID)
+                writer.field("code", code)
+                writer.endObject()
+            }
+        }
+    }
+}
+
+enum InviteChange: SubjectChange {
+    case created(Invite)
+    case used(code: String, by: UserID)
+    /// Several at once, so that their readers are found only once.
+    case deleted([String])
+
+    func statements(_ state: GuildState) -> [Statement] {
+        switch self {
+        case .created(let invite): [.insertInvite(invite)]
+        case .used(let code, let userID): [.useInvite(code, by: userID)]
+        case .deleted(let codes): codes.map { .deleteInvite($0) }
+        }
+    }
+
+    func deeds(of operation: GuildOperation, _ state: GuildState) -> [Deed] {
+        switch (self, operation) {
+        case (.created(let new), _): Deed.diff(.inviteCreate, nil, nil, new)
+        case (.deleted, .deleteInvite(let code)): Deed.diff(.inviteDelete, nil, state.invites[code], nil)
+        default: []
+        }
+    }
+
+    func apply(at now: Timestamp, listens: (UserID) -> Bool, _ state: inout GuildState) -> [GuildEvent] {
+        switch self {
+        case .created(let invite):
+            state.invites.all[invite.code] = invite
+            return [GuildInvites.announce(invite, at: now, &state)]
+        case .used(let code, _):
+            state.invites.all[code]?.uses += 1
+            return []
+        case .deleted(let codes): return GuildInvites.delete(codes, at: now, &state)
+        }
     }
 }

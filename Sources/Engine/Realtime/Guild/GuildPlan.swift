@@ -3,12 +3,11 @@ import FluxCore
 
 /// The plan for a command: the changes to commit, apply and announce, and the reply that the caller then gets.
 ///
-/// Made by `GuildState.plan`, which changes nothing. The actor commits `GuildState.statements(for:)` of the changes, then
-/// calls `GuildState.apply`, publishes the events it gives, and answers. Changes of one guild are planned one after the
-/// other: the next only when the former is applied or given up.
-package struct GuildPlan: Sendable, Equatable {
+/// Made by `GuildState.plan`, which changes nothing, and carried out by `GuildWriter`. A guild's next change is planned only when
+/// the former is applied or given up.
+package struct GuildPlan: Sendable {
     /// All or nothing, in this order; empty for what only reads.
-    package var changes: [GuildChange] = []
+    var changes: [GuildChange] = []
     /// The reply to the caller once the changes are durable.
     var reply: CommandReply
     /// Messages that go with a ban, once it is durable.
@@ -27,6 +26,8 @@ package struct GuildPlan: Sendable, Equatable {
         self.reply = reply
         self.purge = purge
     }
+
+    package var isChange: Bool { !changes.isEmpty }
 
     /// Who becomes a member by it, or is one no more: their User actors have to learn of it.
     /// - Parameter members: the guild's members before.

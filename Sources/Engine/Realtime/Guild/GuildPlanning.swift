@@ -5,11 +5,8 @@ package struct GuildPlanning {
     var now: Timestamp
     /// The users that `GuildState.unknownUsers(in:)` named, those who exist.
     var users: [UserID: User]
-    /// Read only for the operations that need them.
-    var integrations = StoredIntegrations()
-    var newMembers = StoredNewMembers()
-    /// Those that `GuildState.timeZones(in:)` named, if they exist.
-    var zones: TimeZones = [:]
+    /// What the subjects' `preload` has read.
+    var preloads: [any Sendable] = []
     /// Whether a member has a session, also an invisible one.
     var isConnected: (UserID) -> Bool = { _ in false }
     /// The next id; throws `.notCommitted` where the node may mint none.
@@ -20,4 +17,6 @@ package struct GuildPlanning {
         self.users = users
         self.mint = mint
     }
+
+    func preloaded<Value>(_ type: Value.Type) -> Value? { preloads.lazy.compactMap { $0 as? Value }.first }
 }

@@ -43,7 +43,7 @@ extension GuildState {
     /// account, which everybody has.
     func isNewcomer(_ userID: UserID, at now: Timestamp) -> Bool {
         guard guild.verificationLevel >= 2, let entry = members[userID],
-            entry.member.roles.allSatisfy(selfAssignedRoles.contains),
+            entry.member.roles.allSatisfy(newMembers.selfAssignedRoles.contains),
             entry.member.flags & Member.bypassesVerification == 0, userID != guild.ownerID
         else { return false }
         return entry.user.createdAt.adding(seconds: 300) > now
@@ -60,6 +60,19 @@ extension GuildState {
     func accessKey(of member: Member) -> AccessKey {
         let isAlone = member.userID == guild.ownerID || individualOverwrites[member.userID] != nil
         return AccessKey(roles: member.roles.sorted(), individual: isAlone ? member.userID : nil)
+    }
+
+    mutating func voiceRights(of userID: UserID, in channelID: ChannelID, at now: Timestamp) throws(APIError)
+        -> VoiceRights
+    {
+        guard !isDeleted else { throw .unknownChannel }
+        var held = try checkedPermissions(of: userID, in: channelID, at: now)
+        guard let channel = channels[channelID], channel.kind.hasVoice else { throw .wrongChannelKind }
+        guard held.contains(.connect), let member = members[userID]?.member else { throw .missingPermissions }
+        if let refusal = silence(of: userID, at: now) { throw refusal }
+        if channelID == guild.afkChannelID { held.subtract([.speak, .stream]) }
+        return VoiceRights(
+            channel: channel, permissions: held, mute: member.mute, deaf: member.deaf, isBot: botIDs.contains(userID))
     }
 }
 

@@ -92,9 +92,7 @@ private struct AccessDifferences {
         channel.write(to: &writer)
         let event = StreamEvent(kind: kind, body: writer.bytes, intents: kind.guildIntent ?? [])
         let isRevealed = kind == .channelCreate
-        let inside =
-            state.voiceEvents(of: channel, isRevealed: isRevealed)
-            + state.scheduledEvents(of: channel, isRevealed: isRevealed)
+        let inside = GuildState.subjects.flatMap { $0.events(of: channel, isRevealed: isRevealed, &state) }
         let events = isRevealed ? [event] + inside : inside + [event]
         known[channel.id] = events
         return events

@@ -5,7 +5,7 @@ extension GuildState {
     /// Applies the changes of one plan.
     /// - Parameter listens: the members who must be told of changes to what they see.
     /// - Returns: what the guild's stream carries next, in this order.
-    package mutating func apply(
+    mutating func apply(
         _ changes: [GuildChange], at now: Timestamp, listens: (UserID) -> Bool = { _ in true }
     ) -> [GuildEvent] {
         var events: [GuildEvent] = []
@@ -13,14 +13,12 @@ extension GuildState {
         while let change = rest.first {
             // A run of these goes through the members once, not once for each.
             let channels: [Channel] = rest.popRun { if case .channelUpdated(let channel) = $0 { channel } else { nil } }
-            let codes: [String] = rest.popRun { if case .inviteDeleted(let code) = $0 { code } else { nil } }
             let leavers: [UserID] = rest.popRun { if case .memberRemoved(let id) = $0 { id } else { nil } }
-            if channels.isEmpty, codes.isEmpty, leavers.isEmpty {
+            if channels.isEmpty, leavers.isEmpty {
                 events += apply(change, at: now, listens)
                 rest.removeFirst()
             } else {
                 events += update(channels, listens)
-                events += delete(invites: codes, at: now)
                 events += remove(leavers)
             }
         }
@@ -48,13 +46,6 @@ extension GuildState {
         case .rolesMoved(let positions): return move(positions)
         case .roleDeleted(let id): return delete(role: id, listens)
 
-        case .emojiChanged(let emoji): return [setEmoji(emoji.id, to: emoji)]
-        case .emojiDeleted(let id): return [setEmoji(id, to: nil)]
-        case .stickerChanged(let sticker): return [setSticker(sticker.id, to: sticker)]
-        case .stickerDeleted(let id): return [setSticker(id, to: nil)]
-        case .soundChanged(let sound): return [setSound(sound.id, to: sound)]
-        case .soundDeleted(let id): return [setSound(id, to: nil)]
-
         case .memberAdded(let member, let user):
             insert(member, user)
             return [memberEvent(.guildMemberAdd, of: user.id)]
@@ -67,49 +58,7 @@ extension GuildState {
             replaceUser(user)
             return [memberEvent(.guildMemberUpdate, of: user.id)]
 
-        case .banAdded(let ban, let user, _):
-            setBan(ban)
-            return [userEvent(.guildBanAdd, user)]
-        case .banRemoved(let userID, let user):
-            removeBan(userID)
-            return [userEvent(.guildBanRemove, user)]
-
-        case .inviteCreated(let invite):
-            setInvite(invite)
-            return [inviteEvent(invite, at: now)]
-        case .inviteUsed(let code, _):
-            if var invite = invites[code] {
-                invite.uses += 1
-                setInvite(invite)
-            }
-            return []
-        case .inviteDeleted(let code): return delete(invites: [code], at: now)
-        case .threadCreated(let thread): return create(thread: thread)
-        case .postCreated(let post, _): return create(post: post)
-        case .threadImported(let thread): return insert(imported: thread)
-        case .threadUpdated(let thread): return update(thread: thread)
-        case .threadDeleted(let id): return delete(thread: id)
-        case .threadJoined(let id, let users, let moment): return join(thread: id, users, at: moment)
-        case .threadLeft(let id, let userID): return leave(thread: id, userID)
-        case .ruleChanged(let rule): return [apply(rule, isDeleted: false, at: now)]
-        case .ruleDeleted(let rule): return [apply(rule, isDeleted: true, at: now)]
-        case .safetyChanged(let changed): return [apply(changed, at: now)]
-        case .newMembers(let change): return apply(change, at: now, listens)
-        case .stageChanged(let stage): return [apply(stage, isClosed: false)]
-        case .stageClosed(let stage): return [apply(stage, isClosed: true)]
-        case .scheduledEvent(let change): return apply(change)
-        case .webhookChanged(let new, let old): return webhookEvents(in: [new.channelID, (old ?? new).channelID])
-        case .webhookDeleted(let old): return webhookEvents(in: [old.channelID])
-        case .commandPermissionsChanged(let new, _):
-            return [
-                GuildEvent(
-                    .applicationCommandPermissionsUpdate, body: new.json.encoded(),
-                    audience: .users([new.applicationID]), subject: new.applicationID)
-            ]
-        case .integrationCreated(let new): return integrationEvents(.integrationCreate, new.json, at: now)
-        case .integrationDeleted(let old):
-            let ids: JSON = ["id": JSON(old.bot.id), "application_id": JSON(old.bot.id)]
-            return integrationEvents(.integrationDelete, ids, at: now)
+        case .subject(let change): return change.apply(at: now, listens: listens, &self)
         case .audited(let entry): return auditEvents(entry, at: now)
         }
     }
@@ -160,7 +109,8 @@ extension GuildState {
             } else if let index = touched.first.flatMap({ state.slots.index(of: $0.id) }) {
                 state.recomputeAccess(at: index)
             }
-            return changed.map { state.channelEvent($0.id) } + retagged.flatMap { state.removeDeletedTags(of: $0) }
+            return changed.map { state.channelEvent($0.id) }
+                + retagged.flatMap { GuildThreads.removeDeletedTags(of: $0, &state) }
         }
     }
 
@@ -208,11 +158,11 @@ extension GuildState {
             state.forgetAccess(ofRole: id)
             let event = GuildEvent(.guildRoleDelete) { writer in
                 writer.beginObject()
-                writer.field("guild_id", state.guild.id)
+                writer.field("guild_id", state.id)
                 writer.field("role_id", id)
                 writer.endObject()
             }
-            return [event] + channels + state.removeFromEmojis(id)
+            return [event] + channels + GuildExpressions.remove(role: id, &state)
         }
     }
 
@@ -251,8 +201,7 @@ extension GuildState {
         var events: [GuildEvent] = []
         var threadLeavers: [ChannelID: [UserID]] = [:]
         for userID in userIDs {
-            events += endVoiceState(of: userID)
-            events += removeInterests(of: userID)
+            for subject in Self.subjects { events += subject.remove(member: userID, &self) }
             guard let user = members[userID]?.user else { continue }
             removeMember(userID)
             for id in threads.joined[userID, default: []] { threadLeavers[id, default: []].append(userID) }
@@ -263,7 +212,7 @@ extension GuildState {
             events.append(userEvent(.guildMemberRemove, user))
         }
         for (id, leavers) in threadLeavers.sorted(by: { $0.key < $1.key }) {
-            events += remove(formerMembers: leavers, fromThread: id)
+            events += GuildThreads.remove(formerMembers: leavers, fromThread: id, &self)
         }
         return events
     }
@@ -274,55 +223,13 @@ extension GuildState {
         }
     }
 
-    private func userEvent(_ kind: EventKind, _ user: User) -> GuildEvent {
+    func userEvent(_ kind: EventKind, _ user: User) -> GuildEvent {
         GuildEvent(kind) { writer in
             writer.beginObject()
             writer.field("guild_id", guild.id)
             writer.key("user")
             user.write(to: &writer)
             writer.endObject()
-        }
-    }
-
-    // MARK: Invites
-
-    private mutating func inviteEvent(_ invite: Invite, at now: Timestamp) -> GuildEvent {
-        let inviter = invite.inviterID.flatMap { members[$0]?.user }
-        let audience = Audience.users(holders(of: .manageChannels, in: invite.channelID, at: now))
-        return GuildEvent(.inviteCreate, audience: audience) { writer in
-            writer.beginObject()
-            writer.field("channel_id", invite.channelID)
-            writer.field("guild_id", invite.guildID)
-            writer.field("code", invite.code)
-            if let inviter {
-                writer.key("inviter")
-                inviter.write(to: &writer)
-            }
-            writer.field("uses", invite.uses)
-            writer.field("max_uses", invite.maxUses)
-            writer.field("max_age", invite.maxAge)
-            writer.field("temporary", invite.temporary)
-            writer.field("created_at", invite.createdAt)
-            writer.field("expires_at", invite.expiresAt)
-            writer.field("type", 0)
-            writer.endObject()
-        }
-    }
-
-    private mutating func delete(invites codes: [String], at now: Timestamp) -> [GuildEvent] {
-        var managers: [ChannelID: [UserID]] = [:]
-        return codes.compactMap { code -> GuildEvent? in
-            guard let invite = invites[code] else { return nil }
-            removeInvite(code)
-            let readers = managers[invite.channelID] ?? holders(of: .manageChannels, in: invite.channelID, at: now)
-            managers[invite.channelID] = readers
-            return GuildEvent(.inviteDelete, audience: .users(readers)) { writer in
-                writer.beginObject()
-                writer.field("channel_id", invite.channelID)
-                writer.field("guild_id", invite.guildID)
-                writer.field("code", code)
-                writer.endObject()
-            }
         }
     }
 }

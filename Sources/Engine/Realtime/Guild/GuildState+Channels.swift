@@ -70,7 +70,7 @@ extension GuildState {
         if let overwrites = readOverwrites(&reader) { channel.overwrites = overwrites }
         try reader.finish()
         try checkGrants(from: old.overwrites, to: channel.overwrites, held: held, actor)
-        unpublishIfClosed(&channel)
+        Publications.unpublishIfClosed(&channel, self)
         return GuildPlan(changes: try updates(to: channel), reply: .ok { channel.write(to: &$0) })
     }
 
@@ -83,11 +83,7 @@ extension GuildState {
             child.parentID = nil
             changes.append(.channelUpdated(child))
         }
-        for invite in invites.values.sorted(by: { $0.code < $1.code }) where invite.channelID == id {
-            changes.append(.inviteDeleted(code: invite.code))
-        }
-        if let stage = stages[id] { changes.append(.stageClosed(stage)) }
-        changes += deletions(ofEventsIn: id)
+        changes += Self.subjects.flatMap { $0.changes(beforeDeleting: id, self) }
         changes.append(.channelDeleted(id))
         var changed = guild
         if changed.systemChannelID == id { changed.systemChannelID = nil }

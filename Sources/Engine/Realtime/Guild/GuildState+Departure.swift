@@ -19,7 +19,8 @@ extension GuildState {
         changes += leaving.subtracting(muted.map(\.userID)).sorted().flatMap(forgottenMute)
         if let now { changes += keptMutes(of: muted, at: now) }
         changes += deletions(of: roles.values.filter { $0.botID.map(leaving.contains) ?? false }.map(\.id).sorted())
-        return changes + entries.filter(\.user.isBot).map { .integrationDeleted(BotIntegration(bot: $0.user)) }
+        return changes
+            + entries.filter(\.user.isBot).map { .subject(IntegrationChange.botRemoved(BotIntegration(bot: $0.user))) }
     }
 
     /// Returns the changes that remove every overwrite and stored mute of an account.
@@ -41,9 +42,9 @@ extension GuildState {
         let (userID, kept) = (user.id, absentMutes[user.id])
         return Member(
             userID: userID, guildID: guild.id, roles: roles, joinedAt: now,
-            flags: newMembers.onboarding.isEnabled && !user.isBot ? Member.startedOnboarding : 0,
+            flags: newMembers.settings.onboarding.isEnabled && !user.isBot ? Member.startedOnboarding : 0,
             deaf: kept?.deaf ?? false,
-            mute: kept?.mute ?? false, pending: newMembers.screening.hasRules && !user.isBot,
+            mute: kept?.mute ?? false, pending: newMembers.settings.screening.hasRules && !user.isBot,
             timedOutUntil: absentTimeOuts[userID].flatMap { $0 > now ? $0 : nil })
     }
 
@@ -72,5 +73,19 @@ extension GuildState {
 
     private func forgottenMute(of userID: UserID) -> [GuildChange] {
         absentMutes[userID] == nil ? [] : [.absentMuteSet(userID, nil)]
+    }
+
+    /// Refuses while invites are paused or the guild is full.
+    func requireOpenToNewcomers(_ request: GuildRequest) throws(APIError) {
+        guard !guild.features.contains("INVITES_DISABLED"), autoMod.safety.lockdownFrom == nil,
+            !guild.incidents.pausesInvites(at: request.now)
+        else { throw .invitesPaused }
+        try requireRoomForMember()
+    }
+
+    func requireRoomForMember() throws(APIError) {
+        guard members.count < Guild.maximumMembers else {
+            throw APIError(status: 400, code: 30031, message: "Maximum number of members reached")
+        }
     }
 }

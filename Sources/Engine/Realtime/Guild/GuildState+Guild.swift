@@ -38,9 +38,9 @@ extension GuildState {
                 writer.field("description", guild.description)
                 writer.field("features", guild.features)
                 writer.key("emojis")
-                writeAll(GuildEmoji.self, to: &writer)
+                expressions.writeAll(GuildEmoji.self, to: &writer)
                 writer.key("stickers")
-                writeAll(Sticker.self, to: &writer)
+                expressions.writeAll(Sticker.self, to: &writer)
                 writeCounts(to: &writer)
                 writer.endObject()
             })
@@ -112,7 +112,8 @@ extension GuildState {
     func writeGuild(_ shown: Guild? = nil, to writer: inout JSONWriter, withCounts: Bool) {
         writer.beginObject()
         (shown ?? guild).writeFields(
-            to: &writer, roles: orderedRoles, emojis: ordered(GuildEmoji.self), stickers: ordered(Sticker.self))
+            to: &writer, roles: orderedRoles, emojis: expressions.ordered(GuildEmoji.self),
+            stickers: expressions.ordered(Sticker.self))
         if withCounts { writeCounts(to: &writer) }
         writer.endObject()
     }

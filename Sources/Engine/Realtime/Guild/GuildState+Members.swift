@@ -32,7 +32,7 @@ extension GuildState {
         guard request.command.caller.isBot else { throw .onlyBots }
         try actor.require(.createInstantInvite)
         if isMember(userID) { return GuildPlan(reply: .nothing) }
-        if newMembers.screening.needsApproval { try actor.require(.kickMembers) }
+        if newMembers.settings.screening.needsApproval { try actor.require(.kickMembers) }
         guard bans[userID] == nil else { throw .bannedFromGuild }
         try requireOpenToNewcomers(request)
         guard let user = request.planning.users[userID], !user.isBot, !user.isDeleted else { throw .unknownUser }
@@ -98,14 +98,14 @@ extension GuildState {
             }
         }
         let destination = reader.snowflake("channel_id")
-        if destination.value != nil, voiceStates[userID] == nil {
+        if destination.value != nil, voice.states[userID] == nil {
             reader.refuse("channel_id", code: "NOT_CONNECTED", message: "The member is not connected to voice.")
         }
         try reader.finish()
         if Set(member.roles) == Set(target.member.roles) { member.roles = target.member.roles }
         for id in Set(member.roles).symmetricDifference(target.member.roles) { try checkMayHandOut(id, actor) }
         var plan = update(target, to: member)
-        if destination.isPresent { try move(userID, to: destination.value, request, in: &plan) }
+        if destination.isPresent { try voice.move(userID, to: destination.value, request, in: &plan, &self) }
         return plan
     }
 
@@ -130,7 +130,7 @@ extension GuildState {
         for (key, needed) in [
             ("mute", Permissions.muteMembers), ("deaf", .deafenMembers), ("channel_id", .moveMembers),
         ] where fields.has(key) {
-            guard voicePowers(of: actor, over: target.userID, at: request.now).contains(needed) else {
+            guard voice.voicePowers(of: actor, over: target.userID, at: request.now, &self).contains(needed) else {
                 throw .missingPermissions
             }
         }

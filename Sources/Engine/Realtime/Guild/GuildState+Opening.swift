@@ -45,7 +45,7 @@ extension GuildState {
         to json: inout SharedJSON
     ) {
         var shown = isLarge ? largeGuildMembers(around: userID, wantsPresences: wantsPresences) : memberIDs
-        if isLarge, !voiceStates.isEmpty { shown = Set(shown + voiceStates(in: visibility).map(\.userID)).sorted() }
+        if isLarge, !voice.states.isEmpty { shown = Set(shown + voice.states(in: visibility).map(\.userID)).sorted() }
         json.begin("{")
         json.add(.guild) { guildBody() }
         json.add { writer in
@@ -66,18 +66,11 @@ extension GuildState {
             json.add(.presence(id)) { bodies.presence(of: id, among: presences, in: guild.id) }
         }
         json.end("]")
-        writeActiveThreads(for: userID, in: visibility, to: &json)
+        GuildThreads.writeActiveThreads(for: userID, in: visibility, to: &json, &self)
         json.add { writer in
-            writeVoice(in: visibility, to: &writer)
-            writer.key("guild_scheduled_events")
-            writeEvents(for: userID, in: visibility, withCount: true, to: &writer)
+            for subject in Self.subjects { subject.writeOpening(for: userID, in: visibility, to: &writer, &self) }
         }
-        json.add(.sounds) {
-            var writer = JSONWriter()
-            writer.key("soundboard_sounds")
-            writeAll(SoundboardSound.self, to: &writer)
-            return writer.bytes
-        }
+        json.add(.sounds) { expressions.encodedSounds() }
         json.end("}")
     }
 
@@ -130,7 +123,8 @@ extension GuildState {
         if let known = bodies.guild { return known }
         var writer = JSONWriter(capacity: 2048)
         guild.writeFields(
-            to: &writer, roles: orderedRoles, emojis: ordered(GuildEmoji.self), stickers: ordered(Sticker.self))
+            to: &writer, roles: orderedRoles, emojis: expressions.ordered(GuildEmoji.self),
+            stickers: expressions.ordered(Sticker.self))
         return bodies.keepGuild(writer.bytes)
     }
 

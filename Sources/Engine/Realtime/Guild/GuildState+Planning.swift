@@ -5,25 +5,10 @@ extension GuildState {
     /// The users whose accounts must be at hand before the command is planned.
     func unknownUsers(in command: GuildCommand) -> [UserID] {
         switch command.operation {
-        case .create:
-            return [command.caller.userID]
-        case .acceptInvite(let code):
-            let inviter = invites[code]?.inviterID
-            return [command.caller.userID, inviter].compactMap { $0 }.filter { members[$0] == nil }
-        case .invite(let code, _), .deleteInvite(let code):
-            return [invites[code]?.inviterID].compactMap { $0 }.filter { members[$0] == nil }
-        case .listInvites:
-            return Set(invites.values.compactMap(\.inviterID)).filter { members[$0] == nil }
-        case .addBot(let userID, _), .addMember(let userID), .ban(let userID), .unban(let userID), .getBan(let userID):
-            return members[userID] == nil ? [userID] : []
-        case .imports(.add, _):
-            return command.body.elements("bans").compactMap { $0["user_id"]?.snowflakeValue }
-        case .bulkBan, .imports(.grantProven, _):
-            return command.subjects.filter { members[$0] == nil }
-        case .listBans(let before, let after, let limit):
-            return banPage(before: before, after: after, limit: limit).map(\.userID)
-        default:
-            return []
+        case .create: [command.caller.userID]
+        case .imports(.add, _): command.body.elements("bans").compactMap { $0["user_id"]?.snowflakeValue }
+        case .addBot, .addMember, .imports(.grantProven, _): command.subjects.filter { !isMember($0) }
+        default: Self.subjects.flatMap { $0.users(in: command, self) }
         }
     }
 
@@ -33,14 +18,15 @@ extension GuildState {
         let request = GuildRequest(command, planning)
         switch command.operation {
         case .create: throw .missingAccess
-        case .invite(let code, let withCounts): return try showInvite(code, withCounts: withCounts, request)
+        case .invite(let code, let withCounts): return try invites.show(code, withCounts: withCounts, request, self)
         case .preview: return try showPreview(to: request.callerID)
-        case .acceptInvite(let code): return try acceptInvite(code, request)
-        case .thread(let operation, let id, let target): return try plan(operation, id, target: target, request)
+        case .acceptInvite(let code): return try invites.accept(code, request, self)
+        case .thread(let operation, let id, let target):
+            return try GuildThreads.plan(operation, id, target: target, request, &self)
         case .scheduledEvent(let operation, let id, let exception):
-            return try plan(operation, id, exception: exception, request)
-        case .integration(let operation): return try plan(operation, request)
-        case .newMembers(let operation, let id): return try plan(operation, id: id, request)
+            return try schedule.plan(operation, id, exception: exception, request, &self)
+        case .integration(let operation): return try Integrations.plan(operation, request, &self)
+        case .newMembers(let operation, let id): return try newMembers.plan(operation, id: id, request, &self)
         case .imports(let operation, let id): return try plan(operation, member: id, request)
         case .record:
             guard let entry = AuditEntry(json: command.body) else { throw .internalFailure }
@@ -56,8 +42,8 @@ extension GuildState {
         switch command.operation {
         case .create, .invite, .preview, .acceptInvite, .record, .publish, .thread, .integration: throw .missingAccess
         case .scheduledEvent, .newMembers, .imports: throw .missingAccess
-        case .safety(let operation, let rule): return try plan(operation, rule: rule, request, actor)
-        case .voice(let operation, let id): return try plan(operation, id, request)
+        case .safety(let operation, let rule): return try autoMod.plan(operation, rule: rule, request, actor, &self)
+        case .voice(let operation, let id): return try voice.plan(operation, id, request, &self)
         case .access(let scope): return try showAccess(scope, request, actor)
         case .get(let withCounts): return showGuild(withCounts: withCounts)
         case .summary(let withCounts): return summary(for: actor, withCounts: withCounts)
@@ -70,14 +56,15 @@ extension GuildState {
         case .channel(let id): return try showChannel(id, request, actor)
         case .createChannel: return try createChannel(request, actor)
         case .reorderChannels: return try reorderChannels(request, actor)
-        case .updateChannel(let id) where threads[id] != nil: return try updateThread(id, request)
-        case .deleteChannel(let id) where threads[id] != nil: return try deleteThread(id, request)
+        case .updateChannel(let id) where threads[id] != nil: return try GuildThreads.updateThread(id, request, &self)
+        case .deleteChannel(let id) where threads[id] != nil: return try GuildThreads.deleteThread(id, request, &self)
         case .updateChannel(let id): return try updateChannel(id, request, actor)
         case .deleteChannel(let id): return try deleteChannel(id, request, actor)
         case .setOverwrite(let id, let target): return try setOverwrite(of: target, in: id, request, actor)
         case .deleteOverwrite(let id, let target): return try deleteOverwrite(of: target, in: id, request, actor)
         case .setRetention(let id): return try setRetention(of: id, request, actor)
-        case .setPublished(let id, let isPublished): return try setPublished(isPublished, id, request)
+        case .setPublished(let id, let isPublished):
+            return try Publications.setPublished(isPublished, id, request, &self)
 
         case .member(let userID): return try showMember(userID)
         case .listMembers(let after, let limit): return listMembers(after: after, limit: limit)
@@ -92,11 +79,11 @@ extension GuildState {
         case .prune: return try prune(request, actor)
 
         case .listBans(let before, let after, let limit):
-            return try listBans(before: before, after: after, limit: limit, request, actor)
-        case .getBan(let userID): return try showBan(userID, request, actor)
-        case .ban(let userID): return try ban(userID, request, actor)
-        case .bulkBan: return try bulkBan(request, actor)
-        case .unban(let userID): return try unban(userID, request, actor)
+            return try bans.list(before: before, after: after, limit: limit, request, actor)
+        case .getBan(let userID): return try bans.show(userID, request, actor)
+        case .ban(let userID): return try bans.ban(userID, request, actor, self)
+        case .bulkBan: return try bans.bulkBan(request, actor, self)
+        case .unban(let userID): return try bans.unban(userID, request, actor)
 
         case .listRoles: return listRoles()
         case .role(let id): return try showRole(id)
@@ -110,24 +97,20 @@ extension GuildState {
         case .permissions(.viewAsRoles, _, _): return try viewAsRoles(request, actor)
         case .permissions(.preview, _, _): return try previewAccess(request, actor)
 
-        case .listEmojis: return listExpressions(GuildEmoji.self)
-        case .emoji(let id): return try showExpression(GuildEmoji.self, id)
-        case .createEmoji(let id, let isAnimated):
-            let emoji = GuildEmoji(id: id, guildID: guild.id, name: "", animated: isAnimated, creatorID: actor.userID)
-            return try createExpression(emoji, request, actor)
-        case .updateEmoji(let id): return try updateExpression(GuildEmoji.self, id, request, actor)
-        case .deleteEmoji(let id): return try deleteExpression(GuildEmoji.self, id, actor)
-        case .sticker(let operation): return try plan(operation, request, actor)
-        case .sound(let operation, let id): return try plan(operation, id, request, actor)
+        case .listEmojis, .emoji, .createEmoji, .updateEmoji, .deleteEmoji:
+            return try expressions.planEmoji(request, actor, self)
+        case .sticker(let operation): return try expressions.plan(operation, request, actor, self)
+        case .sound(let operation, let id): return try expressions.plan(operation, id, request, actor, &self)
 
-        case .createInvite(let channelID, let code): return try createInvite(code, to: channelID, request, actor)
-        case .deleteInvite(let code): return try deleteInvite(code, request, actor)
-        case .listInvites(let channelID): return try listInvites(of: channelID, request, actor)
+        case .createInvite(let channelID, let code):
+            return try invites.create(code, to: channelID, request, actor, &self)
+        case .deleteInvite(let code): return try invites.delete(code, request, actor, &self)
+        case .listInvites(let channelID): return try invites.list(of: channelID, request, actor, &self)
 
         case .addBot(let userID, let permissions):
-            return try addBot(userID, permissions: permissions, request, actor)
-        case .listIntegrations: return try listIntegrations(request, actor)
-        case .deleteIntegration(let id): return try deleteIntegration(id, request, actor)
+            return try Integrations.addBot(userID, permissions: permissions, request, actor, self)
+        case .listIntegrations: return try Integrations.listIntegrations(request, actor, self)
+        case .deleteIntegration(let id): return try Integrations.deleteIntegration(id, request, actor, self)
         }
     }
 

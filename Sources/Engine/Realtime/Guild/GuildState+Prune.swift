@@ -31,7 +31,7 @@ extension GuildState {
         let (included, since) = (Set(batch.roles), request.now.adding(seconds: -86_400 * Int64(batch.days)))
         let userIDs = batch.inactive.filter { id in
             guard let entry = members[id], !entry.user.isBot, entry.member.joinedAt < since,
-                presences[id] == nil, voiceStates[id] == nil, !request.planning.isConnected(id)
+                presences[id] == nil, voice.states[id] == nil, !request.planning.isConnected(id)
             else { return false }
             return included.isSuperset(of: entry.member.roles)
                 && hierarchy.mayAct(on: place(of: entry.member), from: actor.place)

@@ -2,7 +2,7 @@ import FluxCommands
 import FluxCore
 import FluxStore
 
-/// Setting retention, and deleting the threads that it has emptied.
+/// Setting retention.
 extension GuildState {
     /// The policy in force in a channel or thread.
     func retention(in id: ChannelID) -> Retention? {
@@ -25,15 +25,6 @@ extension GuildState {
         changed.retention = retention
         return GuildPlan(
             changes: changed == old ? [] : [.channelUpdated(changed)], reply: .ok { changed.write(to: &$0) })
-    }
-
-    /// Only an archived thread goes: a message for it waits for the guild's turn, so none is acknowledged and then lost (I3).
-    func expire(thread id: ChannelID, at now: Timestamp) -> GuildPlan {
-        guard let thread = threads[id], let details = thread.thread, details.isArchived,
-            let cutoff = retention(in: id)?.messageCutoff(at: now), (thread.lastMessageID ?? id) < cutoff,
-            details.createdAt < cutoff.timestamp
-        else { return GuildPlan(reply: DeletedCount(count: 0).reply) }
-        return GuildPlan(changes: [.threadDeleted(id)], reply: DeletedCount(count: 1).reply)
     }
 
     func retentionStatements(for change: GuildChange) -> [Statement] {

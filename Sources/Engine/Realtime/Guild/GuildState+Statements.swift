@@ -4,7 +4,7 @@ import FluxStore
 /// The statements that make changes durable.
 extension GuildState {
     /// The writes of the changes of one plan, which go into one transaction. Asked before they are applied.
-    package func statements(for changes: [GuildChange]) -> [Statement] {
+    func statements(for changes: [GuildChange]) -> [Statement] {
         changes.flatMap { statements(for: $0) + retentionStatements(for: $0) }
     }
 
@@ -16,9 +16,8 @@ extension GuildState {
 
         case .channelCreated(let channel): Self.insertion(of: channel, guild.id)
         case .channelUpdated(let channel):
-            [.updateChannel(channel)] + overwriteStatements(for: channel) + publicationStatements(for: channel)
-        case .threadDeleted(let id) where threads[id]?.post != nil: [.deletePost(id)]
-        case .channelDeleted(let id), .threadDeleted(let id): [.deleteChannel(id, guildID: guild.id)]
+            [.updateChannel(channel)] + overwriteStatements(for: channel) + Publications.statements(for: channel, self)
+        case .channelDeleted(let id): [.deleteChannel(id, guildID: guild.id)]
 
         case .roleCreated(let role): [.insertRole(role)]
         case .roleUpdated(let role): [.updateRole(role)]
@@ -29,55 +28,13 @@ extension GuildState {
                 .removeRole(id, from: targets([id]).suffix(GuildLimits.cleanupRows), guildID: guild.id),
             ]
 
-        case .emojiChanged(let emoji): [.putEmoji(emoji)]
-        case .emojiDeleted(let id): [.deleteEmoji(id, guildID: guild.id)]
-        case .stickerChanged(let sticker): [.putSticker(sticker)]
-        case .stickerDeleted(let id): [.deleteSticker(id)]
-        case .soundChanged(let sound): [.putSound(sound)]
-        case .soundDeleted(let id): [.deleteSound(id)]
-
         case .memberAdded(let member, _): [.insertMember(member)]
         case .memberUpdated(let member): [.updateMember(member)]
         case .memberRemoved(let userID): [.deleteMember(userID, guildID: guild.id)]
         case .absentMuteSet(let userID, let mute): [.setAbsentMute(mute, of: userID, guildID: guild.id)]
-        case .userChanged, .integrationCreated, .integrationDeleted: []
+        case .userChanged: []
 
-        case .banAdded(let ban, _, let moderator): [.insertBan(ban, by: moderator)]
-        case .banRemoved(let userID, _): [.deleteBan(userID, guildID: guild.id)]
-
-        case .inviteCreated(let invite): [.insertInvite(invite)]
-        case .inviteUsed(let code, let userID): [.useInvite(code, by: userID)]
-        case .inviteDeleted(let code): [.deleteInvite(code)]
-        case .threadCreated(let thread):
-            [.insertChannel(thread), .putThread(thread)]
-                + (thread.thread?.members ?? [:]).map {
-                    Statement.insertThreadMember($0.key, of: thread.id, at: $0.value)
-                }
-        case .postCreated(let post, let message):
-            statements(for: .threadCreated(post)) + [
-                .putPost(post), LaneStatements.insertMessages([MessageRow(message)]),
-                .setNewestPost(post.id, in: post.parentID ?? post.id),
-            ]
-        case .threadImported(let thread):
-            statements(for: .threadCreated(thread))
-                + (thread.post == nil
-                    ? [] : [.putPost(thread), .setNewestPost(thread.id, in: thread.parentID ?? thread.id)])
-        case .threadUpdated(let thread):
-            [.updateChannel(thread), .putThread(thread)] + (thread.post == nil ? [] : [Statement.putPost(thread)])
-        case .threadJoined(let id, let users, let moment): users.map { .insertThreadMember($0, of: id, at: moment) }
-        case .threadLeft(let id, let userID): [.deleteThreadMember(userID, of: [id])]
-        case .ruleChanged(let rule): [.putRule(rule)]
-        case .ruleDeleted(let rule): [.deleteRule(rule)]
-        case .safetyChanged(let safety): [.putSafety(safety, of: guild.id)]
-        case .newMembers(let change): [change.statement(in: guild.id)]
-        case .stageChanged(let stage): [.putStage(stage)]
-        case .stageClosed(let stage): [.deleteStage(stage)]
-        case .scheduledEvent(let change): [change.statement(in: guild.id)]
-        case .webhookChanged(let webhook, let old):
-            [old == nil ? Statement.insertWebhook(webhook) : .updateWebhook(webhook)]
-                + (webhook.face.avatar.map { [Statement.keepWebhookPicture($0, in: webhook.channelID)] } ?? [])
-        case .webhookDeleted(let webhook): [.deleteWebhook(webhook.id)]
-        case .commandPermissionsChanged(let permissions, _): [.setCommandPermissions(permissions)]
+        case .subject(let change): change.statements(self)
         case .audited(let entry): [.insertAuditEntry(entry)]
         }
     }
@@ -89,18 +46,8 @@ extension GuildState {
             + put.map { .putOverwrite($0, channelID: channel.id, guildID: guild.id) }
     }
 
-    fileprivate static func insertion(of channel: Channel, _ guildID: GuildID) -> [Statement] {
+    static func insertion(of channel: Channel, _ guildID: GuildID) -> [Statement] {
         [.insertChannel(channel)]
             + channel.overwrites.map { .putOverwrite($0, channelID: channel.id, guildID: guildID) }
-    }
-}
-
-extension GuildFounding {
-    /// The writes that make the guild durable.
-    var statements: [Statement] {
-        var statements: [Statement] = [.insertGuild(guild), .insertRole(everyone)]
-        statements += roles.map { Statement.insertRole($0) }
-        statements += channels.flatMap { GuildState.insertion(of: $0, guild.id) }
-        return statements + [.insertMember(owner)]
     }
 }

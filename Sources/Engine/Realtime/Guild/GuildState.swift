@@ -1,7 +1,7 @@
 import FluxCore
 import FluxStore
 
-/// One guild: everything its actor decides from. A value without I/O, clock or randomness.
+/// One guild: its members, roles, channels and permissions, and a `GuildSubject` for each feature. It has no I/O, clock or randomness.
 ///
 /// `plan` checks a command in the order of protocol 3.5 and says what would change; `apply` changes it and gives the events
 /// in the order in which the guild's stream carries them. Rights are kept computed for each class of members with equal
@@ -22,11 +22,6 @@ package struct GuildState {
     /// Deleted roles, with the members whose rows still name them.
     var staleRoles: [RoleID: [UserID]] = [:]
     private(set) var botIDs: Set<UserID> = []
-    private(set) var emojis: [EmojiID: GuildEmoji] = [:]
-    private(set) var stickers: [Snowflake: Sticker] = [:]
-    private(set) var sounds: [Snowflake: SoundboardSound] = [:]
-    private(set) var invites: [String: Invite] = [:]
-    private(set) var bans: [UserID: Ban] = [:]
     /// When the time-outs end of people who have left: who comes back is met by theirs.
     private(set) var absentTimeOuts: [UserID: Timestamp] = [:]
     var absentMutes: [UserID: AbsentMute] = [:]
@@ -39,23 +34,23 @@ package struct GuildState {
     /// The channels whose last message may be deleted. Postgres knows.
     var deletedTails: Set<ChannelID> = []
     var threads = ThreadTable()
-    /// The moderation rules, oldest first.
-    var filters: [RuleFilter] = []
-    var safety = GuildSafety()
-    private(set) var newMembers = NewMemberSettings()
-    /// The roles that answers to onboarding give.
-    private(set) var selfAssignedRoles: Set<RoleID> = []
     /// When members' timeouts end. Each stays until `endTimeouts` has seen it.
     var timeouts: [UserID: Timestamp] = [:]
-    var stages: [ChannelID: StageInstance] = [:]
-    var scheduledEvents = ScheduledEventTable()
-    /// The voice states that were announced. The guild's `VoiceCoordinator` decides them.
-    var voiceStates: [UserID: VoiceState] = [:]
-    var voiceStartTimes = VoiceStartTimes()
-    /// When new members last wrote. Not stored.
-    var lastSends: [UserID: Timestamp] = [:]
-    /// Kept while a rule for spam is on. Not stored.
-    var recentMessages = RecentMessages()
+
+    var expressions = GuildExpressions()
+    var invites = GuildInvites()
+    var bans = GuildBans()
+    var voice = GuildVoice()
+    var stages = GuildStages()
+    var schedule = GuildSchedule()
+    var autoMod = AutoMod()
+    var newMembers = NewMembers()
+
+    /// Their hooks run in this order, which is also that of the resulting events. A new one goes last.
+    static let subjects: [any GuildSubject.Type] = [
+        GuildExpressions.self, GuildInvites.self, GuildBans.self, GuildVoice.self, GuildStages.self, GuildSchedule.self,
+        AutoMod.self, Integrations.self, NewMembers.self, Publications.self,
+    ]
 
     /// Numbers of the channels in sets and tables.
     var slots = ChannelSlots()
@@ -84,13 +79,6 @@ package struct GuildState {
         recentMentions.unknownUpTo = loaded.newestMentions.values.max() ?? Snowflake(0)
         for role in loaded.roles { roles[role.id] = role.isEveryone ? Self.everyone(of: role) : role }
         for channel in loaded.channels { insert(channel) }
-        for var emoji in loaded.emojis {
-            // An older node deletes a role without taking it from the emoji.
-            emoji.roles.removeAll { roles[$0] == nil }
-            emojis[emoji.id] = emoji
-        }
-        for sticker in loaded.stickers { stickers[sticker.id] = sticker }
-        for sound in loaded.sounds { sounds[sound.id] = sound }
         members.reserveCapacity(loaded.members.count)
         for entry in loaded.members {
             var member = entry.member
@@ -100,21 +88,11 @@ package struct GuildState {
             }
             insert(member, entry.user)
         }
-        for invite in invites { self.invites[invite.code] = invite }
-        for ban in bans { self.bans[ban.userID] = ban }
+        (self.invites, self.bans) = (GuildInvites(invites), GuildBans(bans))
         absentTimeOuts = loaded.absentTimeOuts
         absentMutes = loaded.absentMutes
         for thread in loaded.threads { load(thread: thread) }
-        filters = loaded.rules.map(RuleFilter.init)
-        safety = loaded.safety
-        setNewMembers(loaded.newMembers)
-        for stage in loaded.stages { stages[stage.channelID] = stage }
-        for event in loaded.scheduledEvents { scheduledEvents.insert(event) }
-        for state in loaded.voiceStates.compactMap(VoiceState.init(stored:))
-        where state.channelID != nil && isMember(state.userID) {
-            voiceStates[state.userID] = state
-            voiceStartTimes.move(from: nil, to: state.channelID, at: state.wishedAt)
-        }
+        for subject in Self.subjects { subject.load(loaded, &self) }
     }
 
     /// The guild that a founding makes.
@@ -164,16 +142,6 @@ extension GuildState {
         self.guild = guild
         bodies.forgetGuild()
         memberOrder?.haveRolesChanged = true
-    }
-
-    mutating func setNewMembers(_ settings: NewMemberSettings) {
-        newMembers = settings
-        selfAssignedRoles = settings.onboarding.isEnabled ? settings.onboarding.roleIDs : []
-        let offered = settings.onboarding.roleIDs
-        for var role in roles.values where role.isInPrompt != offered.contains(role.id) {
-            role.isInPrompt.toggle()
-            setRole(role)
-        }
     }
 
     mutating func markDeleted() { isDeleted = true }
@@ -288,7 +256,6 @@ extension GuildState {
         absentTimeOuts[userID] = entry.member.timedOutUntil
         timeouts[userID] = nil
         botIDs.remove(userID)
-        lastSends[userID] = nil
         memberIDs.removeSorted(userID)
         index(roles: [], was: entry.member.roles, of: userID)
         setPresence(.offline(userID))
@@ -315,36 +282,6 @@ extension GuildState {
         bodies.forgetChannel(id)
     }
 
-    mutating func setEmoji(_ id: EmojiID, to emoji: GuildEmoji?) -> GuildEvent {
-        emojis[id] = emoji
-        bodies.forgetGuild()
-        return listEvent(.guildEmojisUpdate, "emojis", of: GuildEmoji.self)
-    }
-
-    /// Takes a deleted role from the emoji. One that had no other is for all members again.
-    mutating func removeFromEmojis(_ roleID: RoleID) -> [GuildEvent] {
-        let restricted = emojis.values.filter { $0.roles.contains(roleID) }.map(\.id)
-        for id in restricted { emojis[id]?.roles.removeAll { $0 == roleID } }
-        bodies.forgetGuild()
-        return restricted.isEmpty ? [] : [listEvent(.guildEmojisUpdate, "emojis", of: GuildEmoji.self)]
-    }
-
-    mutating func setSticker(_ id: Snowflake, to sticker: Sticker?) -> GuildEvent {
-        stickers[id] = sticker
-        bodies.forgetGuild()
-        return listEvent(.guildStickersUpdate, "stickers", of: Sticker.self)
-    }
-
-    mutating func setSound(_ id: Snowflake, to sound: SoundboardSound?) -> GuildEvent {
-        defer { sounds[id] = sound }
-        return soundEvent(id, becoming: sound)
-    }
-
-    mutating func setInvite(_ invite: Invite) { invites[invite.code] = invite }
-    mutating func removeInvite(_ code: String) { invites[code] = nil }
-    mutating func setBan(_ ban: Ban) { bans[ban.userID] = ban }
-    mutating func removeBan(_ userID: UserID) { bans[userID] = nil }
-
     mutating func setPresence(_ presence: Presence) {
         presences[presence.userID] = presence.status.shown == .offline ? nil : presence
         bodies.forgetPresence(presence.userID)
@@ -370,6 +307,20 @@ extension GuildState {
             let count = (individualOverwrites[overwrite.id] ?? 0) + step
             individualOverwrites[overwrite.id] = count == 0 ? nil : count
         }
+    }
+
+    /// Takes in a thread from Postgres, without what has left the guild while it was read.
+    mutating func load(thread stored: Channel) {
+        guard let parent = stored.parentID.flatMap({ channels[$0] }) else { return }
+        var thread = parent.forum.map(stored.keepingTags) ?? stored
+        thread.thread?.members = stored.thread?.members.filter { isMember($0.key) } ?? [:]
+        threads.insert(thread)
+    }
+
+    mutating func forget(thread id: ChannelID) {
+        threads.remove(id)
+        newestMentions[id] = nil
+        deletedTails.remove(id)
     }
 }
 

@@ -2,15 +2,15 @@ import FluxCore
 import FluxStore
 
 /// Publishing channels. Visitors never read what a member could not, so a change that closes a channel also unpublishes it.
-extension GuildState {
-    mutating func setPublished(
-        _ isPublished: Bool, _ id: ChannelID, _ request: GuildRequest
+enum Publications: GuildSubject {
+    static func setPublished(
+        _ isPublished: Bool, _ id: ChannelID, _ request: GuildRequest, _ state: inout GuildState
     ) throws(APIError) -> GuildPlan {
-        let held = try checkedPermissions(of: request.callerID, in: id, at: request.now)
+        let held = try state.checkedPermissions(of: request.callerID, in: id, at: request.now)
         guard held.contains(.publishChannels) else { throw .missingPermissions }
-        guard let old = channels[id], old.kind.isPublishable else { throw .wrongChannelKind }
+        guard let old = state.channels[id], old.kind.isPublishable else { throw .wrongChannelKind }
         var channel = old
-        channel.publication = isPublished ? try readPublication(of: old, request) : nil
+        channel.publication = isPublished ? try readPublication(of: old, request, state) : nil
         if channel.publication?.includesPast == true, old.publication?.includesPast != true {
             guard held.contains(.readMessageHistory) else { throw .missingPermissions }
         }
@@ -18,35 +18,39 @@ extension GuildState {
             changes: channel == old ? [] : [.channelUpdated(channel)], reply: .ok { channel.write(to: &$0) })
     }
 
-    private func readPublication(of channel: Channel, _ request: GuildRequest) throws(APIError) -> Publication {
+    private static func readPublication(
+        of channel: Channel, _ request: GuildRequest, _ state: GuildState
+    ) throws(APIError) -> Publication {
         var publication = channel.publication ?? Publication(publishedAt: request.now)
         var reader = request.reader
         reader.bool("include_past").apply(to: &publication.includesPast, default: false)
         reader.string("invite_code", length: 1...32).apply(to: &publication.inviteCode)
         if let code = publication.inviteCode, code != channel.publication?.inviteCode,
-            invites[code]?.isSpent(at: request.now) != false || invites[code]?.channelID != channel.id
+            state.invites[code]?.isSpent(at: request.now) != false || state.invites[code]?.channelID != channel.id
         {
             reader.refuse("invite_code", code: "INVITE_INVALID", message: "Not a valid invite to this channel.")
         }
         try reader.finish()
-        guard mayBePublic(channel) else { throw .channelNotPublishable }
+        guard mayBePublic(channel, state) else { throw .channelNotPublishable }
         return publication
     }
 
     /// Takes the publication from a changed channel that may not be public any more.
-    func unpublishIfClosed(_ channel: inout Channel) {
-        if channel.publication != nil, !mayBePublic(channel) { channel.publication = nil }
+    static func unpublishIfClosed(_ channel: inout Channel, _ state: GuildState) {
+        if channel.publication != nil, !mayBePublic(channel, state) { channel.publication = nil }
     }
 
-    /// The changes of a plan, with the end of the publications that they rule out, and of the invites that no page shows any more.
-    func unpublishingClosedChannels(_ changes: [GuildChange]) -> [GuildChange] {
-        let changes = changes.flatMap { change -> [GuildChange] in
+    /// Ends the publications that a plan rules out, and the invites that no page shows any more.
+    static func complete(_ plan: inout GuildPlan, _ request: GuildRequest, _ state: GuildState) {
+        let changes = plan.changes.flatMap { change -> [GuildChange] in
             switch change {
             case .channelUpdated(var channel):
-                unpublishIfClosed(&channel)
+                unpublishIfClosed(&channel, state)
                 return [.channelUpdated(channel)]
-            case .roleUpdated(let role) where role.id == guild.id:
-                let closed = orderedChannels.filter { $0.publication != nil && !mayBePublic($0, everyone: role) }
+            case .roleUpdated(let role) where role.id == state.id:
+                let closed = state.orderedChannels.filter {
+                    $0.publication != nil && !mayBePublic($0, everyone: role, state)
+                }
                 return [change]
                     + closed.map { old in
                         var channel = old
@@ -56,29 +60,31 @@ extension GuildState {
             default: return [change]
             }
         }
-        return changes + deletionsOfJoinInvites(after: changes)
+        plan.changes = changes + deletionsOfJoinInvites(after: changes, state)
     }
 
     /// Search engines keep the code of a Join button, so it ends with the button.
-    private func deletionsOfJoinInvites(after changes: [GuildChange]) -> [GuildChange] {
+    private static func deletionsOfJoinInvites(after changes: [GuildChange], _ state: GuildState) -> [GuildChange] {
         var codes: Set<String> = []
         for case .channelUpdated(let channel) in changes {
-            guard let code = channels[channel.id]?.publication?.inviteCode, invites[code] != nil else { continue }
+            guard let code = state.channels[channel.id]?.publication?.inviteCode, state.invites[code] != nil else {
+                continue
+            }
             if code != channel.publication?.inviteCode { codes.insert(code) }
         }
-        return codes.sorted().map { .inviteDeleted(code: $0) }
+        return GuildInvites.deletion(of: codes.sorted())
     }
 
-    private func mayBePublic(_ channel: Channel, everyone: Role? = nil) -> Bool {
-        let base = (everyone ?? roles[guild.id])?.permissions ?? []
+    private static func mayBePublic(_ channel: Channel, everyone: Role? = nil, _ state: GuildState) -> Bool {
+        let base = (everyone ?? state.roles[state.id])?.permissions ?? []
         let held = PermissionComputation.inChannel(
-            base: base, guildID: guild.id, memberID: UserID(0), hasRole: { _ in false },
+            base: base, guildID: state.id, memberID: UserID(0), hasRole: { _ in false },
             overwrites: channel.overwrites.filter { $0.kind == .role }, isTimedOut: false)
         return channel.kind.isPublishable && !channel.nsfw && held.contains([.viewChannel, .readMessageHistory])
     }
 
-    func publicationStatements(for channel: Channel) -> [Statement] {
-        guard channel.publication != channels[channel.id]?.publication else { return [] }
+    static func statements(for channel: Channel, _ state: GuildState) -> [Statement] {
+        guard channel.publication != state.channels[channel.id]?.publication else { return [] }
         return [.setPublication(channel.publication, of: channel.id)]
     }
 }

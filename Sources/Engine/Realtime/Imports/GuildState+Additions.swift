@@ -27,22 +27,24 @@ extension GuildState {
         var changes = roleChanges(
             new: newRoles.fitting(GuildLimits.roles - roles.count, \.id, &skipped), known: additions.roles)
         changes += channelChanges(additions.channels, skipped: &skipped)
-        let newEmojis = additions.emojis.filter { emojis[$0.id] == nil }
-        for var emoji in newEmojis.fitting(GuildLimits.emojis - emojis.count, \.id, &skipped) {
+        let newEmojis = additions.emojis.filter { expressions.emojis[$0.id] == nil }
+        for var emoji in newEmojis.fitting(GuildLimits.emojis - expressions.emojis.count, \.id, &skipped) {
             emoji.roles.removeAll { roles[$0] == nil }
-            changes.append(.emojiChanged(emoji))
+            changes.append(.subject(emoji.change(to: emoji)))
         }
-        let newStickers = additions.stickers.filter { stickers[$0.id] == nil }
-        changes += newStickers.fitting(Sticker.limit - stickers.count, \.id, &skipped).map(GuildChange.stickerChanged)
-        for rule in additions.rules where !filters.contains(where: { $0.rule.id == rule.id }) {
-            let room = rule.trigger.limit - filters.count { $0.rule.trigger == rule.trigger }
-            changes += [rule].fitting(room, \.id, &skipped).map(GuildChange.ruleChanged)
+        let newStickers = additions.stickers.filter { expressions.stickers[$0.id] == nil }
+        changes += newStickers.fitting(Sticker.limit - expressions.stickers.count, \.id, &skipped).map {
+            .subject($0.change(to: $0))
+        }
+        for rule in additions.rules where !autoMod.filters.contains(where: { $0.rule.id == rule.id }) {
+            let room = rule.trigger.limit - autoMod.filters.count { $0.rule.trigger == rule.trigger }
+            changes += [rule].fitting(room, \.id, &skipped).map { .subject(AutoModChange.ruleChanged($0)) }
         }
         let newBans = additions.bans.filter { bans[$0.userID] == nil && $0.userID != guild.ownerID }
-        let banned = newBans.fitting(GuildLimits.bans - bans.count, \.userID, &skipped)
+        let banned = newBans.fitting(GuildLimits.bans - bans.all.count, \.userID, &skipped)
         for ban in banned {
             if let user = request.planning.users[ban.userID] {
-                changes.append(.banAdded(ban, user: user, by: guild.ownerID))
+                changes.append(.subject(BanChange.added(ban, user: user, by: guild.ownerID)))
             }
         }
         changes += departure(of: banned.map(\.userID).filter(isMember), keepingRestrictionsFrom: request.now)
@@ -124,19 +126,9 @@ extension GuildState {
             if isFull { channel.thread?.isArchived = true }
             if channel.thread?.isArchived == false { if isPost { counts.activePosts += 1 } else { counts.active += 1 } }
             added[channel.id] = channel.kind
-            changes.append(.threadImported(channel))
+            changes.append(.subject(ThreadChange.imported(channel)))
         }
         return changes
-    }
-
-    /// Clients hold active threads only. It is not `newly_created`, because bots answer those.
-    mutating func insert(imported thread: Channel) -> [GuildEvent] {
-        if thread.post != nil, let forumID = thread.parentID {
-            withChannel(forumID) { $0.lastMessageID = max($0.lastMessageID ?? thread.id, thread.id) }
-        }
-        threads.insert(thread)
-        guard threads.active.contains(thread.id) else { return [] }
-        return [GuildEvent(.threadCreate, audience: audience(of: thread.id)) { thread.write(to: &$0) }]
     }
 }
 

@@ -53,16 +53,16 @@ extension GuildState {
         }
         if member != old { changes.append(.memberUpdated(member)) }
         gained.threads = rights.threads.filter { id in
-            threads[id]?.thread.map { $0.members[old.userID] == nil && room(in: $0) > 0 } == true
+            threads[id]?.thread.map { $0.members[old.userID] == nil && GuildThreads.room(in: $0) > 0 } == true
         }
-        changes += gained.threads.map { .threadJoined($0, [old.userID], at: now) }
+        changes += gained.threads.map { .subject(ThreadChange.joined($0, [old.userID], at: now)) }
         return GuildPlan(changes: changes, reply: .ok { $0.json(gained.json) })
     }
 
     /// The member may have left. The author gets their overwrites back all the same.
     func revoke(_ gained: AuthorRights, of id: UserID, by actor: ActingMember) throws(APIError) -> GuildPlan {
         var changes = gained.threads.filter { threads[$0]?.thread?.members[id] != nil }.map {
-            GuildChange.threadLeft($0, id)
+            GuildChange.subject(ThreadChange.left($0, id))
         }
         if let old = members[id]?.member {
             guard id == actor.userID || hierarchy.mayAct(on: place(of: old), from: actor.place) else {

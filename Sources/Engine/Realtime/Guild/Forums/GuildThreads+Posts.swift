@@ -14,43 +14,48 @@ struct NewPost: Sendable {
 }
 
 /// Making and changing posts, beyond what holds for all threads.
-extension GuildState {
-    mutating func plan(_ new: NewPost, at now: Timestamp) throws(APIError) -> (post: Channel, changes: [GuildChange]) {
-        guard !isDeleted, let parent = channels[new.forumID], let forum = parent.forum else { throw .unknownChannel }
-        let (authorID, kind) = (new.message.authorID, authorKind(of: new.message))
+extension GuildThreads {
+    static func plan(
+        _ new: NewPost, at now: Timestamp, _ state: inout GuildState
+    ) throws(APIError) -> (post: Channel, changes: [GuildChange]) {
+        guard !state.isDeleted, let parent = state.channels[new.forumID], let forum = parent.forum else {
+            throw .unknownChannel
+        }
+        let (authorID, kind) = (new.message.authorID, state.authorKind(of: new.message))
         if let used = new.permissions {
             // It has waited for its turn (I7).
-            guard try checkedPermissions(of: authorID, in: parent.id, at: now).isSuperset(of: used) else {
+            guard try state.checkedPermissions(of: authorID, in: parent.id, at: now).isSuperset(of: used) else {
                 throw .missingPermissions
             }
         }
-        if let refusal = silence(of: authorID, as: kind, at: now) { throw refusal }
+        if let refusal = state.silence(of: authorID, as: kind, at: now) { throw refusal }
         var post = Channel(
-            id: new.message.id, kind: .publicThread, guildID: guild.id, parentID: parent.id,
+            id: new.message.id, kind: .publicThread, guildID: state.id, parentID: parent.id,
             slowmodeSeconds: parent.threadDefaults.slowmodeSeconds, ownerID: authorID, lastMessageID: new.message.id,
             lastSeq: new.message.seq, epoch: new.message.epoch)
         var (details, reader) = (ThreadDetails(createdAt: now), BodyReader(new.command.body))
         details.idleMinutes = parent.threadDefaults.idleMinutes
         post.name = reader.require("name", reader.name("name", GuildLimits.channelName)) ?? ""
-        Self.readFields(of: &post, &details, &reader, defaults: parent.threadDefaults)
-        Self.keepDefaultSlowmode(of: parent, in: &post, held: new.permissions ?? [])
+        readFields(of: &post, &details, &reader, defaults: parent.threadDefaults)
+        keepDefaultSlowmode(of: parent, in: &post, held: new.permissions ?? [])
         let tags = reader.snowflakes("applied_tags", count: 0...PostDetails.tagLimit).value ?? []
         try reader.finish()
-        try Self.check(tags: tags, was: [], in: forum, isModerator: new.permissions?.contains(.manageThreads) == true)
-        try screen(title: post.name, by: authorID, as: kind, in: parent.id, at: now)
+        try check(tags: tags, was: [], in: forum, isModerator: new.permissions?.contains(.manageThreads) == true)
+        try state.autoMod.screen(title: post.name, by: authorID, as: kind, in: parent.id, at: now, &state)
         details.post = PostDetails(tags: tags)
         if new.permissions != nil { details.members[authorID] = now }
         post.thread = details
-        return (post, roomForActivePost(at: now) + [.postCreated(post, new.message)])
+        return (post, roomForActivePost(at: now, state) + [.subject(ThreadChange.posted(post, new.message))])
     }
 
     /// Refuses a change of a post's tags or pin that its forum does not allow.
-    func check(post: Channel, was old: Channel, isModerator: Bool) throws(APIError) {
-        guard let new = post.post, let old = old.post, let forum = forum(of: post) else { return }
-        if new.tags != old.tags { try Self.check(tags: new.tags, was: old.tags, in: forum, isModerator: isModerator) }
+    static func check(post: Channel, was old: Channel, isModerator: Bool, _ state: GuildState) throws(APIError) {
+        guard let new = post.post, let old = old.post, let forum = post.parentID.flatMap({ state.channels[$0]?.forum })
+        else { return }
+        if new.tags != old.tags { try check(tags: new.tags, was: old.tags, in: forum, isModerator: isModerator) }
         guard new.isPinned != old.isPinned else { return }
         guard isModerator else { throw .missingPermissions }
-        let pinned = threads.activePosts.count { $0.parentID == post.parentID && $0.post?.isPinned == true }
+        let pinned = state.threads.activePosts.count { $0.parentID == post.parentID && $0.post?.isPinned == true }
         if new.isPinned, pinned >= GuildLimits.pinnedPosts {
             throw .tooMany("pinned threads in a forum channel", GuildLimits.pinnedPosts, code: 30047)
         }
@@ -71,51 +76,68 @@ extension GuildState {
     }
 
     /// Archives the posts that have been quiet for longest, so that one more may be active. A full forum thus refuses nobody.
-    func roomForActivePost(at now: Timestamp) -> [GuildChange] {
-        let unpinned = threads.activePosts.filter { $0.post?.isPinned == false }
+    static func roomForActivePost(at now: Timestamp, _ state: GuildState) -> [GuildChange] {
+        let unpinned = state.threads.activePosts.filter { $0.post?.isPinned == false }
         guard unpinned.count >= GuildLimits.activePosts else { return [] }
         let quietest = unpinned.map { ($0.lastActivity, $0.id) }.sorted { $0 < $1 }.dropLast(
             GuildLimits.activePosts - 1)
-        return Self.archive(quietest.compactMap { threads[$0.1] }, at: now)
+        return archive(quietest.compactMap { state.threads[$0.1] }, at: now)
     }
 
-    mutating func setAnswer(_ messageID: MessageID?, of id: ChannelID, _ request: GuildRequest) throws(APIError)
-        -> GuildPlan
-    {
-        let old = try viewed(id, request)
+    static func setAnswer(
+        _ messageID: MessageID?, of id: ChannelID, _ request: GuildRequest, _ state: inout GuildState
+    ) throws(APIError) -> GuildPlan {
+        let old = try viewed(id, request, &state)
         guard old.details.post != nil else { throw .wrongChannelKind }
         guard old.isModerator || old.isStarter else { throw old.details.isLocked ? .threadLocked : .missingPermissions }
         var post = old.channel
         post.post?.answerID = messageID
         return GuildPlan(
-            changes: post == old.channel ? [] : [.threadUpdated(post)],
+            changes: post == old.channel ? [] : [.subject(ThreadChange.updated(post))],
             reply: .ok { post.write(to: &$0, reader: request.callerID) })
     }
 
-    func forgetAnswer(_ messageID: MessageID?, of id: ChannelID) -> GuildPlan {
-        guard var post = threads[id], let answerID = post.post?.answerID, answerID == messageID else {
+    static func forgetAnswer(_ messageID: MessageID?, of id: ChannelID, _ state: GuildState) -> GuildPlan {
+        guard var post = state.threads[id], let answerID = post.post?.answerID, answerID == messageID else {
             return GuildPlan(reply: .nothing)
         }
         post.post?.answerID = nil
-        return GuildPlan(changes: [.threadUpdated(post)], reply: .nothing)
+        return GuildPlan(changes: [.subject(ThreadChange.updated(post))], reply: .nothing)
     }
 
     /// Deletes the authors' posts that a purge has emptied. It has loaded them.
-    func deletions(after purge: MessagePurge) -> [GuildChange] {
-        threads.posts.sorted().filter { id in
-            guard let post = threads[id], post.thread?.messageCount == 0, let authorID = post.ownerID else {
+    static func deletions(after purge: MessagePurge, _ state: GuildState) -> [GuildChange] {
+        state.threads.posts.sorted().filter { id in
+            guard let post = state.threads[id], post.thread?.messageCount == 0, let authorID = post.ownerID else {
                 return false
             }
             return id.timestamp >= purge.since && id.timestamp <= purge.until && purge.authorIDs.contains(authorID)
-        }.map(GuildChange.threadDeleted)
+        }.map { .subject(ThreadChange.deleted($0)) }
     }
 
-    mutating func create(post: Channel) -> [GuildEvent] {
-        let events = create(thread: post)
+    static func create(post: Channel, _ state: inout GuildState) -> [GuildEvent] {
+        let events = create(thread: post, &state)
         guard let forumID = post.parentID else { return events }
         // Another post has overtaken it. Bots' libraries take each new one for the forum's last.
-        if let last = channels[forumID]?.lastMessageID, last > post.id { return events + [channelEvent(forumID)] }
-        withChannel(forumID) { $0.lastMessageID = post.id }
+        if let last = state.channels[forumID]?.lastMessageID, last > post.id {
+            return events + [state.channelEvent(forumID)]
+        }
+        state.withChannel(forumID) { $0.lastMessageID = post.id }
+        return events
+    }
+
+    /// Takes the tags that a forum no longer has from its posts. Clients hold only the active ones.
+    static func removeDeletedTags(of channel: Channel, _ state: inout GuildState) -> [GuildEvent] {
+        guard let forum = channel.forum else { return [] }
+        var events: [GuildEvent] = []
+        for id in state.threads.posts.sorted() {
+            guard let old = state.threads[id], old.parentID == channel.id else { continue }
+            let post = old.keepingTags(of: forum)
+            guard post.post?.tags != old.post?.tags else { continue }
+            state.threads.modify(id) { $0 = post }
+            guard state.threads.active.contains(id) else { continue }
+            events.append(GuildEvent(.threadUpdate, audience: .viewers(of: channel.id)) { post.write(to: &$0) })
+        }
         return events
     }
 }

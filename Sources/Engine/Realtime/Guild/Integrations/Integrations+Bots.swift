@@ -1,36 +1,76 @@
+import FluxCommands
 import FluxCore
 import FluxStore
 
 /// The guild's bots as Discord's integrations.
-extension GuildState {
-    var listedBotIDs: [UserID] { Array(botIDs.sorted().prefix(GuildLimits.integrations)) }
+extension Integrations {
+    static func listedBotIDs(_ state: GuildState) -> [UserID] {
+        Array(state.botIDs.sorted().prefix(GuildLimits.integrations))
+    }
 
-    func listIntegrations(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
+    static func listIntegrations(
+        _ request: GuildRequest, _ actor: ActingMember, _ state: GuildState
+    ) throws(APIError) -> GuildPlan {
         try actor.require(.manageGuild)
-        let listed = listedBotIDs.compactMap { members[$0]?.user }.map(request.planning.integrations.integration)
+        let listed = listedBotIDs(state).compactMap { state.members[$0]?.user }.map(
+            request.planning.integrations.integration)
         return GuildPlan(reply: .ok { $0.json(.array(listed.map(\.json))) })
     }
 
     /// Whoever may add a bot may remove it, whatever its roles. A bot that owns the guild stays.
-    func deleteIntegration(_ botID: UserID, _ request: GuildRequest, _ actor: ActingMember) throws(APIError)
-        -> GuildPlan
-    {
+    static func deleteIntegration(
+        _ botID: UserID, _ request: GuildRequest, _ actor: ActingMember, _ state: GuildState
+    ) throws(APIError) -> GuildPlan {
         try actor.require(.manageGuild)
-        guard botIDs.contains(botID) else { throw .unknownIntegration }
-        guard botID != guild.ownerID else { throw .missingPermissions }
+        guard state.botIDs.contains(botID) else { throw .unknownIntegration }
+        guard botID != state.guild.ownerID else { throw .missingPermissions }
         let webhooks = request.planning.integrations.webhooks.filter { $0.applicationID == botID }
         return GuildPlan(
-            changes: departure(of: botID, keepingRestrictionsFrom: request.now) + webhooks.map { .webhookDeleted($0) },
+            changes: state.departure(of: botID, keepingRestrictionsFrom: request.now)
+                + webhooks.map { .subject(IntegrationChange.webhookDeleted($0)) },
             reply: .nothing)
     }
 
     /// The event about one integration, and GUILD_INTEGRATIONS_UPDATE. People learn of bots from the member events.
-    mutating func integrationEvents(_ kind: EventKind, _ body: JSON, at now: Timestamp) -> [GuildEvent] {
-        let place: JSON = ["guild_id": JSON(guild.id)]
+    static func integrationEvents(
+        _ kind: EventKind, _ body: JSON, at now: Timestamp, _ state: inout GuildState
+    ) -> [GuildEvent] {
+        let place: JSON = ["guild_id": JSON(state.id)]
         return [
             GuildEvent(
-                kind, body: body.overlaid(with: place).encoded(), audience: bots(holding: .manageGuild, at: now)),
-            GuildEvent(.guildIntegrationsUpdate, body: place.encoded(), audience: bots(holding: [], at: now)),
+                kind, body: body.overlaid(with: place).encoded(), audience: state.bots(holding: .manageGuild, at: now)),
+            GuildEvent(.guildIntegrationsUpdate, body: place.encoded(), audience: state.bots(holding: [], at: now)),
         ]
+    }
+
+    static func addBot(
+        _ botID: UserID, permissions: Permissions, _ request: GuildRequest, _ actor: ActingMember, _ state: GuildState
+    ) throws(APIError) -> GuildPlan {
+        guard !request.command.caller.isBot else { throw .onlyPeople }
+        try actor.require(.manageGuild)
+        let reply = CommandReply.ok { writer in
+            writer.beginObject()
+            writer.endObject()
+        }
+        if state.isMember(botID) { return GuildPlan(reply: reply) }
+        guard let bot = request.planning.users[botID], bot.isBot else { throw .unknownApplication }
+        guard state.bans[botID] == nil else { throw .bannedFromGuild }
+        let granted = permissions.intersection(.all)
+        guard state.hierarchy.mayGrant(granted, holding: actor.permissions, from: actor.place) else {
+            throw .missingPermissions
+        }
+        var held: [RoleID] = []
+        var changes: [GuildChange] = []
+        if !granted.isEmpty {
+            if state.roles.count >= GuildLimits.roles { throw .tooManyRoles }
+            let role = Role(
+                id: try request.mint(), guildID: state.id, name: bot.username, permissions: granted, position: 1,
+                managed: true, botID: botID)
+            changes += state.insertion(of: role)
+            held = [role.id]
+        }
+        changes += state.arrival(of: bot, roles: held, at: request.now)
+        changes.append(.subject(IntegrationChange.botAdded(request.planning.integrations.integration(of: bot))))
+        return GuildPlan(changes: changes, reply: reply)
     }
 }

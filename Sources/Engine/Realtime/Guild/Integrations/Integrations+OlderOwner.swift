@@ -2,19 +2,37 @@ import FluxCommands
 import FluxCore
 import FluxStore
 
+extension Integrations {
+    static func fallback(
+        for command: GuildCommand, on guildID: GuildID, _ services: RealtimeServices
+    ) async throws -> CommandReply? {
+        if case .integration = command.operation, command.operation.versionOfCluster == nil {
+            return try await services.performBesideOlderOwner(command, on: guildID)
+        }
+        // An owner of wire version 6 or less knows no integrations, and libraries ask unprompted.
+        guard command.operation == .listIntegrations else { return nil }
+        try MemberAccess(await services.access(of: command.caller, in: guildID)).require(.manageGuild)
+        return .ok { $0.json([]) }
+    }
+}
+
 extension RealtimeServices {
     /// Carries out an `IntegrationOperation` for a guild whose owner speaks wire version 4 or less, and so does not know it.
     ///
     /// The plan is made from the guild as it is stored and committed outside the guild's turn, as those versions do themselves.
-    func performBesideOlderOwner(
-        _ operation: IntegrationOperation, _ command: GuildCommand, on guildID: GuildID
+    fileprivate func performBesideOlderOwner(
+        _ command: GuildCommand, on guildID: GuildID
     ) async throws(APIError) -> CommandReply {
-        let stored = try await integrations(for: operation, in: guildID)
         let loaded: LoadedGuild?
         do { loaded = try await GuildLoading(database).load(guildID) } catch { throw .notCommitted }
         guard let loaded else { throw .unknownGuild }
         var state = GuildState(loaded, invites: [], bans: [])
-        let (plan, entries) = try plan(command, of: &state, stored)
+        var planning = GuildPlanning(now: .now()) { [identifiers] () throws(APIError) in try identifiers.next() }
+        if let read = Integrations.preload(for: command, &state) {
+            do { planning.preloads = [try await read(self)] } catch { throw .notCommitted }
+        }
+        let plan = try state.plan(command, planning)
+        let entries = try state.auditEntries(for: plan.changes, GuildRequest(command, planning))
         do {
             try await database.transaction(state.statements(for: plan.changes + entries.map(GuildChange.audited)))
         } catch { throw .serviceUnavailable }
@@ -25,22 +43,6 @@ extension RealtimeServices {
         }
         for event in state.apply(plan.changes, at: .now()) { try? await publish(event, in: guildID) }
         return plan.reply
-    }
-
-    /// An owner of wire version 6 or less knows no integrations. Libraries ask unprompted, so they get the empty list of those versions.
-    func listIntegrationsBesideOlderOwner(for caller: Caller, in guildID: GuildID) async throws -> CommandReply {
-        let access = try await guild(guildID).perform(GuildCommand(caller: caller, operation: .access(.none)))
-        try MemberAccess(access).require(.manageGuild)
-        return .ok { $0.json([]) }
-    }
-
-    private func plan(_ command: GuildCommand, of state: inout GuildState, _ stored: StoredIntegrations)
-        throws(APIError) -> (GuildPlan, [AuditEntry])
-    {
-        var planning = GuildPlanning(now: .now()) { [identifiers] () throws(APIError) in try identifiers.next() }
-        planning.integrations = stored
-        let plan = try state.plan(command, planning)
-        return (plan, try state.auditEntries(for: plan.changes, GuildRequest(command, planning)))
     }
 
     private func publish(_ event: GuildEvent, in guildID: GuildID) async throws {

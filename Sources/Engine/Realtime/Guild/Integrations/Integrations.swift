@@ -1,24 +1,27 @@
 import FluxCommands
 import FluxCore
+import FluxStore
 
-/// Making, changing and deleting webhooks, and setting the rules about commands.
-extension GuildState {
-    mutating func plan(_ operation: IntegrationOperation, _ request: GuildRequest) throws(APIError) -> GuildPlan {
+/// A guild's webhooks, bots and rules about commands. Their rows stay in Postgres (`StoredIntegrations`).
+enum Integrations: GuildSubject {
+    static func plan(
+        _ operation: IntegrationOperation, _ request: GuildRequest, _ state: inout GuildState
+    ) throws(APIError) -> GuildPlan {
         switch operation {
         case .createWebhook(let channelID, let token, let origin, let application):
-            try requireWebhookHome(channelID, request)
-            guard let creator = members[request.callerID]?.user else { throw .missingAccess }
+            try requireWebhookHome(channelID, request, &state)
+            guard let creator = state.members[request.callerID]?.user else { throw .missingAccess }
             var reader = request.reader
             let name = reader.require("name", reader.name("name", Webhook.nameLength)) ?? ""
             let face = WebhookProfile(name: name, avatar: reader.imageHash("avatar").value)
             try reader.finish()
             var webhook = Webhook(
-                id: try request.mint(), guildID: guild.id, channelID: channelID, creator: creator, face: face,
+                id: try request.mint(), guildID: state.id, channelID: channelID, creator: creator, face: face,
                 token: token)
             webhook.grantedTo = application
             return try put(webhook, over: nil, origin: origin, request)
         case .updateWebhook(let id, let origin):
-            let old = try webhookToManage(id, request)
+            let old = try webhookToManage(id, request, &state)
             var (new, reader) = (old, request.reader)
             new.face.name = reader.name("name", Webhook.nameLength).value ?? old.face.name
             reader.imageHash("avatar").apply(to: &new.face.avatar)
@@ -28,26 +31,29 @@ extension GuildState {
             }
             try reader.finish()
             if new.channelID != old.channelID {
-                try requireWebhookHome(new.channelID, request)
-                if new.sourceChannelID != nil { try requireFollowerHome(new.channelID) }
+                try requireWebhookHome(new.channelID, request, &state)
+                if new.sourceChannelID != nil { try requireFollowerHome(new.channelID, state) }
             }
             return try put(new, over: old, origin: origin, request)
         case .follow(let source, let channelID, let token):
-            return try follow(source, into: channelID, token: token, request)
+            return try follow(source, into: channelID, token: token, request, &state)
         case .deleteWebhook(let id):
-            return GuildPlan(changes: [.webhookDeleted(try webhookToManage(id, request))], reply: .nothing)
+            return GuildPlan(
+                changes: [.subject(IntegrationChange.webhookDeleted(try webhookToManage(id, request, &state)))],
+                reply: .nothing)
         case .setCommandPermissions(let applicationID, let id):
-            return try setCommandPermissions(id, of: applicationID, request)
+            return try setCommandPermissions(id, of: applicationID, request, &state)
         }
     }
 
     /// To follow a channel again changes nothing, and answers with the same webhook.
-    private mutating func follow(
-        _ source: FollowedChannel, into channelID: ChannelID, token: String, _ request: GuildRequest
+    private static func follow(
+        _ source: FollowedChannel, into channelID: ChannelID, token: String, _ request: GuildRequest,
+        _ state: inout GuildState
     ) throws(APIError) -> GuildPlan {
-        try requireWebhookHome(channelID, request)
-        try requireFollowerHome(channelID)
-        guard let creator = members[request.callerID]?.user else { throw .missingAccess }
+        try requireWebhookHome(channelID, request, &state)
+        try requireFollowerHome(channelID, state)
+        guard let creator = state.members[request.callerID]?.user else { throw .missingAccess }
         let known = request.planning.integrations.webhooks.first {
             $0.channelID == channelID && $0.sourceChannelID == source.id
         }
@@ -55,7 +61,7 @@ extension GuildState {
         var webhook =
             known
             ?? Webhook(
-                id: id, guildID: guild.id, channelID: channelID, creator: creator, face: source.face, token: token)
+                id: id, guildID: state.id, channelID: channelID, creator: creator, face: source.face, token: token)
         webhook.sourceChannelID = source.id
         var plan = try put(webhook, over: known, origin: "", request)
         plan.reply = .ok { $0.json(["channel_id": JSON(source.id), "webhook_id": JSON(webhook.id)]) }
@@ -63,30 +69,39 @@ extension GuildState {
         return plan
     }
 
-    private func requireFollowerHome(_ channelID: ChannelID) throws(APIError) {
-        guard channels[channelID]?.kind == .text else { throw .wrongChannelKind }
+    private static func requireFollowerHome(_ channelID: ChannelID, _ state: GuildState) throws(APIError) {
+        guard state.channels[channelID]?.kind == .text else { throw .wrongChannelKind }
     }
 
-    private mutating func webhookToManage(_ id: WebhookID, _ request: GuildRequest) throws(APIError) -> Webhook {
+    private static func webhookToManage(
+        _ id: WebhookID, _ request: GuildRequest, _ state: inout GuildState
+    ) throws(APIError) -> Webhook {
         guard let webhook = request.planning.integrations.webhooks.first(where: { $0.id == id }) else {
             throw .unknownWebhook
         }
-        if request.command.caller != .nobody { try requireWebhookManager(of: webhook.channelID, request) }
+        if request.command.caller != .nobody { try requireWebhookManager(of: webhook.channelID, request, &state) }
         return webhook
     }
 
-    private mutating func requireWebhookManager(of channelID: ChannelID, _ request: GuildRequest) throws(APIError) {
-        let held = try checkedPermissions(of: request.callerID, in: channelID, at: request.now)
+    private static func requireWebhookManager(
+        of channelID: ChannelID, _ request: GuildRequest, _ state: inout GuildState
+    ) throws(APIError) {
+        let held = try state.checkedPermissions(of: request.callerID, in: channelID, at: request.now)
         guard held.contains(.manageWebhooks) else { throw .missingPermissions }
     }
 
     /// Refuses a channel into which the caller cannot put a webhook. A thread uses those of its channel.
-    private mutating func requireWebhookHome(_ channelID: ChannelID, _ request: GuildRequest) throws(APIError) {
-        try requireWebhookManager(of: channelID, request)
-        guard let kind = channels[channelID]?.kind, kind.holdsMessages || kind.isForum else { throw .wrongChannelKind }
+    private static func requireWebhookHome(
+        _ channelID: ChannelID, _ request: GuildRequest, _ state: inout GuildState
+    ) throws(APIError) {
+        try requireWebhookManager(of: channelID, request, &state)
+        guard let kind = state.channels[channelID]?.kind, kind.holdsMessages || kind.isForum else {
+            throw .wrongChannelKind
+        }
     }
 
-    private func put(_ webhook: Webhook, over old: Webhook?, origin: String, _ request: GuildRequest) throws(APIError)
+    private static func put(_ webhook: Webhook, over old: Webhook?, origin: String, _ request: GuildRequest)
+        throws(APIError)
         -> GuildPlan
     {
         let stored = request.planning.integrations
@@ -97,40 +112,96 @@ extension GuildState {
         }
         if old == nil, stored.webhooks.count >= Webhook.perGuild { throw .tooManyGuildWebhooks }
         return GuildPlan(
-            changes: webhook == old ? [] : [.webhookChanged(webhook, from: old)],
+            changes: webhook == old ? [] : [.subject(IntegrationChange.webhookChanged(webhook, from: old))],
             reply: .ok { webhook.write(to: &$0, origin: origin, withCreator: request.command.caller != .nobody) }
         )
     }
 
-    private mutating func setCommandPermissions(
-        _ id: Snowflake, of applicationID: ApplicationID, _ request: GuildRequest
+    private static func setCommandPermissions(
+        _ id: Snowflake, of applicationID: ApplicationID, _ request: GuildRequest, _ state: inout GuildState
     ) throws(APIError) -> GuildPlan {
-        let (actor, stored) = (try actor(of: request), request.planning.integrations)
+        let (actor, stored) = (try state.actor(of: request), request.planning.integrations)
         try actor.require([.manageGuild, .manageRoles])
         let rules = try CommandPermissions.rules(in: request.body)
-        guard let bot = members[applicationID]?.user else { throw .missingAccess }
+        guard let bot = state.members[applicationID]?.user else { throw .missingAccess }
         guard bot.isBot else { throw .unknownApplication }
         if id != applicationID {
             guard let command = stored.command, command.applicationID == applicationID,
-                command.guildID ?? guild.id == guild.id
+                command.guildID ?? state.id == state.id
             else { throw .unknownCommand }
             // Otherwise a manager could grant themselves a command that is meant for administrators.
             let manager = CommandUser(
                 id: actor.userID, roles: actor.member.roles, permissions: actor.permissions, channel: nil)
             guard manager.mayUse(command, rules: stored.rules) else { throw .missingPermissions }
         }
-        let permissions = CommandPermissions(id: id, applicationID: applicationID, guildID: guild.id, rules: rules)
+        let permissions = CommandPermissions(id: id, applicationID: applicationID, guildID: state.id, rules: rules)
         return GuildPlan(
-            changes: [.commandPermissionsChanged(permissions, from: stored.rules[id])],
+            changes: [.subject(IntegrationChange.commandPermissionsChanged(permissions, from: stored.rules[id]))],
             reply: .ok { $0.json(permissions.json) })
     }
 
     /// WEBHOOKS_UPDATE for each of these channels.
-    func webhookEvents(in channelIDs: Set<ChannelID>) -> [GuildEvent] {
+    static func webhookEvents(in channelIDs: Set<ChannelID>, _ state: GuildState) -> [GuildEvent] {
         channelIDs.sorted().map { id in
             GuildEvent(.webhooksUpdate, audience: .viewers(of: id)) {
-                $0.json(["guild_id": JSON(guild.id), "channel_id": JSON(id)])
+                $0.json(["guild_id": JSON(state.id), "channel_id": JSON(id)])
             }
+        }
+    }
+}
+
+enum IntegrationChange: SubjectChange {
+    /// Made, or changed.
+    case webhookChanged(Webhook, from: Webhook?)
+    case webhookDeleted(Webhook)
+    case commandPermissionsChanged(CommandPermissions, from: CommandPermissions?)
+    /// These follow a bot's `memberAdded` and `memberRemoved`, and store nothing.
+    case botAdded(BotIntegration)
+    case botRemoved(BotIntegration)
+
+    func statements(_ state: GuildState) -> [Statement] {
+        switch self {
+        case .webhookChanged(let webhook, let old):
+            [old == nil ? Statement.insertWebhook(webhook) : .updateWebhook(webhook)]
+                + (webhook.face.avatar.map { [Statement.keepWebhookPicture($0, in: webhook.channelID)] } ?? [])
+        case .webhookDeleted(let webhook): [.deleteWebhook(webhook.id)]
+        case .commandPermissionsChanged(let permissions, _): [.setCommandPermissions(permissions)]
+        case .botAdded, .botRemoved: []
+        }
+    }
+
+    func deeds(of operation: GuildOperation, _ state: GuildState) -> [Deed] {
+        switch self {
+        case .webhookChanged(let new, let old):
+            Deed.diff(old == nil ? .webhookCreate : .webhookUpdate, new.id, old, new)
+        case .webhookDeleted(let old): Deed.diff(.webhookDelete, old.id, old, nil)
+        case .commandPermissionsChanged(let new, let old):
+            [
+                Deed(
+                    action: .commandPermissionUpdate, target: new.id, changes: new.auditChanges(from: old),
+                    options: ["application_id": JSON(new.applicationID)])
+            ]
+        case .botAdded(let new): Deed.diff(.integrationCreate, new.bot.id, nil, new)
+        case .botRemoved(let old): Deed.diff(.integrationDelete, old.bot.id, old, nil)
+        }
+    }
+
+    func auditScope(named: [ChannelID], _ state: GuildState) -> AuditScope? {
+        if case .webhookChanged(let new, _) = self { AuditScope(channelIDs: named + [new.channelID]) } else { nil }
+    }
+
+    func apply(at now: Timestamp, listens: (UserID) -> Bool, _ state: inout GuildState) -> [GuildEvent] {
+        switch self {
+        case .webhookChanged(let new, let old):
+            return Integrations.webhookEvents(in: [new.channelID, (old ?? new).channelID], state)
+        case .webhookDeleted(let old): return Integrations.webhookEvents(in: [old.channelID], state)
+        case .commandPermissionsChanged(let new, _):
+            let (id, body) = (new.applicationID, new.json.encoded())
+            return [GuildEvent(.applicationCommandPermissionsUpdate, body: body, audience: .users([id]), subject: id)]
+        case .botAdded(let new): return Integrations.integrationEvents(.integrationCreate, new.json, at: now, &state)
+        case .botRemoved(let old):
+            let ids: JSON = ["id": JSON(old.bot.id), "application_id": JSON(old.bot.id)]
+            return Integrations.integrationEvents(.integrationDelete, ids, at: now, &state)
         }
     }
 }

@@ -15,46 +15,30 @@ struct StoredIntegrations: Sendable {
     func integration(of bot: User) -> BotIntegration { bots[bot.id] ?? BotIntegration(bot: bot) }
 }
 
-extension GuildActor {
-    /// - Throws: `.notCommitted` if Postgres cannot be asked.
-    func integrations(for command: GuildCommand) async throws(APIError) -> StoredIntegrations {
-        let operation = command.operation
-        if case .integration(let inner) = operation {
-            return try await services.integrations(for: inner, in: home.guildID)
-        }
-        // Whoever will be refused must not hold the guild's turn with a query.
-        guard home.state?.permissions(of: command.caller.userID).contains(.manageGuild) == true else {
-            return StoredIntegrations()
-        }
-        let database = services.database
-        do {
-            switch operation {
-            case .addBot(let id, _):
-                return StoredIntegrations(bots: try await BotIntegration.load([id], from: database))
-            case .listIntegrations:
-                return StoredIntegrations(
-                    bots: try await BotIntegration.load(home.state?.listedBotIDs ?? [], from: database))
-            case .deleteIntegration:
-                return StoredIntegrations(webhooks: try await Webhooks(database).list(in: home.guildID))
-            default: return StoredIntegrations()
-            }
-        } catch { throw .notCommitted }
-    }
+extension GuildPlanning {
+    var integrations: StoredIntegrations { preloaded(StoredIntegrations.self) ?? StoredIntegrations() }
 }
 
-extension RealtimeServices {
-    /// - Throws: `.notCommitted` if Postgres cannot be asked.
-    func integrations(for operation: IntegrationOperation, in guildID: GuildID) async throws(APIError)
-        -> StoredIntegrations
-    {
-        do {
-            guard case .setCommandPermissions(let applicationID, let id) = operation else {
-                return StoredIntegrations(webhooks: try await Webhooks(database).list(in: guildID))
+extension Integrations {
+    static func preload(for command: GuildCommand, _ state: inout GuildState) -> Preload? {
+        // Whoever will be refused must not hold the guild's turn with a query.
+        let (guildID, isManager) = (state.id, state.permissions(of: command.caller.userID).contains(.manageGuild))
+        switch command.operation {
+        case .integration(.setCommandPermissions(let applicationID, let id)):
+            return {
+                let commands = ApplicationCommands($0.database)
+                return StoredIntegrations(
+                    command: try await commands.find(id),
+                    rules: try await commands.permissions(in: guildID, of: applicationID))
             }
-            let commands = ApplicationCommands(database)
-            return StoredIntegrations(
-                command: try await commands.find(id),
-                rules: try await commands.permissions(in: guildID, of: applicationID))
-        } catch { throw .notCommitted }
+        case .deleteIntegration where isManager, .integration:
+            return { StoredIntegrations(webhooks: try await Webhooks($0.database).list(in: guildID)) }
+        case .addBot(let id, _) where isManager:
+            return { StoredIntegrations(bots: try await BotIntegration.load([id], from: $0.database)) }
+        case .listIntegrations where isManager:
+            let ids = listedBotIDs(state)
+            return { StoredIntegrations(bots: try await BotIntegration.load(ids, from: $0.database)) }
+        default: return nil
+        }
     }
 }

@@ -2,85 +2,91 @@ import FluxCommands
 import FluxCore
 
 /// The rules that members accept, and the applications that moderators review.
-extension GuildState {
+extension NewMembers {
     /// For members, applicants and those who have an invite.
-    func showScreening(_ request: GuildRequest) throws(APIError) -> GuildPlan {
+    func showScreening(_ request: GuildRequest, _ state: GuildState) throws(APIError) -> GuildPlan {
         let callerID = request.callerID
-        var shown = newMembers.screening
-        if !isMember(callerID) {
-            let invite = request.body["invite_code"]?.stringValue.flatMap { invites[$0] }
+        var shown = settings.screening
+        if !state.isMember(callerID) {
+            let invite = request.body["invite_code"]?.stringValue.flatMap { state.invites[$0] }
             let isInvited = shown.isEnabled && invite?.isSpent(at: request.now) == false
-            guard bans[callerID] == nil, isInvited || openApplication(request) != nil else { throw .missingAccess }
+            guard state.bans[callerID] == nil, isInvited || openApplication(request) != nil else {
+                throw .missingAccess
+            }
             // An applicant has nothing left to answer.
             if !shown.isEnabled { (shown.description, shown.fields) = (nil, []) }
         }
         return GuildPlan(reply: .ok { $0.json(shown.json) })
     }
 
-    func updateScreening(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
+    func updateScreening(
+        _ request: GuildRequest, _ actor: ActingMember, _ state: GuildState
+    ) throws(APIError) -> GuildPlan {
         try actor.require(.manageGuild)
-        var (settings, reader) = (newMembers, request.reader)
+        var (settings, reader) = (self.settings, request.reader)
         settings.screening.update(&reader)
         try reader.finish()
-        if settings.screening.fields != newMembers.screening.fields { settings.screening.version = request.now }
-        return GuildPlan(changes: changes(to: settings), reply: .ok { $0.json(settings.screening.json) })
+        if settings.screening.fields != self.settings.screening.fields { settings.screening.version = request.now }
+        return GuildPlan(changes: changes(to: settings, state), reply: .ok { $0.json(settings.screening.json) })
     }
 
     /// The reply is an approved request, as at Discord, but none is stored.
-    func acceptRules(_ request: GuildRequest) throws(APIError) -> GuildPlan {
-        guard var member = members[request.callerID]?.member, member.pending else {
+    func acceptRules(_ request: GuildRequest, _ state: GuildState) throws(APIError) -> GuildPlan {
+        guard var member = state.members[request.callerID]?.member, member.pending else {
             throw APIError(status: 410, code: 150_009, message: "This user is already a member.")
         }
         var reader = request.reader
-        let responses = newMembers.screening.readAcceptance(&reader)
+        let responses = settings.screening.readAcceptance(&reader)
         try reader.finish()
         member.pending = false
         let accepted = GuildJoinRequest(
-            id: try request.mint(), guildID: guild.id, userID: member.userID, status: .approved, responses: responses)
+            id: try request.mint(), guildID: state.id, userID: member.userID, status: .approved, responses: responses)
         return GuildPlan(changes: [.memberUpdated(member)], reply: .ok { $0.json(accepted.json) })
     }
 
     /// The change by which an invite lets somebody apply; nil if they may already, which costs the invite no use.
-    func startApplication(_ request: GuildRequest) throws(APIError) -> GuildChange? {
+    func startApplication(_ request: GuildRequest, _ state: GuildState) throws(APIError) -> GuildChange? {
         guard openApplication(request) == nil else { return nil }
         let started = GuildJoinRequest(
-            id: try request.mint(), guildID: guild.id, userID: request.callerID, status: .started)
-        return .newMembers(.requestChanged(started, people: [:]))
+            id: try request.mint(), guildID: state.id, userID: request.callerID, status: .started)
+        return .subject(NewMemberChange.requestChanged(started, people: [:]))
     }
 
     /// Each submission has a new id, so that a moderator cannot approve answers that they have not read.
-    func submitApplication(_ request: GuildRequest) throws(APIError) -> GuildPlan {
-        guard bans[request.callerID] == nil else { throw .bannedFromGuild }
+    func submitApplication(_ request: GuildRequest, _ state: GuildState) throws(APIError) -> GuildPlan {
+        guard state.bans[request.callerID] == nil else { throw .bannedFromGuild }
         guard let former = openApplication(request) else { throw .missingAccess }
         guard former.status != .submitted else { throw .joinRequestSubmitted }
-        guard newMembers.screening.needsApproval else { return try admitWithoutReview(former, request) }
+        guard settings.screening.needsApproval else { return try admitWithoutReview(former, request, state) }
         try requireNoRecentRejection(former, at: request.now)
-        try requireOpenToNewcomers(request)
+        try state.requireOpenToNewcomers(request)
         let stored = request.planning.newMembers
         guard stored.queueLength < GuildLimits.joinRequests else {
             throw .tooMany("pending join requests", GuildLimits.joinRequests, code: 910_031)
         }
         var reader = request.reader
-        let responses = newMembers.screening.readApplication(&reader)
+        let responses = settings.screening.readApplication(&reader)
         try reader.finish()
         let submitted = GuildJoinRequest(
-            id: try request.mint(), guildID: guild.id, userID: request.callerID, status: .submitted,
+            id: try request.mint(), guildID: state.id, userID: request.callerID, status: .submitted,
             responses: responses)
-        let replaced: [GuildChange] = former.status == .rejected ? [.newMembers(.requestDeleted(former))] : []
+        let replaced: [GuildChange] =
+            former.status == .rejected ? [.subject(NewMemberChange.requestDeleted(former))] : []
         return GuildPlan(
-            changes: replaced + [.newMembers(.requestChanged(submitted, people: stored.applicants))],
+            changes: replaced + [.subject(NewMemberChange.requestChanged(submitted, people: stored.applicants))],
             reply: .ok { $0.json(submitted.json) })
     }
 
     /// Approval was turned off after the person had used their invite, which may be spent. They join as they would by an invite.
-    private func admitWithoutReview(_ started: GuildJoinRequest, _ request: GuildRequest) throws(APIError) -> GuildPlan
-    {
+    private func admitWithoutReview(
+        _ started: GuildJoinRequest, _ request: GuildRequest, _ state: GuildState
+    ) throws(APIError) -> GuildPlan {
         guard started.status == .started else { throw .noApplications }
-        try requireOpenToNewcomers(request)
+        try state.requireOpenToNewcomers(request)
         guard let user = request.planning.newMembers.applicants[request.callerID] else { throw .unauthorized }
         var approved = started
         approved.status = .approved
-        return GuildPlan(changes: arrival(of: user, at: request.now), reply: .ok { $0.json(approved.json) })
+        return GuildPlan(changes: state.arrival(of: user, at: request.now), reply: .ok { $0.json(approved.json) })
     }
 
     /// Otherwise a rejected person could return to the queue at once, and erase the rejection.
@@ -92,13 +98,13 @@ extension GuildState {
     func withdrawApplication(_ request: GuildRequest) throws(APIError) -> GuildPlan {
         guard let open = openApplication(request) else { throw .unknownJoinRequest }
         try requireNoRecentRejection(open, at: request.now)
-        return GuildPlan(changes: [.newMembers(.requestDeleted(open))], reply: .nothing)
+        return GuildPlan(changes: [.subject(NewMemberChange.requestDeleted(open))], reply: .nothing)
     }
 
     /// A pause of invites does not stop it: that is for people whom no moderator has looked at.
-    func reviewApplication(_ id: Snowflake?, _ request: GuildRequest, _ actor: ActingMember) throws(APIError)
-        -> GuildPlan
-    {
+    func reviewApplication(
+        _ id: Snowflake?, _ request: GuildRequest, _ actor: ActingMember, _ state: GuildState
+    ) throws(APIError) -> GuildPlan {
         try actor.require(.kickMembers)
         var people = request.planning.newMembers.applicants
         guard var reviewed = request.planning.newMembers.requests.first(where: { $0.id == id }),
@@ -113,26 +119,28 @@ extension GuildState {
         try reader.finish()
         guard reviewed.status == .submitted else { throw .joinRequestReviewed }
         (reviewed.reviewerID, reviewed.reviewedAt) = (actor.userID, request.now)
-        people[actor.userID] = members[actor.userID]?.user
+        people[actor.userID] = state.members[actor.userID]?.user
         var joining: [GuildChange] = []
         if action == "REJECTED" {
             (reviewed.status, reviewed.rejectionReason) = (.rejected, reason)
         } else {
             reviewed.status = .approved
-            if !isMember(applicant.id) { joining = try admission(of: applicant, at: request.now) }
+            if !state.isMember(applicant.id) { joining = try admission(of: applicant, at: request.now, state) }
         }
         return GuildPlan(
-            changes: joining + [.newMembers(.requestChanged(reviewed, people: people))],
+            changes: joining + [.subject(NewMemberChange.requestChanged(reviewed, people: people))],
             reply: .ok { $0.json(reviewed.json(people: people)) })
     }
 
-    private func admission(of applicant: User, at now: Timestamp) throws(APIError) -> [GuildChange] {
-        guard bans[applicant.id] == nil else { throw .bannedFromGuild }
-        try requireRoomForMember()
-        var member = newMember(applicant, roles: [], at: now)
+    private func admission(
+        of applicant: User, at now: Timestamp, _ state: GuildState
+    ) throws(APIError) -> [GuildChange] {
+        guard state.bans[applicant.id] == nil else { throw .bannedFromGuild }
+        try state.requireRoomForMember()
+        var member = state.newMember(applicant, roles: [], at: now)
         // The application has accepted the rules.
         member.pending = false
-        return arrival(of: applicant, as: member)
+        return state.arrival(of: applicant, as: member)
     }
 
     /// The caller's request, unless it was approved: whoever has left since needs a new invite.

@@ -2,32 +2,37 @@ import FluxCommands
 import FluxCore
 
 /// Showing and changing the welcome screen.
-extension GuildState {
-    mutating func showWelcomeScreen(to actor: ActingMember) throws(APIError) -> GuildPlan {
-        if !newMembers.welcomeScreen.isEnabled { try actor.require(.manageGuild) }
-        return GuildPlan(reply: reply(with: newMembers.welcomeScreen, to: actor))
+extension NewMembers {
+    func showWelcomeScreen(to actor: ActingMember, _ state: inout GuildState) throws(APIError) -> GuildPlan {
+        if !settings.welcomeScreen.isEnabled { try actor.require(.manageGuild) }
+        return GuildPlan(reply: reply(with: settings.welcomeScreen, to: actor, &state))
     }
 
-    mutating func updateWelcomeScreen(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
+    func updateWelcomeScreen(
+        _ request: GuildRequest, _ actor: ActingMember, _ state: inout GuildState
+    ) throws(APIError) -> GuildPlan {
         try actor.require(.manageGuild)
-        var (settings, reader) = (newMembers, request.reader)
+        var (settings, reader) = (self.settings, request.reader)
         settings.welcomeScreen.update(&reader)
         try reader.finish()
         for (index, entry) in settings.welcomeScreen.channels.enumerated() where reader.has("welcome_channels") {
             let path = ["welcome_channels", String(index)]
-            checkChannels([entry.channelID], known: [], at: path + ["channel_id"], &reader, actor)
-            checkEmoji(entry.emoji, at: path + ["emoji_id"], &reader)
+            checkChannels([entry.channelID], known: [], at: path + ["channel_id"], &reader, actor, &state)
+            state.expressions.checkEmoji(entry.emoji, at: path + ["emoji_id"], &reader)
         }
         try reader.finish()
-        return GuildPlan(changes: changes(to: settings), reply: reply(with: settings.welcomeScreen, to: actor))
+        return GuildPlan(
+            changes: changes(to: settings, state), reply: reply(with: settings.welcomeScreen, to: actor, &state))
     }
 
     /// It has only the channels that its reader can view.
-    private mutating func reply(with stored: WelcomeScreen, to actor: ActingMember) -> CommandReply {
+    private func reply(with stored: WelcomeScreen, to actor: ActingMember, _ state: inout GuildState) -> CommandReply {
         var screen = stored
-        let visible = visibility(of: actor.userID)
+        let visible = state.visibility(of: actor.userID)
         screen.channels.removeAll { visible?.contains($0.channelID) != true }
-        for index in screen.channels.indices { screen.channels[index].emoji = current(screen.channels[index].emoji) }
+        for index in screen.channels.indices {
+            screen.channels[index].emoji = state.expressions.current(emoji: screen.channels[index].emoji)
+        }
         return .ok { $0.json(screen.json) }
     }
 }

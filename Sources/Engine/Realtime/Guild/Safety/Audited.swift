@@ -7,6 +7,22 @@ protocol Audited {
     var auditedObject: JSON { get }
 }
 
+/// An audit entry without its id, user and reason.
+struct Deed {
+    var action: AuditEntry.Action
+    var target: Snowflake?
+    var changes: [JSON] = []
+    var options = JSON.null
+
+    /// No deed if no audited field differs.
+    static func diff<Value: Audited>(
+        _ action: AuditEntry.Action, _ target: Snowflake?, _ old: Value?, _ new: Value?, options: JSON = .null
+    ) -> [Deed] {
+        let changes = AuditEntry.changes(from: old?.auditedObject, to: new?.auditedObject, keys: Value.auditedKeys)
+        return changes.isEmpty ? [] : [Deed(action: action, target: target, changes: changes, options: options)]
+    }
+}
+
 extension Guild: Audited {
     static let auditedKeys = [
         "name", "description", "icon_hash", "splash_hash", "banner_hash", "owner_id", "afk_channel_id", "afk_timeout",

@@ -2,9 +2,10 @@ import FluxCommands
 import FluxCore
 
 /// Showing and changing moderation rules, the limits for new members and the lockdown.
-extension GuildState {
-    mutating func plan(
-        _ operation: SafetyOperation, rule ruleID: Snowflake?, _ request: GuildRequest, _ actor: ActingMember
+extension AutoMod {
+    func plan(
+        _ operation: SafetyOperation, rule ruleID: Snowflake?, _ request: GuildRequest, _ actor: ActingMember,
+        _ state: inout GuildState
     ) throws(APIError) -> GuildPlan {
         switch operation {
         case .enforce: break
@@ -18,20 +19,21 @@ extension GuildState {
         case .listRules: return GuildPlan(reply: .ok { $0.json(.array(filters.map(\.rule.json))) })
         case .rule: return GuildPlan(reply: CommandReply(status: 200, body: try rule(ruleID).json.encoded()))
         case .createRule:
-            let new = ModerationRule(id: try request.mint(), guildID: guild.id, creatorID: actor.userID, &reader)
+            let new = ModerationRule(id: try request.mint(), guildID: state.id, creatorID: actor.userID, &reader)
             if filters.count(where: { $0.rule.trigger == new.trigger }) >= new.trigger.limit {
                 reader.refuse(
                     "trigger_type", code: "AUTO_MODERATION_MAX_RULES_OF_TYPE_EXCEEDED",
                     message: "Maximum number of rules of this type reached (\(new.trigger.limit))")
             }
-            return try store(new, over: nil, &reader, actor)
+            return try store(new, over: nil, &reader, actor, &state)
         case .updateRule:
             let old = try rule(ruleID)
             var new = old
             new.update(&reader)
-            return try store(new, over: old, &reader, actor)
-        case .deleteRule: return GuildPlan(changes: [.ruleDeleted(try rule(ruleID))], reply: .nothing)
-        case .enforce: return try enforce(rule(ruleID), on: actor.member, request)
+            return try store(new, over: old, &reader, actor, &state)
+        case .deleteRule:
+            return GuildPlan(changes: [.subject(AutoModChange.ruleDeleted(try rule(ruleID)))], reply: .nothing)
+        case .enforce: return try enforce(rule(ruleID), on: actor.member, request, &state)
         case .settings: break
         case .updateSettings: changed.update(&reader)
         case .beginLockdown:
@@ -43,7 +45,8 @@ extension GuildState {
         }
         try reader.finish()
         return GuildPlan(
-            changes: changed == safety ? [] : [.safetyChanged(changed)], reply: .ok { $0.json(changed.json) })
+            changes: changed == safety ? [] : [.subject(AutoModChange.safetyChanged(changed))],
+            reply: .ok { $0.json(changed.json) })
     }
 
     func rule(_ id: Snowflake?) throws(APIError) -> ModerationRule {
@@ -52,46 +55,51 @@ extension GuildState {
     }
 
     /// Checks only the new references, because clients send back those whose role or channel has been deleted since.
-    private mutating func store(
-        _ rule: ModerationRule, over old: ModerationRule?, _ reader: inout BodyReader, _ actor: ActingMember
+    private func store(
+        _ rule: ModerationRule, over old: ModerationRule?, _ reader: inout BodyReader, _ actor: ActingMember,
+        _ state: inout GuildState
     ) throws(APIError) -> GuildPlan {
         for (index, action) in rule.actions.enumerated() {
             if case .timeOut = action { try actor.require(.moderateMembers) }
             guard case .alert(let id) = action, old?.actions.contains(action) != true else { continue }
-            if channels[id]?.kind.holdsMessages != true || visibility(of: actor.userID)?.contains(id) != true {
+            if state.channels[id]?.kind.holdsMessages != true
+                || state.visibility(of: actor.userID)?.contains(id) != true
+            {
                 reader.errors.add(
                     ["actions", String(index), "metadata", "channel_id"], code: "CHANNEL_INVALID",
                     message: "No such channel of the guild, or not of the right kind.")
             }
         }
-        if Set(rule.exemptRoles).subtracting(old?.exemptRoles ?? []).contains(where: { roles[$0] == nil }) {
+        if Set(rule.exemptRoles).subtracting(old?.exemptRoles ?? []).contains(where: { state.roles[$0] == nil }) {
             reader.refuse("exempt_roles", code: "ROLE_INVALID", message: "No such role of the guild.")
         }
-        if Set(rule.exemptChannels).subtracting(old?.exemptChannels ?? []).contains(where: { channel($0) == nil }) {
+        if Set(rule.exemptChannels).subtracting(old?.exemptChannels ?? []).contains(where: { state.channel($0) == nil })
+        {
             reader.refuse("exempt_channels", code: "CHANNEL_INVALID", message: "No such channel of the guild.")
         }
         try reader.finish()
-        try checkPatternCost(with: rule)
-        return GuildPlan(changes: rule == old ? [] : [.ruleChanged(rule)], reply: .ok { $0.json(rule.json) })
+        try checkPatternCost(with: rule, state)
+        return GuildPlan(
+            changes: rule == old ? [] : [.subject(AutoModChange.ruleChanged(rule))], reply: .ok { $0.json(rule.json) })
     }
 
     /// Rules that an older build stored may be over the limit. They can be changed as long as their cost does not grow.
-    private func checkPatternCost(with rule: ModerationRule) throws(APIError) {
+    private func checkPatternCost(with rule: ModerationRule, _ state: GuildState) throws(APIError) {
         guard let cost = RuleFilter.patternCost(of: filters, saving: rule),
             cost > RuleFilter.patternCostLimit, cost > RuleFilter.patternCost(of: filters)
         else { return }
         throw .form(
             ["trigger_metadata", "regex_patterns"], code: "BASE_TYPE_INVALID",
             message: """
-                The guild's patterns together would take up to \(cost) steps for a character; the limit is \
+                The state.guild's patterns together would take up to \(cost) steps for a character; the limit is \
                 \(RuleFilter.patternCostLimit). Use smaller counts, or keywords.
                 """)
     }
 
     /// Logs and carries out the actions of a rule. The channel has blocked the message already.
-    private mutating func enforce(_ rule: ModerationRule, on member: Member, _ request: GuildRequest) throws(APIError)
-        -> GuildPlan
-    {
+    private func enforce(
+        _ rule: ModerationRule, on member: Member, _ request: GuildRequest, _ state: inout GuildState
+    ) throws(APIError) -> GuildPlan {
         var plan = GuildPlan(reply: .nothing)
         let options: JSON = [
             "auto_moderation_rule_name": .string(rule.name),
@@ -103,7 +111,7 @@ extension GuildState {
             switch action {
             case .block: logged = .ruleBlocked
             case .alert(let channelID):
-                guard channels[channelID] != nil else { continue }
+                guard state.channels[channelID] != nil else { continue }
                 logged = .ruleAlerted
                 plan.errands[channelID] = .alert(
                     about: member.userID, in: request.body["channel_id"]?.snowflakeValue, Self.alert(rule, request.body)
@@ -116,7 +124,7 @@ extension GuildState {
                 plan.changes.append(.memberUpdated(changed))
             }
             let entry = AuditEntry(
-                id: try request.mint(), guildID: guild.id, action: logged, userID: member.userID,
+                id: try request.mint(), guildID: state.id, action: logged, userID: member.userID,
                 targetID: member.userID, options: options)
             plan.changes.append(.audited(entry))
             var body = request.body.objectValue ?? JSONObject()
@@ -124,7 +132,7 @@ extension GuildState {
             plan.events.append(
                 GuildEvent(
                     .autoModerationActionExecution, body: JSON.object(body).encoded(),
-                    audience: bots(holding: .manageGuild, at: request.now)))
+                    audience: state.bots(holding: .manageGuild, at: request.now)))
         }
         return plan
     }
@@ -144,24 +152,5 @@ extension GuildState {
             "type": "auto_moderation_message", "title": "A filter caught this message",
             "description": hit["content"] ?? "", "fields": .array(fields),
         ]
-    }
-
-    /// Applies a durable change of the limits or the lockdown. Its event goes to those who may read them.
-    mutating func apply(_ changed: GuildSafety, at now: Timestamp) -> GuildEvent {
-        safety = changed
-        let readers = holders(of: .banMembers, in: nil, at: now) + holders(of: .manageGuild, in: nil, at: now)
-        return GuildEvent(
-            .guildSafetyUpdate, body: changed.json.overlaid(with: ["guild_id": JSON(guild.id)]).encoded(),
-            audience: .users(Set(readers).sorted()))
-    }
-
-    /// Applies a durable change of a rule and returns its event.
-    mutating func apply(_ rule: ModerationRule, isDeleted: Bool, at now: Timestamp) -> GuildEvent {
-        let index = filters.firstIndex { $0.rule.id == rule.id }
-        if let index { filters.remove(at: index) }
-        if !isDeleted { filters.insert(RuleFilter(rule), at: index ?? filters.count) }
-        let kind: EventKind =
-            isDeleted ? .autoModerationRuleDelete : index == nil ? .autoModerationRuleCreate : .autoModerationRuleUpdate
-        return GuildEvent(kind, body: rule.json.encoded(), audience: bots(holding: .manageGuild, at: now))
     }
 }

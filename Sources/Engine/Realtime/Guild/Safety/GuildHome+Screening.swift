@@ -5,7 +5,8 @@ extension GuildHome {
     /// Refuses a new or edited message that a thread's lock, a limit or a rule forbids. The rules' other actions follow.
     func screen(_ message: Message, isNew: Bool) throws(APIError) {
         try state?.checkLock(of: message.channelID, for: message.authorID)
-        guard state?.screensMessages == true, let verdict = state?.screen(message, isNew: isNew, at: .now()) else {
+        guard state?.autoMod.screensMessages == true, let verdict = state?.screen(message, isNew: isNew, at: .now())
+        else {
             return
         }
         // The limits of an embed, since the alert shows these.
@@ -36,6 +37,6 @@ extension GuildHome {
         guard let kind = state?.authorKind(of: message),
             state?.silence(of: message.authorID, as: kind, at: .now()) == nil
         else { return true }
-        return state?.screensMessages == true && state?.screen(message, isNew: false, at: .now()).refusal != nil
+        return state?.autoMod.screensMessages == true && state?.screen(message, isNew: false, at: .now()).refusal != nil
     }
 }

@@ -31,7 +31,8 @@ extension GuildState {
         }
         guard kind.isSubject(to: .verification) else { return nil }
         if isNewcomer(userID, at: now) { return .verificationTooHigh }
-        guard let from = safety.lockdownFrom, let joinedAt = arrival(ofUntrusted: userID), joinedAt >= from else {
+        guard let from = autoMod.safety.lockdownFrom, let joinedAt = arrival(ofUntrusted: userID), joinedAt >= from
+        else {
             return nil
         }
         return .lockedDown
@@ -39,10 +40,10 @@ extension GuildState {
 
     /// Whether the limits for new members apply.
     mutating func isLimited(_ userID: UserID, as kind: AuthorKind? = nil, at now: Timestamp) -> Bool {
-        guard safety.newMinutes > 0, (kind ?? authorKind(of: userID)).isSubject(to: .newMemberLimits),
+        guard autoMod.safety.newMinutes > 0, (kind ?? authorKind(of: userID)).isSubject(to: .newMemberLimits),
             let joinedAt = arrival(ofUntrusted: userID)
         else { return false }
-        return joinedAt.adding(seconds: Int64(safety.newMinutes) * 60) > now
+        return joinedAt.adding(seconds: Int64(autoMod.safety.newMinutes) * 60) > now
     }
 
     /// Nil for moderators and those who bypass verification. A role alone earns no trust: welcome bots give one to everybody.

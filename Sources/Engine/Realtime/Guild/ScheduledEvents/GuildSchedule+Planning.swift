@@ -3,82 +3,90 @@ import FluxCore
 import FluxStore
 
 /// Plans the operations on scheduled events. An event in a channel exists only for those who may view the channel.
-extension GuildState {
-    mutating func plan(
-        _ operation: ScheduledEventOperation, _ id: Snowflake?, exception: Snowflake?, _ request: GuildRequest
+extension GuildSchedule {
+    func plan(
+        _ operation: ScheduledEventOperation, _ id: Snowflake?, exception: Snowflake?, _ request: GuildRequest,
+        _ state: inout GuildState
     ) throws(APIError) -> GuildPlan {
-        if operation == .advance { return try advance(id, request) }
-        let (actor, zones) = (try actor(of: request), request.planning.zones)
+        if operation == .advance { return try advance(id, request, state) }
+        let (actor, zones) = (try state.actor(of: request), request.planning.zones)
         switch operation {
-        case .list: return listEvents(request)
-        case .create: return try createEvent(request, actor)
+        case .list: return listEvents(request, &state)
+        case .create: return try createEvent(request, actor, &state)
         case .calendar where id == nil:
-            return calendar(of: scheduledEvents.all.values.sorted { $0.id < $1.id }, request)
+            return calendar(of: all.values.sorted { $0.id < $1.id }, request, &state)
         default: break
         }
-        var event = try visibleEvent(id, to: actor.userID)
+        var event = try visibleEvent(id, to: actor.userID, &state)
         var reader = request.reader
         switch operation {
         case .list, .create, .advance: throw .internalFailure
         case .get:
             let withCount = request.body["with_user_count"] == true
-            return GuildPlan(reply: .ok { write(event, for: actor.userID, withCount: withCount, to: &$0) })
-        case .calendar: return calendar(of: [event], request)
-        case .users: return try listUsers(of: event, exception: exception, request)
+            return GuildPlan(reply: .ok { write(event, for: actor.userID, withCount: withCount, to: &$0, state) })
+        case .calendar: return calendar(of: [event], request, &state)
+        case .users: return try listUsers(of: event, exception: exception, request, state)
         case .countUsers: return countUsers(of: event, request)
-        case .addInterest: return try addInterest(in: event, request)
+        case .addInterest: return try addInterest(in: event, request, &state)
         case .removeInterest:
-            let wasOn = scheduledEvents.isInterested(actor.userID, in: event.id)
+            let wasOn = isInterested(actor.userID, in: event.id)
             return GuildPlan(
-                changes: wasOn ? [.scheduledEvent(.interest(event.id, actor.userID, isOn: false))] : [], reply: .nothing
+                changes: wasOn ? [.subject(ScheduleChange.interest(event.id, actor.userID, isOn: false))] : [],
+                reply: .nothing
             )
-        case .update: return try update(event, request, actor)
+        case .update: return try update(event, request, actor, &state)
         case .delete:
-            try requireRight(to: event, request, actor)
-            return GuildPlan(changes: closing(stageOf: event) + [.scheduledEvent(.deleted(event.id))], reply: .nothing)
+            try requireRight(to: event, request, actor, &state)
+            return GuildPlan(
+                changes: closing(stageOf: event, state) + [.subject(ScheduleChange.deleted(event.id))], reply: .nothing)
         case .setException:
-            try requireRight(to: event, request, actor)
+            try requireRight(to: event, request, actor, &state)
             let new = try event.setException(exception, &reader, at: request.now, zones: zones)
             return GuildPlan(
-                changes: saving(&event, at: request.now), reply: .ok { new.write(to: &$0, eventID: event.id) })
+                changes: saving(&event, at: request.now, state), reply: .ok { new.write(to: &$0, eventID: event.id) })
         case .deleteException:
-            try requireRight(to: event, request, actor)
+            try requireRight(to: event, request, actor, &state)
             try event.removeException(exception ?? Snowflake(0), at: request.now, zones: zones)
-            return GuildPlan(changes: saving(&event, at: request.now), reply: .nothing)
+            return GuildPlan(changes: saving(&event, at: request.now, state), reply: .nothing)
         }
     }
 
     /// The time zones that must be at hand before a command is planned.
-    func timeZones(in command: GuildCommand) -> [String] {
+    static func preload(for command: GuildCommand, _ state: inout GuildState) -> Preload? {
         var id: Snowflake?
         switch command.operation {
         case .scheduledEvent(let operation, let eventID, _) where operation.changesTimes: id = eventID
-        case .voice(.closeStage, let channelID): id = stages[channelID]?.eventID
-        default: return []
+        case .voice(.closeStage, let channelID): id = state.stages[channelID]?.eventID
+        default: return nil
         }
-        let asked = isMember(command.caller.userID) ? command.body["recurrence_rule"]?["time_zone"]?.stringValue : nil
-        return [asked, id.flatMap { scheduledEvents.all[$0]?.series?.rule.timeZone }].compactMap(\.self)
+        let asked =
+            state.isMember(command.caller.userID) ? command.body["recurrence_rule"]?["time_zone"]?.stringValue : nil
+        let names = [asked, id.flatMap { state.schedule.all[$0]?.series?.rule.timeZone }].compactMap(\.self)
+        guard !names.isEmpty else { return nil }
+        return { try await $0.timeZones.zones(named: names) }
     }
 
     // MARK: Access
 
-    mutating func maySee(_ event: ScheduledEvent, _ userID: UserID) -> Bool {
-        visibility(of: userID).map { event.channelID.map($0.contains) ?? true } ?? false
+    func maySee(_ event: ScheduledEvent, _ userID: UserID, _ state: inout GuildState) -> Bool {
+        state.visibility(of: userID).map { event.channelID.map($0.contains) ?? true } ?? false
     }
 
-    private mutating func visibleEvent(_ id: Snowflake?, to userID: UserID) throws(APIError) -> ScheduledEvent {
-        guard let event = id.flatMap({ scheduledEvents.all[$0] }), maySee(event, userID) else { throw .unknownEvent }
+    private func visibleEvent(
+        _ id: Snowflake?, to userID: UserID, _ state: inout GuildState
+    ) throws(APIError) -> ScheduledEvent {
+        guard let event = id.flatMap({ all[$0] }), maySee(event, userID, &state) else { throw .unknownEvent }
         return event
     }
 
     /// CREATE_EVENTS covers one's own events, and MANAGE_EVENTS all. Both count in the event's channel.
-    private mutating func requireRight(to event: ScheduledEvent, _ request: GuildRequest, _ actor: ActingMember)
-        throws(APIError)
-    {
+    private func requireRight(
+        to event: ScheduledEvent, _ request: GuildRequest, _ actor: ActingMember, _ state: inout GuildState
+    ) throws(APIError) {
         var held = actor.permissions
         if let channelID = event.channelID {
-            held = try checkedPermissions(of: actor.userID, in: channelID, at: request.now)
-            guard channels[channelID]?.kind == (event.kind == .stage ? .stage : .voice) else {
+            held = try state.checkedPermissions(of: actor.userID, in: channelID, at: request.now)
+            guard state.channels[channelID]?.kind == (event.kind == .stage ? .stage : .voice) else {
                 let kind = event.kind == .stage ? "stage" : "voice"
                 throw .form(["channel_id"], code: "BASE_TYPE_INVALID", message: "Must be a \(kind) channel.")
             }
@@ -88,119 +96,135 @@ extension GuildState {
         guard held.contains(.manageEvents) || held.contains(.createEvents) && event.creatorID == actor.userID else {
             throw .missingPermissions
         }
-        if let refusal = silence(of: actor.userID, at: request.now) { throw refusal }
+        if let refusal = state.silence(of: actor.userID, at: request.now) { throw refusal }
     }
 
     // MARK: Changes
 
-    private mutating func createEvent(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
-        var event = ScheduledEvent(id: try request.mint(), guildID: id, creatorID: actor.userID)
+    private func createEvent(
+        _ request: GuildRequest, _ actor: ActingMember, _ state: inout GuildState
+    ) throws(APIError) -> GuildPlan {
+        var event = ScheduledEvent(id: try request.mint(), guildID: state.id, creatorID: actor.userID)
         var reader = request.reader
         try event.edit(&reader, at: request.now, zones: request.planning.zones)
-        try requireRight(to: event, request, actor)
-        guard scheduledEvents.open.count < ScheduledEvent.limit else {
+        try requireRight(to: event, request, actor, &state)
+        guard open.count < ScheduledEvent.limit else {
             throw .tooMany("uncompleted guild scheduled events", ScheduledEvent.limit, code: 30038)
         }
-        return GuildPlan(changes: saving(&event, at: request.now), reply: reply(with: event, to: actor.userID))
+        return GuildPlan(
+            changes: saving(&event, at: request.now, state), reply: reply(with: event, to: actor.userID, state))
     }
 
-    private mutating func update(_ old: ScheduledEvent, _ request: GuildRequest, _ actor: ActingMember)
-        throws(APIError) -> GuildPlan
-    {
-        try requireRight(to: old, request, actor)
+    private func update(
+        _ old: ScheduledEvent, _ request: GuildRequest, _ actor: ActingMember, _ state: inout GuildState
+    ) throws(APIError) -> GuildPlan {
+        try requireRight(to: old, request, actor, &state)
         var (event, reader) = (old, request.reader)
         let status = reader.choice("status", of: [1, 2, 3, 4]).value.flatMap(ScheduledEvent.Status.init)
         try event.edit(&reader, at: request.now, zones: request.planning.zones)
-        try requireRight(to: event, request, actor)
+        try requireRight(to: event, request, actor, &state)
         if let status { try event.setStatus(status, at: request.now, zones: request.planning.zones) }
         var opening: [GuildChange] = []
         if event.kind == .stage, event.status == .active, old.status != .active, let channelID = event.channelID {
-            guard stages[channelID]?.eventID == nil else { throw .stageIsOpen }
-            var stage = StageInstance(id: try request.mint(), guildID: id, channelID: channelID, topic: event.name)
-            stage = stages[channelID] ?? stage
+            guard state.stages[channelID]?.eventID == nil else { throw .stageIsOpen }
+            var stage = StageInstance(
+                id: try request.mint(), guildID: state.id, channelID: channelID, topic: event.name)
+            stage = state.stages[channelID] ?? stage
             (stage.eventID, event.stageID) = (event.id, stage.id)
-            opening = [.stageChanged(stage)]
+            opening = [.subject(StageChange(stage: stage))]
         }
         return GuildPlan(
-            changes: opening + saving(&event, at: request.now), reply: reply(with: event, to: actor.userID))
+            changes: opening + saving(&event, at: request.now, state),
+            reply: reply(with: event, to: actor.userID, state))
     }
 
-    private mutating func addInterest(in event: ScheduledEvent, _ request: GuildRequest) throws(APIError) -> GuildPlan {
+    private func addInterest(
+        in event: ScheduledEvent, _ request: GuildRequest, _ state: inout GuildState
+    ) throws(APIError) -> GuildPlan {
         let userID = request.callerID
-        if let refusal = silence(of: userID, at: request.now) { throw refusal }
+        if let refusal = state.silence(of: userID, at: request.now) { throw refusal }
         guard !event.isFinished else { throw .eventIsFinished }
-        let reply = CommandReply.ok { writeInterest(of: userID, in: event.id, to: &$0) }
-        guard !scheduledEvents.isInterested(userID, in: event.id) else { return GuildPlan(reply: reply) }
-        guard scheduledEvents.users(of: event.id).count < ScheduledEvent.interestedLimit else {
+        let reply = CommandReply.ok { writeInterest(of: userID, in: event.id, to: &$0, state) }
+        guard !isInterested(userID, in: event.id) else { return GuildPlan(reply: reply) }
+        guard users(of: event.id).count < ScheduledEvent.interestedLimit else {
             throw .tooMany("interested users", ScheduledEvent.interestedLimit, code: 0)
         }
-        return GuildPlan(changes: [.scheduledEvent(.interest(event.id, userID, isOn: true))], reply: reply)
+        return GuildPlan(changes: [.subject(ScheduleChange.interest(event.id, userID, isOn: true))], reply: reply)
     }
 
     /// The reminders are queued in the transaction that marks them as sent, so a second run finds nothing to do.
-    private func advance(_ id: Snowflake?, _ request: GuildRequest) throws(APIError) -> GuildPlan {
-        guard var event = id.flatMap({ scheduledEvents.all[$0] }) else { throw .unknownEvent }
+    private func advance(_ id: Snowflake?, _ request: GuildRequest, _ state: GuildState) throws(APIError) -> GuildPlan {
+        guard var event = id.flatMap({ all[$0] }) else { throw .unknownEvent }
         var reader = request.reader
         let now = max(request.now, reader.timestamp("now").value ?? request.now)
-        let isEmpty = !voiceStates.values.contains { $0.channelID == event.channelID }
+        let isEmpty = !state.voice.states.values.contains { $0.channelID == event.channelID }
         let reminds = event.advance(to: now, isChannelEmpty: isEmpty, zones: request.planning.zones)
         return GuildPlan(
-            changes: saving(&event, at: now) + (reminds ? [.scheduledEvent(.reminded(event.id))] : []), reply: .nothing)
+            changes: saving(&event, at: now, state) + (reminds ? [.subject(ScheduleChange.reminded(event.id))] : []),
+            reply: .nothing)
     }
 
     /// The changes that store an event. One that has ended closes its stage, and the oldest finished event may have to go.
-    private func saving(_ event: inout ScheduledEvent, at now: Timestamp) -> [GuildChange] {
-        let old = scheduledEvents.all[event.id]
+    private func saving(_ event: inout ScheduledEvent, at now: Timestamp, _ state: GuildState) -> [GuildChange] {
+        let old = all[event.id]
         guard event != old else { return [] }
         if let old, old.json != event.json { event.revise(at: now) }
-        var changes: [GuildChange] = [.scheduledEvent(.saved(event))]
-        if let old, event.stageID == nil { changes += closing(stageOf: old) }
-        let finished = scheduledEvents.all.values.filter(\.isFinished)
+        var changes: [GuildChange] = [.subject(ScheduleChange.saved(event))]
+        if let old, event.stageID == nil { changes += closing(stageOf: old, state) }
+        let finished = all.values.filter(\.isFinished)
         if event.isFinished, finished.count >= ScheduledEvent.limit,
             let oldest = finished.min(by: { $0.changedAt < $1.changedAt })
         {
-            changes.append(.scheduledEvent(.dropped(oldest.id)))
+            changes.append(.subject(ScheduleChange.dropped(oldest.id)))
         }
         return changes
     }
 
     // MARK: Stages and channels
 
-    private func closing(stageOf event: ScheduledEvent) -> [GuildChange] {
-        guard let stage = event.channelID.flatMap({ stages[$0] }), stage.eventID == event.id else { return [] }
-        return [.stageClosed(stage)]
+    private func closing(stageOf event: ScheduledEvent, _ state: GuildState) -> [GuildChange] {
+        guard let stage = event.channelID.flatMap({ state.stages[$0] }), stage.eventID == event.id else { return [] }
+        return [.subject(StageChange(stage: stage, isClosed: true))]
     }
 
     /// The changes that start the event for which a stage is opened.
-    mutating func startingEvent(of stage: StageInstance, _ request: GuildRequest) throws(APIError) -> [GuildChange] {
+    func startingEvent(
+        of stage: StageInstance, _ request: GuildRequest, _ state: inout GuildState
+    ) throws(APIError) -> [GuildChange] {
         guard stage.eventID != nil else { return [] }
-        var event = try visibleEvent(stage.eventID, to: request.callerID)
+        var event = try visibleEvent(stage.eventID, to: request.callerID, &state)
         guard event.channelID == stage.channelID else {
             throw .form(
                 ["guild_scheduled_event_id"], code: "BASE_TYPE_INVALID", message: "Must be an event in this channel.")
         }
-        try requireRight(to: event, request, actor(of: request))
+        try requireRight(to: event, request, state.actor(of: request), &state)
         try event.setStatus(.active, at: request.now, zones: request.planning.zones)
         event.stageID = stage.id
-        return saving(&event, at: request.now)
+        return saving(&event, at: request.now, state)
     }
 
     /// The changes that close a stage, and complete its event if it has one.
-    func closing(_ stage: StageInstance, _ request: GuildRequest) throws(APIError) -> [GuildChange] {
-        guard var event = stage.eventID.flatMap({ scheduledEvents.all[$0] }), event.status == .active else {
-            return [.stageClosed(stage)]
+    func closing(
+        _ stage: StageInstance, _ request: GuildRequest, _ state: GuildState
+    ) throws(APIError) -> [GuildChange] {
+        guard var event = stage.eventID.flatMap({ all[$0] }), event.status == .active else {
+            return [.subject(StageChange(stage: stage, isClosed: true))]
         }
         try event.setStatus(.completed, at: request.now, zones: request.planning.zones)
-        return saving(&event, at: request.now)
+        return saving(&event, at: request.now, state)
     }
 
-    func deletions(ofEventsIn channelID: ChannelID) -> [GuildChange] {
-        scheduledEvents.all.values.filter { $0.channelID == channelID }.sorted { $0.id < $1.id }.map {
-            .scheduledEvent($0.isFinished ? .dropped($0.id) : .deleted($0.id))
+    static func changes(beforeDeleting channelID: ChannelID, _ state: GuildState) -> [GuildChange] {
+        state.schedule.all.values.filter { $0.channelID == channelID }.sorted { $0.id < $1.id }.map {
+            .subject($0.isFinished ? ScheduleChange.dropped($0.id) : .deleted($0.id))
         }
     }
 }
 
 extension ScheduledEventOperation {
     fileprivate var changesTimes: Bool { [.create, .update, .setException, .deleteException, .advance].contains(self) }
+}
+
+extension GuildPlanning {
+    fileprivate var zones: TimeZones { preloaded(TimeZones.self) ?? [:] }
 }

@@ -2,57 +2,57 @@ import FluxCommands
 import FluxCore
 
 /// The replies about scheduled events.
-extension GuildState {
-    mutating func listEvents(_ request: GuildRequest) -> GuildPlan {
-        let visibility = visibility(of: request.callerID)
+extension GuildSchedule {
+    func listEvents(_ request: GuildRequest, _ state: inout GuildState) -> GuildPlan {
+        let visibility = state.visibility(of: request.callerID)
         let withCount = request.body["with_user_count"] == true
         return GuildPlan(
-            reply: .ok { writeEvents(for: request.callerID, in: visibility, withCount: withCount, to: &$0) })
+            reply: .ok { writeEvents(for: request.callerID, in: visibility, withCount: withCount, to: &$0, state) })
     }
 
     /// The list of those that are scheduled or active.
     func writeEvents(
-        for userID: UserID, in visibility: ChannelVisibility?, withCount: Bool, to writer: inout JSONWriter
+        for userID: UserID, in visibility: ChannelVisibility?, withCount: Bool, to writer: inout JSONWriter,
+        _ state: GuildState
     ) {
         writer.beginArray()
-        for event in scheduledEvents.open where event.channelID.map({ visibility?.contains($0) == true }) ?? true {
-            write(event, for: userID, withCount: withCount, to: &writer)
+        for event in open where event.channelID.map({ visibility?.contains($0) == true }) ?? true {
+            write(event, for: userID, withCount: withCount, to: &writer, state)
         }
         writer.endArray()
     }
 
     /// The reply to a change, whose event is not in the table yet.
-    func reply(with event: ScheduledEvent, to userID: UserID) -> CommandReply {
-        var changed = ScheduledEventTable()
-        changed.put(event)
-        return .ok { write(event, body: changed.body(of: event.id), for: userID, withCount: true, to: &$0) }
+    func reply(with event: ScheduledEvent, to userID: UserID, _ state: GuildState) -> CommandReply {
+        .ok { write(event, body: Self.body(of: event), for: userID, withCount: true, to: &$0, state) }
     }
 
     /// The scheduled event object. With a reader it says whether they are interested.
     func write(
-        _ event: ScheduledEvent, body: [UInt8]? = nil, for userID: UserID?, withCount: Bool, to writer: inout JSONWriter
+        _ event: ScheduledEvent, body: [UInt8]? = nil, for userID: UserID?, withCount: Bool,
+        to writer: inout JSONWriter, _ state: GuildState
     ) {
         writer.beginObject()
-        writer.rawMembers(body ?? scheduledEvents.body(of: event.id))
-        if let creator = event.creatorID.flatMap({ members[$0]?.user }) {
+        writer.rawMembers(body ?? self.body(of: event.id))
+        if let creator = event.creatorID.flatMap({ state.members[$0]?.user }) {
             writer.key("creator")
             creator.write(to: &writer)
         }
-        if withCount { writer.field("user_count", scheduledEvents.users(of: event.id).count) }
-        if let userID, scheduledEvents.isInterested(userID, in: event.id) {
+        if withCount { writer.field("user_count", users(of: event.id).count) }
+        if let userID, isInterested(userID, in: event.id) {
             writer.key("user_rsvp")
-            writeInterest(of: userID, in: event.id, to: &writer)
+            writeInterest(of: userID, in: event.id, to: &writer, state)
         }
         writer.endObject()
     }
 
     /// The scheduled event user object, which is also the body of its two events.
     func writeInterest(
-        of userID: UserID, in eventID: Snowflake, to writer: inout JSONWriter,
+        of userID: UserID, in eventID: Snowflake, to writer: inout JSONWriter, _ state: GuildState,
         more: (inout JSONWriter) -> Void = { _ in }
     ) {
         writer.beginObject()
-        writer.field("guild_id", id)
+        writer.field("guild_id", state.id)
         writer.field("guild_scheduled_event_id", eventID)
         writer.field("user_id", userID)
         writer.field("response", 1)
@@ -61,10 +61,10 @@ extension GuildState {
     }
 
     /// Interest is in a whole series, so an exception has the same users, and none if it is canceled.
-    func listUsers(of event: ScheduledEvent, exception: Snowflake?, _ request: GuildRequest) throws(APIError)
-        -> GuildPlan
-    {
-        var users = scheduledEvents.users(of: event.id)
+    func listUsers(
+        of event: ScheduledEvent, exception: Snowflake?, _ request: GuildRequest, _ state: GuildState
+    ) throws(APIError) -> GuildPlan {
+        var users = users(of: event.id)
         if let exception, try event.exception(exception).isCanceled { users = [] }
         let body = request.body
         let limit = min(max(1, body["limit"]?.intValue ?? 100), 100)
@@ -77,8 +77,8 @@ extension GuildState {
         return GuildPlan(
             reply: .ok { writer in
                 writer.beginArray()
-                for entry in page.compactMap({ members[$0] }) {
-                    writeInterest(of: entry.user.id, in: event.id, to: &writer) { writer in
+                for entry in page.compactMap({ state.members[$0] }) {
+                    writeInterest(of: entry.user.id, in: event.id, to: &writer, state) { writer in
                         if let exception { writer.field("guild_scheduled_event_exception_id", exception) }
                         writer.key("user")
                         entry.user.write(to: &writer)
@@ -92,7 +92,7 @@ extension GuildState {
     }
 
     func countUsers(of event: ScheduledEvent, _ request: GuildRequest) -> GuildPlan {
-        let count = scheduledEvents.users(of: event.id).count
+        let count = users(of: event.id).count
         let asked = Set((request.body.arrayValue ?? []).compactMap(\.snowflakeValue))
         var counts = JSONObject()
         for exception in event.series?.exceptions ?? [] where asked.contains(exception.id) {
@@ -104,19 +104,35 @@ extension GuildState {
         return GuildPlan(reply: .ok { $0.json(json) })
     }
 
-    mutating func calendar(of events: [ScheduledEvent], _ request: GuildRequest) -> GuildPlan {
+    func calendar(of events: [ScheduledEvent], _ request: GuildRequest, _ state: inout GuildState) -> GuildPlan {
         let (userID, wantsAll) = (request.callerID, request.body["interested"] != true)
         let shown = events.filter {
-            maySee($0, userID) && (wantsAll || scheduledEvents.isInterested(userID, in: $0.id))
+            maySee($0, userID, &state) && (wantsAll || isInterested(userID, in: $0.id))
         }
         return GuildPlan(
             reply: .ok { writer in
                 writer.beginArray()
                 for event in shown {
-                    let channelName = event.channelID.flatMap { channels[$0]?.name }
-                    CalendarFile.Entry(event, guildName: guild.name, channelName: channelName).write(to: &writer)
+                    let channelName = event.channelID.flatMap { state.channels[$0]?.name }
+                    CalendarFile.Entry(event, guildName: state.guild.name, channelName: channelName).write(to: &writer)
                 }
                 writer.endArray()
             })
+    }
+
+    static func writeOpening(
+        for userID: UserID, in visibility: ChannelVisibility, to writer: inout JSONWriter, _ state: inout GuildState
+    ) {
+        writer.key("guild_scheduled_events")
+        state.schedule.writeEvents(for: userID, in: visibility, withCount: true, to: &writer, state)
+    }
+
+    /// An older owner has no events, and libraries ask unprompted.
+    static func fallback(
+        for command: GuildCommand, on guildID: GuildID, _ services: RealtimeServices
+    ) async throws -> CommandReply? {
+        guard command.operation == .scheduledEvent(.list) else { return nil }
+        _ = try await services.access(of: command.caller, in: guildID)
+        return .ok { $0.json([]) }
     }
 }

@@ -26,7 +26,7 @@ extension GuildActor {
         let threads = stored.threads.map { home.channel($0.id) ?? $0 }.filter {
             $0.thread?.isArchived == true && (list != .listJoined || $0.thread?.members[userID] != nil)
         }
-        return GuildState.list(threads, hasMore: stored.hasMore, for: userID)
+        return GuildThreads.list(threads, hasMore: stored.hasMore, for: userID)
     }
 
     private func checkAccess(to list: ThreadOperation, in parentID: ChannelID, of userID: UserID) throws(APIError) {

@@ -64,7 +64,7 @@ extension GuildHome {
         var unused: [Channel] = []
         for id in onlyPosts ? state.threads.posts.intersection(state.threads.archived) : state.threads.archived {
             guard threadUses.uses[id] == nil, let thread = state.threads[id],
-                !state.countsForSlowmode(thread, at: .now())
+                !GuildThreads.countsForSlowmode(thread, at: .now(), state)
             else { continue }
             unused.append(thread)
             if unused.count == GuildLimits.cleanupRows { break }

@@ -55,10 +55,9 @@ extension GuildHome {
 
     /// A message was shown. Its author's pause begins, and in a thread the author and those mentioned join.
     func accepted(_ message: Message, from caller: Caller) {
-        state?.beginPause(of: caller.userID, at: .now())
-        state?.remember(message, at: .now())
+        state?.accept(message, from: caller.userID, at: .now())
         guard let details = state?.threads[message.channelID]?.thread, state?.isMember(caller.userID) == true,
-            state?.room(in: details) != 0,
+            GuildThreads.room(in: details) != 0,
             (message.mentions + [caller.userID]).contains(where: { details.members[$0] == nil })
         else { return }
         followUp(

@@ -84,7 +84,8 @@ extension GuildState {
             case .guildUpdated(let changed): users.formUnion([guild.ownerID, changed.ownerID])
             case .channelUpdated(let channel) where channel.overwrites == channels[channel.id]?.overwrites: break
             case .roleUpdated(let role) where !changesSight(role): break
-            case .channelUpdated, .roleUpdated, .roleDeleted, .newMembers(.pendingCleared): concernsAll = true
+            case .channelUpdated, .roleUpdated, .roleDeleted, .subject(NewMemberChange.pendingCleared):
+                concernsAll = true
             default: break
             }
         }
@@ -135,9 +136,15 @@ extension GuildState {
                 writer.beginObject()
                 writer.field("guild_id", guild.id)
                 writer.field("channel_ids", view.parents.keys.sorted())
-                Self.writeList(shown, for: users[0], to: &writer)
+                GuildThreads.writeList(shown, for: users[0], to: &writer)
                 writer.endObject()
             }
         }
+    }
+
+    /// Refuses all but moderators in a locked thread.
+    mutating func checkLock(of id: ChannelID, for userID: UserID) throws(APIError) {
+        guard let channel = threads[id], channel.thread?.isLocked == true else { return }
+        guard sight(of: userID, under: channel.parentID) == .all else { throw .threadLocked }
     }
 }

@@ -2,11 +2,11 @@ import FluxCommands
 import FluxCore
 
 /// Lists of threads and of their members.
-extension GuildState {
-    mutating func listActiveThreads(_ request: GuildRequest) throws(APIError) -> GuildPlan {
-        guard isMember(request.callerID) else { throw .missingAccess }
+extension GuildThreads {
+    static func listActiveThreads(_ request: GuildRequest, _ state: inout GuildState) throws(APIError) -> GuildPlan {
+        guard state.isMember(request.callerID) else { throw .missingAccess }
         return GuildPlan(
-            reply: Self.list(activeThreads(seenBy: request.callerID), hasMore: false, for: request.callerID))
+            reply: list(state.activeThreads(seenBy: request.callerID), hasMore: false, for: request.callerID))
     }
 
     static func list(_ threads: [Channel], hasMore: Bool, for reader: UserID) -> CommandReply {
@@ -38,48 +38,52 @@ extension GuildState {
     }
 
     /// Writes the field `threads` of GUILD_CREATE.
-    mutating func writeActiveThreads(for reader: UserID, in visibility: ChannelVisibility, to json: inout SharedJSON) {
-        let joined = threads.joined[reader] ?? []
-        json.begin(#""threads":["#)
-        for thread in threads.activePlaces() where visibility.contains(thread.parentID) {
+    static func writeActiveThreads(
+        for reader: UserID, in visibility: ChannelVisibility, to json: inout SharedJSON, _ state: inout GuildState
+    ) {
+        let joined = state.threads.joined[reader] ?? []
+        json.begin(#""state.threads":["#)
+        for thread in state.threads.activePlaces() where visibility.contains(thread.parentID) {
             if joined.contains(thread.id) {
-                json.add { threads[thread.id]?.write(to: &$0, reader: reader) }
-            } else if !thread.isPrivate || sight(of: reader, under: thread.parentID) == .all {
-                json.add(.channel(thread.id)) { threads.body(of: thread.id) }
+                json.add { state.threads[thread.id]?.write(to: &$0, reader: reader) }
+            } else if !thread.isPrivate || state.sight(of: reader, under: thread.parentID) == .all {
+                json.add(.channel(thread.id)) { state.threads.body(of: thread.id) }
             }
         }
         json.end("]")
     }
 
-    mutating func showThreadMember(_ userID: UserID, of thread: Channel, _ request: GuildRequest) throws(APIError)
-        -> GuildPlan
-    {
+    static func showThreadMember(
+        _ userID: UserID, of thread: Channel, _ request: GuildRequest, _ state: inout GuildState
+    ) throws(APIError) -> GuildPlan {
         guard thread.thread?.members[userID] != nil else { throw .unknownMember }
         return GuildPlan(
-            reply: .ok { write(userID, of: thread, withMember: request.body["with_member"] == true, to: &$0) })
+            reply: .ok { write(userID, of: thread, withMember: request.body["with_member"] == true, to: &$0, &state) })
     }
 
-    mutating func listThreadMembers(of thread: Channel, after: UserID?, _ request: GuildRequest) throws(APIError)
-        -> GuildPlan
-    {
+    static func listThreadMembers(
+        of thread: Channel, after: UserID?, _ request: GuildRequest, _ state: inout GuildState
+    ) throws(APIError) -> GuildPlan {
         var reader = request.reader
         let withMember = request.body["with_member"] == true
         let limit = reader.integer("limit", in: 1...100).value ?? (withMember ? 100 : GuildLimits.threadMembers)
         try reader.finish()
-        let page = presentMembers(of: thread).filter { $0 > after ?? UserID(0) }.prefix(limit)
+        let page = state.presentMembers(of: thread).filter { $0 > after ?? UserID(0) }.prefix(limit)
         return GuildPlan(
             reply: .ok { writer in
                 writer.beginArray()
-                for userID in page { write(userID, of: thread, withMember: withMember, to: &writer) }
+                for userID in page { write(userID, of: thread, withMember: withMember, to: &writer, &state) }
                 writer.endArray()
             })
     }
 
     /// Writes a thread member object.
-    mutating func write(_ userID: UserID, of thread: Channel, withMember: Bool, to writer: inout JSONWriter) {
+    static func write(
+        _ userID: UserID, of thread: Channel, withMember: Bool, to writer: inout JSONWriter, _ state: inout GuildState
+    ) {
         writer.beginObject()
         thread.writeThreadMember(userID, to: &writer)
-        if withMember, let member = fullBody(of: userID) { writer.field("member", raw: member) }
+        if withMember, let member = state.fullBody(of: userID) { writer.field("member", raw: member) }
         writer.endObject()
     }
 }

@@ -1,28 +1,30 @@
 import FluxCommands
 import FluxCore
 
-/// Starting, changing and deleting threads, and changing their members.
-extension GuildState {
-    mutating func plan(
-        _ operation: ThreadOperation, _ id: ChannelID, target: Snowflake?, _ request: GuildRequest
+/// Starting, changing and deleting threads, and changing their members. `ThreadTable` stays with the channels, because permissions need it.
+enum GuildThreads {
+    static func plan(
+        _ operation: ThreadOperation, _ id: ChannelID, target: Snowflake?, _ request: GuildRequest,
+        _ state: inout GuildState
     ) throws(APIError) -> GuildPlan {
         let userID = target ?? request.callerID
         switch operation {
-        case .start: return try startThread(in: id, from: target, request)
-        case .addMember: return try add(userID, to: viewed(id, request), request)
-        case .removeMember: return try remove(userID, from: viewed(id, request), request)
-        case .member: return try showThreadMember(userID, of: viewed(id, request).channel, request)
-        case .listMembers: return try listThreadMembers(of: viewed(id, request).channel, after: target, request)
-        case .listActive: return try listActiveThreads(request)
+        case .start: return try startThread(in: id, from: target, request, &state)
+        case .addMember: return try add(userID, to: viewed(id, request, &state), request, &state)
+        case .removeMember: return try remove(userID, from: viewed(id, request, &state), request)
+        case .member: return try showThreadMember(userID, of: viewed(id, request, &state).channel, request, &state)
+        case .listMembers:
+            return try listThreadMembers(of: viewed(id, request, &state).channel, after: target, request, &state)
+        case .listActive: return try listActiveThreads(request, &state)
         // The actor answers these from Postgres.
         case .listPublic, .listPrivate, .listJoined: throw .internalFailure
-        case .reopen: return try reopen(id, request)
-        case .gather: return try gather(in: viewed(id, request), request)
+        case .reopen: return try reopen(id, request, &state)
+        case .gather: return try gather(in: viewed(id, request, &state), request, &state)
         case .archiveIdle:
-            return GuildPlan(changes: Self.archive(threads.idle(at: request.now), at: request.now), reply: .nothing)
-        case .setAnswer: return try setAnswer(target, of: id, request)
-        case .forgetAnswer: return forgetAnswer(target, of: id)
-        case .expire: return expire(thread: id, at: request.now)
+            return GuildPlan(changes: archive(state.threads.idle(at: request.now), at: request.now), reply: .nothing)
+        case .setAnswer: return try setAnswer(target, of: id, request, &state)
+        case .forgetAnswer: return forgetAnswer(target, of: id, state)
+        case .expire: return expire(thread: id, at: request.now, state)
         }
     }
 
@@ -32,7 +34,7 @@ extension GuildState {
             var channel = thread
             channel.thread?.isArchived = true
             channel.thread?.changedAt = Timestamp(microseconds: now.microseconds - Int64(index) * 1_000)
-            return .threadUpdated(channel)
+            return .subject(ThreadChange.updated(channel))
         }
     }
 
@@ -49,28 +51,29 @@ extension GuildState {
         var isFrozen: Bool { details.isArchived && details.post == nil }
     }
 
-    mutating func viewed(_ id: ChannelID, _ request: GuildRequest) throws(APIError) -> Viewed {
-        let held = try checkedPermissions(of: request.callerID, in: id, at: request.now)
-        guard let channel = threads[id], let details = channel.thread else { throw .wrongChannelKind }
-        let mayAct = !details.isLocked && silence(of: request.callerID, at: request.now) == nil
+    static func viewed(_ id: ChannelID, _ request: GuildRequest, _ state: inout GuildState) throws(APIError) -> Viewed {
+        let held = try state.checkedPermissions(of: request.callerID, in: id, at: request.now)
+        guard let channel = state.threads[id], let details = channel.thread else { throw .wrongChannelKind }
+        let mayAct = !details.isLocked && state.silence(of: request.callerID, at: request.now) == nil
         let mayWrite = mayAct && held.contains(.sendMessages)
         var mayStart = mayWrite
         // A forum may allow posts and no replies.
         if mayAct, details.post != nil, let forumID = channel.parentID {
             mayStart =
-                mayWrite || permissions(of: request.callerID, in: forumID, at: request.now).contains(.sendMessages)
+                mayWrite
+                || state.permissions(of: request.callerID, in: forumID, at: request.now).contains(.sendMessages)
         }
         return Viewed(
             channel: channel, details: details, isModerator: held.contains(.manageThreads),
             isStarter: mayStart && channel.ownerID == request.callerID, mayWrite: mayWrite)
     }
 
-    private mutating func startThread(
-        in parentID: ChannelID, from messageID: MessageID?, _ request: GuildRequest
+    private static func startThread(
+        in parentID: ChannelID, from messageID: MessageID?, _ request: GuildRequest, _ state: inout GuildState
     ) throws(APIError) -> GuildPlan {
         let (userID, now) = (request.callerID, request.now)
-        let held = try checkedPermissions(of: userID, in: parentID, at: now)
-        guard let parent = channels[parentID], parent.kind == .text || parent.kind == .news else {
+        let held = try state.checkedPermissions(of: userID, in: parentID, at: now)
+        guard let parent = state.channels[parentID], parent.kind == .text || parent.kind == .news else {
             throw .wrongChannelKind
         }
         var reader = request.reader
@@ -84,30 +87,31 @@ extension GuildState {
         }
         // The event of the starter's new flag shows that message.
         guard messageID == nil || held.contains(.readMessageHistory) else { throw .missingPermissions }
-        if let refusal = silence(of: userID, at: now) { throw refusal }
-        if isLimited(userID, at: now) { throw .blocked("New members cannot start threads yet.") }
+        if let refusal = state.silence(of: userID, at: now) { throw refusal }
+        if state.isLimited(userID, at: now) { throw .blocked("New members cannot start threads yet.") }
 
-        var channel = Channel(id: ChannelID(0), kind: kind, guildID: guild.id, parentID: parentID, ownerID: userID)
+        var channel = Channel(id: ChannelID(0), kind: kind, guildID: state.id, parentID: parentID, ownerID: userID)
         var details = ThreadDetails(createdAt: now)
         channel.name = reader.require("name", reader.name("name", GuildLimits.channelName)) ?? ""
         (details.idleMinutes, channel.slowmodeSeconds) = (
             parent.threadDefaults.idleMinutes, parent.threadDefaults.slowmodeSeconds
         )
-        Self.readFields(of: &channel, &details, &reader, defaults: parent.threadDefaults)
-        Self.keepDefaultSlowmode(of: parent, in: &channel, held: held)
+        readFields(of: &channel, &details, &reader, defaults: parent.threadDefaults)
+        keepDefaultSlowmode(of: parent, in: &channel, held: held)
         try reader.finish()
-        try screen(title: channel.name, by: userID, in: parentID, at: now)
-        if let messageID, self.channel(messageID) != nil { throw .threadExists }
-        try requireRoomForActiveThread(of: userID, under: parentID)
-        if authorKind(of: userID).isSubject(to: .slowmode), !held.contains(.bypassSlowmode) {
-            try checkSlowmode(of: parent, for: userID, at: now)
+        try state.autoMod.screen(title: channel.name, by: userID, in: parentID, at: now, &state)
+        if let messageID, state.channel(messageID) != nil { throw .threadExists }
+        try requireRoomForActiveThread(of: userID, under: parentID, &state)
+        if state.authorKind(of: userID).isSubject(to: .slowmode), !held.contains(.bypassSlowmode) {
+            try checkSlowmode(of: parent, for: userID, at: now, state)
         }
 
         details.members[userID] = now
         channel.thread = details
         if let messageID { channel.id = messageID } else { channel.id = try request.mint() }
         var plan = GuildPlan(
-            changes: [.threadCreated(channel)], reply: .created { channel.write(to: &$0, reader: userID) })
+            changes: [.subject(ThreadChange.created(channel))],
+            reply: .created { channel.write(to: &$0, reader: userID) })
         if let messageID { plan.errands = [parentID: .markStarter(messageID)] }
         return plan
     }
@@ -129,31 +133,38 @@ extension GuildState {
         thread.slowmodeSeconds = max(thread.slowmodeSeconds, parent.threadDefaults.slowmodeSeconds)
     }
 
-    private mutating func requireRoomForActiveThread(of userID: UserID, under parentID: ChannelID?) throws(APIError) {
-        let isModerator = sight(of: userID, under: parentID) == .all
+    private static func requireRoomForActiveThread(
+        of userID: UserID, under parentID: ChannelID?, _ state: inout GuildState
+    ) throws(APIError) {
+        let isModerator = state.sight(of: userID, under: parentID) == .all
         try Quota.activeThreads.requireRoom(
-            used: threads.active.subtracting(threads.posts).count, own: threads.activeCount(of: userID),
+            used: state.threads.active.subtracting(state.threads.posts).count,
+            own: state.threads.activeCount(of: userID),
             isModerator: isModerator)
     }
 
     /// Slow mode allows one new thread in each interval, beside the one message that the channel counts.
-    private func checkSlowmode(of parent: Channel, for userID: UserID, at now: Timestamp) throws(APIError) {
-        guard parent.slowmodeSeconds > 0, let last = threads.lastStart(by: userID, in: parent.id) else { return }
+    private static func checkSlowmode(
+        of parent: Channel, for userID: UserID, at now: Timestamp, _ state: GuildState
+    ) throws(APIError) {
+        guard parent.slowmodeSeconds > 0, let last = state.threads.lastStart(by: userID, in: parent.id) else { return }
         let wait = last.adding(seconds: Int64(parent.slowmodeSeconds)).microseconds - now.microseconds
         if wait > 0 { throw .rateLimited(retryAfter: Double(wait) / 1e6) }
     }
 
     /// Whether a thread still keeps its starter from starting another. It stays in memory for so long, also if it is archived.
-    func countsForSlowmode(_ thread: Channel, at now: Timestamp) -> Bool {
-        guard let parent = thread.parentID.flatMap({ channels[$0] }), parent.slowmodeSeconds > 0,
+    static func countsForSlowmode(_ thread: Channel, at now: Timestamp, _ state: GuildState) -> Bool {
+        guard let parent = thread.parentID.flatMap({ state.channels[$0] }), parent.slowmodeSeconds > 0,
             let starter = thread.ownerID, let start = thread.thread?.createdAt
         else { return false }
         return start.adding(seconds: Int64(parent.slowmodeSeconds)) > now
-            && threads.lastStart(by: starter, in: parent.id) == start
+            && state.threads.lastStart(by: starter, in: parent.id) == start
     }
 
-    mutating func updateThread(_ id: ChannelID, _ request: GuildRequest) throws(APIError) -> GuildPlan {
-        let old = try viewed(id, request)
+    static func updateThread(
+        _ id: ChannelID, _ request: GuildRequest, _ state: inout GuildState
+    ) throws(APIError) -> GuildPlan {
+        let old = try viewed(id, request, &state)
         guard old.isModerator || old.mayWrite || old.isStarter else {
             throw old.details.isLocked ? .threadLocked : .missingPermissions
         }
@@ -161,7 +172,7 @@ extension GuildState {
         channel.name = reader.name("name", GuildLimits.channelName).value ?? channel.name
         details.isArchived = reader.bool("archived").value ?? details.isArchived
         details.isLocked = reader.bool("locked").value ?? details.isLocked
-        Self.readFields(of: &channel, &details, &reader)
+        readFields(of: &channel, &details, &reader)
         details.post?.read(&reader)
         try reader.finish()
         if details.post?.isPinned == true, old.details.post?.isPinned == false { details.isArchived = false }
@@ -178,63 +189,64 @@ extension GuildState {
         }
         var others: [GuildChange] = []
         if old.details.isArchived, !details.isArchived {
-            others = try makeRoom(toReopen: channel, request)
+            others = try makeRoom(toReopen: channel, request, &state)
             details.unarchivedBy = request.callerID
         }
         if old.isFrozen, details.isArchived, isEdited { throw .threadArchived }
-        if isRenamed { try screen(title: channel.name, by: request.callerID, in: id, at: request.now) }
+        if isRenamed {
+            try state.autoMod.screen(title: channel.name, by: request.callerID, in: id, at: request.now, &state)
+        }
         if isRetimed || details.isArchived != old.details.isArchived { details.changedAt = request.now }
         channel.thread = details
-        try check(post: channel, was: old.channel, isModerator: old.isModerator)
+        try check(post: channel, was: old.channel, isModerator: old.isModerator, state)
         return GuildPlan(
-            changes: channel == old.channel ? [] : others + [.threadUpdated(channel)],
+            changes: channel == old.channel ? [] : others + [.subject(ThreadChange.updated(channel))],
             reply: .ok { channel.write(to: &$0, reader: request.callerID) })
     }
 
-    mutating func deleteThread(_ id: ChannelID, _ request: GuildRequest) throws(APIError) -> GuildPlan {
-        let thread = try viewed(id, request)
+    static func deleteThread(
+        _ id: ChannelID, _ request: GuildRequest, _ state: inout GuildState
+    ) throws(APIError) -> GuildPlan {
+        let thread = try viewed(id, request, &state)
         let isOwnPostWithoutReplies = thread.isStarter && thread.details.post != nil && thread.details.messageCount == 0
         guard thread.isModerator || isOwnPostWithoutReplies else { throw .missingPermissions }
-        return GuildPlan(changes: [.threadDeleted(id)], reply: .ok { thread.channel.write(to: &$0) })
+        return GuildPlan(changes: [.subject(ThreadChange.deleted(id))], reply: .ok { thread.channel.write(to: &$0) })
     }
 
-    private mutating func reopen(_ id: ChannelID, _ request: GuildRequest) throws(APIError) -> GuildPlan {
-        guard var channel = threads[id] else { throw .unknownChannel }
+    private static func reopen(
+        _ id: ChannelID, _ request: GuildRequest, _ state: inout GuildState
+    ) throws(APIError) -> GuildPlan {
+        guard var channel = state.threads[id] else { throw .unknownChannel }
         guard channel.thread?.isArchived == true else { return GuildPlan(reply: .nothing) }
-        try checkLock(of: id, for: request.callerID)
-        let others = try makeRoom(toReopen: channel, request)
+        try state.checkLock(of: id, for: request.callerID)
+        let others = try makeRoom(toReopen: channel, request, &state)
         channel.thread?.unarchivedBy = request.callerID
         channel.thread?.isArchived = false
         channel.thread?.changedAt = request.now
-        return GuildPlan(changes: others + [.threadUpdated(channel)], reply: .nothing)
+        return GuildPlan(changes: others + [.subject(ThreadChange.updated(channel))], reply: .nothing)
     }
 
     /// A post gets its room from others. A thread is refused if there is none.
-    private mutating func makeRoom(toReopen thread: Channel, _ request: GuildRequest) throws(APIError) -> [GuildChange]
-    {
-        if thread.post != nil { return roomForActivePost(at: request.now) }
-        try requireRoomForActiveThread(of: request.callerID, under: thread.parentID)
+    private static func makeRoom(
+        toReopen thread: Channel, _ request: GuildRequest, _ state: inout GuildState
+    ) throws(APIError) -> [GuildChange] {
+        if thread.post != nil { return roomForActivePost(at: request.now, state) }
+        try requireRoomForActiveThread(of: request.callerID, under: thread.parentID, &state)
         return []
-    }
-
-    /// Refuses all but moderators in a locked thread.
-    mutating func checkLock(of id: ChannelID, for userID: UserID) throws(APIError) {
-        guard let channel = threads[id], channel.thread?.isLocked == true else { return }
-        guard sight(of: userID, under: channel.parentID) == .all else { throw .threadLocked }
     }
 
     // MARK: Members
 
     /// How many more members a thread may take.
-    func room(in details: ThreadDetails) -> Int {
+    static func room(in details: ThreadDetails) -> Int {
         max(0, GuildLimits.threadMembers - details.members.count)
     }
 
-    private mutating func add(_ userID: UserID, to thread: Viewed, _ request: GuildRequest) throws(APIError)
-        -> GuildPlan
-    {
-        guard isMember(userID) else { throw .unknownMember }
-        let sight = sight(of: userID, under: thread.channel.parentID)
+    private static func add(
+        _ userID: UserID, to thread: Viewed, _ request: GuildRequest, _ state: inout GuildState
+    ) throws(APIError) -> GuildPlan {
+        guard state.isMember(userID) else { throw .unknownMember }
+        let sight = state.sight(of: userID, under: thread.channel.parentID)
         guard userID == request.callerID || thread.mayInvite || thread.mayWrite && sight == .all else {
             throw .missingPermissions
         }
@@ -242,31 +254,45 @@ extension GuildState {
         guard !thread.isFrozen else { throw .threadArchived }
         guard thread.details.members[userID] == nil else { return GuildPlan(reply: .nothing) }
         guard room(in: thread.details) > 0 else { throw .threadFull }
-        return GuildPlan(changes: [.threadJoined(thread.channel.id, [userID], at: request.now)], reply: .nothing)
+        return GuildPlan(
+            changes: [.subject(ThreadChange.joined(thread.channel.id, [userID], at: request.now))], reply: .nothing)
     }
 
-    private func remove(_ userID: UserID, from thread: Viewed, _ request: GuildRequest) throws(APIError) -> GuildPlan {
+    private static func remove(_ userID: UserID, from thread: Viewed, _ request: GuildRequest) throws(APIError)
+        -> GuildPlan
+    {
         guard
             userID == request.callerID || thread.isModerator
                 || thread.isStarter && thread.channel.kind == .privateThread
         else { throw .missingPermissions }
         guard !thread.isFrozen else { throw .threadArchived }
         return GuildPlan(
-            changes: thread.details.members[userID] == nil ? [] : [.threadLeft(thread.channel.id, userID)],
+            changes: thread.details.members[userID] == nil
+                ? [] : [.subject(ThreadChange.left(thread.channel.id, userID))],
             reply: .nothing)
     }
 
     /// The author of a message joins, and so do those whom it mentions.
-    private mutating func gather(in thread: Viewed, _ request: GuildRequest) -> GuildPlan {
+    private static func gather(in thread: Viewed, _ request: GuildRequest, _ state: inout GuildState) -> GuildPlan {
         var mentioned = Set(request.body.arrayValue?.compactMap(\.snowflakeValue) ?? [])
         mentioned.remove(request.callerID)
         let wanted = [request.callerID] + (thread.mayInvite ? mentioned.sorted() : [])
         let new = wanted.filter {
-            thread.details.members[$0] == nil && sight(of: $0, under: thread.channel.parentID) != .nothing
+            thread.details.members[$0] == nil && state.sight(of: $0, under: thread.channel.parentID) != .nothing
         }
         let joining = Array(new.prefix(room(in: thread.details)))
         return GuildPlan(
-            changes: joining.isEmpty ? [] : [.threadJoined(thread.channel.id, joining, at: request.now)],
+            changes: joining.isEmpty
+                ? [] : [.subject(ThreadChange.joined(thread.channel.id, joining, at: request.now))],
             reply: .nothing)
+    }
+
+    /// Only an archived thread goes: a message for it waits for the guild's turn, so none is acknowledged and then lost (I3).
+    static func expire(thread id: ChannelID, at now: Timestamp, _ state: GuildState) -> GuildPlan {
+        guard let thread = state.threads[id], let details = thread.thread, details.isArchived,
+            let cutoff = state.retention(in: id)?.messageCutoff(at: now), (thread.lastMessageID ?? id) < cutoff,
+            details.createdAt < cutoff.timestamp
+        else { return GuildPlan(reply: DeletedCount(count: 0).reply) }
+        return GuildPlan(changes: [.subject(ThreadChange.deleted(id))], reply: DeletedCount(count: 1).reply)
     }
 }

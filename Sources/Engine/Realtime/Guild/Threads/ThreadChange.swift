@@ -1,109 +1,183 @@
+import FluxCommands
 import FluxCore
+import FluxStore
 
-/// Applies durable changes of threads and returns their events.
-extension GuildState {
-    mutating func create(thread: Channel) -> [GuildEvent] {
-        threads.insert(thread)
-        let created = GuildEvent(.threadCreate, audience: audience(of: thread.id)) {
-            thread.write(to: &$0, isNew: true)
+/// One change of a thread or a post.
+enum ThreadChange: SubjectChange {
+    case created(Channel)
+    /// A new post, with its first message.
+    case posted(Channel, Message)
+    /// A thread or a post of a later import, still without messages.
+    case imported(Channel)
+    case updated(Channel)
+    case deleted(ChannelID)
+    case joined(ChannelID, [UserID], at: Timestamp)
+    case left(ChannelID, UserID)
+
+    func statements(_ state: GuildState) -> [Statement] {
+        switch self {
+        case .created(let thread):
+            [.insertChannel(thread), .putThread(thread)]
+                + (thread.thread?.members ?? [:]).map {
+                    Statement.insertThreadMember($0.key, of: thread.id, at: $0.value)
+                }
+        case .posted(let post, let message):
+            Self.created(post).statements(state) + [
+                .putPost(post), LaneStatements.insertMessages([MessageRow(message)]),
+                .setNewestPost(post.id, in: post.parentID ?? post.id),
+            ]
+        case .imported(let thread):
+            Self.created(thread).statements(state)
+                + (thread.post == nil
+                    ? [] : [.putPost(thread), .setNewestPost(thread.id, in: thread.parentID ?? thread.id)])
+        case .updated(let thread):
+            [.updateChannel(thread), .putThread(thread)] + (thread.post == nil ? [] : [Statement.putPost(thread)])
+        case .joined(let id, let users, let moment): users.map { .insertThreadMember($0, of: id, at: moment) }
+        case .left(let id, let userID): [.deleteThreadMember(userID, of: [id])]
+        case .deleted(let id):
+            [state.threads[id]?.post == nil ? .deleteChannel(id, guildID: state.id) : .deletePost(id)]
         }
-        return [created, membersEvent(of: thread, added: presentMembers(of: thread))]
     }
 
-    mutating func update(thread changed: Channel) -> [GuildEvent] {
-        let wasActive = threads.active.contains(changed.id)
-        threads.update(changed)
-        guard let thread = threads[changed.id] else { return [] }
-        let updated = GuildEvent(.threadUpdate, audience: audience(of: thread.id)) { thread.write(to: &$0) }
-        guard !wasActive, threads.active.contains(thread.id) else { return [updated] }
+    func deeds(of operation: GuildOperation, _ state: GuildState) -> [Deed] {
+        switch self {
+        case .created(let new): Deed.diff(.threadCreate, new.id, nil, new)
+        // It is archived to make room for another.
+        case .updated(let new) where new.post != nil && operation.channelID != new.id: []
+        case .updated(let new): Deed.diff(.threadUpdate, new.id, state.threads[new.id], new)
+        case .deleted(let id): Deed.diff(.threadDelete, id, state.threads[id], nil)
+        case .posted, .imported, .joined, .left: []
+        }
+    }
+
+    func auditScope(named: [ChannelID], _ state: GuildState) -> AuditScope? {
+        switch self {
+        case .created(let thread), .updated(let thread): thread.auditScope
+        case .deleted(let id): state.threads[id]?.auditScope
+        default: nil
+        }
+    }
+
+    func apply(at now: Timestamp, listens: (UserID) -> Bool, _ state: inout GuildState) -> [GuildEvent] {
+        switch self {
+        case .created(let thread): GuildThreads.create(thread: thread, &state)
+        case .posted(let post, _): GuildThreads.create(post: post, &state)
+        case .imported(let thread): GuildThreads.insert(imported: thread, &state)
+        case .updated(let thread): GuildThreads.update(thread: thread, &state)
+        case .deleted(let id): GuildThreads.delete(thread: id, &state)
+        case .joined(let id, let users, let moment): GuildThreads.join(thread: id, users, at: moment, &state)
+        case .left(let id, let userID): GuildThreads.leave(thread: id, userID, &state)
+        }
+    }
+}
+
+/// Applies durable changes of threads and returns their events.
+extension GuildThreads {
+    static func create(thread: Channel, _ state: inout GuildState) -> [GuildEvent] {
+        state.threads.insert(thread)
+        let created = GuildEvent(.threadCreate, audience: state.audience(of: thread.id)) {
+            thread.write(to: &$0, isNew: true)
+        }
+        return [created, membersEvent(of: thread, added: state.presentMembers(of: thread), &state)]
+    }
+
+    static func update(thread changed: Channel, _ state: inout GuildState) -> [GuildEvent] {
+        let wasActive = state.threads.active.contains(changed.id)
+        state.threads.update(changed)
+        guard let thread = state.threads[changed.id] else { return [] }
+        let updated = GuildEvent(.threadUpdate, audience: state.audience(of: thread.id)) { thread.write(to: &$0) }
+        guard !wasActive, state.threads.active.contains(thread.id) else { return [updated] }
         // Clients forget archived threads, and with them who had joined.
         return [updated]
-            + presentMembers(of: thread).map { userID in
+            + state.presentMembers(of: thread).map { userID in
                 GuildEvent(.threadMemberUpdate, audience: .users([userID])) { writer in
                     writer.beginObject()
                     thread.writeThreadMember(userID, to: &writer)
-                    writer.field("guild_id", guild.id)
+                    writer.field("guild_id", state.id)
                     writer.endObject()
                 }
             }
     }
 
-    mutating func delete(thread id: ChannelID) -> [GuildEvent] {
-        guard let thread = threads[id] else { return [] }
-        let audience = audience(of: id)
-        if thread.post != nil, let forumID = thread.parentID { noteTail(.messageDelete, of: id, in: forumID) }
-        forget(thread: id)
-        return [goneEvent(thread, for: audience)]
+    static func delete(thread id: ChannelID, _ state: inout GuildState) -> [GuildEvent] {
+        guard let thread = state.threads[id] else { return [] }
+        let audience = state.audience(of: id)
+        if thread.post != nil, let forumID = thread.parentID { state.noteTail(.messageDelete, of: id, in: forumID) }
+        state.forget(thread: id)
+        return [goneEvent(thread, for: audience, state)]
     }
 
-    /// Takes in a thread from Postgres, without what has left the guild while it was read.
-    mutating func load(thread stored: Channel) {
-        guard let parent = stored.parentID.flatMap({ channels[$0] }) else { return }
-        var thread = parent.forum.map(stored.keepingTags) ?? stored
-        thread.thread?.members = stored.thread?.members.filter { isMember($0.key) } ?? [:]
-        threads.insert(thread)
-    }
-
-    mutating func forget(thread id: ChannelID) {
-        threads.remove(id)
-        newestMentions[id] = nil
-        deletedTails.remove(id)
-    }
-
-    mutating func join(thread id: ChannelID, _ users: [UserID], at moment: Timestamp) -> [GuildEvent] {
-        for userID in users { threads.join(id, userID, at: moment) }
-        guard let thread = threads[id] else { return [] }
+    static func join(
+        thread id: ChannelID, _ users: [UserID], at moment: Timestamp, _ state: inout GuildState
+    ) -> [GuildEvent] {
+        for userID in users { state.threads.join(id, userID, at: moment) }
+        guard let thread = state.threads[id] else { return [] }
         // Clients hold active threads only.
-        let welcomes = (threads.active.contains(id) ? users : []).map { userID in
+        let welcomes = (state.threads.active.contains(id) ? users : []).map { userID in
             GuildEvent(.threadCreate, audience: .users([userID])) { thread.write(to: &$0, reader: userID) }
         }
-        return welcomes + [membersEvent(of: thread, added: users)]
+        return welcomes + [membersEvent(of: thread, added: users, &state)]
     }
 
-    mutating func leave(thread id: ChannelID, _ userID: UserID) -> [GuildEvent] {
-        threads.leave(id, userID)
-        guard let thread = threads[id] else { return [] }
-        let left = membersEvent(of: thread, removed: [userID])
+    static func leave(thread id: ChannelID, _ userID: UserID, _ state: inout GuildState) -> [GuildEvent] {
+        state.threads.leave(id, userID)
+        guard let thread = state.threads[id] else { return [] }
+        let left = membersEvent(of: thread, removed: [userID], &state)
         // A bot's library would report that the thread was deleted.
-        guard !botIDs.contains(userID), sight(of: userID, under: thread.parentID) != .nothing, !sees(userID, thread)
+        guard !state.botIDs.contains(userID), state.sight(of: userID, under: thread.parentID) != .nothing,
+            !state.sees(userID, thread)
         else { return [left] }
-        return [left, goneEvent(thread, for: .users([userID]))]
+        return [left, goneEvent(thread, for: .users([userID]), state)]
     }
 
     /// One event for all who have left the guild together.
-    mutating func remove(formerMembers userIDs: [UserID], fromThread id: ChannelID) -> [GuildEvent] {
-        for userID in userIDs { threads.leave(id, userID) }
-        guard let thread = threads[id], threads.active.contains(id) else { return [] }
-        return [membersEvent(of: thread, removed: userIDs)]
+    static func remove(
+        formerMembers userIDs: [UserID], fromThread id: ChannelID, _ state: inout GuildState
+    ) -> [GuildEvent] {
+        for userID in userIDs { state.threads.leave(id, userID) }
+        guard let thread = state.threads[id], state.threads.active.contains(id) else { return [] }
+        return [membersEvent(of: thread, removed: userIDs, &state)]
     }
 
     /// For the thread's members and for bots only, so that a join costs a large channel nothing.
-    private mutating func membersEvent(of thread: Channel, added: [UserID] = [], removed: [UserID] = []) -> GuildEvent {
-        var readers = botIDs.filter { sees($0, thread) }
-        readers.formUnion(presentMembers(of: thread))
-        readers.formUnion(removed.filter { sight(of: $0, under: thread.parentID) != .nothing })
+    private static func membersEvent(
+        of thread: Channel, added: [UserID] = [], removed: [UserID] = [], _ state: inout GuildState
+    ) -> GuildEvent {
+        var readers = state.botIDs.filter { state.sees($0, thread) }
+        readers.formUnion(state.presentMembers(of: thread))
+        readers.formUnion(removed.filter { state.sight(of: $0, under: thread.parentID) != .nothing })
         return GuildEvent(.threadMembersUpdate, audience: .users(readers.sorted())) { writer in
             writer.beginObject()
             writer.field("id", thread.id)
-            writer.field("guild_id", guild.id)
+            writer.field("guild_id", state.id)
             writer.field("member_count", thread.thread?.members.count)
             writer.key("added_members")
             writer.beginArray()
-            for userID in added { write(userID, of: thread, withMember: true, to: &writer) }
+            for userID in added { write(userID, of: thread, withMember: true, to: &writer, &state) }
             writer.endArray()
             writer.field("removed_member_ids", removed)
             writer.endObject()
         }
     }
 
-    private func goneEvent(_ thread: Channel, for audience: Audience) -> GuildEvent {
+    private static func goneEvent(_ thread: Channel, for audience: Audience, _ state: GuildState) -> GuildEvent {
         GuildEvent(.threadDelete, audience: audience) { writer in
             writer.beginObject()
             writer.field("id", thread.id)
-            writer.field("guild_id", guild.id)
+            writer.field("guild_id", state.id)
             writer.field("parent_id", thread.parentID)
             writer.field("type", thread.kind.rawValue)
             writer.endObject()
         }
+    }
+
+    /// Clients hold active threads only. It is not `newly_created`, because bots answer those.
+    static func insert(imported thread: Channel, _ state: inout GuildState) -> [GuildEvent] {
+        if thread.post != nil, let forumID = thread.parentID {
+            state.withChannel(forumID) { $0.lastMessageID = max($0.lastMessageID ?? thread.id, thread.id) }
+        }
+        state.threads.insert(thread)
+        guard state.threads.active.contains(thread.id) else { return [] }
+        return [GuildEvent(.threadCreate, audience: state.audience(of: thread.id)) { thread.write(to: &$0) }]
     }
 }

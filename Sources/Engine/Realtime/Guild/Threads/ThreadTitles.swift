@@ -15,17 +15,19 @@ extension ChannelActor {
         if let right { try check(right) }
         guard let guild = home.actor else { throw APIError.notCommitted }
         try await guild.whenLocal { (guild: isolated GuildActor) in
-            try await guild.applyUnaudited { state in starters.compactMap(state.removalOfTitle) }
+            try await guild.applyUnaudited { state in
+                starters.compactMap { GuildThreads.removalOfTitle(from: $0, state) }
+            }
         }
     }
 }
 
-extension GuildState {
-    fileprivate func removalOfTitle(from message: Message) -> GuildChange? {
-        guard var thread = threads[message.id], thread.post != nil || message.mayBeSource(ofTitle: thread.name)
+extension GuildThreads {
+    fileprivate static func removalOfTitle(from message: Message, _ state: GuildState) -> GuildChange? {
+        guard var thread = state.threads[message.id], thread.post != nil || message.mayBeSource(ofTitle: thread.name)
         else { return nil }
         thread.name = "[deleted]"
-        return thread == threads[message.id] ? nil : .threadUpdated(thread)
+        return thread == state.threads[message.id] ? nil : .subject(ThreadChange.updated(thread))
     }
 }
 

@@ -28,7 +28,7 @@ extension GuildHome: VoiceHostContext {
             case .memberUpdated(let member): coordinator.review(member.userID)
             case .memberRemoved(let userID): coordinator.review(userID)
             case .guildUpdated, .guildDeleted, .channelUpdated, .channelDeleted, .roleUpdated, .roleDeleted,
-                .safetyChanged:
+                .subject(AutoModChange.safetyChanged):
                 return coordinator.reviewAll()
             default: break
             }

@@ -2,23 +2,29 @@ import FluxCommands
 import FluxCore
 import FluxStore
 
-/// Opening, renaming and closing live stages.
-extension GuildState {
-    mutating func planStage(_ operation: VoiceOperation, in channelID: ChannelID, _ request: GuildRequest)
-        throws(APIError) -> GuildPlan
-    {
-        let held = try checkedPermissions(of: request.callerID, in: channelID, at: request.now)
+/// A guild's live stages, by channel. Members see those of the channels that they may view.
+struct GuildStages: GuildSubject {
+    fileprivate var all: [ChannelID: StageInstance] = [:]
+
+    subscript(channelID: ChannelID) -> StageInstance? { all[channelID] }
+
+    func plan(
+        _ operation: VoiceOperation, in channelID: ChannelID, _ request: GuildRequest, _ state: inout GuildState
+    ) throws(APIError) -> GuildPlan {
+        let held = try state.checkedPermissions(of: request.callerID, in: channelID, at: request.now)
         guard operation.isRead || held.isSuperset(of: [.manageChannels, .muteMembers, .moveMembers]) else {
             throw .missingPermissions
         }
-        let old = stages[channelID]
+        let old = all[channelID]
         if operation == .openStage {
-            guard channels[channelID]?.kind == .stage else { throw .wrongChannelKind }
+            guard state.channels[channelID]?.kind == .stage else { throw .wrongChannelKind }
             guard old == nil else { throw .stageIsOpen }
         } else {
             guard let old else { throw .unknownStage }
             if operation == .stage { return GuildPlan(reply: .ok { $0.json(old.json) }) }
-            if operation == .closeStage { return GuildPlan(changes: try closing(old, request), reply: .nothing) }
+            if operation == .closeStage {
+                return GuildPlan(changes: try state.schedule.closing(old, request, state), reply: .nothing)
+            }
         }
         var reader = request.reader
         let field = reader.name("topic", VoiceLimits.topic)
@@ -26,19 +32,54 @@ extension GuildState {
         let eventID = if let old { old.eventID } else { reader.snowflake("guild_scheduled_event_id").value }
         try reader.finish()
         let stageID = if let old { old.id } else { try request.mint() }
-        var stage = StageInstance(id: stageID, guildID: id, channelID: channelID, topic: topic)
+        var stage = StageInstance(id: stageID, guildID: state.id, channelID: channelID, topic: topic)
         stage.eventID = eventID
-        let starting = old == nil ? try startingEvent(of: stage, request) : []
+        let starting = old == nil ? try state.schedule.startingEvent(of: stage, request, &state) : []
         return GuildPlan(
-            changes: stage == old ? [] : [.stageChanged(stage)] + starting, reply: .ok { $0.json(stage.json) })
+            changes: stage == old ? [] : [.subject(StageChange(stage: stage))] + starting,
+            reply: .ok { $0.json(stage.json) })
     }
 
-    mutating func apply(_ stage: StageInstance, isClosed: Bool) -> GuildEvent {
-        let kind: EventKind =
-            isClosed
-            ? .stageInstanceDelete : stages[stage.channelID] == nil ? .stageInstanceCreate : .stageInstanceUpdate
-        stages[stage.channelID] = isClosed ? nil : stage
-        return GuildEvent(kind, body: stage.json.encoded(), audience: .viewers(of: stage.channelID))
+    static func load(_ loaded: LoadedGuild, _ state: inout GuildState) {
+        for stage in loaded.stages { state.stages.all[stage.channelID] = stage }
+    }
+
+    static func changes(beforeDeleting channelID: ChannelID, _ state: GuildState) -> [GuildChange] {
+        state.stages.all[channelID].map { [.subject(StageChange(stage: $0, isClosed: true))] } ?? []
+    }
+
+    static func events(of channel: Channel, isRevealed: Bool, _ state: inout GuildState) -> [StreamEvent] {
+        guard channel.kind.hasVoice, let stage = state.stages.all[channel.id] else { return [] }
+        let kind: EventKind = isRevealed ? .stageInstanceCreate : .stageInstanceDelete
+        return [StreamEvent(kind: kind, body: stage.json.encoded(), intents: .guilds)]
+    }
+
+    static func writeOpening(
+        for userID: UserID, in visibility: ChannelVisibility, to writer: inout JSONWriter, _ state: inout GuildState
+    ) {
+        let shown = state.stages.all.values.filter { visibility.contains($0.channelID) }
+        writer.field("stage_instances", JSON.array(shown.map(\.json)))
+    }
+}
+
+/// A stage is opened, renamed or closed.
+struct StageChange: SubjectChange {
+    let stage: StageInstance
+    var isClosed = false
+
+    func statements(_ state: GuildState) -> [Statement] { [isClosed ? .deleteStage(stage) : .putStage(stage)] }
+
+    func deeds(of operation: GuildOperation, _ state: GuildState) -> [Deed] {
+        let old = state.stages[stage.channelID]
+        return Deed.diff(
+            isClosed ? .stageDelete : old == nil ? .stageCreate : .stageUpdate, stage.id, old, isClosed ? nil : stage,
+            options: ["channel_id": JSON(stage.channelID)])
+    }
+
+    func apply(at now: Timestamp, listens: (UserID) -> Bool, _ state: inout GuildState) -> [GuildEvent] {
+        let old = exchange(&state.stages.all[stage.channelID], with: isClosed ? nil : stage)
+        let kind: EventKind = isClosed ? .stageInstanceDelete : old == nil ? .stageInstanceCreate : .stageInstanceUpdate
+        return [GuildEvent(kind, body: stage.json.encoded(), audience: .viewers(of: stage.channelID))]
     }
 }
 

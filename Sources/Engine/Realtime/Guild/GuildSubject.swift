@@ -1,0 +1,111 @@
+import FluxCluster
+import FluxCommands
+import FluxCore
+import FluxStore
+
+/// A feature of a guild. It keeps its own state, which others can only read, and plans its own operations.
+///
+/// The guild calls these hooks on all `GuildState.subjects`; each does nothing by default. They are static and reach their state through
+/// the guild's, because a subject cannot be changed while the guild that holds it is passed along.
+protocol GuildSubject: Sendable {
+    typealias Preload = @Sendable (RealtimeServices) async throws -> any Sendable
+
+    /// Takes its stored state, after the members, roles and channels.
+    static func load(_ loaded: LoadedGuild, _ state: inout GuildState)
+    /// The people outside the guild whose accounts a command needs, for `GuildPlanning.users`.
+    static func users(in command: GuildCommand, _ state: GuildState) -> [UserID]
+    /// What to read in a command's turn, for `GuildPlanning.preloaded`. A failure refuses the command.
+    static func preload(for command: GuildCommand, _ state: inout GuildState) -> Preload?
+    /// Adds what follows from any command's plan, to the same transaction.
+    static func complete(_ plan: inout GuildPlan, _ request: GuildRequest, _ state: GuildState)
+    /// The changes that go with a channel's deletion.
+    static func changes(beforeDeleting channelID: ChannelID, _ state: GuildState) -> [GuildChange]
+    /// Forgets somebody whose departure is durable. They are still a member.
+    static func remove(member userID: UserID, _ state: inout GuildState) -> [GuildEvent]
+    /// The events that go with a channel which comes into a member's view, or leaves it.
+    static func events(of channel: Channel, isRevealed: Bool, _ state: inout GuildState) -> [StreamEvent]
+    /// Writes its fields of GUILD_CREATE.
+    static func writeOpening(
+        for userID: UserID, in visibility: ChannelVisibility, to writer: inout JSONWriter, _ state: inout GuildState
+    )
+    /// Answers a command that the guild's owner is too old to know; nil if it cannot.
+    static func fallback(
+        for command: GuildCommand, on guildID: GuildID, _ services: RealtimeServices
+    ) async throws -> CommandReply?
+}
+
+extension GuildSubject {
+    static func load(_ loaded: LoadedGuild, _ state: inout GuildState) {}
+    static func users(in command: GuildCommand, _ state: GuildState) -> [UserID] { [] }
+    static func preload(for command: GuildCommand, _ state: inout GuildState) -> Preload? { nil }
+    static func complete(_ plan: inout GuildPlan, _ request: GuildRequest, _ state: GuildState) {}
+    static func changes(beforeDeleting channelID: ChannelID, _ state: GuildState) -> [GuildChange] { [] }
+    static func remove(member userID: UserID, _ state: inout GuildState) -> [GuildEvent] { [] }
+    static func events(of channel: Channel, isRevealed: Bool, _ state: inout GuildState) -> [StreamEvent] { [] }
+    static func writeOpening(
+        for userID: UserID, in visibility: ChannelVisibility, to writer: inout JSONWriter, _ state: inout GuildState
+    ) {}
+    static func fallback(
+        for command: GuildCommand, on guildID: GuildID, _ services: RealtimeServices
+    ) async throws -> CommandReply? { nil }
+}
+
+/// A change of a subject's state. Everything but `apply` is asked before the commit, and sees the state without the plan's changes.
+protocol SubjectChange: Sendable {
+    /// The wire version that every owner needs, because an older one would not enforce this.
+    var versionOfCluster: WireVersion? { get }
+    func statements(_ state: GuildState) -> [Statement]
+    /// Its entries in the audit log.
+    func deeds(of operation: GuildOperation, _ state: GuildState) -> [Deed]
+    /// Who may read these entries; nil if the channels that they name say it all.
+    func auditScope(named: [ChannelID], _ state: GuildState) -> AuditScope?
+    /// Makes the durable change in memory, and returns its events.
+    func apply(at now: Timestamp, listens: (UserID) -> Bool, _ state: inout GuildState) -> [GuildEvent]
+}
+
+extension SubjectChange {
+    var versionOfCluster: WireVersion? { nil }
+    func auditScope(named: [ChannelID], _ state: GuildState) -> AuditScope? { nil }
+}
+
+/// The actors' ways to the subjects. They hold the guild as an optional, which they cannot pass `inout`.
+extension GuildState {
+    mutating func preloads(for command: GuildCommand) -> [GuildSubject.Preload] {
+        Self.subjects.compactMap { $0.preload(for: command, &self) }
+    }
+
+    func complete(_ plan: inout GuildPlan, _ request: GuildRequest) {
+        for subject in Self.subjects { subject.complete(&plan, request, self) }
+    }
+
+    mutating func plan(_ new: NewPost, at now: Timestamp) throws(APIError) -> (post: Channel, changes: [GuildChange]) {
+        try GuildThreads.plan(new, at: now, &self)
+    }
+
+    mutating func screen(_ message: Message, isNew: Bool, at now: Timestamp) -> AutoMod.Verdict {
+        autoMod.screen(message, isNew: isNew, at: now, &self)
+    }
+
+    mutating func accept(_ message: Message, from userID: UserID, at now: @autoclosure () -> Timestamp) {
+        AutoMod.accept(message, from: userID, at: now, &self)
+    }
+
+    mutating func show(_ new: VoiceState, at now: Timestamp) -> [GuildEvent] { GuildVoice.show(new, at: now, &self) }
+}
+
+extension RealtimeServices {
+    /// Asks the guild's owner, or the subjects' fallbacks if that does not know the operation.
+    func perform(_ command: GuildCommand, on guildID: GuildID) async throws -> CommandReply {
+        do { return try await guild(guildID).perform(command) } catch CallError.unknownTarget {
+            for subject in GuildState.subjects {
+                if let reply = try await subject.fallback(for: command, on: guildID, self) { return reply }
+            }
+            throw CallError.unknownTarget
+        }
+    }
+
+    /// An encoded `MemberAccess`. Fallbacks ask for it, so that they too refuse strangers.
+    func access(of caller: Caller, in guildID: GuildID) async throws -> CommandReply {
+        try await guild(guildID).perform(GuildCommand(caller: caller, operation: .access(.none)))
+    }
+}
