@@ -156,12 +156,14 @@ distributed actor GuildActor: KeyedActor {
             do { preloads.append(try await read(services)) } catch { throw APIError.notCommitted }
         }
         let plan = try plan(command, people, preloads)
-        if plan.changes.contains(where: \.createsStage), services.system.hasOwner(olderThan: .voice) {
+        // Nodes without voice cannot load a stage channel.
+        let createsStage = plan.changes.flatMap(\.createdChannels).contains { $0.kind == .stage }
+        if createsStage, services.system.hasOwner(olderThan: .voice) {
             throw APIError.voiceNeedsUpgrade
         }
         try home.checkVoiceCommands(of: plan)
-        guard !plan.changes.isEmpty else {
-            if !command.operation.isRead { try await commitNothing() }
+        guard plan.isChange else {
+            if !command.operation.isRead { try await write(plan) }
             for event in plan.events { home.publish(event) }
             home.applyVoiceCommands(of: plan)
             return (plan.reply, nil)
@@ -170,11 +172,8 @@ distributed actor GuildActor: KeyedActor {
         let notices = try notices(for: plan)
         let outbox = notices.isEmpty ? [] : [Statement.insertOutbox(notices)]
         let record = PerformedCommand(command.idempotencyKey, of: home.guildID, answered: plan.reply)
-        try await commit(
-            home.statements(for: plan) + outbox + (record.map { [.insertPerformedCommand($0)] } ?? []))
+        try await write(plan, with: outbox + (record.map { [.insertPerformedCommand($0)] } ?? []))
         if let record { performed.record(record.idempotencyKey, at: services.clock.milliseconds) }
-        home.apply(plan)
-        home.applyVoiceCommands(of: plan)
         await settle(plan, notices)
         let started = notices.filter { $0.target == outboxKey }.map { startCleanup($0) }
         return (plan.reply, plan.purge == nil ? nil : started.last)
@@ -204,16 +203,14 @@ distributed actor GuildActor: KeyedActor {
             let reply = try await services.reply(to: command.idempotencyKey, of: home.guildID, knowing: performed)
         else { return nil }
         // The answer promises that the change is in force and that those affected have applied it (`settle`).
-        await confirm()
+        await loop.confirm(home.publisher.key, upTo: home.publisher.position)
         await services.hint(command.subjects.map { StreamKey(kind: .user, id: $0) })
         return reply
     }
 
-    /// Confirms a request that changes nothing. It checks the fence, because an owner that has unknowingly lost the guild must not confirm
-    /// it. The current state must also be in force, as after a change.
-    private func commitNothing() async throws {
-        try await commit([])
-        await confirm()
+    private func write(_ plan: GuildPlan, with others: [Statement] = []) async throws {
+        try await withCheckedContinuation { done in home.write(plan, with: others) { done.resume(returning: $0) } }
+            .get()
     }
 
     /// Commits control changes; returns when they are durable.
@@ -256,22 +253,9 @@ distributed actor GuildActor: KeyedActor {
         do { return try await services.userReads.batch(ids) } catch { throw APIError.notCommitted }
     }
 
-    /// After the commit: the caller's answer waits until the change is in force (I7), and until those whom it concerns have
-    /// taken in what it means for them, or cannot be reached now: then they find it in the outbox.
+    /// The caller's answer also waits until those whom the change concerns have taken it in, or cannot be reached now: then they
+    /// find it in the outbox.
     private func settle(_ plan: GuildPlan, _ notices: [OutboxEntry]) async {
-        for change in plan.changes {
-            switch change {
-            case .channelCreated(let channel), .subject(ThreadChange.created(let channel)),
-                .subject(ThreadChange.imported(let channel)):
-                services.channels.learn(channel.id, ChannelLocation(guildID: home.guildID))
-            case .guildCreated(let founding):
-                for channel in founding.channels {
-                    services.channels.learn(channel.id, ChannelLocation(guildID: home.guildID))
-                }
-            default: break
-            }
-        }
-        await confirm()
         let people = notices.compactMap(\.target).filter { $0.kind == .user }
         if people.count <= Self.awaitedNotices {
             await services.hint(people)
@@ -288,9 +272,6 @@ distributed actor GuildActor: KeyedActor {
             }
         }
     }
-
-    /// Returns when everybody who listens has applied what was published.
-    private func confirm() async { await loop.confirm(home.publisher.key, upTo: home.publisher.position) }
 
     // MARK: Sessions
 

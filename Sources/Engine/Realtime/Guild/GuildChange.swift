@@ -36,11 +36,18 @@ enum GuildChange: Sendable {
 extension GuildChange {
     /// The wire version that every owner needs, because an older one would not enforce this.
     var versionOfCluster: WireVersion? {
+        if case .subject(let change) = self { return change.versionOfCluster }
+        return createdChannels.contains(where: \.kind.isForum) ? .forums : nil
+    }
+
+    /// With threads, but without posts.
+    var createdChannels: [Channel] {
         switch self {
-        case .channelCreated(let channel) where channel.kind.isForum: .forums
-        case .guildCreated(let founding) where founding.channels.contains(where: \.kind.isForum): .forums
-        case .subject(let change): change.versionOfCluster
-        default: nil
+        case .channelCreated(let new), .subject(ThreadChange.created(let new)),
+            .subject(ThreadChange.imported(let new)):
+            [new]
+        case .guildCreated(let founding): founding.channels
+        default: []
         }
     }
 }

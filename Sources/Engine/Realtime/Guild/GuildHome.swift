@@ -21,10 +21,10 @@ final class GuildHome: Conversation, @unchecked Sendable {
     /// Where this owner's part of the stream begins, and what was committed by then.
     let succession: StreamSuccession
     /// Counts the changes of the guild that were committed; stored with them.
-    private(set) var version: UInt64
+    var version: UInt64
     /// Where the stream stood after the last of them, or when this owner began.
     private(set) var changedAt: StreamPosition
-    private(set) var watchers: GuildWatchers
+    var watchers: GuildWatchers
     /// Until then inherited watchers look absent only because their relays have yet to register.
     private var keepsWatchersUntil: UInt64 = 0
     var threadUses = ThreadUses()
@@ -111,29 +111,8 @@ final class GuildHome: Conversation, @unchecked Sendable {
 
     // MARK: Changes
 
-    /// Returns the statements that store a plan. This includes a founding, which has no guild yet.
-    func statements(for plan: GuildPlan) -> [Statement] {
-        let advance = Statement.setGuildVersion(version + 1, of: guildID)
-        if let state { return state.statements(for: plan.changes) + [advance] }
-        guard case .guildCreated(let founding)? = plan.changes.first else { return [] }
-        return GuildState(founding).statements(for: plan.changes) + [advance]
-    }
-
-    /// A plan is durable: changes the guild and tells everyone who listens.
-    func apply(_ plan: GuildPlan) {
-        if state == nil, case .guildCreated(let founding)? = plan.changes.first { state = GuildState(founding) }
-        version += 1
-        let sights = state?.threadSights(before: plan.changes, listens: watchers.contains) ?? [:]
-        var events = state?.apply(plan.changes, at: .now(), listens: watchers.contains) ?? []
-        events += state?.threadSyncs(since: sights) ?? []
-        events += plan.events
-        // A relay continues under the next owner only if it has seen the stored version.
-        if events.isEmpty { events = [GuildEvent(.guildUpdate, body: [], audience: .nobody)] }
-        for event in events { publish(event, .version(version)) }
+    func applied(_ plan: GuildPlan) {
         changedAt = publisher.position
-        for change in plan.changes {
-            if case .memberRemoved(let userID) = change { watchers.forget(userID) }
-        }
         reviewVoice(after: plan.changes)
         for case .subject(ThreadChange.updated(let thread)) in plan.changes where thread.thread?.isArchived == false {
             threadUses.storedAsUnloaded.remove(thread.id)
@@ -142,6 +121,10 @@ final class GuildHome: Conversation, @unchecked Sendable {
         cleanUp()
         watchIdleThreads()
         watchTimeouts()
+        applyVoiceCommands(of: plan)
+        for channel in plan.changes.flatMap(\.createdChannels) {
+            loop.services.channels.learn(channel.id, ChannelLocation(guildID: guildID))
+        }
     }
 
     /// Hands a statement to the lane, unless that is full. Nobody waits for it.
@@ -158,14 +141,8 @@ final class GuildHome: Conversation, @unchecked Sendable {
     func publish(_ event: GuildEvent, _ mark: StreamMark? = nil, mentioned: Mentioned? = nil) {
         let next = publisher.next(
             event.kind, body: event.body, audience: event.audience, intents: event.kind.guildIntent ?? [],
-            subject: event.subject, control: event.control.map(forWatchers), mark: mark, mentioned: mentioned)
+            subject: event.subject, control: event.control, mark: mark, mentioned: mentioned)
         loop.publish(next, of: publisher.key)
-    }
-
-    /// Changes of access matter only to members who listen.
-    private func forWatchers(_ control: StreamControl) -> StreamControl {
-        guard case .access(let changes) = control else { return control }
-        return .access(changes.filter { watchers.contains($0.userID) })
     }
 
     // MARK: Conversation

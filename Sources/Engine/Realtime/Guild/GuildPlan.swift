@@ -3,7 +3,7 @@ import FluxCore
 
 /// The plan for a command: the changes to commit, apply and announce, and the reply that the caller then gets.
 ///
-/// Made by `GuildState.plan`, which changes nothing, and carried out by `GuildWriter`. A guild's next change is planned only when
+/// Made by `GuildState.plan`, which changes nothing, and carried out by `GuildHost.write`. A guild's next change is planned only when
 /// the former is applied or given up.
 package struct GuildPlan: Sendable {
     /// All or nothing, in this order; empty for what only reads.
@@ -28,6 +28,10 @@ package struct GuildPlan: Sendable {
     }
 
     package var isChange: Bool { !changes.isEmpty }
+    package var removedMembers: [UserID] {
+        changes.compactMap { if case .memberRemoved(let id) = $0 { id } else { nil } }
+    }
+    var foundedGuild: GuildState? { if case .guildCreated(let new)? = changes.first { GuildState(new) } else { nil } }
 
     /// Who becomes a member by it, or is one no more: their User actors have to learn of it.
     /// - Parameter members: the guild's members before.

@@ -13,9 +13,10 @@ final class GuildOwner: ChannelHome {
     @exclusivity(unchecked) var publisher: StreamPublisher
     let succession: StreamSuccession
     /// Who may do what, and where each channel stands.
-    @exclusivity(unchecked) var state: GuildState
+    @exclusivity(unchecked) var state: GuildState?
     /// Counts the changes of the guild that were committed.
     @exclusivity(unchecked) var version: UInt64
+    var lastChange = (time: Duration.zero, position: StreamPosition.none)
     /// Whose sessions listen.
     @exclusivity(unchecked) var watchers = GuildWatchers()
     /// What a snapshot's body would tell.
@@ -37,7 +38,7 @@ final class GuildOwner: ChannelHome {
         version = stored.guild.version
         publisher = StreamPublisher(key: guild.key, epoch: epoch, at: node.now)
         succession = StreamSuccession(
-            epoch: epoch, start: publisher.position, inherited: RelayView(heads: state.heads, version: version))
+            epoch: epoch, start: publisher.position, inherited: RelayView(heads: state?.heads ?? [], version: version))
         for channel in stored.guild.channels { newestMessages[channel.id] = channel.lastMessageID }
         for entry in stored.guild.members { roles[entry.member.userID] = entry.member.roles }
         node.relays.streamBegan(guild.key, at: publisher.position, now: node.now)
@@ -47,7 +48,7 @@ final class GuildOwner: ChannelHome {
     var guildID: GuildID? { guild.id }
     var slot: Slot { guild.slot }
     var position: StreamPosition { publisher.position }
-    var view: RelayView { RelayView(heads: state.heads, version: version) }
+    var view: RelayView { RelayView(heads: state?.heads ?? [], version: version) }
     var hasUnsettled: Bool { isCommitting || channels.values.contains(where: \.hasUnsettled) }
 
     /// The slot is lost or given away.
@@ -70,11 +71,11 @@ final class GuildOwner: ChannelHome {
         _ kind: EventKind, body: [UInt8], _ head: ChannelHead, _ message: MessageID?, mentioned: Mentioned?,
         lastMessageID: MessageID?
     ) {
-        state.advance(head.channelID, lastMessageID: lastMessageID, lastSequence: head.sequence, epoch: head.epoch)
+        state?.advance(head.channelID, lastMessageID: lastMessageID, lastSequence: head.sequence, epoch: head.epoch)
         newestMessages[head.channelID] = lastMessageID
-        state.noteTail(kind, of: message, in: head.channelID)
+        state?.noteTail(kind, of: message, in: head.channelID)
         if let changed = mentioned ?? (kind == .messageDelete ? Mentioned(everyone: true) : nil) {
-            state.note(changed, of: message, in: head.channelID, at: moment)
+            state?.note(changed, of: message, in: head.channelID, at: moment)
         }
         var mentioned = mentioned
         if kind == .messageCreate { mentioned?.category = guild.id }

@@ -96,14 +96,3 @@ extension StageInstance: Audited {
         ]
     }
 }
-
-extension GuildChange {
-    /// Whether it stores a stage channel, which nodes without voice cannot load.
-    var createsStage: Bool {
-        switch self {
-        case .channelCreated(let channel): channel.kind == .stage
-        case .guildCreated(let founding): founding.channels.contains { $0.kind == .stage }
-        default: false
-        }
-    }
-}

@@ -3,7 +3,7 @@ import FluxCore
 import FluxRealtime
 import FluxStore
 
-/// Who may do what in the guild: what `GuildActor` and `GuildHome` do around `GuildState` and `GuildWatchers`.
+/// Who may do what in the guild: what `GuildActor` does around `GuildState` and `GuildHost.write`.
 ///
 /// Notices to the people concerned are not modelled: they belong to the users' streams.
 extension GuildOwner {
@@ -26,21 +26,22 @@ extension GuildOwner {
 
     /// Whether the member has all of these permissions in the channel now.
     func permits(_ needed: Permissions, to userID: UserID, in channel: ChannelID) -> Bool {
-        (try? state.checkedPermissions(of: userID, in: channel, at: moment))?.isSuperset(of: needed) == true
+        (try? state?.checkedPermissions(of: userID, in: channel, at: moment))?.isSuperset(of: needed) == true
     }
 
     // MARK: Sessions
 
     /// A member's session asks for the guild.
     func open(_ userID: UserID, on peer: NodeID) -> Opening {
-        guard let visibility = state.visibility(of: userID) else { return .refused }
+        guard let visibility = state?.visibility(of: userID),
+            var mentions = state?.mentions(for: userID, in: visibility, at: moment)
+        else { return .refused }
         watch(userID, on: peer)
-        var mentions = state.mentions(for: userID, in: visibility, at: moment)
         mentions.isOwnerNew = node.now < beganAt + WatchOpening.freshness
         return .opened(
             GuildSnapshot(
                 position: publisher.position, visibility: visibility,
-                heads: Dictionary(uniqueKeysWithValues: state.heads.map { ($0.channelID, $0) }),
+                heads: Dictionary(uniqueKeysWithValues: (state?.heads ?? []).map { ($0.channelID, $0) }),
                 newestMessages: newestMessages, roles: roles[userID] ?? [],
                 mentions: mentions))
     }
@@ -75,29 +76,11 @@ extension GuildOwner {
         let planning = GuildPlanning(now: moment, users: world.messages.guilds.users) { () throws(APIError) in
             throw .notCommitted
         }
-        let plan = try state.plan(request.command, planning)
-        var decision = world.access.decided(
-            request, isChange: !plan.changes.isEmpty, at: world.now, publisher.position)
-        // A request that changes nothing must still be confirmed by the owner that the fence lets through.
-        let statements =
-            plan.changes.isEmpty
-            ? [] : state.statements(for: plan.changes) + [.setGuildVersion(version + 1, of: guild.id)]
-        isCommitting = true
-        do throws(StoreError) {
-            try node.commit(.statements(statements), slot: guild.slot, epoch: epoch) { [self] result in
-                isCommitting = false
-                guard result == .committed else { return finish(nil, respond) }
-                if !plan.changes.isEmpty {
-                    apply(plan)
-                    decision.published(at: world.now, publisher.position)
-                }
-                if world.bug == .accessTakenBeforeConfirmation { return finish(.done(decision), respond) }
-                let decision = decision
-                node.confirm(guild.key, upTo: publisher.position) { [self] in finish(.done(decision), respond) }
-            }
-        } catch {
-            isCommitting = false
-            finish(nil, respond)
+        guard let plan = try state?.plan(request.command, planning) else { throw .unknownGuild }
+        var decision = world.access.decided(request, isChange: plan.isChange, at: world.now, publisher.position)
+        write(plan) { [self] result in
+            if plan.isChange { decision.published(at: lastChange.time, lastChange.position) }
+            finish(result == .committed ? .done(decision) : nil, respond)
         }
     }
 
@@ -105,26 +88,33 @@ extension GuildOwner {
         respond(answer)
         turns.leave()
     }
+}
 
-    /// A plan is durable: changes the guild and tells everyone who listens.
-    private func apply(_ plan: GuildPlan) {
-        version += 1
-        for event in state.apply(plan.changes, at: moment) {
-            let next = publisher.next(
-                event.kind, body: event.body, audience: event.audience, subject: event.subject,
-                control: event.control.map(forWatchers), mark: .version(version))
-            node.relays.publish(next, of: guild.key)
-        }
-        for change in plan.changes {
-            guard case .memberRemoved(let userID) = change else { continue }
-            watchers.forget(userID)
-            roles[userID] = nil
-        }
+extension GuildOwner: GuildHost {
+    func commit(_ statements: [Statement], _ completion: @escaping (LaneOutcome.Result) -> Void) {
+        do throws(StoreError) {
+            try node.commit(.statements(statements), slot: guild.slot, epoch: epoch) { [self] result in
+                isCommitting = false
+                completion(result)
+            }
+            isCommitting = true
+        } catch { completion(.withdrawn) }
     }
 
-    /// Changes of access matter only to members who listen.
-    private func forWatchers(_ control: StreamControl) -> StreamControl {
-        guard case .access(let changes) = control else { return control }
-        return .access(changes.filter { watchers.contains($0.userID) })
+    func publish(_ event: GuildEvent, marked mark: StreamMark) {
+        let next = publisher.next(
+            event.kind, body: event.body, audience: event.audience, subject: event.subject, control: event.control,
+            mark: mark)
+        node.relays.publish(next, of: guild.key)
+    }
+
+    func applied(_ plan: GuildPlan) {
+        lastChange = (world.now, publisher.position)
+        for userID in plan.removedMembers { roles[userID] = nil }
+    }
+
+    func confirm(_ completion: @escaping () -> Void) {
+        if world.bug == .accessTakenBeforeConfirmation { return completion() }
+        node.confirm(guild.key, upTo: publisher.position, completion)
     }
 }
