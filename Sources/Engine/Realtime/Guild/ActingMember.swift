@@ -7,21 +7,20 @@ struct ActingMember {
     /// Timed out or pending. Never true of an administrator.
     let isReadOnly: Bool
     /// In the guild as a whole.
-    private let base: Permissions
+    let permissions: Permissions
 
     init(member: Member, place: HierarchyPlace, base: Permissions, isReadOnly: Bool) {
         self.member = member
         self.place = place
         self.isReadOnly = isReadOnly && !base.contains(.administrator)
-        self.base = self.isReadOnly ? base.intersection(.whileTimedOut) : base
+        permissions = self.isReadOnly ? base.intersection(.whileTimedOut) : base
     }
 
     var userID: UserID { member.userID }
     var isOwner: Bool { place == .owner }
-    var permissions: Permissions { base }
 
     /// Refuses those who lack a permission in the guild as a whole.
     func require(_ needed: Permissions) throws(APIError) {
-        guard base.isSuperset(of: needed) else { throw .missingPermissions }
+        guard permissions.isSuperset(of: needed) else { throw .missingPermissions }
     }
 }

@@ -22,14 +22,9 @@ struct GuildBans: GuildSubject {
     ) throws(APIError) -> GuildPlan {
         try actor.require(.banMembers)
         let page = banPage(before: before, after: after, limit: limit)
-        return GuildPlan(
-            reply: .ok { writer in
-                writer.beginArray()
-                for ban in page {
-                    if let user = request.planning.users[ban.userID] { ban.write(to: &writer, user: user) }
-                }
-                writer.endArray()
-            })
+        return .list(of: page) { ban, writer in
+            if let user = request.planning.users[ban.userID] { ban.write(to: &writer, user: user) }
+        }
     }
 
     func show(_ userID: UserID, _ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
@@ -74,11 +69,9 @@ struct GuildBans: GuildSubject {
         }.prefix(max(0, GuildLimits.bans - all.count))
         guard !users.isEmpty else { throw APIError(status: 400, code: 500_000, message: "Failed to ban users") }
         let banned = users.map(\.id)
-        let reply = CommandReply.ok { writer in
-            writer.beginObject()
+        let reply = CommandReply.object { writer in
             writer.field("banned_users", banned)
             writer.field("failed_users", ids.filter { !banned.contains($0) })
-            writer.endObject()
         }
         return ban(Array(users), purging: seconds, request, reply: reply, state)
     }

@@ -22,13 +22,14 @@ package struct GuildEvent: Sendable, Equatable {
     }
 
     /// An event whose body `write` writes.
-    init(
-        _ kind: EventKind, audience: Audience = .everyone, subject: UserID? = nil, control: StreamControl? = nil,
-        write: (inout JSONWriter) -> Void
-    ) {
+    init(_ kind: EventKind, audience: Audience = .everyone, subject: UserID? = nil, write: (inout JSONWriter) -> Void) {
         var writer = JSONWriter()
         write(&writer)
-        self.init(kind, body: writer.bytes, audience: audience, subject: subject, control: control)
+        self.init(kind, body: writer.bytes, audience: audience, subject: subject)
+    }
+
+    static func object(_ kind: EventKind, audience: Audience = .everyone, fields: (inout JSONWriter) -> Void) -> Self {
+        GuildEvent(kind, audience: audience) { $0.object(fields) }
     }
 
     /// Members see other channels from here on.

@@ -102,12 +102,7 @@ struct GuildInvites: GuildSubject {
             .filter { visible.contains($0.channelID) }
             .filter { !$0.isSpent(at: request.now) && (channelID == nil || $0.channelID == channelID) }
             .sorted { ($0.createdAt, $0.code) < ($1.createdAt, $1.code) }
-        return GuildPlan(
-            reply: .ok { writer in
-                writer.beginArray()
-                for invite in listed { write(invite, to: &writer, request, counts: true, state) }
-                writer.endArray()
-            })
+        return .list(of: listed) { write($0, to: &$1, request, counts: true, state) }
     }
 
     private func standingInvite(_ code: String, at now: Timestamp) throws(APIError) -> Invite {
@@ -160,8 +155,7 @@ struct GuildInvites: GuildSubject {
     fileprivate static func announce(_ invite: Invite, at now: Timestamp, _ state: inout GuildState) -> GuildEvent {
         let inviter = invite.inviterID.flatMap { state.members[$0]?.user }
         let audience = Audience.users(state.holders(of: .manageChannels, in: invite.channelID, at: now))
-        return GuildEvent(.inviteCreate, audience: audience) { writer in
-            writer.beginObject()
+        return GuildEvent.object(.inviteCreate, audience: audience) { writer in
             writer.field("channel_id", invite.channelID)
             writer.field("guild_id", invite.guildID)
             writer.field("code", invite.code)
@@ -176,7 +170,6 @@ struct GuildInvites: GuildSubject {
             writer.field("created_at", invite.createdAt)
             writer.field("expires_at", invite.expiresAt)
             writer.field("type", 0)
-            writer.endObject()
         }
     }
 
@@ -187,12 +180,10 @@ struct GuildInvites: GuildSubject {
             let readers =
                 managers[invite.channelID] ?? state.holders(of: .manageChannels, in: invite.channelID, at: now)
             managers[invite.channelID] = readers
-            return GuildEvent(.inviteDelete, audience: .users(readers)) { writer in
-                writer.beginObject()
+            return GuildEvent.object(.inviteDelete, audience: .users(readers)) { writer in
                 writer.field("channel_id", invite.channelID)
                 writer.field("guild_id", invite.guildID)
                 writer.field("code", code)
-                writer.endObject()
             }
         }
     }

@@ -21,11 +21,13 @@ package struct GuildPlan: Sendable {
     /// Replaces the reply. The actor counts it off its loop.
     var preview: AccessPreview?
 
-    init(changes: [GuildChange] = [], reply: CommandReply, purge: MessagePurge? = nil) {
-        self.changes = changes
-        self.reply = reply
-        self.purge = purge
+    /// A read that answers with a list.
+    static func list<Item>(of items: some Sequence<Item>, _ write: (Item, inout JSONWriter) -> Void) -> Self {
+        GuildPlan(reply: .ok { $0.list(of: items, write) })
     }
+
+    /// A read that answers with an object.
+    static func object(_ fields: (inout JSONWriter) -> Void) -> Self { GuildPlan(reply: .object(fields)) }
 
     package var isChange: Bool { !changes.isEmpty }
     package var removedMembers: [UserID] {

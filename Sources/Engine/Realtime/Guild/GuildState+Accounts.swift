@@ -14,7 +14,7 @@ extension GuildState {
             handedOn.ownerID = heir
             changes.append(.guildUpdated(handedOn))
         }
-        return changes + departure(of: user.id, keepingRestrictionsFrom: nil)
+        return changes + departure(of: [user.id], keepingRestrictionsFrom: nil)
     }
 
     /// The person with the highest role, of those who are longest here.

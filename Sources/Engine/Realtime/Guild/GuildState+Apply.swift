@@ -77,13 +77,7 @@ extension GuildState {
         }
     }
 
-    private func goneBody() -> [UInt8] {
-        var writer = JSONWriter(capacity: 32)
-        writer.beginObject()
-        writer.field("id", guild.id)
-        writer.endObject()
-        return writer.bytes
-    }
+    private func goneBody() -> [UInt8] { (["id": JSON(id)] as JSON).encoded() }
 
     // MARK: Channels
 
@@ -145,9 +139,11 @@ extension GuildState {
     }
 
     private mutating func move(_ positions: [RoleID: Int]) -> [GuildEvent] {
-        for (id, position) in positions { setPosition(position, of: id) }
-        return positions.sorted { $0.value < $1.value }.compactMap { id, _ in
-            roles[id].map { roleEvent(.guildRoleUpdate, $0) }
+        positions.sorted { $0.value < $1.value }.compactMap { id, position in
+            guard var role = roles[id] else { return nil }
+            role.position = position
+            setRole(role)
+            return roleEvent(.guildRoleUpdate, role)
         }
     }
 
@@ -156,11 +152,9 @@ extension GuildState {
             state.removeRole(id)
             let channels = state.removeOverwrites(of: id)
             state.forgetAccess(ofRole: id)
-            let event = GuildEvent(.guildRoleDelete) { writer in
-                writer.beginObject()
+            let event = GuildEvent.object(.guildRoleDelete) { writer in
                 writer.field("guild_id", state.id)
                 writer.field("role_id", id)
-                writer.endObject()
             }
             return [event] + channels + GuildExpressions.remove(role: id, &state)
         }
@@ -178,12 +172,10 @@ extension GuildState {
     }
 
     func roleEvent(_ kind: EventKind, _ role: Role) -> GuildEvent {
-        GuildEvent(kind) { writer in
-            writer.beginObject()
+        GuildEvent.object(kind) { writer in
             writer.field("guild_id", guild.id)
             writer.key("role")
             role.write(to: &writer)
-            writer.endObject()
         }
     }
 
@@ -224,12 +216,10 @@ extension GuildState {
     }
 
     func userEvent(_ kind: EventKind, _ user: User) -> GuildEvent {
-        GuildEvent(kind) { writer in
-            writer.beginObject()
+        GuildEvent.object(kind) { writer in
             writer.field("guild_id", guild.id)
             writer.key("user")
             user.write(to: &writer)
-            writer.endObject()
         }
     }
 }

@@ -5,12 +5,7 @@ extension GuildState {
     mutating func listChannels(for actor: ActingMember) -> GuildPlan {
         let visible = visibility(of: actor.userID)?.channels ?? []
         let shown = orderedChannels.filter { visible.contains($0.id) }
-        return GuildPlan(
-            reply: .ok { writer in
-                writer.beginArray()
-                for channel in shown { channel.write(to: &writer) }
-                writer.endArray()
-            })
+        return .list(of: shown) { $0.write(to: &$1) }
     }
 
     mutating func showChannel(
@@ -62,11 +57,7 @@ extension GuildState {
         }
         Self.readFields(of: &channel, &reader)
         try readForum(of: &channel, &reader, request)
-        switch readParent(of: channel, &reader) {
-        case .absent: break
-        case .null: channel.parentID = nil
-        case .value(let parentID): channel.parentID = parentID
-        }
+        readParent(of: channel, &reader).apply(to: &channel.parentID)
         if let overwrites = readOverwrites(&reader) { channel.overwrites = overwrites }
         try reader.finish()
         try checkGrants(from: old.overwrites, to: channel.overwrites, held: held, actor)
@@ -108,11 +99,7 @@ extension GuildState {
             let locks = reader.bool("lock_permissions").value ?? false
             if let id, var channel = moved[id] ?? channels[id] {
                 if let position { channel.position = position }
-                switch readParent(of: channel, &reader) {
-                case .absent: break
-                case .null: channel.parentID = nil
-                case .value(let parentID): channel.parentID = parentID
-                }
+                readParent(of: channel, &reader).apply(to: &channel.parentID)
                 if locks, let parent = channel.parentID.flatMap({ channels[$0] }), !channel.isSynced(with: parent) {
                     channel.overwrites = parent.overwrites
                 }

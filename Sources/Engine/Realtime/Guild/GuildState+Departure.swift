@@ -3,13 +3,9 @@ import FluxStore
 
 /// Leaving and coming back. What a member was given ends with the membership; what they were denied stays.
 extension GuildState {
-    /// Returns the changes that remove a member, including a bot's managed role.
+    /// Returns the changes that remove members, and bots' managed roles. They cannot be planned one by one, because each holds a channel's
+    /// whole new state.
     /// - Parameter now: nil for an account that is being deleted, of which nothing is kept.
-    func departure(of userID: UserID, keepingRestrictionsFrom now: Timestamp?) -> [GuildChange] {
-        departure(of: [userID], keepingRestrictionsFrom: now)
-    }
-
-    /// The same for several members. Their changes cannot be planned one by one, because each holds a channel's whole new state.
     func departure(of userIDs: [UserID], keepingRestrictionsFrom now: Timestamp?) -> [GuildChange] {
         let (entries, leaving) = (userIDs.compactMap { members[$0] }, Set(userIDs))
         let kept = now == nil ? [] : entries.filter { !$0.user.isDeleted }.map(\.member)

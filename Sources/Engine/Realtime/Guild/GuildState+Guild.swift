@@ -8,42 +8,34 @@ extension GuildState {
     }
 
     func summary(for actor: ActingMember, withCounts: Bool) -> GuildPlan {
-        GuildPlan(
-            reply: .ok { writer in
-                writer.beginObject()
-                writer.field("id", guild.id)
-                writer.field("name", guild.name)
-                writer.field("icon", guild.icon)
-                writer.field("banner", guild.banner)
-                writer.field("owner", actor.isOwner)
-                writer.field("permissions", actor.permissions)
-                writer.field("features", guild.features)
-                if withCounts { writeCounts(to: &writer) }
-                writer.endObject()
-            })
+        .object { writer in
+            writer.field("id", guild.id)
+            writer.field("name", guild.name)
+            writer.field("icon", guild.icon)
+            writer.field("banner", guild.banner)
+            writer.field("owner", actor.isOwner)
+            writer.field("permissions", actor.permissions)
+            writer.field("features", guild.features)
+            if withCounts { writeCounts(to: &writer) }
+        }
     }
 
     /// A stranger learns nothing of a guild that is not discoverable, not even that it exists.
     func showPreview(to userID: UserID) throws(APIError) -> GuildPlan {
         guard isMember(userID) || guild.features.contains("DISCOVERABLE") else { throw .unknownGuild }
-        return GuildPlan(
-            reply: .ok { writer in
-                writer.beginObject()
-                writer.field("id", guild.id)
-                writer.field("name", guild.name)
-                writer.field("icon", guild.icon)
-                writer.field("splash", guild.splash)
-                writer.nullField("discovery_splash")
-                writer.nullField("home_header")
-                writer.field("description", guild.description)
-                writer.field("features", guild.features)
-                writer.key("emojis")
-                expressions.writeAll(GuildEmoji.self, to: &writer)
-                writer.key("stickers")
-                expressions.writeAll(Sticker.self, to: &writer)
-                writeCounts(to: &writer)
-                writer.endObject()
-            })
+        return .object { writer in
+            writer.field("id", guild.id)
+            writer.field("name", guild.name)
+            writer.field("icon", guild.icon)
+            writer.field("splash", guild.splash)
+            writer.nullField("discovery_splash")
+            writer.nullField("home_header")
+            writer.field("description", guild.description)
+            writer.field("features", guild.features)
+            expressions.writeAll(GuildEmoji.self, as: "emojis", to: &writer)
+            expressions.writeAll(Sticker.self, as: "stickers", to: &writer)
+            writeCounts(to: &writer)
+        }
     }
 
     func setIncidentActions(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
@@ -105,7 +97,7 @@ extension GuildState {
     func leave(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         // A guild is never without its owner: it is given away or deleted first.
         guard !actor.isOwner else { throw .missingPermissions }
-        return GuildPlan(changes: departure(of: actor.userID, keepingRestrictionsFrom: request.now), reply: .nothing)
+        return GuildPlan(changes: departure(of: [actor.userID], keepingRestrictionsFrom: request.now), reply: .nothing)
     }
 
     /// The guild object of REST and GUILD_UPDATE.

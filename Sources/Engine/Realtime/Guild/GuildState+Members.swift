@@ -190,7 +190,7 @@ extension GuildState {
         try actor.require(.kickMembers)
         guard let target = members[userID] else { throw .unknownMember }
         guard hierarchy.mayAct(on: place(of: target.member), from: actor.place) else { throw .missingPermissions }
-        return GuildPlan(changes: departure(of: userID, keepingRestrictionsFrom: request.now), reply: .nothing)
+        return GuildPlan(changes: departure(of: [userID], keepingRestrictionsFrom: request.now), reply: .nothing)
     }
 
     private func update(_ target: MemberEntry, to member: Member) -> GuildPlan {

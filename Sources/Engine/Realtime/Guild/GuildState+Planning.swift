@@ -32,10 +32,9 @@ extension GuildState {
             guard let entry = AuditEntry(json: command.body) else { throw .internalFailure }
             return GuildPlan(changes: [.audited(entry)], reply: .nothing)
         case .publish(let kind, let needed, let channelID):
-            var plan = GuildPlan(reply: .nothing)
-            let audience = audience(holding: needed, in: channelID, at: request.now)
-            plan.events = [GuildEvent(kind, body: command.body.encoded(), audience: audience)]
-            return plan
+            let readers = audience(holding: needed, in: channelID, at: request.now)
+            return GuildPlan(
+                reply: .nothing, events: [GuildEvent(kind, body: command.body.encoded(), audience: readers)])
         default: break
         }
         let actor = try actor(of: request)

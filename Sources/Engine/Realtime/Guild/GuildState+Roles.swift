@@ -2,9 +2,7 @@ import FluxCore
 
 /// Showing, making, changing, ordering and deleting roles.
 extension GuildState {
-    func listRoles() -> GuildPlan {
-        GuildPlan(reply: .ok { Self.write(orderedRoles, to: &$0) })
-    }
+    func listRoles() -> GuildPlan { .list(of: orderedRoles) { $0.write(to: &$1) } }
 
     func showRole(_ id: RoleID) throws(APIError) -> GuildPlan {
         guard let role = roles[id] else { throw .unknownRole }
@@ -103,7 +101,7 @@ extension GuildState {
         }
         return GuildPlan(
             changes: moves.isEmpty ? [] : [.rolesMoved(moves)],
-            reply: .ok { Self.write(after.sorted { $0.position < $1.position }, to: &$0) })
+            reply: .ok { $0.list(of: after.sorted { $0.position < $1.position }) { $0.write(to: &$1) } })
     }
 
     /// A new role stands at position 1: the others move up.
@@ -168,11 +166,5 @@ extension GuildState {
             reader.refuse("unicode_emoji", code: "INVALID_EMOJI", message: "Invalid emoji")
         }
         emoji.apply(to: &role.unicodeEmoji)
-    }
-
-    private static func write(_ roles: [Role], to writer: inout JSONWriter) {
-        writer.beginArray()
-        for role in roles { role.write(to: &writer) }
-        writer.endArray()
     }
 }

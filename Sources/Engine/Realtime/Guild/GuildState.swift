@@ -152,12 +152,6 @@ extension GuildState {
         memberOrder?.haveRolesChanged = true
     }
 
-    mutating func setPosition(_ position: Int, of roleID: RoleID) {
-        roles[roleID]?.position = position
-        bodies.forgetGuild()
-        memberOrder?.haveRolesChanged = true
-    }
-
     mutating func removeRole(_ id: RoleID) {
         roles[id] = nil
         let holders = roleHolders.removeValue(forKey: id) ?? []

@@ -8,13 +8,7 @@ extension GuildExpressions {
         _ state: inout GuildState
     ) throws(APIError) -> GuildPlan {
         switch operation {
-        case .list:
-            GuildPlan(
-                reply: .ok { writer in
-                    writer.beginObject()
-                    writer.field("items", raw: list(SoundboardSound.self, state).reply.body)
-                    writer.endObject()
-                })
+        case .list: .object { $0.field("items", raw: list(SoundboardSound.self, state).reply.body) }
         case .get: try show(SoundboardSound.self, id, state)
         case .create:
             try create(SoundboardSound(id: id, guildID: state.id, creatorID: actor.userID), request, actor, state)
@@ -56,9 +50,8 @@ extension GuildExpressions {
             "guild_id": JSON(state.id), "channel_id": JSON(channelID), "user_id": JSON(request.callerID),
             "sound_id": JSON(sound.id), "sound_volume": .number(.double(sound.volume)), "emoji": emoji(of: sound),
         ]
-        var plan = GuildPlan(reply: .nothing)
-        plan.events = [GuildEvent(.voiceChannelEffectSend, body: body.encoded(), audience: .users(listeners))]
-        return plan
+        let effect = GuildEvent(.voiceChannelEffectSend, body: body.encoded(), audience: .users(listeners))
+        return GuildPlan(reply: .nothing, events: [effect])
     }
 
     private func emoji(of sound: SoundboardSound) -> JSON {
@@ -72,8 +65,7 @@ extension GuildExpressions {
     /// The field `soundboard_sounds` of GUILD_CREATE.
     func encodedSounds() -> [UInt8] {
         var writer = JSONWriter()
-        writer.key("soundboard_sounds")
-        writeAll(SoundboardSound.self, to: &writer)
+        writeAll(SoundboardSound.self, as: "soundboard_sounds", to: &writer)
         return writer.bytes
     }
 

@@ -41,17 +41,10 @@ struct GuildExpressions: GuildSubject {
     }
 
     func list(_ kind: (some GuildExpression).Type, _ state: GuildState) -> GuildPlan {
-        GuildPlan(
-            reply: .ok { writer in
-                writer.beginArray()
-                for expression in ordered(kind) { write(expression, to: &writer, state) }
-                writer.endArray()
-            })
+        .list(of: ordered(kind)) { write($0, to: &$1, state) }
     }
 
-    func show(
-        _ kind: (some GuildExpression).Type, _ id: Snowflake, _ state: GuildState
-    ) throws(APIError) -> GuildPlan {
+    func show(_ kind: (some GuildExpression).Type, _ id: Snowflake, _ state: GuildState) throws(APIError) -> GuildPlan {
         let expression = try find(kind, id)
         return GuildPlan(reply: .ok { write(expression, to: &$0, state) })
     }
@@ -88,20 +81,15 @@ struct GuildExpressions: GuildSubject {
     fileprivate func listEvent(
         _ event: EventKind, _ key: StaticString, of kind: (some GuildExpression).Type, _ state: GuildState
     ) -> GuildEvent {
-        GuildEvent(event) { writer in
-            writer.beginObject()
+        GuildEvent.object(event) { writer in
             writer.field("guild_id", state.id)
-            writer.key(key)
-            writeAll(kind, to: &writer)
-            writer.endObject()
+            writeAll(kind, as: key, to: &writer)
         }
     }
 
     /// Writes the list, without the creators.
-    func writeAll(_ kind: (some GuildExpression).Type, to writer: inout JSONWriter) {
-        writer.beginArray()
-        for expression in ordered(kind) { expression.write(to: &writer, creator: nil) }
-        writer.endArray()
+    func writeAll(_ kind: (some GuildExpression).Type, as key: StaticString, to writer: inout JSONWriter) {
+        writer.list(key, of: ordered(kind)) { $0.write(to: &$1, creator: nil) }
     }
 
     /// CREATE_GUILD_EXPRESSIONS covers a member's own expressions, and MANAGE_GUILD_EXPRESSIONS all.

@@ -56,7 +56,7 @@ extension ChannelActor {
         try require(.readMessageHistory, of: command.caller)
         return .ok { writer in
             writer.beginObject()
-            GuildState.writeList(posts, for: command.caller.userID, withOwnMembers: true, to: &writer)
+            GuildThreads.writeList(posts, for: command.caller.userID, withOwnMembers: true, to: &writer)
             writer.key("first_messages")
             writer.beginArray()
             for message in messages { writer.raw(message) }

@@ -26,7 +26,7 @@ extension Integrations {
         guard botID != state.guild.ownerID else { throw .missingPermissions }
         let webhooks = request.planning.integrations.webhooks.filter { $0.applicationID == botID }
         return GuildPlan(
-            changes: state.departure(of: botID, keepingRestrictionsFrom: request.now)
+            changes: state.departure(of: [botID], keepingRestrictionsFrom: request.now)
                 + webhooks.map { .subject(IntegrationChange.webhookDeleted($0)) },
             reply: .nothing)
     }
@@ -48,10 +48,7 @@ extension Integrations {
     ) throws(APIError) -> GuildPlan {
         guard !request.command.caller.isBot else { throw .onlyPeople }
         try actor.require(.manageGuild)
-        let reply = CommandReply.ok { writer in
-            writer.beginObject()
-            writer.endObject()
-        }
+        let reply = CommandReply.object { _ in }
         if state.isMember(botID) { return GuildPlan(reply: reply) }
         guard let bot = request.planning.users[botID], bot.isBot else { throw .unknownApplication }
         guard state.bans[botID] == nil else { throw .bannedFromGuild }

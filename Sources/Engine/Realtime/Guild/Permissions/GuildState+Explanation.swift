@@ -24,24 +24,18 @@ extension GuildState {
         let refusal = silence(of: userID, at: request.now)
         let restriction: String? =
             refusal == .lockedDown ? "lockdown" : refusal == .verificationTooHigh ? "verification_level" : nil
-        return GuildPlan(
-            reply: .ok { writer in
+        return .object { writer in
+            writer.field("permissions", held)
+            writer.field("restriction", restriction)
+            writer.list("decisions", of: decisions) { decision, writer in
                 writer.beginObject()
-                writer.field("permissions", held)
-                writer.field("restriction", restriction)
-                writer.key("decisions")
-                writer.beginArray()
-                for decision in decisions {
-                    writer.beginObject()
-                    writer.field("permission", decision.permission)
-                    writer.field("allowed", decision.isAllowed)
-                    writer.field("source", decision.source.rawValue)
-                    writer.field("role_ids", decision.roleIDs)
-                    writer.endObject()
-                }
-                writer.endArray()
+                writer.field("permission", decision.permission)
+                writer.field("allowed", decision.isAllowed)
+                writer.field("source", decision.source.rawValue)
+                writer.field("role_ids", decision.roleIDs)
                 writer.endObject()
-            })
+            }
+        }
     }
 
     mutating func viewAsRoles(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
@@ -57,21 +51,18 @@ extension GuildState {
                 base: base, guildID: guildID, memberID: UserID(0), hasRole: ids.contains,
                 overwrites: channel.overwrites, isTimedOut: false, inThread: inThread)
         }
-        return GuildPlan(
-            reply: .ok { writer in
+        return .object { writer in
+            writer.field("permissions", base)
+            writer.key("channels")
+            writer.beginArray()
+            for case let channel? in visible.sorted().map({ channels[$0] }) {
                 writer.beginObject()
-                writer.field("permissions", base)
-                writer.key("channels")
-                writer.beginArray()
-                for case let channel? in visible.sorted().map({ channels[$0] }) {
-                    writer.beginObject()
-                    writer.field("id", channel.id)
-                    writer.field("permissions", held(in: channel, inThread: false))
-                    writer.field("thread_permissions", held(in: channel, inThread: true))
-                    writer.endObject()
-                }
-                writer.endArray()
+                writer.field("id", channel.id)
+                writer.field("permissions", held(in: channel, inThread: false))
+                writer.field("thread_permissions", held(in: channel, inThread: true))
                 writer.endObject()
-            })
+            }
+            writer.endArray()
+        }
     }
 }

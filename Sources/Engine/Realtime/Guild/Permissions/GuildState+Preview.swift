@@ -17,11 +17,10 @@ extension GuildState {
             }
         }
         let visible = visibility(of: actor.userID)?.channels ?? []
-        var plan = GuildPlan(reply: .nothing)
-        plan.preview = AccessPreview(
+        let preview = AccessPreview(
             guildID: guild.id, ownerID: guild.ownerID, callerID: actor.userID, channelIDs: visible,
             memberIDs: memberIDs, roleHolders: roleHolders, before: before, after: after)
-        return plan
+        return GuildPlan(reply: .nothing, preview: preview)
     }
 
     private static func previewedCommand(in request: GuildRequest) throws(APIError) -> GuildCommand {

@@ -74,21 +74,16 @@ extension GuildSchedule {
         } else if let after = body["after"]?.snowflakeValue {
             page = users[users.place(for: after)...].drop { $0 == after }.prefix(limit)
         }
-        return GuildPlan(
-            reply: .ok { writer in
-                writer.beginArray()
-                for entry in page.compactMap({ state.members[$0] }) {
-                    writeInterest(of: entry.user.id, in: event.id, to: &writer, state) { writer in
-                        if let exception { writer.field("guild_scheduled_event_exception_id", exception) }
-                        writer.key("user")
-                        entry.user.write(to: &writer)
-                        guard body["with_member"] == true else { return }
-                        writer.key("member")
-                        entry.member.write(to: &writer, user: entry.user)
-                    }
-                }
-                writer.endArray()
-            })
+        return .list(of: page.compactMap({ state.members[$0] })) { entry, writer in
+            writeInterest(of: entry.user.id, in: event.id, to: &writer, state) { writer in
+                if let exception { writer.field("guild_scheduled_event_exception_id", exception) }
+                writer.key("user")
+                entry.user.write(to: &writer)
+                guard body["with_member"] == true else { return }
+                writer.key("member")
+                entry.member.write(to: &writer, user: entry.user)
+            }
+        }
     }
 
     func countUsers(of event: ScheduledEvent, _ request: GuildRequest) -> GuildPlan {
@@ -109,15 +104,10 @@ extension GuildSchedule {
         let shown = events.filter {
             maySee($0, userID, &state) && (wantsAll || isInterested(userID, in: $0.id))
         }
-        return GuildPlan(
-            reply: .ok { writer in
-                writer.beginArray()
-                for event in shown {
-                    let channelName = event.channelID.flatMap { state.channels[$0]?.name }
-                    CalendarFile.Entry(event, guildName: state.guild.name, channelName: channelName).write(to: &writer)
-                }
-                writer.endArray()
-            })
+        return .list(of: shown) { event, writer in
+            let channelName = event.channelID.flatMap { state.channels[$0]?.name }
+            CalendarFile.Entry(event, guildName: state.guild.name, channelName: channelName).write(to: &writer)
+        }
     }
 
     static func writeOpening(

@@ -132,12 +132,10 @@ extension GuildState {
         }
         return groups.map { view, users in
             let shown = activeThreads(seenBy: users[0]).filter { $0.parentID.map(view.parents.keys.contains) == true }
-            return GuildEvent(.threadListSync, audience: .users(users)) { writer in
-                writer.beginObject()
+            return GuildEvent.object(.threadListSync, audience: .users(users)) { writer in
                 writer.field("guild_id", guild.id)
                 writer.field("channel_ids", view.parents.keys.sorted())
                 GuildThreads.writeList(shown, for: users[0], to: &writer)
-                writer.endObject()
             }
         }
     }

@@ -10,11 +10,9 @@ extension GuildThreads {
     }
 
     static func list(_ threads: [Channel], hasMore: Bool, for reader: UserID) -> CommandReply {
-        .ok { writer in
-            writer.beginObject()
+        .object { writer in
             writeList(threads, for: reader, to: &writer)
             writer.field("has_more", hasMore)
-            writer.endObject()
         }
     }
 
@@ -23,10 +21,7 @@ extension GuildThreads {
     static func writeList(
         _ threads: [Channel], for reader: UserID, withOwnMembers: Bool = false, to writer: inout JSONWriter
     ) {
-        writer.key("threads")
-        writer.beginArray()
-        for thread in threads { thread.write(to: &writer, reader: withOwnMembers ? reader : nil) }
-        writer.endArray()
+        writer.list("threads", of: threads) { $0.write(to: &$1, reader: withOwnMembers ? reader : nil) }
         writer.key("members")
         writer.beginArray()
         for thread in threads where thread.thread?.members[reader] != nil {
@@ -69,12 +64,7 @@ extension GuildThreads {
         let limit = reader.integer("limit", in: 1...100).value ?? (withMember ? 100 : GuildLimits.threadMembers)
         try reader.finish()
         let page = state.presentMembers(of: thread).filter { $0 > after ?? UserID(0) }.prefix(limit)
-        return GuildPlan(
-            reply: .ok { writer in
-                writer.beginArray()
-                for userID in page { write(userID, of: thread, withMember: withMember, to: &writer, &state) }
-                writer.endArray()
-            })
+        return .list(of: page) { write($0, of: thread, withMember: withMember, to: &$1, &state) }
     }
 
     /// Writes a thread member object.

@@ -90,11 +90,9 @@ extension GuildThreads {
         // Clients forget archived threads, and with them who had joined.
         return [updated]
             + state.presentMembers(of: thread).map { userID in
-                GuildEvent(.threadMemberUpdate, audience: .users([userID])) { writer in
-                    writer.beginObject()
+                GuildEvent.object(.threadMemberUpdate, audience: .users([userID])) { writer in
                     thread.writeThreadMember(userID, to: &writer)
                     writer.field("guild_id", state.id)
-                    writer.endObject()
                 }
             }
     }
@@ -146,28 +144,21 @@ extension GuildThreads {
         var readers = state.botIDs.filter { state.sees($0, thread) }
         readers.formUnion(state.presentMembers(of: thread))
         readers.formUnion(removed.filter { state.sight(of: $0, under: thread.parentID) != .nothing })
-        return GuildEvent(.threadMembersUpdate, audience: .users(readers.sorted())) { writer in
-            writer.beginObject()
+        return GuildEvent.object(.threadMembersUpdate, audience: .users(readers.sorted())) { writer in
             writer.field("id", thread.id)
             writer.field("guild_id", state.id)
             writer.field("member_count", thread.thread?.members.count)
-            writer.key("added_members")
-            writer.beginArray()
-            for userID in added { write(userID, of: thread, withMember: true, to: &writer, &state) }
-            writer.endArray()
+            writer.list("added_members", of: added) { write($0, of: thread, withMember: true, to: &$1, &state) }
             writer.field("removed_member_ids", removed)
-            writer.endObject()
         }
     }
 
     private static func goneEvent(_ thread: Channel, for audience: Audience, _ state: GuildState) -> GuildEvent {
-        GuildEvent(.threadDelete, audience: audience) { writer in
-            writer.beginObject()
+        GuildEvent.object(.threadDelete, audience: audience) { writer in
             writer.field("id", thread.id)
             writer.field("guild_id", state.id)
             writer.field("parent_id", thread.parentID)
             writer.field("type", thread.kind.rawValue)
-            writer.endObject()
         }
     }
 

@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 import FluxStore
 
@@ -6,7 +7,7 @@ struct GuildVoice: GuildSubject {
     private(set) var states: [UserID: VoiceState] = [:]
     private var startTimes = VoiceStartTimes()
 
-    static func body(of voice: VoiceState, _ state: inout GuildState) -> [UInt8] {
+    private static func body(of voice: VoiceState, _ state: inout GuildState) -> [UInt8] {
         voice.encoded(in: state.id, member: state.fullBody(of: voice.userID))
     }
 
@@ -54,7 +55,7 @@ struct GuildVoice: GuildSubject {
     }
 
     /// The `channels` of CHANNEL_INFO. Flux has no status of voice channels.
-    func channelInfo(for userID: UserID, _ state: inout GuildState) -> JSON {
+    private func channelInfo(for userID: UserID, _ state: inout GuildState) -> JSON {
         let visibility = state.visibility(of: userID)
         return .array(
             state.orderedChannels.filter { $0.kind.hasVoice && visibility?.contains($0.id) == true }.map { channel in
@@ -66,10 +67,7 @@ struct GuildVoice: GuildSubject {
     static func writeOpening(
         for userID: UserID, in visibility: ChannelVisibility, to writer: inout JSONWriter, _ state: inout GuildState
     ) {
-        writer.key("voice_states")
-        writer.beginArray()
-        for voice in state.voice.states(in: visibility) { writer.raw(voice.encoded(in: state.id)) }
-        writer.endArray()
+        writer.list("voice_states", of: state.voice.states(in: visibility)) { $1.raw($0.encoded(in: state.id)) }
     }
 
     static func load(_ loaded: LoadedGuild, _ state: inout GuildState) {
@@ -78,5 +76,74 @@ struct GuildVoice: GuildSubject {
             state.voice.states[voice.userID] = voice
             state.voice.startTimes.move(from: nil, to: voice.channelID, at: voice.wishedAt)
         }
+    }
+
+    // MARK: Changes over REST (protocol 9.6)
+
+    func plan(
+        _ operation: VoiceOperation, _ id: Snowflake, _ request: GuildRequest, _ state: inout GuildState
+    ) throws(APIError) -> GuildPlan {
+        if operation == .channelInfo {
+            return GuildPlan(
+                reply: CommandReply(status: 200, body: channelInfo(for: request.callerID, &state).encoded()))
+        }
+        guard operation == .state || operation == .updateState else {
+            return try state.stages.plan(operation, in: id, request, &state)
+        }
+        guard let voice = states[id], let channelID = voice.channelID,
+            let held = try? state.checkedPermissions(of: request.callerID, in: channelID, at: request.now)
+        else { throw .unknownVoiceState }
+        if operation == .state {
+            return GuildPlan(reply: CommandReply(status: 200, body: Self.body(of: voice, &state)))
+        }
+        let command = try stageCommand(for: voice, in: channelID, held: held, request, state)
+        return GuildPlan(reply: .nothing, voiceCommands: [id: command])
+    }
+
+    private func stageCommand(
+        for voice: VoiceState, in channelID: ChannelID, held: Permissions, _ request: GuildRequest, _ state: GuildState
+    ) throws(APIError) -> VoiceCommand {
+        let isOwn = voice.userID == request.callerID
+        var reader = request.reader
+        let named = reader.snowflake("channel_id").value
+        let suppress = reader.bool("suppress").value
+        let requested = isOwn ? reader.timestamp("request_to_speak_timestamp") : .absent
+        try reader.finish()
+        guard named ?? channelID == channelID else { throw .unknownVoiceState }
+        guard state.channels[channelID]?.kind == .stage else { throw .wrongChannelKind }
+        if !isOwn || voice.suppress && suppress == false, !held.contains(.muteMembers) { throw .missingPermissions }
+        if requested.value != nil, !held.contains(.requestToSpeak) { throw .missingPermissions }
+        var requestedAt = suppress == nil ? voice.requestedToSpeakAt : nil
+        // The server's time, so that nobody jumps the queue.
+        requested.map { _ in request.now }.apply(to: &requestedAt)
+        return .stage(channelID, suppress: suppress ?? voice.suppress, requestedAt: requestedAt)
+    }
+
+    /// The permissions by which a moderator mutes, deafens or moves a member: those in the member's voice channel, if there is one.
+    func voicePowers(
+        of actor: ActingMember, over userID: UserID, at now: Timestamp, _ state: inout GuildState
+    ) -> Permissions {
+        guard let channelID = states[userID]?.channelID else { return actor.permissions }
+        return state.permissions(of: actor.userID, in: channelID, at: now)
+    }
+
+    /// Adds a move, or without a channel a disconnection, to the plan of a member's change.
+    func move(
+        _ userID: UserID, to channelID: ChannelID?, _ request: GuildRequest, in plan: inout GuildPlan,
+        _ state: inout GuildState
+    ) throws(APIError) {
+        guard let voice = states[userID], voice.channelID != channelID else { return }
+        var options: JSON = ["count": "1"]
+        if let channelID {
+            let rights = try state.voiceRights(of: request.callerID, in: channelID, at: request.now)
+            guard rights.permissions.contains(.moveMembers) else { throw .missingPermissions }
+            options = ["count": "1", "channel_id": JSON(channelID)]
+        }
+        plan.voiceCommands[userID] = channelID.map { .move(to: $0) } ?? .disconnect
+        let entry = AuditEntry(
+            id: try request.mint(), guildID: state.id, action: channelID == nil ? .memberDisconnect : .memberMove,
+            userID: request.callerID,
+            targetID: userID, options: options, reason: request.reason)
+        plan.changes.append(.audited(entry))
     }
 }
