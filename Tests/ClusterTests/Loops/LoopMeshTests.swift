@@ -41,7 +41,7 @@ import Testing
         }
     }
 
-    @Test func socketsAreServedWhileEachTurnBegetsTheNext() async throws {
+    @Test(arguments: [1, 2_000]) func socketsAreServedWhileEachTurnBegetsTheNext(backlog: Int) async throws {
         try await withMesh(loops: 1) { mesh in
             let loop = mesh.executors[0].eventLoop
             let isAccepted = NIOLockedValueBox(false)
@@ -51,11 +51,25 @@ import Testing
             }.bind(host: "127.0.0.1", port: 0).get()
             let isOver = NIOLockedValueBox(false)
             @Sendable func spin() { if !isOver.withLockedValue({ $0 }) { mesh.post(to: 0, spin) } }
-            await on(0, of: mesh, spin)
+            await on(0, of: mesh) { for _ in 0..<backlog { spin() } }
             defer { isOver.withLockedValue { $0 = true } }
             ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton).connect(to: try #require(server.localAddress))
                 .whenSuccess { $0.close(promise: nil) }
             try await eventually("the connection is accepted") { isAccepted.withLockedValue { $0 } }
+        }
+    }
+
+    @Test func workFromElsewhereWaitsBehindALocalBacklog() async throws {
+        try await withMesh(loops: 1) { mesh in
+            let (done, seen) = (NIOLockedValueBox(0), NIOLockedValueBox<Int?>(nil))
+            mesh.post(to: 0) {
+                mesh.post(to: 0) {
+                    mesh.executors[0].inbox.append { seen.withLockedValue { $0 = done.withLockedValue { $0 } } }
+                }
+                for _ in 0..<1_000 { mesh.post(to: 0) { done.withLockedValue { $0 += 1 } } }
+            }
+            try await eventually("it runs") { seen.withLockedValue { $0 } != nil }
+            #expect(seen.withLockedValue { $0 } == 1_000)
         }
     }
 
