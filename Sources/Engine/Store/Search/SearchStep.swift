@@ -67,7 +67,7 @@ struct SearchStep {
     /// - Parameter messages: each channel's oldest first.
     mutating func apply(new messages: Rows) throws(StoreError) {
         for row in messages {
-            let channel = try row.id(0)
+            let channel = try row.id("channel_id")
             guard termCount < Self.termLimit else {
                 rowCounts[channel] = share
                 continue
@@ -82,7 +82,7 @@ struct SearchStep {
     mutating func apply(outdated messages: Rows) throws(StoreError) {
         var counts: [ChannelID: Int] = [:]
         for row in messages {
-            let channel = try row.id(0)
+            let channel = try row.id("channel_id")
             guard termCount < Self.termLimit else {
                 counts[channel] = share
                 continue
@@ -100,7 +100,7 @@ struct SearchStep {
     mutating func apply(stale messages: Rows) throws(StoreError) {
         var counts: [ChannelID: Int] = [:]
         for row in messages {
-            let channel = try row.id(0)
+            let channel = try row.id("channel_id")
             if termCount < Self.termLimit {
                 counts[channel, default: 0] += 1
                 renewedUpTo[channel] = try index(row)
@@ -128,7 +128,7 @@ struct SearchStep {
     }
 
     private mutating func index(_ row: Row) throws(StoreError) -> MessageID {
-        let channel = try row.id(0)
+        let channel = try row.id("channel_id")
         let stored = try MessageColumns.read(row, guildID: cursors[channel]?.guild)
         if !stored.isDeleted, let terms = SearchTerms(stored.message) {
             let (key, message) = (Key(channel: channel, message: stored.message.id), stored.message)

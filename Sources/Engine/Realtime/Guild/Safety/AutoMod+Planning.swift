@@ -91,7 +91,7 @@ extension AutoMod {
         throw .form(
             ["trigger_metadata", "regex_patterns"], code: "BASE_TYPE_INVALID",
             message: """
-                The state.guild's patterns together would take up to \(cost) steps for a character; the limit is \
+                The guild's patterns together would take up to \(cost) steps for a character; the limit is \
                 \(RuleFilter.patternCostLimit). Use smaller counts, or keywords.
                 """)
     }

@@ -37,7 +37,7 @@ extension GuildThreads {
         for reader: UserID, in visibility: ChannelVisibility, to json: inout SharedJSON, _ state: inout GuildState
     ) {
         let joined = state.threads.joined[reader] ?? []
-        json.begin(#""state.threads":["#)
+        json.begin(#""threads":["#)
         for thread in state.threads.activePlaces() where visibility.contains(thread.parentID) {
             if joined.contains(thread.id) {
                 json.add { state.threads[thread.id]?.write(to: &$0, reader: reader) }
