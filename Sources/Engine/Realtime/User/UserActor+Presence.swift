@@ -34,25 +34,29 @@ extension UserActor {
         for friendID in state.friendIDs { tell(merged, toFriend: friendID) }
     }
 
-    /// Retried with the presence of that moment, because a large guild may load for longer than the call waits.
-    func tell(_ presence: Presence, to guildID: GuildID) {
+    /// Retried with the presence of that moment, and with a backoff, because all of a slow guild's members retry together.
+    func tell(_ presence: Presence, to guildID: GuildID, attempt: Int = 0) {
         services.system.invoke(
-            GuildCalls.presence, on: .guild(guildID), MemberPresence(presence), replyOn: loop.index
+            GuildCalls.presence, on: .guild(guildID), MemberPresence(presence), replyOn: loop.index,
+            deadline: .seconds(30)
         ) { [weak self] result in
             switch result {
             case .success: break
             case .failure(.refused(let failure as APIError)) where failure.status == 404: break
-            case .failure: self?.assumeIsolated { $0.retryPresence(in: guildID) }
+            case .failure: self?.assumeIsolated { $0.retryPresence(in: guildID, after: attempt) }
             }
         }
     }
 
-    private func retryPresence(in guildID: GuildID) {
+    private func retryPresence(in guildID: GuildID, after attempt: Int) {
         guard isCurrent, untoldGuilds.insert(guildID).inserted else { return }
-        loop.executor.eventLoop.scheduleTask(in: Self.retryDelay) { [weak self] in
+        let longest = Self.retryDelay.nanoseconds << min(attempt, 3)
+        loop.executor.eventLoop.scheduleTask(in: .nanoseconds(.random(in: longest / 2...longest))) { [weak self] in
             self?.assumeIsolated { user in
                 user.untoldGuilds.remove(guildID)
-                if user.isCurrent, user.guildIDs.contains(guildID) { user.tell(user.shownPresence, to: guildID) }
+                if user.isCurrent, user.guildIDs.contains(guildID) {
+                    user.tell(user.shownPresence, to: guildID, attempt: attempt + 1)
+                }
             }
         }
     }

@@ -23,6 +23,9 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     /// How long an owner is waited for that cannot be asked now, before it is asked again, in milliseconds.
     private static var backoff: Int64 { 100 }
 
+    /// How long a client waits for its search to begin, in milliseconds. A longer queue would serve only clients that have given up.
+    private static var longestWait: UInt64 { 5_000 }
+
     /// A session on its way.
     private struct Arriving {
         var way: SessionArrival
@@ -45,7 +48,7 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     private var arrivals: [UInt64: Arriving] = [:]
     private var claims: [UInt64: Claimed] = [:]
     /// Clients whose node cannot be reached, in order of arrival. After a node's death they come by the thousand.
-    private var stranded: Deque<(key: SessionKey, client: Host.Client)> = []
+    private var stranded: Deque<(key: SessionKey, client: Host.Client, since: UInt64)> = []
     /// Questions to users' actors that have no answer yet.
     private var searches = 0
 
@@ -60,8 +63,10 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     /// A client wants a session that is not on this node.
     package func bring(_ key: SessionKey, for client: Host.Client) {
         guard let holder = holder(of: key), !host.reaches(holder) else { return begin(key, for: client) }
-        guard stranded.count < host.limits.waitingOpenings else { return client.refuse(resumable: true) }
-        stranded.append((key, client))
+        guard stranded.count < host.limits.waitingOpenings else {
+            return client.refuse(resumable: !host.hasDied(holder))
+        }
+        stranded.append((key, client, host.now))
         beginStranded()
     }
 
@@ -70,6 +75,10 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     }
 
     private func beginStranded() {
+        while let first = stranded.first, host.now > first.since + Self.longestWait {
+            stranded.removeFirst()
+            first.client.refuse(resumable: holder(of: first.key).map(host.hasDied) != true)
+        }
         while searches < Self.concurrentSearches, let next = stranded.popFirst() { begin(next.key, for: next.client) }
     }
 
@@ -116,7 +125,10 @@ package final class LoopArrivals<Host: SessionMoveHost> {
         case .take(let heads):
             if let holder = way.holder { send(.take(ticket: ticket, key: way.key, heads), to: holder, ticket) }
         case .install: install(arriving)
-        case .fail(let isResumable): fail(arriving, resumable: isResumable)
+        case .fail(let isResumable):
+            // Nearly all of a dead node's sessions are gone. While searches queue, another try would only add to the overload.
+            let isGone = !stranded.isEmpty && way.holder.map(host.hasDied) == true
+            fail(arriving, resumable: isResumable && !isGone)
         }
     }
 
