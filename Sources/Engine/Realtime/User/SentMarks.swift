@@ -8,7 +8,7 @@ import struct NIOCore.TimeAmount
 /// Of each author and channel the newest message counts and is passed on a moment later: a message costs an entry in a table
 /// here, and nothing else. What waits when the node dies is lost; the author's watching sessions repeat it.
 final class SentMarks {
-    /// At this many they are passed on at once.
+    /// At this many they are passed on at once. No more wait for a retry.
     static let bound = 10_000
     /// A whole second's marks at once would hold up the loop's deliveries, and fill the lanes' batches.
     private static let gathering = TimeAmount.milliseconds(100)
@@ -20,6 +20,7 @@ final class SentMarks {
 
     private unowned let loop: RealtimeLoop
     private var waiting: [Key: MessageID] = [:]
+    private var retries = 0
 
     init(loop: RealtimeLoop) { self.loop = loop }
 
@@ -34,12 +35,21 @@ final class SentMarks {
 
     private func flush() {
         guard !waiting.isEmpty else { return }
-        for (key, messageID) in waiting {
-            loop.services.system.invoke(
-                UserCalls.sent, on: .user(key.author), SentMark(channelID: key.channel, messageID: messageID),
-                replyOn: loop.index
-            ) { _ in }
-        }
+        for (key, messageID) in waiting { send(SentMark(channelID: key.channel, messageID: messageID), by: key.author) }
         waiting.removeAll(keepingCapacity: true)
+    }
+
+    /// Retries for about five minutes while the author's actor cannot be reached or loaded.
+    private func send(_ mark: SentMark, by author: UserID, attempt: Int = 0) {
+        loop.services.system.invoke(UserCalls.sent, on: .user(author), mark, replyOn: loop.index) { result in
+            guard case .failure(let error) = result, APIError(error).status != 404, attempt < 8,
+                let loop = RealtimeLoop.current, loop.sentMarks.retries < Self.bound
+            else { return }
+            loop.sentMarks.retries += 1
+            loop.executor.eventLoop.scheduleTask(in: .seconds(1 << attempt)) { [weak loop] in
+                loop?.sentMarks.retries -= 1
+                loop?.sentMarks.send(mark, by: author, attempt: attempt + 1)
+            }
+        }
     }
 }
