@@ -146,7 +146,9 @@ import Testing
             let command = GuildCommand(
                 caller: Caller(userID: plain, isBot: false), operation: .create,
                 body: ["name": "g", "channels": .array(channels)])
-            do throws(APIError) { _ = try GuildFounding.plan(GuildID(7), command, planning) } catch { return error.code }
+            do throws(APIError) { _ = try GuildFounding.plan(GuildID(7), command, planning) } catch {
+                return error.code
+            }
             return nil
         }
         let category: JSON = ["id": 1, "name": "c", "type": 4, "permission_overwrites": overwrites(250)]
