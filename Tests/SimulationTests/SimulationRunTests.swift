@@ -150,7 +150,7 @@ extension PlantedBug {
         case .noFencing, .frozenTooEarly: 3
         case .sendsOvertake, .snapshotBeforeRegistering: 4
         case .outboxUnswept: 7
-        case .recountBeforeCommit: 17
+        case .recountBeforeCommit: 137
         case .staleUserViewKept: 6
         case .guildsShareQueue, .readsNeverShed: 1
         case .votesOfTheDead: 10
@@ -158,7 +158,7 @@ extension PlantedBug {
         case .conversationNotRetracted: 53
         case .reactionVoidsForgotten: 195
         case .sendsOutliveOwner: 26
-        case .readWithoutLease: 3
+        case .readWithoutLease: 17
         }
     }
 }
