@@ -49,6 +49,12 @@ def wait_for_jobs(cluster):
     wait_for("the background jobs", lambda: sql(cluster.database, f"SELECT EXISTS ({pending})") == "f" or time.sleep(1), HANG)
 
 
+def wait_for_empty_calls(world, questions):
+    """A voice state outlives a session that was lost with its node by some seconds, so that its client can return."""
+    states = [one for one in questions if "/voice-states/" in one[1]]
+    wait_for("the end of the voice states", lambda: all(one["status"] != 200 for one in ask(world, states).values()) or time.sleep(1), HANG)
+
+
 def ask(world, questions):
     def one(question):
         who, path = question

@@ -150,6 +150,7 @@ class Play:
         self.compare(is_strict=True)
         answers.wait_for_jobs(self.cluster)
         questions = answers.questions(world, self.routes, Random(f"{self.seed} {self.count}"))
+        answers.wait_for_empty_calls(world, questions)
         before = answers.ask(world, questions)
         yield
         found = lasting(lambda questions, pause: answers.changed(world, before, questions), questions, self.options.timeout)
