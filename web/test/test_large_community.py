@@ -42,6 +42,9 @@ def test_age_restricted_content_shows_nowhere_unasked(scene):
     say(ben, place, f"see <#{thread}> {page.evaluate('origin')}/channels/{guild}/{thread}/{sent}")
     ben.call("POST", f"/channels/{place['channel']}/messages", {"message_reference": {"type": 1, "channel_id": thread, "message_id": sent}})
     ada.call("PATCH", f"/channels/{other}", {"nsfw": True, "topic": "grisly topic"})
+    # What a screen reader was told before the restriction stays until the next announcement.
+    say(ben, place, f"once more <#{thread}>")
+    expect(page.locator(".hidden[aria-live]").filter(has_text="once more")).to_have_count(1)
 
     def hides(notice):
         expect(notice).to_contain_text("Age-restricted")
