@@ -33,6 +33,11 @@ import Testing
         #expect(SimulationRun.run(seed: 1_798_462_678_733, SimulationConfiguration()).violations == [])
     }
 
+    /// A new owner's message crossed a deleted tail that ended in a higher, retracted id, which the check did not allow.
+    @Test func aMessageMayLieBelowARetractedOne() {
+        #expect(SimulationRun.run(seed: 1_798_518_500_243, SimulationConfiguration()).violations == [])
+    }
+
     private func replay(_ seed: UInt64, for seconds: Int) {
         #expect(SimulationRun.run(seed: seed, SimulationConfiguration(seconds: seconds)).violations == [])
     }

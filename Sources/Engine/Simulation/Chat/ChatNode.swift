@@ -50,6 +50,7 @@ final class ChatNode {
     var broken: BrokenSessions?
     /// Whether recounts of mentions are queued or in flight.
     var isRecounting = false
+    var lostMarks: [(author: UserID, channel: ChannelID, id: MessageID)] = []
     /// Where each channel's log stood when it was last recounted.
     var recountedHeads: [ChannelID: ChannelHead] = [:]
 
@@ -80,7 +81,7 @@ final class ChatNode {
         relays = RelayHub(loopCount: 1, node: identity.id, ways: outbox.ways(world: world))
         outbox.node = self
         registry.watching.recounts.onWork = { [unowned self] in recountMentions() }
-        registry.watching.onLostMark = { [unowned self] in noteSent($1.messageID, in: $1.channelID, by: $0) }
+        registry.watching.onLostMark = { [unowned self] in noteLost($1, by: $0) }
     }
 
     var id: NodeID { identity.id }

@@ -35,7 +35,11 @@ extension ChatClient {
         case .channelUnread where body["deleted_up_to"]?.snowflakeValue != nil:
             let id = body["last_message_id"]?.snowflakeValue ?? MessageID(0)
             let upTo = body["deleted_up_to"]?.snowflakeValue ?? id
-            if let kept = world.messages.log(of: channel).messages(after: id).last, kept.id <= upTo {
+            // A new owner's later message may lie below a retracted id, and cross this event. `auditBadges` needs the correction.
+            let order = { [world] in world.ledger.creation(of: $0, in: channel) ?? .max }
+            if let kept = world.messages.log(of: channel).messages(after: id).last, kept.id <= upTo,
+                order(kept.id) <= order(upTo)
+            {
                 violate("I5: channel \(channel): is told that \(kept.id) is deleted")
             }
             (badge.newest, badge.deletedTail) = (max(badge.newest, id), DeletedTail(after: id, upTo: upTo))

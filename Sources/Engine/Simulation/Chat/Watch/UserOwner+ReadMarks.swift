@@ -94,7 +94,18 @@ extension ChatNode {
         noteSent(message.id, in: message.channelID, by: message.authorID)
     }
 
-    func noteSent(_ id: MessageID, in channel: ChannelID, by author: UserID) {
+    /// Sessions report their marks in the order of a hash table. They are sorted, so that a seed repeats.
+    func noteLost(_ mark: SentMark, by author: UserID) {
+        lostMarks.append((author, mark.channelID, mark.messageID))
+        guard lostMarks.count == 1 else { return }
+        schedule(in: 0) { [unowned self] in
+            for lost in exchange(&lostMarks, with: []).sorted(by: <) {
+                noteSent(lost.id, in: lost.channel, by: lost.author)
+            }
+        }
+    }
+
+    private func noteSent(_ id: MessageID, in channel: ChannelID, by author: UserID) {
         schedule(in: 100) { [unowned self] in
             tell(author) { user in
                 guard user.isActive, user.readMarks[channel]?.messageID != id else { return }
