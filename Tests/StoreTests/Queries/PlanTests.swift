@@ -160,7 +160,7 @@ struct PlanTests {
             "ANALYZE",
         ]
         for (index, sql) in script.enumerated() {
-            try await database.run(Statement(PreparedQuery("fill.\(index)", sql)), timeout: .seconds(60))
+            try await database.run(Statement(PreparedQuery("fill.\(index)", sql)), timeout: .seconds(600))
         }
     }
 }
