@@ -198,7 +198,7 @@ let package = Package(
             ],
             path: "Sources/Node/CLI", swiftSettings: strict),
         .executableTarget(
-            name: "flux", dependencies: ["FluxCLI"], path: "Sources/Node/Main", swiftSettings: strict),
+            name: "flux", dependencies: ["COpenSSL", "FluxCLI"], path: "Sources/Node/Main", swiftSettings: strict),
         .executableTarget(
             name: "flux-bench",
             dependencies: [
