@@ -33,9 +33,9 @@ def buffers_of(cluster, action, ignored="pg_stat_statements"):
 
 
 def cost_of(cluster, name, action):
-    """The indexer works every few seconds, with queries that a search uses too."""
+    """The indexer works every few seconds, with queries that a search uses too. The tries lie apart, so that one sweep cannot cover all."""
     if name.startswith("search"):
-        return min((buffers_of(cluster, action) for _ in range(4)), key=Counter.total)
+        return min((time.sleep(pause) or buffers_of(cluster, action) for pause in (0, 0, 0, 1, 2, 3, 4)), key=Counter.total)
     return buffers_of(cluster, action, ignored="search_")
 
 
