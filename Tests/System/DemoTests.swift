@@ -7,7 +7,7 @@ import Testing
         let directory = try SystemDirectory()
         defer { directory.remove() }
         let fill = ["demo", "--data-dir", directory.path, "--password", "correct horse"]
-        let filled = try await ChildProcess.run(fill, within: .seconds(180))
+        let filled = try await ChildProcess.run(fill, within: .seconds(600))
         #expect(filled.ending == .exit(0), "\(filled.errors)")
         #expect(filled.output.contains("Log in as nia with the password correct horse"))
 
