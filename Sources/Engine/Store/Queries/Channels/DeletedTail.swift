@@ -1,6 +1,6 @@
 import FluxCore
 
-/// The deleted messages at the end of a channel: none exists after `newest` up to `upTo`. Later messages do not make that untrue.
+/// The deleted messages at the end of a channel: none exists after `newest` up to `upTo`. Only a new owner's message can fall inside, below a retracted id.
 package struct DeletedTail: Sendable, Equatable {
     /// The newest message that exists; 0 if there is none.
     package let newest: MessageID
