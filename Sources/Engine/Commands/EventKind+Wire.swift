@@ -1,19 +1,6 @@
 import FluxCluster
 import FluxCore
 
-extension EventKind {
-    /// The first wire version that knows this kind.
-    package var since: WireVersion {
-        if rawValue > Self.channelHistoryUpdate.rawValue { return .v11 }
-        if rawValue > Self.guildJoinRequestDelete.rawValue { return .v9 }
-        if rawValue > Self.memberListUpdate.rawValue { return .v8 }
-        if rawValue > Self.guildStickersUpdate.rawValue { return .v7 }
-        if rawValue > Self.stageInstanceDelete.rawValue { return .v6 }
-        if rawValue >= Self.voiceRefusal.rawValue { return .v4 }
-        return rawValue >= Self.threadCreate.rawValue ? .v3 : .oldest
-    }
-}
-
 extension WireWriter {
     /// Whether the reader knows this kind of event.
     package func knows(_ kind: EventKind) -> Bool {
@@ -29,8 +16,6 @@ extension WireWriter {
 extension WireReader {
     /// The number of an event's kind.
     package mutating func eventKind() throws(WireError) -> EventKind {
-        let number = try byte()
-        guard let kind = EventKind(rawValue: number) else { throw .unknownCase(UInt64(number)) }
-        return kind
+        try numbered()
     }
 }

@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCore
 
 /// The wire versions of the chat. docs/internals/wire.md lists what each one added.
 extension WireVersion {
@@ -23,4 +24,17 @@ extension WireVersion {
     /// A guild's snapshot says which threads' read states a session may be shown, and whether its owner is new.
     package static let readThreads = v8
     package static let retention = v9
+}
+
+extension EventKind {
+    /// The first wire version that knows this kind.
+    package var since: WireVersion {
+        if rawValue > Self.channelHistoryUpdate.rawValue { return .v11 }
+        if rawValue > Self.guildJoinRequestDelete.rawValue { return .v9 }
+        if rawValue > Self.memberListUpdate.rawValue { return .v8 }
+        if rawValue > Self.guildStickersUpdate.rawValue { return .v7 }
+        if rawValue > Self.stageInstanceDelete.rawValue { return .v6 }
+        if rawValue >= Self.voiceRefusal.rawValue { return .v4 }
+        return rawValue >= Self.threadCreate.rawValue ? .v3 : .oldest
+    }
 }

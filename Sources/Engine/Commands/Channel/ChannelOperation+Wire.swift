@@ -4,17 +4,10 @@ import FluxCore
 extension ChannelOperation.Page: WireCodable {
     public func encode(to writer: inout WireWriter) {
         switch self {
-        case .newest:
-            writer.byte(0)
-        case .before(let cursor):
-            writer.byte(1)
-            cursor.encode(to: &writer)
-        case .after(let cursor):
-            writer.byte(2)
-            cursor.encode(to: &writer)
-        case .around(let cursor):
-            writer.byte(3)
-            cursor.encode(to: &writer)
+        case .newest: writer.variant(0)
+        case .before(let cursor): writer.variant(1, cursor)
+        case .after(let cursor): writer.variant(2, cursor)
+        case .around(let cursor): writer.variant(3, cursor)
         }
     }
 
@@ -29,140 +22,42 @@ extension ChannelOperation.Page: WireCodable {
     }
 }
 
-extension WireWriter {
-    /// Writes the number of an operation that older nodes do not know.
-    fileprivate mutating func numberOfVersion3(_ number: UInt8) {
-        require(.v3)
-        byte(number)
-    }
-}
-
 extension ChannelOperation: WireCodable {
     // The numbers of the operations between nodes never change their meaning.
     public func encode(to writer: inout WireWriter) {
         switch self {
-        case .get:
-            writer.byte(1)
-        case .send(let attachments):
-            writer.byte(2)
-            writer.list(attachments)
+        case .get: writer.variant(1)
+        case .send(let attachments): writer.variant(2, attachments)
         case .sendScheduled(let id, let revision, let attachments):
-            writer.require(.v8)
-            writer.byte(35)
-            writer.value(id)
-            writer.signed(revision)
-            writer.list(attachments)
-        case .edit(let id, let attachments):
-            writer.byte(3)
-            id.encode(to: &writer)
-            writer.list(attachments)
-        case .delete(let id):
-            writer.byte(4)
-            id.encode(to: &writer)
-        case .bulkDelete:
-            writer.byte(5)
-        case .history(let page, let limit):
-            writer.byte(6)
-            page.encode(to: &writer)
-            writer.signed(limit)
-        case .message(let id):
-            writer.byte(7)
-            id.encode(to: &writer)
-        case .typing:
-            writer.byte(8)
-        case .addReaction(let id, let emoji):
-            writer.byte(9)
-            id.encode(to: &writer)
-            emoji.encode(to: &writer)
-        case .removeReaction(let id, let emoji, let userID):
-            writer.byte(10)
-            id.encode(to: &writer)
-            emoji.encode(to: &writer)
-            userID.encode(to: &writer)
-        case .clearReactions(let id, let emoji):
-            writer.byte(11)
-            id.encode(to: &writer)
-            writer.optional(emoji)
-        case .listReactions(let id, let emoji, let after, let limit):
-            writer.byte(12)
-            id.encode(to: &writer)
-            emoji.encode(to: &writer)
-            writer.optional(after)
-            writer.signed(limit)
-        case .pins(let before, let limit, let legacy):
-            writer.byte(13)
-            writer.optional(before)
-            writer.signed(limit)
-            writer.bool(legacy)
-        case .setRinging(let rings):
-            writer.require(.voice)
-            writer.byte(70)
-            writer.bool(rings)
-        case .crosspost(let operation):
-            writer.byte(50)
-            writer.value(operation)
-        case .changeGroup(let change):
-            writer.byte(40)
-            writer.value(change)
-        case .pin(let id):
-            writer.byte(14)
-            id.encode(to: &writer)
-        case .unpin(let id):
-            writer.byte(15)
-            id.encode(to: &writer)
-        case .events(let after, let limit, let epoch):
-            writer.byte(16)
-            writer.signed(after)
-            writer.signed(limit)
-            writer.optional(epoch)
-        case .onBehalf(let sender, let operation):
-            writer.numberOfVersion3(17)
-            writer.value(sender)
-            writer.value(operation)
-        case .vote(let id):
-            writer.numberOfVersion3(18)
-            writer.value(id)
-        case .voters(let id, let answer, let after, let limit):
-            writer.numberOfVersion3(19)
-            writer.value(id)
-            writer.signed(answer)
-            writer.optional(after)
-            writer.signed(limit)
-        case .closePoll(let id):
-            writer.numberOfVersion3(20)
-            writer.value(id)
-        case .expunge(let id, let file):
-            writer.numberOfVersion3(21)
-            writer.value(id)
-            writer.optional(file)
-        case .expungeMany(let ids):
-            writer.require(.v4)
-            writer.byte(22)
-            writer.list(ids)
-        case .expire(let ids):
-            writer.require(.retention)
-            writer.byte(23)
-            writer.list(ids)
-        case .showPreviews(let id, let editedAt, let links):
-            writer.require(.v6)
-            writer.byte(30)
-            writer.value(id)
-            writer.optional(editedAt)
-            writer.list(links)
-        case .createPost(let id, let attachments):
-            writer.require(.forums)
-            writer.byte(60)
-            writer.value(id)
-            writer.list(attachments)
-        case .imports(let operation, let id):
-            writer.require(ImportOperation.since)
-            writer.byte(80)
-            writer.byte(operation.rawValue)
-            writer.value(id)
-        case .posts(let ids):
-            writer.require(.forums)
-            writer.byte(61)
-            writer.list(ids)
+            writer.variant(35, id, revision, attachments, since: .v8)
+        case .edit(let id, let attachments): writer.variant(3, id, attachments)
+        case .delete(let id): writer.variant(4, id)
+        case .bulkDelete: writer.variant(5)
+        case .history(let page, let limit): writer.variant(6, page, limit)
+        case .message(let id): writer.variant(7, id)
+        case .typing: writer.variant(8)
+        case .addReaction(let id, let emoji): writer.variant(9, id, emoji)
+        case .removeReaction(let id, let emoji, let userID): writer.variant(10, id, emoji, userID)
+        case .clearReactions(let id, let emoji): writer.variant(11, id, emoji)
+        case .listReactions(let id, let emoji, let after, let limit): writer.variant(12, id, emoji, after, limit)
+        case .pins(let before, let limit, let legacy): writer.variant(13, before, limit, legacy)
+        case .setRinging(let rings): writer.variant(70, rings, since: .voice)
+        case .crosspost(let operation): writer.variant(50, operation)
+        case .changeGroup(let change): writer.variant(40, change)
+        case .pin(let id): writer.variant(14, id)
+        case .unpin(let id): writer.variant(15, id)
+        case .events(let after, let limit, let epoch): writer.variant(16, after, limit, epoch)
+        case .onBehalf(let sender, let operation): writer.variant(17, sender, operation, since: .v3)
+        case .vote(let id): writer.variant(18, id, since: .v3)
+        case .voters(let id, let answer, let after, let limit): writer.variant(19, id, answer, after, limit, since: .v3)
+        case .closePoll(let id): writer.variant(20, id, since: .v3)
+        case .expunge(let id, let file): writer.variant(21, id, file, since: .v3)
+        case .expungeMany(let ids): writer.variant(22, ids, since: .v4)
+        case .expire(let ids): writer.variant(23, ids, since: .retention)
+        case .showPreviews(let id, let editedAt, let links): writer.variant(30, id, editedAt, links, since: .v6)
+        case .createPost(let id, let attachments): writer.variant(60, id, attachments, since: .forums)
+        case .imports(let operation, let id): writer.variant(80, operation.rawValue, id, since: ImportOperation.since)
+        case .posts(let ids): writer.variant(61, ids, since: .forums)
         }
     }
 
@@ -205,10 +100,7 @@ extension ChannelOperation: WireCodable {
         case 50: self = .crosspost(try reader.value())
         case 60: self = .createPost(try reader.value(), attachments: try reader.list())
         case 61: self = .posts(try reader.list())
-        case 80:
-            let number = try reader.byte()
-            guard let operation = HistoryOperation(rawValue: number) else { throw .unknownCase(UInt64(number)) }
-            self = .imports(operation, try reader.value())
+        case 80: self = .imports(try reader.numbered(), try reader.value())
         case 70: self = .setRinging(try reader.bool())
         case let other: throw .unknownCase(UInt64(other))
         }

@@ -14,15 +14,9 @@ extension CrosspostOperation: WireCodable {
     public func encode(to writer: inout WireWriter) {
         writer.require(Self.since)
         switch self {
-        case .publish(let id):
-            writer.byte(1)
-            writer.value(id)
+        case .publish(let id): writer.variant(1, id)
         case .deliver(let id, let channelID, let guildID, let webhookID):
-            writer.byte(2)
-            writer.value(id)
-            writer.value(channelID)
-            writer.optional(guildID)
-            writer.value(webhookID)
+            writer.variant(2, id, channelID, guildID, webhookID)
         }
     }
 

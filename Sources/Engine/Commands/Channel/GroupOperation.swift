@@ -14,13 +14,9 @@ extension GroupOperation: WireCodable {
     public func encode(to writer: inout WireWriter) {
         writer.require(.v3)
         switch self {
-        case .edit: writer.byte(1)
-        case .add(let id):
-            writer.byte(2)
-            writer.value(id)
-        case .remove(let id):
-            writer.byte(3)
-            writer.value(id)
+        case .edit: writer.variant(1)
+        case .add(let id): writer.variant(2, id)
+        case .remove(let id): writer.variant(3, id)
         }
     }
 

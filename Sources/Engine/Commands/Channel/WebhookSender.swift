@@ -75,28 +75,12 @@ extension WebhookSender: WireCodable {
 extension SenderOperation: WireCodable {
     public func encode(to writer: inout WireWriter) {
         switch self {
-        case .send(let attachments):
-            writer.byte(1)
-            writer.list(attachments)
-        case .ephemeral(let id, let attachments):
-            writer.byte(2)
-            writer.value(id)
-            writer.list(attachments)
-        case .message(let id):
-            writer.byte(3)
-            writer.value(id)
-        case .edit(let id, let attachments):
-            writer.byte(4)
-            writer.value(id)
-            writer.list(attachments)
-        case .delete(let id):
-            writer.byte(5)
-            writer.value(id)
-        case .createPost(let id, let attachments):
-            writer.require(.forums)
-            writer.byte(6)
-            writer.value(id)
-            writer.list(attachments)
+        case .send(let attachments): writer.variant(1, attachments)
+        case .ephemeral(let id, let attachments): writer.variant(2, id, attachments)
+        case .message(let id): writer.variant(3, id)
+        case .edit(let id, let attachments): writer.variant(4, id, attachments)
+        case .delete(let id): writer.variant(5, id)
+        case .createPost(let id, let attachments): writer.variant(6, id, attachments, since: .forums)
         }
     }
 

@@ -10,11 +10,9 @@ public enum ChannelScope: WireCodable, Sendable, Equatable {
 
     public func encode(to writer: inout WireWriter) {
         switch self {
-        case .none: writer.byte(0)
-        case .one(let id):
-            writer.byte(1)
-            writer.value(id)
-        case .all: writer.byte(2)
+        case .none: writer.variant(0)
+        case .one(let id): writer.variant(1, id)
+        case .all: writer.variant(2)
         }
     }
 

@@ -2,345 +2,161 @@ import FluxCluster
 import FluxCore
 
 extension GuildOperation: WireCodable {
-    /// The numbers of the operations between nodes; they never change their meaning.
-    private enum Number: UInt8 {
-        case create = 1
-        case get = 2
-        case summary = 3
-        case update = 4
-        case delete = 5
-        case leave = 6
-        case listChannels = 7
-        case channel = 8
-        case createChannel = 9
-        case reorderChannels = 10
-        case updateChannel = 11
-        case deleteChannel = 12
-        case setOverwrite = 13
-        case deleteOverwrite = 14
-        case member = 15
-        case listMembers = 16
-        case searchMembers = 17
-        case updateMember = 18
-        case updateOwnMember = 19
-        case addRole = 20
-        case removeRole = 21
-        case kick = 22
-        case listBans = 23
-        case getBan = 24
-        case ban = 25
-        case unban = 26
-        case listRoles = 27
-        case createRole = 28
-        case updateRole = 29
-        case reorderRoles = 30
-        case deleteRole = 31
-        case createInvite = 32
-        case invite = 33
-        case acceptInvite = 34
-        case deleteInvite = 35
-        case listInvites = 36
-        case addBot = 37
-        // Since version 2.
-        case listEmojis = 38
-        case emoji = 39
-        case createEmoji = 40
-        case updateEmoji = 41
-        case deleteEmoji = 42
-        // Since version 3.
-        case access = 43
-        case record = 44
-        case publish = 45
-        case thread = 46
-        case safety = 47
-        case voice = 48
-        // Since version 5.
-        case integration = 49
-        // Since version 6.
-        case sticker = 50
-        // Since version 7.
-        case addMember = 51
-        case role = 52
-        case roleMemberCounts = 53
-        case bulkBan = 54
-        case countPrune = 55
-        case prune = 56
-        case preview = 57
-        case setIncidentActions = 58
-        case listIntegrations = 59
-        case deleteIntegration = 60
-        // Since version 8.
-        case scheduledEvent = 61
-        case newMembers = 62
-        case setPublished = 63
-        // Since version 9.
-        case sound = 64
-        case imports = 65
-        case setRetention = 66
-        // Since version 11.
-        case permissions = 75
-    }
-
+    // The numbers of the operations between nodes never change their meaning.
     public func encode(to writer: inout WireWriter) {
-        writer.byte(number.rawValue)
-        if number.rawValue >= Number.listEmojis.rawValue { writer.require(.v2) }
-        if number.rawValue >= Number.access.rawValue { writer.require(.v3) }
-        if number.rawValue >= Number.role.rawValue { writer.require(.v7) }
         switch self {
-        case .create, .update, .delete, .leave, .listChannels, .createChannel, .reorderChannels, .updateOwnMember,
-            .listRoles, .createRole, .reorderRoles, .listEmojis, .record, .roleMemberCounts, .bulkBan, .countPrune,
-            .prune, .preview, .setIncidentActions, .listIntegrations:
-            break
-        case .get(let withCounts), .summary(let withCounts):
-            writer.bool(withCounts)
-        case .channel(let id), .updateChannel(let id), .deleteChannel(let id), .member(let id), .updateMember(let id),
-            .kick(let id), .getBan(let id), .ban(let id), .unban(let id), .updateRole(let id), .deleteRole(let id),
-            .emoji(let id), .updateEmoji(let id), .deleteEmoji(let id), .role(let id), .deleteIntegration(let id):
-            id.encode(to: &writer)
-        case .createEmoji(let id, let isAnimated):
-            id.encode(to: &writer)
-            writer.bool(isAnimated)
-        case .setRetention(let id):
-            writer.require(.retention)
-            writer.optional(id)
-        case .setPublished(let id, let isPublished):
-            writer.require(.v8)
-            writer.value(id)
-            writer.bool(isPublished)
-        case .setOverwrite(let id, let target), .deleteOverwrite(let id, let target):
-            id.encode(to: &writer)
-            target.encode(to: &writer)
-        case .addRole(let userID, let roleID), .removeRole(let userID, let roleID):
-            userID.encode(to: &writer)
-            roleID.encode(to: &writer)
-        case .listMembers(let after, let limit):
-            writer.optional(after)
-            writer.signed(limit)
-        case .searchMembers(let query, let limit):
-            writer.string(query)
-            writer.signed(limit)
-        case .listBans(let before, let after, let limit):
-            writer.optional(before)
-            writer.optional(after)
-            writer.signed(limit)
-        case .createInvite(let id, let code):
-            id.encode(to: &writer)
-            writer.string(code)
-        case .invite(let code, let withCounts):
-            writer.string(code)
-            writer.bool(withCounts)
-        case .acceptInvite(let code), .deleteInvite(let code):
-            writer.string(code)
-        case .listInvites(let channelID):
-            writer.optional(channelID)
-        case .addBot(let userID, let permissions):
-            userID.encode(to: &writer)
-            writer.unsigned(permissions.rawValue)
-        case .thread(let operation, let id, let target):
-            writer.require(operation.since)
-            writer.byte(operation.rawValue)
-            writer.value(id)
-            writer.optional(target)
-        case .safety(let operation, let rule):
-            writer.byte(operation.rawValue)
-            writer.optional(rule)
-        case .voice(let operation, let id):
-            writer.require(operation.since)
-            writer.byte(operation.rawValue)
-            writer.value(id)
-        case .scheduledEvent(let operation, let id, let exception):
-            writer.require(ScheduledEventOperation.since)
-            writer.byte(operation.rawValue)
-            writer.optional(id)
-            writer.optional(exception)
-        case .integration(let operation):
-            writer.value(operation)
-        case .sticker(let operation):
-            writer.value(operation)
-        case .imports(let operation, let id):
-            writer.require(ImportOperation.since)
-            writer.byte(operation.rawValue)
-            writer.optional(id)
-        case .permissions(let operation, let id, let member):
-            writer.require(PermissionOperation.since)
-            writer.byte(operation.rawValue)
-            writer.optional(id)
-            writer.optional(member)
-        case .sound(let operation, let id):
-            writer.require(SoundOperation.since)
-            writer.byte(operation.rawValue)
-            writer.value(id)
-        case .newMembers(let operation, let id):
-            writer.require(NewMemberOperation.since)
-            writer.byte(operation.rawValue)
-            writer.optional(id)
-        case .addMember(let id):
-            writer.require(.v7)
-            writer.value(id)
-        case .access(let scope):
-            writer.value(scope)
+        case .create: writer.variant(1)
+        case .get(let withCounts): writer.variant(2, withCounts)
+        case .summary(let withCounts): writer.variant(3, withCounts)
+        case .update: writer.variant(4)
+        case .delete: writer.variant(5)
+        case .leave: writer.variant(6)
+        case .listChannels: writer.variant(7)
+        case .channel(let id): writer.variant(8, id)
+        case .createChannel: writer.variant(9)
+        case .reorderChannels: writer.variant(10)
+        case .updateChannel(let id): writer.variant(11, id)
+        case .deleteChannel(let id): writer.variant(12, id)
+        case .setOverwrite(let id, let target): writer.variant(13, id, target)
+        case .deleteOverwrite(let id, let target): writer.variant(14, id, target)
+        case .member(let id): writer.variant(15, id)
+        case .listMembers(let after, let limit): writer.variant(16, after, limit)
+        case .searchMembers(let query, let limit): writer.variant(17, query, limit)
+        case .updateMember(let id): writer.variant(18, id)
+        case .updateOwnMember: writer.variant(19)
+        case .addRole(let userID, let roleID): writer.variant(20, userID, roleID)
+        case .removeRole(let userID, let roleID): writer.variant(21, userID, roleID)
+        case .kick(let id): writer.variant(22, id)
+        case .listBans(let before, let after, let limit): writer.variant(23, before, after, limit)
+        case .getBan(let id): writer.variant(24, id)
+        case .ban(let id): writer.variant(25, id)
+        case .unban(let id): writer.variant(26, id)
+        case .listRoles: writer.variant(27)
+        case .createRole: writer.variant(28)
+        case .updateRole(let id): writer.variant(29, id)
+        case .reorderRoles: writer.variant(30)
+        case .deleteRole(let id): writer.variant(31, id)
+        case .createInvite(let id, let code): writer.variant(32, id, code)
+        case .invite(let code, let withCounts): writer.variant(33, code, withCounts)
+        case .acceptInvite(let code): writer.variant(34, code)
+        case .deleteInvite(let code): writer.variant(35, code)
+        case .listInvites(let channelID): writer.variant(36, channelID)
+        case .addBot(let userID, let permissions): writer.variant(37, userID, permissions.rawValue)
+        case .listEmojis: writer.variant(38, since: .v2)
+        case .emoji(let id): writer.variant(39, id, since: .v2)
+        case .createEmoji(let id, let isAnimated): writer.variant(40, id, isAnimated, since: .v2)
+        case .updateEmoji(let id): writer.variant(41, id, since: .v2)
+        case .deleteEmoji(let id): writer.variant(42, id, since: .v2)
+        case .access(let scope): writer.variant(43, scope, since: .v3)
+        case .record: writer.variant(44, since: .v3)
         case .publish(let kind, let needed, let channelID):
-            writer.byte(kind.rawValue)
-            writer.unsigned(needed.rawValue)
-            writer.optional(channelID)
+            writer.variant(45, kind.rawValue, needed.rawValue, channelID, since: .v3)
+        case .thread(let operation, let id, let target):
+            writer.variant(46, operation.rawValue, id, target, since: max(.v3, operation.since))
+        case .safety(let operation, let rule): writer.variant(47, operation.rawValue, rule, since: .v3)
+        case .voice(let operation, let id): writer.variant(48, operation.rawValue, id, since: operation.since)
+        case .integration(let operation): writer.variant(49, operation)
+        case .sticker(let operation): writer.variant(50, operation)
+        case .addMember(let id): writer.variant(51, id, since: .v7)
+        case .role(let id): writer.variant(52, id, since: .v7)
+        case .roleMemberCounts: writer.variant(53, since: .v7)
+        case .bulkBan: writer.variant(54, since: .v7)
+        case .countPrune: writer.variant(55, since: .v7)
+        case .prune: writer.variant(56, since: .v7)
+        case .preview: writer.variant(57, since: .v7)
+        case .setIncidentActions: writer.variant(58, since: .v7)
+        case .listIntegrations: writer.variant(59, since: .v7)
+        case .deleteIntegration(let id): writer.variant(60, id, since: .v7)
+        case .scheduledEvent(let operation, let id, let exception):
+            writer.variant(61, operation.rawValue, id, exception, since: ScheduledEventOperation.since)
+        case .newMembers(let operation, let id):
+            writer.variant(62, operation.rawValue, id, since: NewMemberOperation.since)
+        case .setPublished(let id, let isPublished): writer.variant(63, id, isPublished, since: .v8)
+        case .sound(let operation, let id): writer.variant(64, operation.rawValue, id, since: SoundOperation.since)
+        case .imports(let operation, let id): writer.variant(65, operation.rawValue, id, since: ImportOperation.since)
+        case .setRetention(let id): writer.variant(66, id, since: .retention)
+        case .permissions(let operation, let id, let member):
+            writer.variant(75, operation.rawValue, id, member, since: PermissionOperation.since)
         }
     }
 
     public init(from reader: inout WireReader) throws(WireError) {
-        let number: Number = try Self.numbered(&reader)
-        switch number {
-        case .create: self = .create
-        case .get: self = .get(withCounts: try reader.bool())
-        case .summary: self = .summary(withCounts: try reader.bool())
-        case .update: self = .update
-        case .delete: self = .delete
-        case .leave: self = .leave
-        case .listChannels: self = .listChannels
-        case .channel: self = .channel(try reader.value())
-        case .createChannel: self = .createChannel
-        case .reorderChannels: self = .reorderChannels
-        case .updateChannel: self = .updateChannel(try reader.value())
-        case .deleteChannel: self = .deleteChannel(try reader.value())
-        case .setOverwrite: self = .setOverwrite(try reader.value(), target: try reader.value())
-        case .deleteOverwrite: self = .deleteOverwrite(try reader.value(), target: try reader.value())
-        case .setRetention: self = .setRetention(try reader.optional())
-        case .setPublished: self = .setPublished(try reader.value(), try reader.bool())
-        case .member: self = .member(try reader.value())
-        case .listMembers: self = .listMembers(after: try reader.optional(), limit: try reader.signed())
-        case .searchMembers: self = .searchMembers(query: try reader.string(), limit: try reader.signed())
-        case .updateMember: self = .updateMember(try reader.value())
-        case .updateOwnMember: self = .updateOwnMember
-        case .addRole: self = .addRole(try reader.value(), try reader.value())
-        case .removeRole: self = .removeRole(try reader.value(), try reader.value())
-        case .kick: self = .kick(try reader.value())
-        case .listBans:
+        switch try reader.byte() {
+        case 1: self = .create
+        case 2: self = .get(withCounts: try reader.bool())
+        case 3: self = .summary(withCounts: try reader.bool())
+        case 4: self = .update
+        case 5: self = .delete
+        case 6: self = .leave
+        case 7: self = .listChannels
+        case 8: self = .channel(try reader.value())
+        case 9: self = .createChannel
+        case 10: self = .reorderChannels
+        case 11: self = .updateChannel(try reader.value())
+        case 12: self = .deleteChannel(try reader.value())
+        case 13: self = .setOverwrite(try reader.value(), target: try reader.value())
+        case 14: self = .deleteOverwrite(try reader.value(), target: try reader.value())
+        case 15: self = .member(try reader.value())
+        case 16: self = .listMembers(after: try reader.optional(), limit: try reader.signed())
+        case 17: self = .searchMembers(query: try reader.string(), limit: try reader.signed())
+        case 18: self = .updateMember(try reader.value())
+        case 19: self = .updateOwnMember
+        case 20: self = .addRole(try reader.value(), try reader.value())
+        case 21: self = .removeRole(try reader.value(), try reader.value())
+        case 22: self = .kick(try reader.value())
+        case 23:
             self = .listBans(
                 before: try reader.optional(), after: try reader.optional(), limit: try reader.signed())
-        case .getBan: self = .getBan(try reader.value())
-        case .ban: self = .ban(try reader.value())
-        case .unban: self = .unban(try reader.value())
-        case .listRoles: self = .listRoles
-        case .createRole: self = .createRole
-        case .updateRole: self = .updateRole(try reader.value())
-        case .reorderRoles: self = .reorderRoles
-        case .deleteRole: self = .deleteRole(try reader.value())
-        case .createInvite: self = .createInvite(try reader.value(), code: try reader.string())
-        case .invite: self = .invite(code: try reader.string(), withCounts: try reader.bool())
-        case .acceptInvite: self = .acceptInvite(code: try reader.string())
-        case .deleteInvite: self = .deleteInvite(code: try reader.string())
-        case .listInvites: self = .listInvites(try reader.optional())
-        case .addBot:
+        case 24: self = .getBan(try reader.value())
+        case 25: self = .ban(try reader.value())
+        case 26: self = .unban(try reader.value())
+        case 27: self = .listRoles
+        case 28: self = .createRole
+        case 29: self = .updateRole(try reader.value())
+        case 30: self = .reorderRoles
+        case 31: self = .deleteRole(try reader.value())
+        case 32: self = .createInvite(try reader.value(), code: try reader.string())
+        case 33: self = .invite(code: try reader.string(), withCounts: try reader.bool())
+        case 34: self = .acceptInvite(code: try reader.string())
+        case 35: self = .deleteInvite(code: try reader.string())
+        case 36: self = .listInvites(try reader.optional())
+        case 37:
             self = .addBot(try reader.value(), permissions: Permissions(rawValue: try reader.unsigned()))
-        case .listEmojis: self = .listEmojis
-        case .emoji: self = .emoji(try reader.value())
-        case .createEmoji: self = .createEmoji(try reader.value(), isAnimated: try reader.bool())
-        case .updateEmoji: self = .updateEmoji(try reader.value())
-        case .deleteEmoji: self = .deleteEmoji(try reader.value())
-        case .access: self = .access(try reader.value())
-        case .record: self = .record
-        case .thread: self = .thread(try Self.numbered(&reader), try reader.value(), target: try reader.optional())
-        case .safety: self = .safety(try Self.numbered(&reader), rule: try reader.optional())
-        case .voice: self = .voice(try Self.numbered(&reader), try reader.value())
-        case .scheduledEvent:
-            self = .scheduledEvent(try Self.numbered(&reader), try reader.optional(), exception: try reader.optional())
-        case .integration: self = .integration(try reader.value())
-        case .sticker: self = .sticker(try reader.value())
-        case .sound: self = .sound(try Self.numbered(&reader), try reader.value())
-        case .newMembers: self = .newMembers(try Self.numbered(&reader), request: try reader.optional())
-        case .imports: self = .imports(try Self.numbered(&reader), member: try reader.optional())
-        case .addMember: self = .addMember(try reader.value())
-        case .permissions:
-            self = .permissions(try Self.numbered(&reader), try reader.optional(), member: try reader.optional())
-        case .role: self = .role(try reader.value())
-        case .roleMemberCounts: self = .roleMemberCounts
-        case .bulkBan: self = .bulkBan
-        case .countPrune: self = .countPrune
-        case .prune: self = .prune
-        case .preview: self = .preview
-        case .setIncidentActions: self = .setIncidentActions
-        case .listIntegrations: self = .listIntegrations
-        case .deleteIntegration: self = .deleteIntegration(try reader.value())
-        case .publish:
+        case 38: self = .listEmojis
+        case 39: self = .emoji(try reader.value())
+        case 40: self = .createEmoji(try reader.value(), isAnimated: try reader.bool())
+        case 41: self = .updateEmoji(try reader.value())
+        case 42: self = .deleteEmoji(try reader.value())
+        case 43: self = .access(try reader.value())
+        case 44: self = .record
+        case 45:
             self = .publish(
-                try Self.numbered(&reader), to: Permissions(rawValue: try reader.unsigned()), in: try reader.optional())
-        }
-    }
-
-    private static func numbered<Case: RawRepresentable<UInt8>>(_ reader: inout WireReader) throws(WireError) -> Case {
-        let raw = try reader.byte()
-        guard let known = Case(rawValue: raw) else { throw .unknownCase(UInt64(raw)) }
-        return known
-    }
-
-    private var number: Number {
-        switch self {
-        case .create: .create
-        case .get: .get
-        case .summary: .summary
-        case .update: .update
-        case .delete: .delete
-        case .leave: .leave
-        case .listChannels: .listChannels
-        case .channel: .channel
-        case .createChannel: .createChannel
-        case .reorderChannels: .reorderChannels
-        case .updateChannel: .updateChannel
-        case .deleteChannel: .deleteChannel
-        case .setOverwrite: .setOverwrite
-        case .deleteOverwrite: .deleteOverwrite
-        case .setRetention: .setRetention
-        case .setPublished: .setPublished
-        case .member: .member
-        case .listMembers: .listMembers
-        case .searchMembers: .searchMembers
-        case .updateMember: .updateMember
-        case .updateOwnMember: .updateOwnMember
-        case .addRole: .addRole
-        case .removeRole: .removeRole
-        case .kick: .kick
-        case .listBans: .listBans
-        case .getBan: .getBan
-        case .ban: .ban
-        case .unban: .unban
-        case .listRoles: .listRoles
-        case .createRole: .createRole
-        case .updateRole: .updateRole
-        case .reorderRoles: .reorderRoles
-        case .deleteRole: .deleteRole
-        case .createInvite: .createInvite
-        case .invite: .invite
-        case .acceptInvite: .acceptInvite
-        case .deleteInvite: .deleteInvite
-        case .listInvites: .listInvites
-        case .addBot: .addBot
-        case .addMember: .addMember
-        case .listEmojis: .listEmojis
-        case .emoji: .emoji
-        case .createEmoji: .createEmoji
-        case .updateEmoji: .updateEmoji
-        case .deleteEmoji: .deleteEmoji
-        case .access: .access
-        case .record: .record
-        case .publish: .publish
-        case .thread: .thread
-        case .safety: .safety
-        case .voice: .voice
-        case .scheduledEvent: .scheduledEvent
-        case .integration: .integration
-        case .sticker: .sticker
-        case .sound: .sound
-        case .newMembers: .newMembers
-        case .imports: .imports
-        case .permissions: .permissions
-        case .role: .role
-        case .roleMemberCounts: .roleMemberCounts
-        case .bulkBan: .bulkBan
-        case .countPrune: .countPrune
-        case .prune: .prune
-        case .preview: .preview
-        case .setIncidentActions: .setIncidentActions
-        case .listIntegrations: .listIntegrations
-        case .deleteIntegration: .deleteIntegration
+                try reader.numbered(), to: Permissions(rawValue: try reader.unsigned()), in: try reader.optional())
+        case 46: self = .thread(try reader.numbered(), try reader.value(), target: try reader.optional())
+        case 47: self = .safety(try reader.numbered(), rule: try reader.optional())
+        case 48: self = .voice(try reader.numbered(), try reader.value())
+        case 49: self = .integration(try reader.value())
+        case 50: self = .sticker(try reader.value())
+        case 51: self = .addMember(try reader.value())
+        case 52: self = .role(try reader.value())
+        case 53: self = .roleMemberCounts
+        case 54: self = .bulkBan
+        case 55: self = .countPrune
+        case 56: self = .prune
+        case 57: self = .preview
+        case 58: self = .setIncidentActions
+        case 59: self = .listIntegrations
+        case 60: self = .deleteIntegration(try reader.value())
+        case 61:
+            self = .scheduledEvent(try reader.numbered(), try reader.optional(), exception: try reader.optional())
+        case 62: self = .newMembers(try reader.numbered(), request: try reader.optional())
+        case 63: self = .setPublished(try reader.value(), try reader.bool())
+        case 64: self = .sound(try reader.numbered(), try reader.value())
+        case 65: self = .imports(try reader.numbered(), member: try reader.optional())
+        case 66: self = .setRetention(try reader.optional())
+        case 75:
+            self = .permissions(try reader.numbered(), try reader.optional(), member: try reader.optional())
+        case let other: throw .unknownCase(UInt64(other))
         }
     }
 }

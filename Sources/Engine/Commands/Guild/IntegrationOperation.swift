@@ -29,23 +29,11 @@ extension IntegrationOperation: WireCodable {
                 writer.require(.v7)
                 writer.value(application)
             }
-        case .updateWebhook(let id, let origin):
-            writer.byte(2)
-            writer.value(id)
-            writer.string(origin)
+        case .updateWebhook(let id, let origin): writer.variant(2, id, origin)
         case .follow(let source, let channelID, let token):
-            writer.require(CrosspostOperation.since)
-            writer.byte(6)
-            writer.value(source)
-            writer.value(channelID)
-            writer.string(token)
-        case .deleteWebhook(let id):
-            writer.byte(3)
-            writer.value(id)
-        case .setCommandPermissions(let applicationID, let id):
-            writer.byte(4)
-            writer.value(applicationID)
-            writer.value(id)
+            writer.variant(6, source, channelID, token, since: CrosspostOperation.since)
+        case .deleteWebhook(let id): writer.variant(3, id)
+        case .setCommandPermissions(let applicationID, let id): writer.variant(4, applicationID, id)
         }
     }
 

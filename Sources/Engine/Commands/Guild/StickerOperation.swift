@@ -25,21 +25,11 @@ extension StickerOperation: WireCodable {
     public func encode(to writer: inout WireWriter) {
         writer.require(Self.since)
         switch self {
-        case .list:
-            writer.byte(1)
-        case .get(let id):
-            writer.byte(2)
-            writer.value(id)
-        case .create(let id, let format):
-            writer.byte(3)
-            writer.value(id)
-            writer.signed(format.rawValue)
-        case .update(let id):
-            writer.byte(4)
-            writer.value(id)
-        case .delete(let id):
-            writer.byte(5)
-            writer.value(id)
+        case .list: writer.variant(1)
+        case .get(let id): writer.variant(2, id)
+        case .create(let id, let format): writer.variant(3, id, format.rawValue)
+        case .update(let id): writer.variant(4, id)
+        case .delete(let id): writer.variant(5, id)
         }
     }
 

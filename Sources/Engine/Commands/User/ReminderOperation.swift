@@ -21,15 +21,11 @@ public enum ReminderOperation: Sendable, Equatable {
 
 extension ReminderOperation: WireCodable {
     public func encode(to writer: inout WireWriter) {
-        func put(_ number: UInt8, _ ids: Snowflake...) {
-            writer.byte(number)
-            for id in ids { writer.value(id) }
-        }
         switch self {
-        case .list: put(1)
-        case .set(let channelID, let messageID): put(2, channelID, messageID)
-        case .fire(let id): put(3, id)
-        case .dismiss(let id): put(4, id)
+        case .list: writer.variant(1)
+        case .set(let channelID, let messageID): writer.variant(2, channelID, messageID)
+        case .fire(let id): writer.variant(3, id)
+        case .dismiss(let id): writer.variant(4, id)
         }
     }
 

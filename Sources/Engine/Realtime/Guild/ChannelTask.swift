@@ -15,23 +15,10 @@ enum ChannelTask: WireCodable, Equatable {
 
     func encode(to writer: inout WireWriter) {
         switch self {
-        case .markStarter(let id):
-            writer.byte(1)
-            writer.value(id)
-        case .alert(let userID, let source, let embed):
-            writer.byte(2)
-            writer.value(userID)
-            writer.optional(source)
-            writer.value(embed)
-        case .followed(let source, let userID):
-            writer.require(CrosspostOperation.since)
-            writer.byte(10)
-            writer.value(source)
-            writer.value(userID)
-        case .announceJoin(let userID):
-            writer.require(.v8)
-            writer.byte(3)
-            writer.value(userID)
+        case .markStarter(let id): writer.variant(1, id)
+        case .alert(let userID, let source, let embed): writer.variant(2, userID, source, embed)
+        case .followed(let source, let userID): writer.variant(10, source, userID, since: CrosspostOperation.since)
+        case .announceJoin(let userID): writer.variant(3, userID, since: .v8)
         }
     }
 

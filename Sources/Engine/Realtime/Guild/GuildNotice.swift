@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 import FluxStore
 
@@ -25,23 +26,17 @@ enum GuildNotice: WireCodable, Equatable {
 
     func encode(to writer: inout WireWriter) {
         switch self {
-        case .userChanged(let userID):
-            writer.byte(1)
-            writer.value(userID)
+        case .userChanged(let userID): writer.variant(1, userID)
         case .purge(let purge):
             // Nodes before wire version 7 know only the form with one author.
             if purge.authorIDs.count == 1 {
-                writer.byte(2)
-                writer.value(purge.authorIDs[0])
+                writer.variant(2, purge.authorIDs[0])
             } else {
-                writer.byte(3)
-                writer.list(purge.authorIDs)
+                writer.variant(3, purge.authorIDs)
             }
             writer.signed(purge.since.microseconds)
             writer.signed(purge.until.microseconds)
-        case .formerMembers(let userIDs):
-            writer.byte(4)
-            writer.list(userIDs)
+        case .formerMembers(let userIDs): writer.variant(4, userIDs)
         }
     }
 

@@ -27,8 +27,7 @@ extension BudgetLoanRequest: WireCodable {
 
     init(from reader: inout WireReader) throws(WireError) {
         self = try reader.record { fields throws(WireError) in
-            let number = try fields.byte()
-            guard let bucket = UserBucket(rawValue: number) else { throw .unknownCase(UInt64(number)) }
+            let bucket: UserBucket = try fields.numbered()
             let place: UInt64 = try fields.unsigned()
             var rule = RateWindow.Rule(tokens: Int(try fields.unsigned(UInt32.self)), seconds: 0)
             rule.milliseconds = try fields.unsigned()

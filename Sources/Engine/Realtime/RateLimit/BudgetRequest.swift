@@ -15,9 +15,7 @@ extension BudgetRequest: WireCodable {
     }
 
     init(from reader: inout WireReader) throws(WireError) {
-        let number = try reader.byte()
-        guard let bucket = ChannelBucket(rawValue: number) else { throw .unknownCase(UInt64(number)) }
-        self.init(bucket: bucket, userID: try reader.value())
+        self.init(bucket: try reader.numbered(), userID: try reader.value())
     }
 }
 

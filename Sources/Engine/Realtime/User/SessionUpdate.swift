@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// A change in a session's state, reported to its User actor.
@@ -26,12 +27,10 @@ extension SessionUpdate: WireCodable {
         writer.unsigned(session.rawValue)
         writer.optional(home)
         switch news {
-        case .presence(let presence):
-            writer.byte(1)
-            writer.value(presence)
-        case .absent: writer.byte(2)
-        case .returned: writer.byte(3)
-        case .ended: writer.byte(4)
+        case .presence(let presence): writer.variant(1, presence)
+        case .absent: writer.variant(2)
+        case .returned: writer.variant(3)
+        case .ended: writer.variant(4)
         }
         writer.optional(reference)
     }

@@ -33,26 +33,12 @@ enum UserNotice: WireCodable, Equatable {
 
     func encode(to writer: inout WireWriter) {
         switch self {
-        case .peer(let notice):
-            writer.byte(1)
-            writer.value(notice)
-        case .membership(let guildID):
-            writer.byte(2)
-            writer.value(guildID)
-        case .conversation(let channelID):
-            writer.byte(3)
-            writer.value(channelID)
-        case .joinRequest(let kind, let body):
-            writer.byte(4)
-            writer.byte(kind.rawValue)
-            writer.value(body)
-        case .peerChanged(let peerID, let channelIDs):
-            writer.byte(5)
-            writer.value(peerID)
-            writer.list(channelIDs)
-        case .receiptsWithdrawn(let channelIDs):
-            writer.byte(6)
-            writer.list(channelIDs)
+        case .peer(let notice): writer.variant(1, notice)
+        case .membership(let guildID): writer.variant(2, guildID)
+        case .conversation(let channelID): writer.variant(3, channelID)
+        case .joinRequest(let kind, let body): writer.variant(4, kind.rawValue, body)
+        case .peerChanged(let peerID, let channelIDs): writer.variant(5, peerID, channelIDs)
+        case .receiptsWithdrawn(let channelIDs): writer.variant(6, channelIDs)
         }
     }
 

@@ -35,8 +35,6 @@ enum SessionStanding: UInt8, WireCodable {
     func encode(to writer: inout WireWriter) { writer.byte(rawValue) }
 
     init(from reader: inout WireReader) throws(WireError) {
-        let number = try reader.byte()
-        guard let standing = Self(rawValue: number) else { throw .unknownCase(UInt64(number)) }
-        self = standing
+        self = try reader.numbered()
     }
 }

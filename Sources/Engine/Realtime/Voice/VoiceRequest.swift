@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// The guild or the DM whose owner keeps a voice state and forwards its media.
@@ -22,14 +23,9 @@ enum VoiceRequest: WireCodable, Equatable {
 
     func encode(to writer: inout WireWriter) {
         switch self {
-        case .wish(let wish):
-            writer.byte(1)
-            writer.value(wish)
-        case .yield(let userID, let moment):
-            writer.byte(2)
-            writer.value(userID)
-            writer.value(moment)
-        case .wake: writer.byte(3)
+        case .wish(let wish): writer.variant(1, wish)
+        case .yield(let userID, let moment): writer.variant(2, userID, moment)
+        case .wake: writer.variant(3)
         }
     }
 

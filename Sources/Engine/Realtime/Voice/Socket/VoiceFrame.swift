@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// Names a connection of the voice gateway in the cluster.
@@ -46,16 +47,10 @@ extension VoiceFrame: WireCodable {
         writer.value(hostID)
         writer.value(userID)
         switch content {
-        case .identify(let token, let resuming):
-            writer.byte(1)
-            writer.string(token)
-            writer.bool(resuming)
-        case .message(let op, let body):
-            writer.byte(2)
-            writer.signed(op)
-            writer.value(body)
-        case .closed: writer.byte(3)
-        case .leaving: writer.byte(4)
+        case .identify(let token, let resuming): writer.variant(1, token, resuming)
+        case .message(let op, let body): writer.variant(2, op, body)
+        case .closed: writer.variant(3)
+        case .leaving: writer.variant(4)
         }
     }
 
@@ -74,14 +69,8 @@ extension VoiceFrame: WireCodable {
 extension MediaSignal: WireCodable {
     public func encode(to writer: inout WireWriter) {
         switch self {
-        case .message(let op, let body):
-            writer.byte(1)
-            writer.signed(op)
-            writer.value(body)
-        case .close(let code, let reason):
-            writer.byte(2)
-            writer.unsigned(code)
-            writer.string(reason)
+        case .message(let op, let body): writer.variant(1, op, body)
+        case .close(let code, let reason): writer.variant(2, code, reason)
         }
     }
 
