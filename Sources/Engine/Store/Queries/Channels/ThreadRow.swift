@@ -38,11 +38,9 @@ enum ThreadRow {
         PostDetails(tags: row["p.tags"], isPinned: row["p.is_pinned"], answerID: row["p.answer_id"])
     }
 
-    static func read(_ rows: [Row], members memberRows: [Row]) throws(StoreError) -> [Channel] {
+    static func read(members rows: [Row], into threads: inout [Channel]) throws(StoreError) {
         var members: [ChannelID: [UserID: Timestamp]] = [:]
-        for row in memberRows { members[try row.id(0), default: [:]][try row.id(1)] = try row.timestamp(2) }
-        var threads = try rows.map(columns.read)
+        for row in rows { members[try row.id(0), default: [:]][try row.id(1)] = try row.timestamp(2) }
         for (index, id) in threads.map(\.id).enumerated() { threads[index].thread?.members = members[id] ?? [:] }
-        return threads
     }
 }

@@ -26,7 +26,9 @@ package struct Threads: Sendable {
             let answers = try await database.lookUp([
                 Statement(Queries.batch, [piece]), Statement(Queries.members, [piece]),
             ])
-            for thread in try ThreadRow.read(Array(answers[0]), members: Array(answers[1])) {
+            var batch = try answers[0].map(ThreadRow.columns.read)
+            try ThreadRow.read(members: Array(answers[1]), into: &batch)
+            for thread in batch {
                 found[thread.id] = thread
             }
         }

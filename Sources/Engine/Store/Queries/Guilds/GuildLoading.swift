@@ -5,6 +5,8 @@ import FluxCore
 /// A guild's parts are read one after the other. They belong together all the same: the new owner reads after its acquisition has
 /// committed, and nobody else can commit a change of the guild from then on.
 public struct GuildLoading: Sendable {
+    private typealias RowsByPart = [String: [Row]]
+
     /// A small guild has fewer rows than this in each part.
     static let smallLimit = 250
 
@@ -14,13 +16,13 @@ public struct GuildLoading: Sendable {
 
     /// The guild, in one round trip whatever its size; nil if there is none, or none any more.
     public func load(_ id: GuildID) async throws(StoreError) -> LoadedGuild? {
-        let parts = GuildPart.allCases.filter { $0 != .members }
+        let parts = LoadedGuild.parts.filter { $0.name != GuildPart.members.name }
         let answers = try await database.transaction(
             [Statement(Self.members, [.id(id)]), Statement(Database.lookUpSettings)]
                 + parts.map { $0.statement(of: [id], limit: .max) })
-        var rows = Dictionary(uniqueKeysWithValues: zip(parts, answers.dropFirst(2).map { Array($0) }))
-        rows[.members] = Array(answers[0])
-        return rows[.guild]?.isEmpty == false ? try Self.read(rows) : nil
+        var rows = Dictionary(uniqueKeysWithValues: zip(parts.map(\.name), answers.dropFirst(2).map { Array($0) }))
+        rows[GuildPart.members.name] = Array(answers[0])
+        return try Self.read(rows)
     }
 
     /// The small guilds among these, in one round trip. A large guild is left out, because it would hold up the others.
@@ -70,14 +72,14 @@ public struct GuildLoading: Sendable {
         FROM guilds g WHERE g.id = $1 AND g.deleted_at IS NULL
         """, [.int8])
 
-    /// Returns the rows of those guilds that exist, at most `limit` for each part.
-    private func rows(of ids: [GuildID], limit: Int) async throws(StoreError) -> [GuildID: [GuildPart: [Row]]] {
-        let answers = try await database.lookUp(GuildPart.allCases.map { $0.statement(of: ids, limit: limit) })
-        var guilds: [GuildID: [GuildPart: [Row]]] = [:]
-        for (part, answer) in zip(GuildPart.allCases, answers) {
-            for (id, rows) in try answer.byWanted() { guilds[id, default: [:]][part] = rows }
+    /// Returns the rows of these guilds, at most `limit` for each part.
+    private func rows(of ids: [GuildID], limit: Int) async throws(StoreError) -> [GuildID: RowsByPart] {
+        let answers = try await database.lookUp(LoadedGuild.parts.map { $0.statement(of: ids, limit: limit) })
+        var guilds: [GuildID: RowsByPart] = [:]
+        for (part, answer) in zip(LoadedGuild.parts, answers) {
+            for (id, rows) in try answer.byWanted() { guilds[id, default: [:]][part.name] = rows }
         }
-        return guilds.filter { $0.value[.guild] != nil }
+        return guilds
     }
 
     static let columns = Columns<(Guild, invites: Int, bans: Int, version: Int64)> { row in
@@ -85,67 +87,13 @@ public struct GuildLoading: Sendable {
         return (row.read(Guild.columns), count("invites"), count("bans"), row["g.version"])
     }
 
-    private static func read(_ parts: [GuildPart: [Row]]) throws(StoreError) -> LoadedGuild {
-        func rows(_ part: GuildPart) -> [Row] { parts[part] ?? [] }
-        guard let row = rows(.guild).first else { throw .corrupt("a guild without its row") }
+    private static func read(_ rows: RowsByPart) throws(StoreError) -> LoadedGuild? {
+        guard let row = rows[GuildPart.guild.name]?.first else { return nil }
         let (guild, invites, bans, version) = try columns.read(row)
         var loaded = LoadedGuild(
-            guild: guild, roles: try rows(.roles).map(Role.columns.read).sorted { $0.id < $1.id },
-            channels: try channels(rows(.channels), overwrites: rows(.overwrites)),
-            members: try members(rows(.members)),
-            emojis: try rows(.emojis).map(GuildEmoji.columns.read).sorted { $0.id < $1.id },
-            inviteCount: invites, banCount: bans, version: UInt64(bitPattern: version))
-        try PublicationRow.read(rows(.publications), into: &loaded.channels)
-        try Retentions.read(rows(.retentions), into: &loaded)
-        loaded.stickers = try rows(.stickers).map(Stickers.columns.read).sorted { $0.id < $1.id }
-        loaded.sounds = try rows(.sounds).map(SoundboardSounds.columns.read).sorted { $0.id < $1.id }
-        for row in rows(.timeOuts) { loaded.absentTimeOuts[try row.id(0)] = try row.timestamp(1) }
-        for row in rows(.absentMutes) {
-            loaded.absentMutes[try row.id(0)] = AbsentMute(
-                mute: try row.bool(1), deaf: try row.bool(2), leftAt: try row.timestamp(3))
-        }
-        for row in rows(.deletedTails) { loaded.deletedTails.insert(try row.id(0)) }
-        for row in rows(.mentions) { loaded.newestMentions[try row.id(0)] = try row.id(1) }
-        loaded.threads = try ThreadRow.read(rows(.threads), members: rows(.threadMembers)).sorted { $0.id < $1.id }
-        for row in rows(.rules) {
-            guard let rule = ModerationRule(json: try row.parsed(0)) else { throw .corrupt("moderation rule") }
-            loaded.rules.append(rule)
-        }
-        loaded.rules.sort { $0.id < $1.id }
-        if let row = rows(.safety).first { loaded.safety = GuildSafety(json: try row.parsed(0)) }
-        if let row = rows(.newMembers).first {
-            var reader = BodyReader(try row.parsed(0))
-            loaded.newMembers = NewMemberSettings(&reader)
-        }
-        for row in rows(.stages) { loaded.stages.append(try StageInstance(row)) }
-        loaded.scheduledEvents = try rows(.scheduledEvents).map(ScheduledEvents.read).sorted {
-            $0.event.id < $1.event.id
-        }
-        loaded.voiceStates = try VoiceStates.read(rows(.voiceStates))
-        for row in rows(.voids) { loaded.channelsWithVoids.append(try row.id(0)) }
+            guild: guild, roles: [], channels: [], members: [], inviteCount: invites, banCount: bans,
+            version: UInt64(bitPattern: version))
+        for part in LoadedGuild.parts { try part.read(rows[part.name] ?? [], &loaded) }
         return loaded
-    }
-
-    /// Sorts before it decodes, because members are large to move.
-    private static func members(_ rows: [Row]) throws(StoreError) -> [GuildMember] {
-        let ids = try rows.map { row throws(StoreError) in try row.int(0) }
-        return try rows.indices.sorted { ids[$0] < ids[$1] }.map { index throws(StoreError) in
-            try GuildMember.columns.read(rows[index])
-        }
-    }
-
-    private static func channels(_ rows: [Row], overwrites: [Row]) throws(StoreError) -> [Channel] {
-        var byChannel: [ChannelID: [Overwrite]] = [:]
-        for row in overwrites {
-            let (channelID, overwrite) = try OverwriteRow.read(row)
-            byChannel[channelID, default: []].append(overwrite)
-        }
-        var channels: [Channel] = []
-        for row in rows {
-            var channel = try ChannelRow.columns.read(row)
-            channel.overwrites = byChannel[channel.id]?.sorted { $0.id < $1.id } ?? []
-            channels.append(channel)
-        }
-        return channels.sorted { $0.id < $1.id }
     }
 }

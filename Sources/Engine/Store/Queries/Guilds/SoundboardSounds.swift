@@ -2,8 +2,6 @@ import FluxCore
 
 /// The rows of a guild's soundboard. They are loaded with the guild.
 enum SoundboardSounds {
-    static let ofGuild = "SELECT \(columns) FROM soundboard_sounds WHERE guild_id = wanted.id"
-
     static let columns = Columns<SoundboardSound> { row in
         var sound = SoundboardSound(id: row["id"], guildID: row["guild_id"], creatorID: row["creator_id"])
         (sound.name, sound.volume) = (row["name"], row["volume"])

@@ -48,16 +48,6 @@ package struct Retentions: Sendable {
         return [Statement(Queries.put, key + values)]
     }
 
-    /// The guild is `wanted.id`, as in every `GuildPart`.
-    static let ofGuild = "SELECT \(columns), channel_id FROM retentions WHERE guild_id = wanted.id"
-
-    static func read(_ rows: [Row], into loaded: inout LoadedGuild) throws(StoreError) {
-        var policies: [ChannelID: Retention] = [:]
-        for row in rows { policies[try row.id("channel_id")] = try columns.read(row) }
-        loaded.guild.retention = policies[ChannelID(0)]
-        for index in loaded.channels.indices { loaded.channels[index].retention = policies[loaded.channels[index].id] }
-    }
-
     static let columns = Columns<Retention> { row in
         Retention(
             messageSeconds: row["message_seconds"], fileSeconds: row["file_seconds"], keepsPinned: row["keeps_pinned"])
@@ -93,5 +83,17 @@ package struct Retentions: Sendable {
             "retentions.delete", "DELETE FROM retentions WHERE \(isGiven)", [.int8, .int8])
         static let restart = PreparedQuery(
             "retentions.restart", "UPDATE retentions SET \(startOver) WHERE guild_id = $1 AND channel_id = 0", [.int8])
+    }
+}
+
+extension GuildPart {
+    static let retentions = GuildPart(
+        "retentions", limit: 2_000,
+        "SELECT \(Retentions.columns), channel_id FROM retentions WHERE guild_id = wanted.id"
+    ) { rows, loaded throws(StoreError) in
+        var policies: [ChannelID: Retention] = [:]
+        for row in rows { policies[try row.id("channel_id")] = try Retentions.columns.read(row) }
+        loaded.guild.retention = policies[ChannelID(0)]
+        for index in loaded.channels.indices { loaded.channels[index].retention = policies[loaded.channels[index].id] }
     }
 }
