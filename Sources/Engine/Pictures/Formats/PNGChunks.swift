@@ -1,8 +1,8 @@
 /// The chunks of a PNG file (PNG 3rd edition, 5.3) up to and with its end; what follows that is not looked at.
 ///
 /// Total: any bytes give some chunks, in time linear in them. The last one may be cut short.
-struct PNGChunks: Sequence, IteratorProtocol {
-    struct Chunk {
+package struct PNGChunks: Sequence, IteratorProtocol {
+    package struct Chunk {
         /// Its name of four letters as a number, highest first.
         let kind: Int
         /// All of it: length, name, content and checksum.
@@ -19,7 +19,7 @@ struct PNGChunks: Sequence, IteratorProtocol {
 
     init(_ bytes: [UInt8]) { self.bytes = bytes }
 
-    mutating func next() -> Chunk? {
+    package mutating func next() -> Chunk? {
         guard !isOver, let length = bytes.big(offset, 4), let kind = bytes.big(offset + 4, 4) else { return nil }
         let start = offset
         offset = Swift.min(bytes.count, start + 12 + length)
@@ -40,12 +40,12 @@ struct PNGChunks: Sequence, IteratorProtocol {
     }
 
     /// A whole chunk.
-    static func write(_ name: StaticString, _ content: [UInt8]) -> [UInt8] {
+    package static func write(_ name: StaticString, _ content: [UInt8]) -> [UInt8] {
         let body = name.withUTF8Buffer { Array($0) } + content
         return big(content.count) + body + big(Int(checksum(body)))
     }
 
-    private static func big(_ number: Int) -> [UInt8] {
+    package static func big(_ number: Int) -> [UInt8] {
         [24, 16, 8, 0].map { UInt8(truncatingIfNeeded: number >> $0) }
     }
 

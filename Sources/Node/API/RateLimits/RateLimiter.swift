@@ -46,7 +46,7 @@ public struct RateLimitDecision: Hashable, Sendable {
     }
 
     /// The decision of a window of the engine's.
-    init(_ decision: RateWindow.Decision) {
+    package init(_ decision: RateWindow.Decision) {
         self.init(
             isAllowed: decision.isAllowed, limit: decision.limit, remaining: decision.remaining,
             resetAfter: Double(decision.resetAfterMilliseconds) / 1_000)

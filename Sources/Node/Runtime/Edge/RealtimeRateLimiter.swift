@@ -15,21 +15,13 @@ struct RealtimeRateLimiter: RateLimiter {
         if let bucket = key.bucket?.channelBucket,
             let decision = await realtime.takeBudget(bucket, of: userID, in: ChannelID(key.major))
         {
-            return RateLimitDecision(of: decision)
+            return RateLimitDecision(decision)
         }
         guard let bucket = UserBucket(key.bucket) else { return await local.take(key, rule: rule) }
         return RateLimitDecision(
-            of: await realtime.takeBudget(
+            await realtime.takeBudget(
                 bucket, of: userID, in: key.major,
                 rule: RateWindow.Rule(tokens: rule.tokens, seconds: rule.seconds)))
-    }
-}
-
-extension RateLimitDecision {
-    fileprivate init(of decision: RateWindow.Decision) {
-        self.init(
-            isAllowed: decision.isAllowed, limit: decision.limit, remaining: decision.remaining,
-            resetAfter: Double(decision.resetAfterMilliseconds) / 1_000)
     }
 }
 

@@ -101,7 +101,7 @@ extension QueryParameters {
 
     fileprivate func shortText(_ name: String) throws(APIError) -> String? {
         guard self[name]?.unicodeScalars.count ?? 0 <= 100 else {
-            throw .form([name], code: "BASE_TYPE_MAX_LENGTH", message: "Must be 100 or fewer in length.")
+            throw .tooLong(name, 100)
         }
         return self[name]
     }

@@ -1,3 +1,5 @@
+import FluxPictures
+
 /// Writes small pictures of few colours as PNG without a compressor: the pixels go into stored deflate blocks (RFC 1951
 /// 3.2.4), which is all that a picture of a few kilobytes needs.
 enum PlainPNG {
@@ -18,16 +20,11 @@ enum PlainPNG {
         }
         var png: [UInt8] = [0x89, 0x50, 0x4E, 0x47, 0x0D, 0x0A, 0x1A, 0x0A]
         // Width, height, 2 bits a sample, palette, deflate, adaptive filters, not interlaced.
-        append("IHDR", big(UInt32(side)) + big(UInt32(side)) + [2, 3, 0, 0, 0], to: &png)
-        append("PLTE", palette.flatMap { [$0.red, $0.green, $0.blue] }, to: &png)
-        append("IDAT", stored(raw), to: &png)
-        append("IEND", [], to: &png)
+        png += PNGChunks.write("IHDR", PNGChunks.big(side) + PNGChunks.big(side) + [2, 3, 0, 0, 0])
+        png += PNGChunks.write("PLTE", palette.flatMap { [$0.red, $0.green, $0.blue] })
+        png += PNGChunks.write("IDAT", stored(raw))
+        png += PNGChunks.write("IEND", [])
         return png
-    }
-
-    private static func append(_ kind: String, _ data: [UInt8], to png: inout [UInt8]) {
-        let body = Array(kind.utf8) + data
-        png += big(UInt32(data.count)) + body + big(crc(body))
     }
 
     /// A zlib stream (RFC 1950) of stored blocks.
@@ -48,19 +45,6 @@ enum PlainPNG {
             low = (low + UInt32(byte)) % 65_521
             high = (high + low) % 65_521
         }
-        return stream + big(high << 16 | low)
-    }
-
-    private static func crc(_ bytes: [UInt8]) -> UInt32 {
-        var sum = UInt32.max
-        for byte in bytes {
-            sum ^= UInt32(byte)
-            for _ in 0..<8 { sum = sum.isMultiple(of: 2) ? sum / 2 : (sum / 2) ^ 0xEDB8_8320 }
-        }
-        return ~sum
-    }
-
-    private static func big(_ number: UInt32) -> [UInt8] {
-        [24, 16, 8, 0].map { UInt8(truncatingIfNeeded: number >> UInt32($0)) }
+        return stream + PNGChunks.big(Int(high << 16 | low))
     }
 }
