@@ -26,7 +26,7 @@ import {
 } from "../model/types";
 import { batch } from "../reactive";
 import type { WatchAck } from "../watch/watch-list";
-import { liveTablesOf } from "./live-tables";
+import { liveTablesOf, withoutLiveFields } from "./live-tables";
 import type { MemoryStore } from "./memory-store";
 import { countMessage, markRead, putReadState } from "./read-states";
 import type { Table } from "./table";
@@ -342,7 +342,7 @@ const unknownGuild: Omit<Guild, "id"> = {
 /** The guild without what has tables of its own. */
 function guildOnly(d: Guild & Partial<GuildCreate>): Guild {
   const { roles, channels, threads, members, presences, voice_states, stage_instances, unavailable, ...rest } = d;
-  const { guild_scheduled_events, soundboard_sounds, ...guild } = rest;
+  const { soundboard_sounds, ...guild } = withoutLiveFields(rest);
   return guild;
 }
 

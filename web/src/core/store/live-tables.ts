@@ -26,7 +26,7 @@ type Events = Table<readonly EventSummary[]>;
 
 const summary = ({ id, guild_id, name, status }: EventSummary): EventSummary => ({ id, guild_id, name, status });
 
-function putEvents(table: Events, d: { id: Id; guild_scheduled_events?: EventSummary[] }): void {
+function putEvents(table: Events, d: { id: Id } & LiveGuildFields): void {
   if (d.guild_scheduled_events) table.put(d.id, d.guild_scheduled_events.map(summary));
 }
 
@@ -57,6 +57,15 @@ export class LiveTables {
     },
     USER_GUILD_SETTINGS_UPDATE: (table, d: GuildSettings) => table.put(d.guild_id ?? "", d),
   });
+}
+
+/** The keys of GUILD_CREATE that live tables keep. The guild's row leaves them out, because its copy would go stale. */
+export interface LiveGuildFields {
+  guild_scheduled_events?: EventSummary[];
+}
+
+export function withoutLiveFields<G extends LiveGuildFields>({ guild_scheduled_events, ...guild }: G) {
+  return guild;
 }
 
 const names = Object.keys(new LiveTables()) as (keyof LiveTables)[];

@@ -14,7 +14,7 @@ import type {
   User,
   VoiceState,
 } from "../model/types";
-import type { EventSummary } from "./live-tables";
+import type { LiveGuildFields } from "./live-tables";
 
 /** The types that only events carry (docs/api/protocol.md, "READY and GUILD_CREATE"). */
 export interface WirePresence {
@@ -50,7 +50,7 @@ export interface MemberListUpdate {
   presences?: WirePresence[];
 }
 
-export interface GuildCreate extends Guild {
+export interface GuildCreate extends Guild, LiveGuildFields {
   roles: Role[];
   channels: Channel[];
   threads?: Channel[];
@@ -58,7 +58,6 @@ export interface GuildCreate extends Guild {
   presences: WirePresence[];
   voice_states: VoiceState[];
   stage_instances?: StageInstance[];
-  guild_scheduled_events?: EventSummary[];
   soundboard_sounds?: unknown[];
 }
 
