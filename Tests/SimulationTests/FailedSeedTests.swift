@@ -38,6 +38,12 @@ import Testing
         #expect(SimulationRun.run(seed: 1_798_518_500_243, SimulationConfiguration()).violations == [])
     }
 
+    /// A mark's write failed while its owner lived, and nothing retried it. `PlantedBug` has a fourth such seed.
+    @Test(.long, arguments: [1_798_522_200_464, 1_798_522_200_524, 1_798_522_200_573])
+    func aFailedMarkIsRetried(seed: UInt64) {
+        #expect(SimulationRun.run(seed: seed, SimulationConfiguration()).violations == [])
+    }
+
     private func replay(_ seed: UInt64, for seconds: Int) {
         #expect(SimulationRun.run(seed: seed, SimulationConfiguration(seconds: seconds)).violations == [])
     }

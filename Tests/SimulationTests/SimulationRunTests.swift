@@ -76,6 +76,7 @@ import Testing
         case .sendsOvertake: restless
         case .sendsOutliveOwner: SimulationConfiguration(seconds: 7)
         case .readWithoutLease: reading
+        case .failedMarkNotRetried: SimulationConfiguration()
         case .watchListLostInMove, .recountBeforeCommit, .acksBypassRouter: watched
         default: eventful
         }
@@ -136,6 +137,7 @@ extension PlantedBug {
         case .guildsShareQueue, .readsNeverShed: "I8"
         case .votesOfTheDead: "I9"
         case .outboxForgotten, .outboxUnswept: "I11"
+        case .failedMarkNotRetried: "I12"
         }
     }
     /// A seed of its world in which it is found.
@@ -159,6 +161,7 @@ extension PlantedBug {
         case .reactionVoidsForgotten: 195
         case .sendsOutliveOwner: 26
         case .readWithoutLease: 17
+        case .failedMarkNotRetried: 1_798_522_200_383
         }
     }
 }

@@ -25,7 +25,8 @@ import Testing
         return badge
     }
 
-    @Test func theRetryOfARefusedAckStoresItsMark() async throws {
+    /// Sessions have been shown the mark, so the actor stores it even if the client does not retry.
+    @Test(arguments: [true, false]) func aRefusedAckIsStoredLater(clientRetries: Bool) async throws {
         try await TestNode.run { node in
             let (writer, reader) = (try await node.person("writer"), try await node.person("reader"))
             let guild = try await node.guild(of: writer)
@@ -41,8 +42,15 @@ import Testing
                 }
             }
             try await alter("test.accept", "DROP CONSTRAINT refuses")
-            try await node.act(.acknowledge(guild.channel, message), as: reader)
-            #expect(try await ReadStates(node.database).list(of: reader.userID).map(\.state.lastMessageID) == [message])
+            func stored() async throws -> [MessageID?] {
+                try await ReadStates(node.database).list(of: reader.userID).map(\.state.lastMessageID)
+            }
+            if clientRetries {
+                try await node.act(.acknowledge(guild.channel, message), as: reader)
+            } else {
+                while try await stored().isEmpty { try await Task.sleep(for: .milliseconds(50)) }
+            }
+            #expect(try await stored() == [message])
         }
     }
 

@@ -57,11 +57,7 @@ extension UserActor {
             case .acknowledgeMany: UserState.acknowledgements(in: command.body).map(\.channelID)
             default: []
             }
-        for id in channels where state.readMarks[id] != nil {
-            let key = CounterKey.readState(userID, id)
-            guard let unstored = unstoredCounters[key], unstored.pending !== pending else { continue }
-            commit(UserWrites.Counter(key: key, statement: unstored.statement), pending)
-        }
+        for id in channels where markWrites[id]?.pending !== pending { rewriteMark(in: id, pending) }
     }
 
     /// Commits the changes of a plan in one mutation, and coalesced values beside it; then applies them and tells of them.

@@ -66,8 +66,8 @@ distributed actor UserActor: KeyedActor {
     var isCaughtUp = false
     /// Coalesced values whose fate is not known.
     var openCounters = 0
-    /// The latest value of each key until it is committed, also after its write was withdrawn.
-    var unstoredCounters: [CounterKey: (pending: PendingCounters, statement: Statement)] = [:]
+    /// The latest write of each channel's read mark, until one is committed.
+    var markWrites: [ChannelID: MarkWrite] = [:]
     /// Who waits until no value's fate is unknown.
     var countersSettled: [CheckedContinuation<Void, Never>] = []
     /// When the actor has something to do by itself.
@@ -129,7 +129,7 @@ distributed actor UserActor: KeyedActor {
     /// The unstored state that the user's next owner needs.
     var memory: UserHandoverState {
         // A mark whose write has failed ends with this actor. The version then differs from the stored one, so the next owner takes it back.
-        let version = version &+ UInt64(unstoredMarks.count)
+        let version = version &+ UInt64(markWrites.count)
         var memory = UserHandoverState(
             userID: userID, position: publisher.position, version: version, sessions: presence.memory,
             conversations: conversations.memory)
@@ -342,50 +342,6 @@ distributed actor UserActor: KeyedActor {
     func settleOpenings() async {
         guard unsettledOpenings > 0 else { return }
         await withCheckedContinuation { unsettledOpenings > 0 ? openingWaiters.append($0) : $0.resume() }
-    }
-
-    /// Hands a coalesced value to the lane.
-    func commit(_ counter: UserWrites.Counter, _ pending: PendingCounters) {
-        openCounters += 1
-        pending.began()
-        let (key, writer) = (counter.key, ObjectIdentifier(pending))
-        unstoredCounters[key] = (pending, counter.statement)
-        do {
-            try loop.commit(.counter(key, counter.statement), slot: slot, epoch: epoch) { [weak self] result in
-                pending.ended(result)
-                self?.assumeIsolated { user in
-                    if result == .committed { user.counterStored(key, by: writer) }
-                    user.counterSettled()
-                }
-            }
-        } catch {
-            pending.ended(.withdrawn)
-            counterSettled()
-        }
-    }
-
-    /// The channels whose latest mark is not committed.
-    var unstoredMarks: Set<ChannelID> {
-        Set(unstoredCounters.keys.filter { $0 == .readState(userID, $0.second) }.map(\.second))
-    }
-
-    private func counterStored(_ key: CounterKey, by writer: ObjectIdentifier) {
-        guard unstoredCounters[key].map({ ObjectIdentifier($0.pending) }) == writer else { return }
-        // Most users are idle, and an emptied dictionary would keep its memory.
-        if unstoredCounters.count == 1 { unstoredCounters = [:] } else { unstoredCounters[key] = nil }
-    }
-
-    private func counterSettled() {
-        openCounters -= 1
-        guard openCounters == 0 else { return }
-        for waiting in countersSettled { waiting.resume() }
-        countersSettled = []
-    }
-
-    /// Returns when the fate of every coalesced value is known.
-    func settleCounters() async {
-        guard openCounters > 0 else { return }
-        await withCheckedContinuation { openCounters > 0 ? countersSettled.append($0) : $0.resume() }
     }
 
     // MARK: The alarm

@@ -52,4 +52,6 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     case recountBeforeCommit
     /// A MESSAGE_ACK goes straight to the session that asked, so its node does not announce the next message.
     case acksBypassRouter
+    /// A read mark that sessions have been shown is not written again after its write has failed.
+    case failedMarkNotRetried
 }

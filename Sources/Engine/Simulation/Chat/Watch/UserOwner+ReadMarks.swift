@@ -52,16 +52,26 @@ extension UserOwner {
         let mark = StoredMark(
             messageID: ack.messageID, version: max((former?.version ?? 0) + 1, node.timestamp.milliseconds))
         readMarks[channel] = mark
+        unstoredMarks.insert(channel)
+        write(mark, in: channel)
+        return true
+    }
+
+    /// A failed write is retried until a later mark replaces it.
+    private func write(_ mark: StoredMark, in channel: ChannelID) {
         let state = ReadState(
             userID: userID, channelID: channel, lastMessageID: mark.messageID, mentionCount: 0,
             updatedAt: node.timestamp)
         let change = Change.counter(CounterKey(kind: 1, userID, channel), .setReadState(state, version: mark.version))
-        unstoredMarks.insert(channel)
-        try? node.commit(change, slot: slot, epoch: epoch) { [weak self] result in
-            guard let self, result == .committed, readMarks[channel]?.version == mark.version else { return }
-            unstoredMarks.remove(channel)
+        let ended = { [weak self] (result: LaneOutcome.Result) in
+            guard let self, readMarks[channel]?.version == mark.version, result != .lost else { return }
+            if result == .committed { unstoredMarks.remove(channel) }
+            guard result != .committed, world.bug != .failedMarkNotRetried else { return }
+            node.schedule(in: 1_000) { [weak self] in
+                if let self, isActive, readMarks[channel]?.version == mark.version { write(mark, in: channel) }
+            }
         }
-        return true
+        do { try node.commit(change, slot: slot, epoch: epoch, ended) } catch { ended(.withdrawn) }
     }
 
     /// As `open`, with the read states: the stored ones, or those still being stored where they are newer.
