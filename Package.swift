@@ -246,8 +246,8 @@ let package = Package(
             ],
             path: "Tests/ClusterTests", swiftSettings: strict),
         .testTarget(
-            name: "SimulationTests", dependencies: ["FluxSimulation", "FluxCore"], path: "Tests/SimulationTests",
-            swiftSettings: strict),
+            name: "SimulationTests", dependencies: ["FluxSimulation", "FluxCore", "FluxFuzzing"],
+            path: "Tests/SimulationTests", swiftSettings: strict),
         .testTarget(
             name: "StoreTests",
             dependencies: ["FluxStore", "FluxCore", "FluxTestSupport", "FluxFuzzing", logging, metrics],

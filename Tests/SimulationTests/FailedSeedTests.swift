@@ -1,3 +1,4 @@
+import FluxFuzzing
 import FluxSimulation
 import Testing
 
@@ -42,6 +43,11 @@ import Testing
     @Test(.long, arguments: [1_798_522_200_464, 1_798_522_200_524, 1_798_522_200_573])
     func aFailedMarkIsRetried(seed: UInt64) {
         #expect(SimulationRun.run(seed: seed, SimulationConfiguration()).violations == [])
+    }
+
+    /// A client's own message came after a manual ack had overtaken it, and the next message was withheld.
+    @Test func aMessageAfterALateOwnOneIsAnnounced() {
+        #expect(SimulationRun.run(seed: 1_798_522_200_440, SimulationConfiguration()).violations == [])
     }
 
     private func replay(_ seed: UInt64, for seconds: Int) {

@@ -76,8 +76,7 @@ extension WatchRouter {
         let unread = EventRun([.unread(message.id, in: activity.id, of: guildID)])
         for guild in untold where guild.lastDelivery != watched {
             guard guild.subscription.flatMap({ readers.version(for: $0) }) != nil else { continue }
-            // It is the session's own message, or its ack has overtaken it.
-            if guild.list.hasRead(message.id, in: activity.id) { activity.arm(guild) } else { send(unread, to: guild) }
+            if guild.takesForRead(message) { activity.arm(guild) } else { send(unread, to: guild) }
         }
     }
 
@@ -201,7 +200,7 @@ extension WatchRouter {
                 let isConcerned = message.mentioned.author == user || guild.isMentioned(by: message.mentioned)
                 if isConcerned { count(message, for: guild) }
                 if message.mentioned.isEdited { recounts.request(message.head, for: guild) }
-                let isRead = guild.list.hasRead(message.id, in: channel)
+                let isRead = guild.takesForRead(message)
                 let isShown = guild.shownUnread[channel].map { $0 < message.id } ?? false
                 if !isRead { guild.shownUnread[channel] = MessageID(0) }
                 if isWatched || isConcerned || guild.list.rules[guild.id]?.notifies(in: message.places) == true {
@@ -243,6 +242,14 @@ private struct NewMessage {
 
     /// As in `NotificationRule.notifies`.
     var places: [Snowflake?] { [head.channelID, parent, mentioned.category, guildID] }
+}
+
+extension WatchedGuild {
+    /// Whether the client shows a new message as read: an ack has overtaken it, or it is its own, even below a manual mark.
+    fileprivate func takesForRead(_ message: NewMessage) -> Bool {
+        list.hasRead(message.id, in: message.head.channelID)
+            || message.mentioned.author.map { $0 == subscription?.subscriber.userID } == true
+    }
 }
 
 extension StreamEvent {
