@@ -60,6 +60,21 @@ import Testing
         #expect(node.hub.emitted(RelayPair.key, after: start)?.count == 1)
     }
 
+    @Test func aWaitForASlowOwnerEndsAtItsDeadline() {
+        let node = HubNode(RelayPair.ownerID, isHome: true)
+        node.hub.subscribe(loop: 0, to: RelayPair.key, at: 1, position: nil)
+        var answers: [UInt64: Bool] = [:]
+        for deadline: UInt64 in [20, 10] {
+            node.hub.whenReady(RelayPair.key, until: deadline) { answers[deadline] = $0 }
+        }
+        node.hub.sweep(at: 9) { _ in true }
+        #expect(answers == [:])
+        node.hub.sweep(at: 10) { _ in true }
+        #expect(answers == [10: false])
+        node.hub.streamBegan(RelayPair.key, at: StreamPublisher(key: RelayPair.key, epoch: 3, at: 11).position, now: 11)
+        #expect(answers == [10: false, 20: true])
+    }
+
     @Test func aRelayIsForgottenAMinuteAfterItsLastListener() {
         let pair = RelayPair()
         pair.follower.hub.unsubscribe(loop: 0, from: RelayPair.key, at: 10)

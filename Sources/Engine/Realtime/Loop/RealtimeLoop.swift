@@ -138,15 +138,15 @@ final class RealtimeLoop: @unchecked Sendable {
     }
 
     /// Returns when every later event of the stream is certain to reach its subscribers on this loop, so that a snapshot may
-    /// be taken (I6); false if the owner of the stream cannot be reached now. Callable from every task.
-    nonisolated(nonsending) func isFollowed(_ key: StreamKey) async -> Bool {
+    /// be taken (I6); false if the owner of the stream cannot be reached now, or by the deadline. Callable from every task.
+    nonisolated(nonsending) func isFollowed(_ key: StreamKey, until deadline: UInt64 = .max) async -> Bool {
         let (services, here) = (services, index)
         return await withCheckedContinuation { continuation in
             // By way of this loop, behind the registration that it has posted to the stream's: a call to the owner that came
             // from elsewhere could overtake that, and what happens between the two would reach nobody.
             services.run(on: here) { _ in
                 services.run(onLoopOf: key) { home in
-                    home.relays.whenReady(key) { isReady in
+                    home.relays.whenReady(key, until: deadline) { isReady in
                         services.run(on: here) { _ in continuation.resume(returning: isReady) }
                     }
                 }

@@ -8,8 +8,7 @@ final class LoopGuildOpenings {
     /// The guild, or nil for somebody who is no member.
     typealias Completion = @Sendable (Result<GuildOpening?, CallError>) -> Void
 
-    /// A session that gives up on a slow owner frees its place in `OpeningQueue` and retries. Two calls and a relay's registration stay
-    /// below the 30 s for which the web client waits for READY.
+    /// A session that gives up on a slow owner lists the guild as unavailable, and retries after READY.
     static let timeout: TimeAmount = .seconds(10)
     private static let batchSize = 128
 

@@ -27,6 +27,8 @@ final class Session: StreamSubscriber, @unchecked Sendable {
     /// The session's subscriptions, with its place in each stream.
     private(set) var subscriptions: [StreamKey: Subscription] = [:]
     private(set) var phase: Phase = .opening
+    /// When IDENTIFY came, in milliseconds of the engine's clock.
+    let identifiedAt: UInt64
     /// Whether the User actor knows of the session.
     var isAnnounced = false
     /// Whether the User actor was told that the session has waited so long that its user may be offline.
@@ -78,6 +80,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
         self.identity = identity
         self.request = request
         self.loop = loop
+        identifiedAt = loop.now
         let now = Timestamp.now().milliseconds
         watchList = request.watch.map { WatchList($0, at: now) }
         readMarks = watchList ?? (identity.isBot ? nil : SessionMarks(at: now))

@@ -24,6 +24,9 @@ distributed actor SessionActor: KeyedActor {
 
     /// How long an owner is waited for, in milliseconds.
     private static let timeout: UInt64 = 30_000
+    /// For how many milliseconds after IDENTIFY a READY waits for a guild's stream. The time in `OpeningQueue` counts, because the web
+    /// client gives up after 30 s, and its new connection would add to the load.
+    private static let readyTimeout: UInt64 = 15_000
     /// How long a guild is left alone that could not be had, in milliseconds: at first, and after many times at most.
     private static let backoffs = (first: 250, longest: 4_000)
 
@@ -216,27 +219,28 @@ distributed actor SessionActor: KeyedActor {
             request.readChannels = read[id]?.map(\.channelID) ?? []
             return request
         }
+        let deadline = max(session.identifiedAt + Self.readyTimeout, loop.now + 1_000)
         // A task group would cost a trip through another thread.
-        if ids.count == 1 { return [(ids[0], await ask(ids[0], request: request(ids[0])))] }
+        if ids.count == 1 { return [(ids[0], await ask(ids[0], request: request(ids[0]), until: deadline))] }
         var answers: [GuildID: Answer] = [:]
         await withTaskGroup(of: (GuildID, Answer).self) { group in
             var remaining = ids.makeIterator()
             for _ in 0..<Self.concurrentGuilds {
                 guard let id = remaining.next() else { break }
-                group.addTask { (id, await self.ask(id, request: request(id))) }
+                group.addTask { (id, await self.ask(id, request: request(id), until: deadline)) }
             }
             for await (id, answer) in group {
                 answers[id] = answer
                 if session.phase == .opening, let next = remaining.next() {
-                    group.addTask { (next, await self.ask(next, request: request(next))) }
+                    group.addTask { (next, await self.ask(next, request: request(next), until: deadline)) }
                 }
             }
         }
         return ids.map { ($0, answers[$0] ?? .notNow) }
     }
 
-    private func ask(_ id: GuildID, request: GuildOpeningRequest) async -> Answer {
-        guard await loop.isFollowed(.guild(id)) else { return .notNow }
+    private func ask(_ id: GuildID, request: GuildOpeningRequest, until deadline: UInt64 = .max) async -> Answer {
+        guard await loop.isFollowed(.guild(id), until: deadline) else { return .notNow }
         let result = await withCheckedContinuation { continuation in
             loop.guildOpenings.open(id, request) { continuation.resume(returning: $0) }
         }

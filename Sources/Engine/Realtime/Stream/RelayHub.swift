@@ -30,7 +30,7 @@ package final class RelayHub {
     /// Frames with events sent to other nodes; one message is at most one frame per node.
     package private(set) var framesSent: UInt64 = 0
     /// Who waits for a relay to be answered.
-    private var waiting: [StreamKey: [(Bool) -> Void]] = [:]
+    private var waiting: [StreamKey: [(deadline: UInt64, completion: (Bool) -> Void)]] = [:]
     /// Streams with events since their nodes were last told where they stand.
     private var moved: Set<StreamKey> = []
     /// No idle relay expires before this, so a sweep need not look at them all.
@@ -66,11 +66,11 @@ package final class RelayHub {
     }
 
     /// Calls back, with true, when every later event of the stream is certain to reach its subscribers, so that a snapshot
-    /// can be taken; with false when the owner cannot be asked now.
-    package func whenReady(_ key: StreamKey, _ completion: @escaping (Bool) -> Void) {
+    /// can be taken; with false when the owner cannot be asked now, or at the first sweep after the deadline.
+    package func whenReady(_ key: StreamKey, until deadline: UInt64 = .max, _ completion: @escaping (Bool) -> Void) {
         guard let relay = relays[key] else { return completion(false) }
         guard relay.standing == .registering else { return completion(true) }
-        waiting[key, default: []].append(completion)
+        waiting[key, default: []].append((deadline, completion))
     }
 
     /// Where the relay stands; nil if there is none, or its owner has to be asked.
@@ -323,7 +323,14 @@ package final class RelayHub {
     }
 
     private func settleWaiting(_ key: StreamKey, _ isReady: Bool) {
-        for completion in waiting.removeValue(forKey: key) ?? [] { completion(isReady) }
+        for waiter in waiting.removeValue(forKey: key) ?? [] { waiter.completion(isReady) }
+    }
+
+    private func expireWaiting(at now: UInt64) {
+        let late = waiting.values.joined().filter { $0.deadline <= now }
+        guard !late.isEmpty else { return }
+        waiting = waiting.mapValues { $0.filter { $0.deadline > now } }.filter { !$0.value.isEmpty }
+        for waiter in late { waiter.completion(false) }
     }
 
     // MARK: Confirming
@@ -369,6 +376,7 @@ package final class RelayHub {
     /// Forgets relays that nobody has listened to for a minute, and the nodes that have gone.
     /// - Parameter mayDeliver: whether a node may still show what it was sent. One that may not registers again, if it lives.
     package func sweep(at now: UInt64, mayDeliver: (_ peer: NodeID) -> Bool) {
+        expireWaiting(at: now)
         let gone = audience.filter { !mayDeliver($0) }
         guard !gone.isEmpty || now >= nextExpiry else { return }
         audience.subtract(gone)
