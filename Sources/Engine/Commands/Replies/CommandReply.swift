@@ -17,15 +17,14 @@ public struct CommandReply: Sendable, Equatable {
 
     /// 200 with what `write` writes.
     public static func ok(_ write: (inout JSONWriter) -> Void) -> CommandReply {
-        var writer = JSONWriter()
-        write(&writer)
-        return CommandReply(status: 200, body: writer.bytes)
+        CommandReply(status: 200, body: JSONWriter.encode(write))
     }
+
+    /// 200 with an object of these fields.
+    package static func object(_ fields: (inout JSONWriter) -> Void) -> CommandReply { .ok { $0.object(fields) } }
 
     /// 201 with what `write` writes.
     public static func created(_ write: (inout JSONWriter) -> Void) -> CommandReply {
-        var writer = JSONWriter()
-        write(&writer)
-        return CommandReply(status: 201, body: writer.bytes)
+        CommandReply(status: 201, body: JSONWriter.encode(write))
     }
 }

@@ -42,8 +42,7 @@ public struct MemberAccess: TypedReply {
     }
 
     package var reply: CommandReply {
-        .ok { writer in
-            writer.beginObject()
+        .object { writer in
             writer.field("member", member)
             writer.field("owner", isOwner)
             writer.field("silenced", isSilenced)
@@ -56,7 +55,6 @@ public struct MemberAccess: TypedReply {
                 writer.key(escaping: id.description)
                 writer.permissions(held)
             }
-            writer.endObject()
             writer.endObject()
         }
     }

@@ -27,9 +27,7 @@ public struct APIError: Error, Sendable, Equatable {
 
     /// The JSON body.
     public func encoded() -> [UInt8] {
-        var writer = JSONWriter()
-        write(to: &writer)
-        return writer.bytes
+        JSONWriter.encode { write(to: &$0) }
     }
 
     /// Writes the JSON body.

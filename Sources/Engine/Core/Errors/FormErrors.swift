@@ -62,15 +62,10 @@ public struct FormErrors: Sendable, Equatable {
         writer.beginObject()
         let here = entries.filter { $0.path.isEmpty }
         if !here.isEmpty {
-            writer.key("_errors")
-            writer.beginArray()
-            for (_, entry) in here {
-                writer.beginObject()
+            writer.objects("_errors", of: here.map(\.entry)) { entry, writer in
                 writer.field("code", entry.code)
                 writer.field("message", entry.message)
-                writer.endObject()
             }
-            writer.endArray()
         }
         var order: [String] = []
         var groups: [String: [(path: ArraySlice<String>, entry: Entry)]] = [:]

@@ -19,9 +19,7 @@ public enum JSON: Sendable, Equatable {
 
     /// The compact UTF-8 form.
     public func encoded() -> [UInt8] {
-        var writer = JSONWriter()
-        writer.json(self)
-        return writer.bytes
+        JSONWriter.encode { $0.json(self) }
     }
 }
 

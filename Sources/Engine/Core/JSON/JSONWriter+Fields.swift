@@ -51,18 +51,12 @@ extension JSONWriter {
 
     /// A list of ids.
     public mutating func field(_ name: StaticString, _ values: [Snowflake]) {
-        key(name)
-        beginArray()
-        for value in values { snowflake(value) }
-        endArray()
+        list(name, of: values) { $1.snowflake($0) }
     }
 
     /// A list of strings.
     public mutating func field(_ name: StaticString, _ values: [String]) {
-        key(name)
-        beginArray()
-        for value in values { string(value) }
-        endArray()
+        list(name, of: values) { $1.string($0) }
     }
 
     /// A moment.

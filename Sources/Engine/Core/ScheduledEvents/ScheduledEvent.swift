@@ -73,10 +73,7 @@ package struct ScheduledEvent: Sendable, Equatable {
         writer.field("entity_metadata", location.map { ["location": .string($0)] } ?? JSON.null)
         writer.key("recurrence_rule")
         if let series { series.rule.write(to: &writer) } else { writer.null() }
-        writer.key("guild_scheduled_event_exceptions")
-        writer.beginArray()
-        for exception in series?.exceptions ?? [] { exception.write(to: &writer, eventID: id) }
-        writer.endArray()
+        writer.list("guild_scheduled_event_exceptions", of: series?.exceptions ?? []) { $0.write(to: &$1, eventID: id) }
         if let series { writer.field("original_scheduled_start_time", series.current) }
         if withState {
             writer.field("duration", series?.duration.map { Int($0) })

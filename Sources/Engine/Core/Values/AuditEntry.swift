@@ -87,9 +87,7 @@ public struct AuditEntry: Sendable, Equatable {
 
     /// `json` in UTF-8. The stored form also has the scope.
     public func encoded(withScope: Bool = false) -> [UInt8] {
-        var writer = JSONWriter()
-        write(to: &writer, withScope: withScope)
-        return writer.bytes
+        JSONWriter.encode { write(to: &$0, withScope: withScope) }
     }
 
     private func write(to writer: inout JSONWriter, withScope: Bool) {
@@ -126,8 +124,6 @@ public struct AuditEntry: Sendable, Equatable {
 extension JSON {
     /// The value that `write` writes; null if it writes nothing.
     public static func written(_ write: (inout JSONWriter) -> Void) -> JSON {
-        var writer = JSONWriter()
-        write(&writer)
-        return (try? parse(writer.bytes)) ?? .null
+        (try? parse(JSONWriter.encode(write))) ?? .null
     }
 }

@@ -113,18 +113,9 @@ public struct Channel: Sendable, Equatable {
         writer.field("position", position)
         writer.field("parent_id", parentID)
         writer.field("nsfw", nsfw)
-        if kind.isPublishable {
-            writer.key("publication")
-            writer.json(publication?.json ?? .null)
-        }
-        if let retention {
-            writer.key("retention")
-            writer.json(retention.json)
-        }
-        writer.key("permission_overwrites")
-        writer.beginArray()
-        for overwrite in overwrites { overwrite.write(to: &writer) }
-        writer.endArray()
+        if kind.isPublishable { writer.field("publication", publication?.json ?? .null) }
+        if let retention { writer.field("retention", retention.json) }
+        writer.list("permission_overwrites", of: overwrites) { $0.write(to: &$1) }
         writer.field("topic", topic)
         writer.field("rate_limit_per_user", slowmodeSeconds)
         writer.field("default_auto_archive_duration", threadDefaults.idleMinutes)
@@ -144,10 +135,7 @@ public struct Channel: Sendable, Equatable {
     }
 
     private func writeDirectFields(to writer: inout JSONWriter, recipients: [User]) {
-        writer.key("recipients")
-        writer.beginArray()
-        for recipient in recipients { recipient.write(to: &writer) }
-        writer.endArray()
+        writer.list("recipients", of: recipients) { $0.write(to: &$1) }
         if kind == .groupDirectMessage {
             writer.field("owner_id", ownerID)
             writer.field("icon", icon)

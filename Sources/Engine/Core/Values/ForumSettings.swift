@@ -50,17 +50,12 @@ package struct ForumSettings: Sendable, Equatable {
     }
 
     func writeFields(to writer: inout JSONWriter) {
-        writer.key("available_tags")
-        writer.beginArray()
-        for tag in tags {
-            writer.beginObject()
+        writer.objects("available_tags", of: tags) { tag, writer in
             writer.field("id", tag.id)
             writer.field("name", tag.name)
             writer.field("moderated", tag.isModerated)
             ForumEmoji.writeFields(of: tag.emoji, to: &writer)
-            writer.endObject()
         }
-        writer.endArray()
         writer.key("default_reaction_emoji")
         if defaultReaction == nil {
             writer.null()

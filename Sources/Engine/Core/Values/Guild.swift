@@ -94,18 +94,9 @@ public struct Guild: Sendable, Equatable {
         writer.field("verification_level", verificationLevel)
         writer.field("default_message_notifications", defaultMessageNotifications)
         writer.field("explicit_content_filter", explicitContentFilter)
-        writer.key("roles")
-        writer.beginArray()
-        for role in roles { role.write(to: &writer) }
-        writer.endArray()
-        writer.key("emojis")
-        writer.beginArray()
-        for emoji in emojis { emoji.write(to: &writer) }
-        writer.endArray()
-        writer.key("stickers")
-        writer.beginArray()
-        for sticker in stickers { sticker.write(to: &writer) }
-        writer.endArray()
+        writer.list("roles", of: roles) { $0.write(to: &$1) }
+        writer.list("emojis", of: emojis) { $0.write(to: &$1) }
+        writer.list("stickers", of: stickers) { $0.write(to: &$1) }
         writer.field("features", features)
         if incidents == IncidentActions() {
             writer.nullField("incidents_data")
@@ -113,10 +104,7 @@ public struct Guild: Sendable, Equatable {
             writer.key("incidents_data")
             incidents.write(to: &writer)
         }
-        if let retention {
-            writer.key("retention")
-            writer.json(retention.json)
-        }
+        if let retention { writer.field("retention", retention.json) }
         writer.field("mfa_level", 0)
         writer.nullField("application_id")
         writer.field("system_channel_id", systemChannelID)

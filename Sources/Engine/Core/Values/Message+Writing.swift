@@ -56,10 +56,7 @@ extension Message {
         writer.field("tts", tts)
         writer.field("pinned", pinned)
         writer.field("mention_everyone", mentionEveryone)
-        writer.key("mentions")
-        writer.beginArray()
-        for user in mentions { user.write(to: &writer) }
-        writer.endArray()
+        writer.list("mentions", of: mentions) { $0.write(to: &$1) }
         writer.field("mention_roles", mentionRoles)
         writer.key("attachments")
         writer.beginArray()
@@ -73,12 +70,7 @@ extension Message {
         if let poll { writer.field("poll", poll) }
         writer.field("type", kind.rawValue)
         writer.field("flags", flags)
-        if !reactions.isEmpty {
-            writer.key("reactions")
-            writer.beginArray()
-            for reaction in reactions { reaction.write(to: &writer) }
-            writer.endArray()
-        }
+        if !reactions.isEmpty { writer.list("reactions", of: reactions) { $0.write(to: &$1) } }
         if let nonce { writer.field("nonce", nonce) }
         if let reference {
             writer.key("message_reference")

@@ -56,14 +56,7 @@ extension ChannelActor {
             users = try await services.messages.polls.voters(
                 for: answer, of: id, in: channelID, after: after ?? Snowflake(0), limit: limit)
         } catch { throw APIError.notCommitted }
-        return .ok { writer in
-            writer.beginObject()
-            writer.key("users")
-            writer.beginArray()
-            for user in users { user.write(to: &writer) }
-            writer.endArray()
-            writer.endObject()
-        }
+        return .object { $0.list("users", of: users) { $0.write(to: &$1) } }
     }
 
     /// Ends a poll, for its author or, as `Caller.nobody`, because it is due. A repeat changes nothing.

@@ -111,11 +111,7 @@ extension ChannelActor {
             users = try await services.reactions.users(
                 of: id, in: channelID, emoji: emoji.key, after: after ?? Snowflake(0), limit: limit)
         } catch let error as APIError { throw error } catch { throw APIError.notCommitted }
-        return .ok { writer in
-            writer.beginArray()
-            for user in users { user.write(to: &writer) }
-            writer.endArray()
-        }
+        return .ok { $0.list(of: users) { $0.write(to: &$1) } }
     }
 
     /// The reactions of a message that is being worked on, with what is not final yet.

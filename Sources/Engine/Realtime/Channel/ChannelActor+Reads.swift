@@ -51,11 +51,7 @@ extension ChannelActor {
         try checkMayStillRead(command.caller)
         let bodies = try await services.renderer.render(
             messages, for: command.caller.userID, withoutReactions: withoutReactions(messages))
-        return .ok { writer in
-            writer.beginArray()
-            for body in bodies { writer.raw(body) }
-            writer.endArray()
-        }
+        return .ok { $0.list(of: bodies) { $1.raw($0) } }
     }
 
     func listing(_ page: ChannelOperation.Page, limit: Int, bytes: Int) async throws -> Messages.Listing {

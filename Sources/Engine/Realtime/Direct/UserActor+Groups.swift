@@ -88,9 +88,7 @@ extension UserActor {
                 show(former.contains(id) ? .channelRecipientRemove : .channelRecipientAdd, person, in: channelID)
             }
             conversations.bringUp(&group)
-            var writer = JSONWriter()
-            group.write(to: &writer, recipients: others)
-            emit(.channelUpdate, body: writer.bytes)
+            emit(.channelUpdate, body: JSONWriter.encode { group.write(to: &$0, recipients: others) })
             directs[channelID] = group
         }
         try await commit([.takeFromOutbox(entry), .openDirectMessage(channelID, userID: userID)])
@@ -114,9 +112,7 @@ extension UserActor {
         shownReceipts[channelID] = nil
         state.forgetReadMark(in: channelID)
         guard openDirects.remove(channelID) != nil else { return }
-        var writer = JSONWriter()
-        group.write(to: &writer)
-        emit(.channelDelete, body: writer.bytes)
+        emit(.channelDelete, body: JSONWriter.encode { group.write(to: &$0) })
     }
 
     private func show(_ kind: EventKind, _ person: User, in channelID: ChannelID) {

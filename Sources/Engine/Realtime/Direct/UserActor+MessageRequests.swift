@@ -53,13 +53,10 @@ extension UserActor {
 
     /// Writes the user's list of conversations.
     func write(_ list: [(channel: Channel, others: [User])], to writer: inout JSONWriter) {
-        writer.beginArray()
-        for (channel, others) in list {
-            var one = JSONWriter()
-            channel.write(to: &one, recipients: others)
-            writer.raw(state.markingRequest(one.bytes, of: channel.id))
+        writer.list(of: list) { entry, writer in
+            let body = JSONWriter.encode { entry.channel.write(to: &$0, recipients: entry.others) }
+            writer.raw(state.markingRequest(body, of: entry.channel.id))
         }
-        writer.endArray()
     }
 }
 

@@ -23,9 +23,7 @@ package struct GuildEvent: Sendable, Equatable {
 
     /// An event whose body `write` writes.
     init(_ kind: EventKind, audience: Audience = .everyone, subject: UserID? = nil, write: (inout JSONWriter) -> Void) {
-        var writer = JSONWriter()
-        write(&writer)
-        self.init(kind, body: writer.bytes, audience: audience, subject: subject)
+        self.init(kind, body: JSONWriter.encode(write), audience: audience, subject: subject)
     }
 
     static func object(_ kind: EventKind, audience: Audience = .everyone, fields: (inout JSONWriter) -> Void) -> Self {

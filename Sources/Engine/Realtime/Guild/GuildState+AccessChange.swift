@@ -88,9 +88,8 @@ private struct AccessDifferences {
         _ kind: EventKind, _ channel: Channel, _ known: inout [ChannelID: [StreamEvent]], _ state: inout GuildState
     ) -> [StreamEvent] {
         if let events = known[channel.id] { return events }
-        var writer = JSONWriter()
-        channel.write(to: &writer)
-        let event = StreamEvent(kind: kind, body: writer.bytes, intents: kind.guildIntent ?? [])
+        let body = JSONWriter.encode { channel.write(to: &$0) }
+        let event = StreamEvent(kind: kind, body: body, intents: kind.guildIntent ?? [])
         let isRevealed = kind == .channelCreate
         let inside = GuildState.subjects.flatMap { $0.events(of: channel, isRevealed: isRevealed, &state) }
         let events = isRevealed ? [event] + inside : inside + [event]

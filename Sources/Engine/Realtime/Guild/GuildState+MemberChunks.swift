@@ -40,23 +40,17 @@ extension GuildState {
         var writer = JSONWriter(capacity: 256 + part.count * 512)
         writer.beginObject()
         writer.field("guild_id", guild.id)
-        writer.key("members")
-        writer.beginArray()
-        for id in part {
+        writer.list("members", of: part) { id, writer in
             if let body = fullBody(of: id) { writer.raw(body) }
         }
-        writer.endArray()
         writer.field("chunk_index", index)
         writer.field("chunk_count", count)
         if request.wantsOnline { writer.field("member_count", members.count) }
         writer.field("not_found", missing)
         if request.wantsPresences {
-            writer.key("presences")
-            writer.beginArray()
-            for id in part {
+            writer.list("presences", of: part) { id, writer in
                 if let body = bodies.presence(of: id, among: presences, in: guild.id) { writer.raw(body) }
             }
-            writer.endArray()
         }
         if let nonce = request.nonce { writer.field("nonce", nonce) }
         writer.endObject()

@@ -19,11 +19,9 @@ extension GuildState {
 
     private mutating func listed(_ ids: [UserID]) -> GuildPlan {
         var writer = JSONWriter(capacity: ids.count * 512 + 2)
-        writer.beginArray()
-        for id in ids {
+        writer.list(of: ids) { id, writer in
             if let body = fullBody(of: id) { writer.raw(body) }
         }
-        writer.endArray()
         return GuildPlan(reply: CommandReply(status: 200, body: writer.bytes))
     }
 

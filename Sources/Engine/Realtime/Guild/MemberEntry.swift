@@ -19,9 +19,7 @@ struct MemberEntry: Sendable {
     /// The member object without its user.
     mutating func plainBody() -> [UInt8] {
         if let plain { return plain }
-        var writer = JSONWriter()
-        member.write(to: &writer, user: nil)
-        let body = writer.bytes.fitted
+        let body = JSONWriter.encode { member.write(to: &$0, user: nil) }.fitted
         plain = body
         return body
     }
@@ -29,9 +27,7 @@ struct MemberEntry: Sendable {
     /// The member object with its user.
     mutating func fullBody() -> [UInt8] {
         if let full { return full }
-        var writer = JSONWriter()
-        member.write(to: &writer, user: user)
-        let body = writer.bytes.fitted
+        let body = JSONWriter.encode { member.write(to: &$0, user: user) }.fitted
         full = body
         return body
     }

@@ -29,9 +29,7 @@ struct SharedJSON {
 
     /// Adds a value, or fields, that only this document has.
     mutating func add(_ write: (inout JSONWriter) -> Void) {
-        var writer = JSONWriter()
-        write(&writer)
-        extend(by: store(writer.bytes))
+        extend(by: store(JSONWriter.encode(write)))
     }
 
     /// Adds a value, or fields, that are the same in every document. Only the first one calls `encode`.

@@ -56,16 +56,11 @@ public struct AccessClaims: Sendable, Equatable {
 
     func write(to writer: inout JSONWriter) {
         writer.beginObject()
-        writer.key("sub")
-        writer.snowflake(userID)
-        writer.key("sid")
-        writer.snowflake(loginID)
-        writer.key("iat")
-        writer.int(issuedAt)
-        writer.key("exp")
-        writer.int(expiresAt)
-        writer.key("jti")
-        writer.string(tokenID)
+        writer.field("sub", userID)
+        writer.field("sid", loginID)
+        writer.field("iat", issuedAt)
+        writer.field("exp", expiresAt)
+        writer.field("jti", tokenID)
         writer.endObject()
     }
 }

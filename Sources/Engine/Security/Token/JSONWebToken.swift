@@ -65,16 +65,12 @@ public struct JSONWebToken: Sendable, Equatable {
     ) throws(Failure) -> String {
         var header = JSONWriter()
         header.beginObject()
-        header.key("alg")
-        header.string("EdDSA")
-        header.key("typ")
-        header.string("JWT")
-        header.key("kid")
-        header.string(keyID)
+        header.field("alg", "EdDSA")
+        header.field("typ", "JWT")
+        header.field("kid", keyID)
         header.endObject()
-        var payload = JSONWriter()
-        claims.write(to: &payload)
-        let signedText = "\(Base64URL.encode(header.bytes)).\(Base64URL.encode(payload.bytes))"
+        let payload = JSONWriter.encode { claims.write(to: &$0) }
+        let signedText = "\(Base64URL.encode(header.bytes)).\(Base64URL.encode(payload))"
         guard let signature = try? key.signature(for: signedText.utf8) else { throw .signingFailed }
         return "\(signedText).\(Base64URL.encode(signature))"
     }

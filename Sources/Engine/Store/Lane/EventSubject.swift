@@ -61,9 +61,7 @@ extension EventSubject {
         switch self {
         case .messages(let ids):
             if ids.count < 2 { return (ids.first, []) }
-            writer.beginArray()
-            for id in ids { writer.snowflake(id) }
-            writer.endArray()
+            writer.list(of: ids) { $1.snowflake($0) }
         case .reaction(let key, let animated):
             writer.beginObject()
             writer.field("message_id", key.messageID)

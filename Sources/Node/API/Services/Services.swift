@@ -115,11 +115,10 @@ extension APIRequest {
 
 extension APIResponse {
     /// 200 with the JSON that `write` writes.
-    static func writing(_ write: (inout JSONWriter) -> Void) -> APIResponse {
-        var writer = JSONWriter()
-        write(&writer)
-        return .json(writer.bytes)
-    }
+    static func writing(_ write: (inout JSONWriter) -> Void) -> APIResponse { .json(JSONWriter.encode(write)) }
+
+    /// 200 with an object of these fields.
+    static func object(_ fields: (inout JSONWriter) -> Void) -> APIResponse { .writing { $0.object(fields) } }
 
     /// Converts an actor's reply into the answer to the request.
     init(_ reply: CommandReply) {

@@ -48,15 +48,13 @@ extension ChannelActor {
         let own = page.flatMap(\.personal)
         var rendered = own.isEmpty ? [] : try await services.renderer.render(own, for: reader)[...]
         var json = JSONWriter(capacity: page.reduce(2) { $0 + $1.body.count + 16 + 200 * $1.reactions.count })
-        json.beginArray()
-        for message in page {
+        json.list(of: page) { message, json in
             if !message.personal.isEmpty, let body = rendered.popFirst() {
                 json.raw(body)
             } else {
                 message.write(to: &json, for: reader)
             }
         }
-        json.endArray()
         return (json.bytes, head)
     }
 

@@ -64,9 +64,7 @@ extension GuildExpressions {
 
     /// The field `soundboard_sounds` of GUILD_CREATE.
     func encodedSounds() -> [UInt8] {
-        var writer = JSONWriter()
-        writeAll(SoundboardSound.self, as: "soundboard_sounds", to: &writer)
-        return writer.bytes
+        JSONWriter.encode { writeAll(SoundboardSound.self, as: "soundboard_sounds", to: &$0) }
     }
 
     /// An owner of wire version 8 or less has no sounds, and libraries ask unprompted.

@@ -54,14 +54,9 @@ extension ChannelActor {
         // The reader may have lost the forum meanwhile, and this node the slot (I7).
         guard !isOver, posts.allSatisfy({ $0.epoch <= state.epoch }) else { throw SlotLoss.notBegun }
         try require(.readMessageHistory, of: command.caller)
-        return .ok { writer in
-            writer.beginObject()
+        return .object { writer in
             GuildThreads.writeList(posts, for: command.caller.userID, withOwnMembers: true, to: &writer)
-            writer.key("first_messages")
-            writer.beginArray()
-            for message in messages { writer.raw(message) }
-            writer.endArray()
-            writer.endObject()
+            writer.list("first_messages", of: messages) { $1.raw($0) }
         }
     }
 

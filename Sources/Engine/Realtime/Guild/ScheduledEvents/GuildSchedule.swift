@@ -27,9 +27,7 @@ struct GuildSchedule: GuildSubject {
     }
 
     static func body(of event: ScheduledEvent) -> [UInt8] {
-        var writer = JSONWriter()
-        event.write(to: &writer, withState: false)
-        return Array(writer.bytes.dropFirst().dropLast())
+        Array(JSONWriter.encode { event.write(to: &$0, withState: false) }.dropFirst().dropLast())
     }
 
     fileprivate mutating func remove(_ id: Snowflake) { (all[id], interested[id], bodies[id]) = (nil, nil, nil) }

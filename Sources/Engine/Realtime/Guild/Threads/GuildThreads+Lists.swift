@@ -22,14 +22,8 @@ extension GuildThreads {
         _ threads: [Channel], for reader: UserID, withOwnMembers: Bool = false, to writer: inout JSONWriter
     ) {
         writer.list("threads", of: threads) { $0.write(to: &$1, reader: withOwnMembers ? reader : nil) }
-        writer.key("members")
-        writer.beginArray()
-        for thread in threads where thread.thread?.members[reader] != nil {
-            writer.beginObject()
-            thread.writeThreadMember(reader, to: &writer)
-            writer.endObject()
-        }
-        writer.endArray()
+        let joined = threads.filter { $0.thread?.members[reader] != nil }
+        writer.objects("members", of: joined) { $0.writeThreadMember(reader, to: &$1) }
     }
 
     /// Writes the field `threads` of GUILD_CREATE.

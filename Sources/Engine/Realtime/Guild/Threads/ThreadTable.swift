@@ -44,9 +44,7 @@ struct ThreadTable {
     /// A thread's JSON for those who have not joined it.
     mutating func body(of id: ChannelID) -> [UInt8]? {
         if bodies[id] == nil, let thread = all[id] {
-            var writer = JSONWriter()
-            thread.write(to: &writer)
-            bodies[id] = writer.bytes.fitted
+            bodies[id] = JSONWriter.encode { thread.write(to: &$0) }.fitted
         }
         return bodies[id]
     }

@@ -48,10 +48,7 @@ public struct ScheduledMessage: Sendable {
         writer.field("state", failure == nil ? 0 : 1)
         writer.field("error", failure ?? .null)
         writer.field("scheduled_message", JSON.object(message))
-        writer.key("attachments")
-        writer.beginArray()
-        for file in attachments { file.write(to: &writer, base: origin, channelID: channelID) }
-        writer.endArray()
+        writer.list("attachments", of: attachments) { $0.write(to: &$1, base: origin, channelID: channelID) }
         writer.endObject()
     }
 }

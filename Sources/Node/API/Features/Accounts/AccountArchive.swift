@@ -52,34 +52,33 @@ struct AccountArchive {
         writer.field("entries", Self.entries(of: loaded))
         try await writeTies(of: loaded, to: &writer)
         writer.field("origin", try await AccountOrigins(system.database).find(userID))
-        writer.objects("logins", try await system.logins.current(of: userID)) { login, writer in
+        writer.objects("logins", of: try await system.logins.current(of: userID)) { login, writer in
             writer.field("created_at", login.createdAt)
             writer.field("last_used_at", login.lastUsedAt)
             writer.field("client_info", login.clientInfo)
             writer.field("address", login.address)
         }
-        writer.objects("identities", try await system.methods.summary(of: userID).identities) { identity, writer in
+        writer.objects("identities", of: try await system.methods.summary(of: userID).identities) { identity, writer in
             writer.field("issuer", identity.issuer)
             writer.field("subject", identity.subject)
         }
         writer.field("passkeys", JSON.array(try await Passkeys(system.database).list(of: userID)))
-        writer.objects("interested_events", try await ScheduledEvents(system.database).interests(of: userID)) {
+        writer.objects("interested_events", of: try await ScheduledEvents(system.database).interests(of: userID)) {
             ids, writer in
             writer.field("guild_id", ids.guild)
             writer.field("id", ids.event)
         }
-        writer.objects("authorized_apps", try await OAuthGrants(system.database).list(of: userID)) { grant, writer in
+        writer.objects("authorized_apps", of: try await OAuthGrants(system.database).list(of: userID)) {
+            grant, writer in
             writer.field("id", grant.application.id)
             writer.field("name", grant.application.name)
             writer.field("scopes", grant.scopes.names)
             writer.field("authorized_at", grant.createdAt)
         }
-        writer.key("scheduled_messages")
-        writer.beginArray()
-        for message in try await ScheduledMessages(system.database).list(of: userID) {
+        writer.list("scheduled_messages", of: try await ScheduledMessages(system.database).list(of: userID)) {
+            message, writer in
             message.write(to: &writer, origin: system.origin.text)
         }
-        writer.endArray()
         writer.key("messages")
         writer.beginArray()
         return writer.bytes
@@ -104,22 +103,19 @@ struct AccountArchive {
         let relationships = loaded.relationships.filter { $0.kind != nil }
         let channels = loaded.directMessages.map(\.channel)
         let people = try await Users(database).batch(relationships.map(\.peerID) + channels.flatMap(\.recipients))
-        writer.objects("relationships", relationships) { side, writer in
+        writer.objects("relationships", of: relationships) { side, writer in
             writer.field("id", side.peerID)
             writer.field("username", people[side.peerID]?.username)
             writer.field("type", side.kind?.rawValue)
             writer.field("nickname", side.nickname)
             writer.field("since", side.since)
         }
-        writer.key("private_channels")
-        writer.beginArray()
-        for channel in channels {
+        writer.list("private_channels", of: channels) { channel, writer in
             channel.write(to: &writer, recipients: channel.recipients.filter { $0 != userID }.compactMap { people[$0] })
         }
-        writer.endArray()
         let guilds = try await Memberships(database).allGuilds(of: userID)
         let answers = try await OnboardingResponses(database).all(of: userID)
-        writer.objects("guilds", guilds) { guild, writer in
+        writer.objects("guilds", of: guilds) { guild, writer in
             writer.field("id", guild.id)
             writer.field("name", guild.name)
             writer.field("owner", guild.ownerID == userID)
@@ -168,20 +164,5 @@ struct AccountArchive {
             try await output.write(ByteBuffer(string: "]}\n"))
             try await output.finish(nil)
         }
-    }
-}
-
-extension JSONWriter {
-    fileprivate mutating func objects<Item>(
-        _ name: StaticString, _ items: [Item], _ fields: (Item, inout JSONWriter) -> Void
-    ) {
-        key(name)
-        beginArray()
-        for item in items {
-            beginObject()
-            fields(item, &self)
-            endObject()
-        }
-        endArray()
     }
 }

@@ -93,20 +93,17 @@ public struct AccountFeature: Feature {
     }
 
     private func methods() -> APIResponse {
-        .writing { writer in
-            writer.beginObject()
+        .object { writer in
             writer.field("registration", gate.mode.rawValue)
             writer.field("email", mail != nil)
             writer.field("oidc", provider?.settings.name)
             writer.field("passkey_origin", system.secondFactor.passkeys.configured?.origin)
-            writer.endObject()
         }
     }
 
     private func security(_ request: APIRequest) async throws -> APIResponse {
         let summary = try await system.methods.summary(of: request.caller.userID)
-        return .writing { writer in
-            writer.beginObject()
+        return .object { writer in
             writer.field("has_password", summary.hasPassword)
             writer.field("mfa_enabled", summary.recoveryCodes != nil)
             writer.field("totp_enabled", summary.hasApp)
@@ -114,7 +111,6 @@ public struct AccountFeature: Feature {
             writer.field("backup_codes_left", summary.recoveryCodes ?? 0)
             writer.field("email_verified", summary.isEmailVerified)
             writer.field("oidc_linked", summary.identities.contains { $0.issuer == provider?.settings.issuer })
-            writer.endObject()
         }
     }
 
@@ -199,22 +195,15 @@ public struct AccountFeature: Feature {
 
     private func sessions(_ request: APIRequest) async throws -> APIResponse {
         let logins = try await system.logins.current(of: request.caller.userID)
-        return APIResponse.writing { writer in
-            writer.beginObject()
-            writer.key("user_sessions")
-            writer.beginArray()
-            for login in logins {
-                writer.beginObject()
+        return APIResponse.object { writer in
+            writer.objects("user_sessions", of: logins) { login, writer in
                 writer.field("id", login.id)
                 writer.field("last_used_at", login.lastUsedAt)
                 writer.field("client_info", login.clientInfo)
                 writer.field("created_at", login.createdAt)
                 writer.field("address", login.address)
                 writer.field("current", login.id == request.credential?.loginID)
-                writer.endObject()
             }
-            writer.endArray()
-            writer.endObject()
         }
     }
 

@@ -12,14 +12,7 @@ struct ApplicationEmojiRoutes {
     @RouteBuilder var routes: [Route] {
         Route(.get, Self.path, "List an application's emoji", access: .user, response: ["items": .list(.guildEmoji)]) {
             let all = try await emojis.list(of: applications.own($0))
-            return .writing { writer in
-                writer.beginObject()
-                writer.key("items")
-                writer.beginArray()
-                for emoji in all { emoji.write(to: &writer) }
-                writer.endArray()
-                writer.endObject()
-            }
+            return .object { $0.list("items", of: all) { $0.write(to: &$1) } }
         }
         Route(
             .post, Self.path, "Create an application's emoji", access: .user, limit: .guildChange,

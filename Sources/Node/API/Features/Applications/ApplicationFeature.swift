@@ -36,11 +36,7 @@ public struct ApplicationFeature: Feature {
             .get, "/applications", "List own applications", access: .person, response: .list(.application)
         ) { request in
             let entries = try await applications.list(ownedBy: request.caller.userID)
-            return APIResponse.writing { writer in
-                writer.beginArray()
-                for entry in entries { entry.write(to: &writer) }
-                writer.endArray()
-            }
+            return APIResponse.writing { $0.list(of: entries) { $0.write(to: &$1) } }
         }
         for (path, suffix) in [("/applications/@me", ""), ("/oauth2/applications/@me", " (old path)")] {
             Route(.get, path, "Get the bot's application" + suffix, access: .bot, response: .application) { request in

@@ -68,12 +68,9 @@ struct ChannelEventRoutes {
                 return (wish.channel, .failure(error))
             }
         }
-        return APIResponse.writing { writer in
-            writer.beginObject()
-            writer.key("channels")
-            writer.beginArray()
-            for (channel, answer) in answers {
-                writer.beginObject()
+        return APIResponse.object { writer in
+            writer.objects("channels", of: answers) { entry, writer in
+                let (channel, answer) = entry
                 writer.field("id", channel)
                 switch answer {
                 case .success(let body):
@@ -82,10 +79,7 @@ struct ChannelEventRoutes {
                 case .failure(let error):
                     writer.field("error", raw: error.encoded())
                 }
-                writer.endObject()
             }
-            writer.endArray()
-            writer.endObject()
         }
     }
 

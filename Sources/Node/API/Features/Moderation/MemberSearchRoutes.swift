@@ -36,11 +36,7 @@ struct MemberSearchRoutes {
             let found = try await Bans(database).search(
                 query.shortText("query") ?? "", in: guild, offset: offset, limit: limit)
             try await services.access(of: request.caller.userID, in: guild).require(.banMembers)
-            return .writing { writer in
-                writer.beginArray()
-                for one in found { one.ban.write(to: &writer, user: one.user) }
-                writer.endArray()
-            }
+            return .writing { $0.list(of: found) { $0.ban.write(to: &$1, user: $0.user) } }
         }
     }
 
@@ -52,23 +48,17 @@ struct MemberSearchRoutes {
         let page = try await search.page(offset: offset, limit: limit, from: database)
         let access = try await services.access(of: request.caller.userID, in: guild, channels: .all)
         try Self.check(access, allows: search)
-        return .writing { writer in
-            writer.beginObject()
-            writer.key("members")
-            writer.beginArray()
-            for (found, source) in page.members {
+        return .object { writer in
+            writer.objects("members", of: page.members) { entry, writer in
+                let (found, source) = entry
                 // As in the list of invites: a code lets people in, and tells its channel's name.
                 let isVisible = source?.channelID.map { access.channels[$0] != nil } ?? true
                 let code = isVisible && access.permissions.contains(.manageGuild) ? source?.code : nil
-                writer.beginObject()
                 writer.key("member")
                 found.member.write(to: &writer, user: found.user)
                 writer.field("source_invite_code", code)
-                writer.endObject()
             }
-            writer.endArray()
             writer.field("total_result_count", page.total)
-            writer.endObject()
         }
     }
 

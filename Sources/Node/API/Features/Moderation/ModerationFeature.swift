@@ -49,15 +49,10 @@ public struct ModerationFeature: Feature {
             }
             let named = entries.flatMap { entry in ["user_id", "target_id"].compactMap { entry[$0]?.snowflakeValue } }
             let users = try await Users(database).batch(Array(Set(named)))
-            return .writing { writer in
-                writer.beginObject()
+            return .object { writer in
                 writer.field("audit_log_entries", JSON.array(entries))
-                writer.key("users")
-                writer.beginArray()
-                for id in users.keys.sorted() { users[id]?.write(to: &writer) }
-                writer.endArray()
+                writer.list("users", of: users.keys.sorted()) { users[$0]?.write(to: &$1) }
                 for name in Self.emptyLists { writer.emptyListField(name) }
-                writer.endObject()
             }
         }
         SafetyRoutes(services: services).routes

@@ -58,8 +58,7 @@ struct AuthorizationRoutes: Sendable {
         let granted = try await grants.scopes(of: caller, for: entry.application.id)
         let guilds = asked.scopes.isDisjoint(with: [.bot, .webhook]) ? [] : try await guilds(request)
         let application = try await shown(entry, to: caller, withCounts: !asked.wantsCode)
-        return APIResponse.writing { writer in
-            writer.beginObject()
+        return APIResponse.object { writer in
             writer.field("application", application)
             if let bot = entry.bot {
                 writer.key("bot")
@@ -67,10 +66,7 @@ struct AuthorizationRoutes: Sendable {
             }
             writer.key("user")
             user.write(to: &writer)
-            writer.key("guilds")
-            writer.beginArray()
-            for guild in guilds where !guild.isEmpty { writer.raw(guild) }
-            writer.endArray()
+            writer.list("guilds", of: guilds.filter { !$0.isEmpty }) { $1.raw($0) }
             writer.field("authorized", asked.isCovered(by: granted, isPublicClient: entry.application.isPublicClient))
             writer.field("scopes", asked.scopes.names)
             if let redirect = asked.redirectURI {
@@ -81,7 +77,6 @@ struct AuthorizationRoutes: Sendable {
                 writer.field("error", error.kind.rawValue)
                 writer.field("error_description", error.description)
             }
-            writer.endObject()
         }
     }
 

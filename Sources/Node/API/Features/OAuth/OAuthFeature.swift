@@ -54,8 +54,7 @@ public struct OAuthFeature: Feature {
             let application = try await Applications(system.database).find(bearer.applicationID)
         else { throw APIError.unauthorized }
         let users = try await Users(system.database).batch([application.id, bearer.userID])
-        return APIResponse.writing { writer in
-            writer.beginObject()
+        return APIResponse.object { writer in
             writer.key("application")
             application.writePartial(to: &writer, bot: users[application.id])
             writer.field("scopes", bearer.scopes.names)
@@ -64,7 +63,6 @@ public struct OAuthFeature: Feature {
                 writer.key("user")
                 user.write(to: &writer)
             }
-            writer.endObject()
         }
     }
 
@@ -72,17 +70,13 @@ public struct OAuthFeature: Feature {
         let list = try await grants.list(of: request.caller.userID)
         let bots = try await Users(system.database).batch(list.map(\.application.id))
         return APIResponse.writing { writer in
-            writer.beginArray()
-            for grant in list {
-                writer.beginObject()
+            writer.objects(of: list) { grant, writer in
                 writer.field("id", grant.application.id)
                 writer.key("application")
                 grant.application.writePartial(to: &writer, bot: bots[grant.application.id])
                 writer.field("scopes", grant.scopes.names)
                 writer.field("authorized_at", grant.createdAt)
-                writer.endObject()
             }
-            writer.endArray()
         }
     }
 

@@ -26,11 +26,7 @@ public struct ScheduledMessageFeature: Feature {
             response: .list(.scheduledMessage)
         ) { request in
             let all = try await messages.list(of: request.caller.userID)
-            return .writing { writer in
-                writer.beginArray()
-                for message in all { message.write(to: &writer, origin: services.mediaBase.origin) }
-                writer.endArray()
-            }
+            return .writing { $0.list(of: all) { $0.write(to: &$1, origin: services.mediaBase.origin) } }
         }
         Route(
             .post, "/users/@me/scheduled-messages", "Schedule a message", access: .person,

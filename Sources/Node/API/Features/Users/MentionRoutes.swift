@@ -44,11 +44,7 @@ struct MentionRoutes {
             }
         }
         guard !budget.isSpent else { return services.stream(Array(messages.prefix(limit)), request) }
-        return APIResponse.writing { writer in
-            writer.beginArray()
-            for body in messages.prefix(limit).compactMap(\.body) { writer.raw(body) }
-            writer.endArray()
-        }
+        return APIResponse.writing { $0.list(of: messages.prefix(limit).compactMap(\.body)) { $1.raw($0) } }
     }
 
     /// Restricts the filter to what the caller may read in a channel's guild. Most lists need this for no guild.

@@ -150,11 +150,7 @@ public struct UserFeature: Feature {
                 return nil
             }
         }
-        return APIResponse.writing { writer in
-            writer.beginArray()
-            for case let summary? in summaries { writer.raw(summary) }
-            writer.endArray()
-        }
+        return APIResponse.writing { $0.list(of: summaries.compactMap(\.self)) { $1.raw($0) } }
     }
 
     /// Protocol 9.4: only for people who have something in common, or oneself.
@@ -171,8 +167,7 @@ public struct UserFeature: Feature {
         var member: MemberReply?
         let guild = try request.query.snowflake("guild_id")
         if let guild { member = try MemberReply(await services.guildReply(.member(id), on: guild, request)) }
-        return APIResponse.writing { writer in
-            writer.beginObject()
+        return APIResponse.object { writer in
             writer.key("user")
             user.write(to: &writer)
             writer.key("user_profile")
@@ -187,22 +182,12 @@ public struct UserFeature: Feature {
             writer.field("premium_type", 0)
             writer.nullField("premium_since")
             if withGuilds {
-                writer.key("mutual_guilds")
-                writer.beginArray()
-                for guild in profile.mutualGuilds {
-                    writer.beginObject()
+                writer.objects("mutual_guilds", of: profile.mutualGuilds) { guild, writer in
                     writer.field("id", guild.id)
                     writer.field("nick", guild.nick)
-                    writer.endObject()
                 }
-                writer.endArray()
             }
-            if withFriends {
-                writer.key("mutual_friends")
-                writer.beginArray()
-                for friend in profile.mutualFriends { friend.write(to: &writer) }
-                writer.endArray()
-            }
+            if withFriends { writer.list("mutual_friends", of: profile.mutualFriends) { $0.write(to: &$1) } }
             writer.field("mutual_friends_count", profile.mutualFriends.count)
             if let guild, let member {
                 writer.field("guild_member", member.json)
@@ -213,7 +198,6 @@ public struct UserFeature: Feature {
                 writer.field("banner", member.banner)
                 writer.endObject()
             }
-            writer.endObject()
         }
     }
 }
