@@ -288,14 +288,7 @@ extension JSONParser {
         var unit: UInt32 = 0
         for _ in 0..<4 {
             guard position < end else { throw error(.endOfInput) }
-            let byte = bytes[position]
-            let digit: UInt8
-            switch byte {
-            case 0x30...0x39: digit = byte - 0x30
-            case 0x41...0x46: digit = byte - 0x41 + 10
-            case 0x61...0x66: digit = byte - 0x61 + 10
-            default: throw error(.invalidEscape)
-            }
+            guard let digit = bytes[position].hexDigitValue else { throw error(.invalidEscape) }
             unit = unit << 4 | UInt32(digit)
             position += 1
         }

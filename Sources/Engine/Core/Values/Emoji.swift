@@ -50,14 +50,7 @@ public struct Emoji: Hashable, Sendable {
 
     /// 1 to 32 letters, digits and underscores, as names of custom emoji are.
     public static func isName(_ text: some StringProtocol) -> Bool {
-        let bytes = text.utf8
-        guard (1...32).contains(bytes.count) else { return false }
-        return bytes.allSatisfy { byte in
-            switch byte {
-            case 0x30...0x39, 0x41...0x5A, 0x61...0x7A, UInt8(ascii: "_"): true
-            default: false
-            }
-        }
+        (1...32).contains(text.utf8.count) && text.utf8.allSatisfy { $0.isAlphanumeric || $0.isOne(of: "_") }
     }
 
     /// Writes the emoji object of a reaction.

@@ -120,9 +120,9 @@ private struct Emphasis {
         let (before, after) = (text[..<index].last ?? 0x20, text[(index + 1)...].first ?? 0x20)
         // Doubled marks are Markdown already.
         guard before != byte, after != byte else { return }
-        if mayClose, before > 0x20, !Self.isInWord(after), let start = open.removeValue(forKey: byte) {
+        if mayClose, before > 0x20, !after.isAlphanumeric, let start = open.removeValue(forKey: byte) {
             paired += [start, bytes.count]
-        } else if mayOpen, after > 0x20, !Self.isInWord(before), open[byte] == nil {
+        } else if mayOpen, after > 0x20, !before.isAlphanumeric, open[byte] == nil {
             open[byte] = bytes.count
         }
     }
@@ -134,9 +134,5 @@ private struct Emphasis {
             start = place
         }
         return String(decoding: doubled + bytes[start...], as: UTF8.self)
-    }
-
-    private static func isInWord(_ byte: UInt8) -> Bool {
-        (0x30...0x39).contains(byte) || (0x61...0x7A).contains(byte | 0x20)
     }
 }

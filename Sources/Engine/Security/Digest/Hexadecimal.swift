@@ -1,3 +1,5 @@
+import FluxCore
+
 /// Bytes as hexadecimal digits, two a byte, high half first.
 public enum Hexadecimal {
     private static let digits = Array("0123456789abcdef".utf8)
@@ -20,20 +22,11 @@ public enum Hexadecimal {
         var bytes: [UInt8] = []
         bytes.reserveCapacity(characters.count / 2)
         for index in stride(from: 0, to: characters.count, by: 2) {
-            guard let high = value(of: characters[index]), let low = value(of: characters[index + 1]) else {
+            guard let high = characters[index].hexDigitValue, let low = characters[index + 1].hexDigitValue else {
                 return nil
             }
             bytes.append(high << 4 | low)
         }
         return bytes
-    }
-
-    private static func value(of character: UInt8) -> UInt8? {
-        switch character {
-        case UInt8(ascii: "0")...UInt8(ascii: "9"): character - UInt8(ascii: "0")
-        case UInt8(ascii: "a")...UInt8(ascii: "f"): character - UInt8(ascii: "a") + 10
-        case UInt8(ascii: "A")...UInt8(ascii: "F"): character - UInt8(ascii: "A") + 10
-        default: nil
-        }
     }
 }

@@ -68,14 +68,7 @@ enum CertificateBuilder {
         }
     }
 
-    private static func isNameCharacter(_ character: UInt8) -> Bool {
-        switch character {
-        case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-            UInt8(ascii: "0")...UInt8(ascii: "9"):
-            true
-        default: ".-_:*".utf8.contains(character)
-        }
-    }
+    private static func isNameCharacter(_ byte: UInt8) -> Bool { byte.isAlphanumeric || byte.isOne(of: ".-_:*") }
 
     private static func setSerialNumber(of certificate: OpaquePointer) throws(TLSError) {
         // 127 random bits: positive, and never twice.

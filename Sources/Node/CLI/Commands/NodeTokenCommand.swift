@@ -84,7 +84,7 @@ struct NodeTokenCommand: ParsableCommand {
 
         func run() async throws {
             // An id as it is: nothing in it needs escaping, and what does is neither an id nor a token.
-            guard token.utf8.allSatisfy({ $0.isTokenByte }), !token.isEmpty else {
+            guard token.utf8.allSatisfy({ $0.isAlphanumeric || $0.isOne(of: "-_") }), !token.isEmpty else {
                 throw CommandFailure(.usage, "\(token): not a token or a token id (`flux node token ls`)")
             }
             let answer = try await options.client().call(.DELETE, ClusterRoutes.root + "/tokens/\(token)")
@@ -92,12 +92,5 @@ struct NodeTokenCommand: ParsableCommand {
                 [answer["revoked"]?.boolValue == true ? "revoked" : "no such token"]
             }
         }
-    }
-}
-
-extension UInt8 {
-    /// A letter, a digit, - or _.
-    fileprivate var isTokenByte: Bool {
-        (97...122).contains(self) || (65...90).contains(self) || (48...57).contains(self) || self == 45 || self == 95
     }
 }

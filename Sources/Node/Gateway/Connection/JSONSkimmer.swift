@@ -1,3 +1,5 @@
+import FluxCore
+
 /// Steps over JSON values without looking into them. Knows strings, escapes and the pairing of brackets, no more.
 struct JSONSkimmer {
     /// Brackets inside each other; one bit of a word each.
@@ -95,13 +97,5 @@ struct JSONSkimmer {
     }
 
     /// Tells whether a byte can be part of a number or a literal.
-    private static func isScalar(_ byte: UInt8) -> Bool {
-        switch byte {
-        case UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "a")...UInt8(ascii: "z"),
-            UInt8(ascii: "A")...UInt8(ascii: "Z"), UInt8(ascii: "+"), UInt8(ascii: "-"), UInt8(ascii: "."):
-            true
-        default:
-            false
-        }
-    }
+    private static func isScalar(_ byte: UInt8) -> Bool { byte.isAlphanumeric || byte.isOne(of: "+-.") }
 }

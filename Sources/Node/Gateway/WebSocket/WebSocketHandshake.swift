@@ -1,3 +1,4 @@
+import FluxCore
 import FluxSecurity
 import NIOHTTP1
 
@@ -65,14 +66,6 @@ enum WebSocketHandshake: Equatable {
     private static func isNonce(_ key: String) -> Bool {
         let bytes = Array(key.utf8)
         guard bytes.count == 24, bytes[22] == UInt8(ascii: "="), bytes[23] == UInt8(ascii: "=") else { return false }
-        return bytes[..<22].allSatisfy { byte in
-            switch byte {
-            case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-                UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "+"), UInt8(ascii: "/"):
-                true
-            default:
-                false
-            }
-        }
+        return bytes[..<22].allSatisfy { $0.isAlphanumeric || $0.isOne(of: "+/") }
     }
 }

@@ -43,14 +43,7 @@ struct RegistrationForm: Sendable {
         return small
     }
 
-    private static func isUsernameCharacter(_ character: UInt8) -> Bool {
-        switch character {
-        case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "."),
-            UInt8(ascii: "_"):
-            true
-        default: false
-        }
-    }
+    private static func isUsernameCharacter(_ byte: UInt8) -> Bool { byte.isLowercaseOrDigit || byte.isOne(of: "._") }
 
     /// At least 8 characters; at most 1,024 bytes, so that nobody can make us hash megabytes.
     static func readPassword(_ text: String, _ complain: FormReader.Complain) -> String {

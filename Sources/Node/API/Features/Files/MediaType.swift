@@ -32,16 +32,7 @@ enum MediaType {
         let parts = type.split(separator: "/", omittingEmptySubsequences: false)
         return parts.count == 2 && type.utf8.count <= 100
             && parts.allSatisfy { part in
-                !part.isEmpty
-                    && part.utf8.allSatisfy { byte in
-                        switch byte {
-                        case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-                            UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "."), UInt8(ascii: "-"),
-                            UInt8(ascii: "+"), UInt8(ascii: "_"):
-                            true
-                        default: false
-                        }
-                    }
+                !part.isEmpty && part.utf8.allSatisfy { $0.isAlphanumeric || $0.isOne(of: ".-+_") }
             }
     }
 

@@ -1,3 +1,4 @@
+import FluxCore
 import NIOCore
 
 /// Where files are kept: a directory or an S3-compatible service.
@@ -40,15 +41,7 @@ public struct ObjectKey: Hashable, Sendable, CustomStringConvertible {
     /// Makes a key; nil if a segment is empty or has a byte that none may have.
     public init?(_ segments: [String]) {
         let isValid = segments.allSatisfy { segment in
-            !segment.isEmpty
-                && segment.utf8.allSatisfy { byte in
-                    switch byte {
-                    case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "0")...UInt8(ascii: "9"),
-                        UInt8(ascii: "-"), UInt8(ascii: "_"):
-                        true
-                    default: false
-                    }
-                }
+            !segment.isEmpty && segment.utf8.allSatisfy { $0.isLowercaseOrDigit || $0.isOne(of: "-_") }
         }
         guard isValid, !segments.isEmpty else { return nil }
         self.segments = segments

@@ -1,3 +1,5 @@
+import FluxCore
+
 /// Parses Discord's Markdown in linear time, by the rules of the web client's `blocks.ts`.
 struct BlockParser {
     private static let listDepthLimit = 8
@@ -66,7 +68,7 @@ struct BlockParser {
 
     private func listMarker() -> (indent: Int, number: Int?, content: Int)? {
         let start = source.end(from: position, limit: 40) { $0 == 0x20 }
-        let end = source.end(from: start, limit: 9, while: MarkdownSource.isDigit)
+        let end = source.end(from: start, limit: 9, while: \.isDigit)
         guard (end == start ? "-*+" : ".)").utf8.contains(source[end]), let content = content(after: end + 1)
         else { return nil }
         return (start - position, Int(source.text(start..<end)), content)
@@ -112,7 +114,7 @@ struct BlockParser {
         }
         var code = source.bytes[fence + 3..<end]
         guard !code.allSatisfy(MarkdownSource.isSpace) else { return addLine() }
-        let language = code.prefix(30).prefix { MarkdownSource.isAlphanumeric($0) || "_+#.-".utf8.contains($0) }
+        let language = code.prefix(30).prefix { $0.isAlphanumeric || "_+#.-".utf8.contains($0) }
         if source[language.endIndex] == 0x0A { code = code[language.endIndex...].drop { $0 == 0x0A } }
         while code.last == 0x0A { code.removeLast() }
         if fence > position { paragraph.append(source.bytes[position..<fence]) }

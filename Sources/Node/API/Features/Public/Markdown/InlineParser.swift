@@ -58,7 +58,7 @@ struct InlineParser {
 
     private mutating func readEscape() -> Bool {
         let next = source[position + 1]
-        guard (0x21...0x7E).contains(next), !MarkdownSource.isAlphanumeric(next) else { return false }
+        guard (0x21...0x7E).contains(next), !next.isAlphanumeric else { return false }
         endText(at: position)
         textStart = position + 1
         position += 2
@@ -76,7 +76,7 @@ struct InlineParser {
         guard mark == "~" || mark == "|" ? count == 2 : count <= 3 else { return true }
         // `a_snake_word` and `2*3*4` are words.
         if mark == "_", followsWord, precedesWord { return true }
-        if count == 1, MarkdownSource.isDigit(before), MarkdownSource.isDigit(after) { return true }
+        if count == 1, before.isDigit, after.isDigit { return true }
         // A single mark touches its text. A double one may have space around it.
         let closes =
             !MarkdownSource.isSpace(before) || count > 1 && openers.contains { $0.mark == mark && $0.count > 1 }
@@ -195,7 +195,7 @@ struct InlineParser {
 
     /// A bare URL, with its underscores and brackets but without the punctuation after it.
     private mutating func readURL() -> Bool {
-        guard !MarkdownSource.isAlphanumeric(source[position - 1]), isURL(at: position) else { return false }
+        guard !source[position - 1].isAlphanumeric, isURL(at: position) else { return false }
         let isInLabel = isWaiting("[")
         var (end, brackets) = (position, 0)
         while !endsURL(end), !(isInLabel && source.has("](", at: end)) {

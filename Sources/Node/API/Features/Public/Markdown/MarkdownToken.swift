@@ -53,8 +53,6 @@ struct MarkdownSource {
     func find(_ text: String, in range: Range<Int>) -> Int? { range.first { has(text, at: $0) } }
 
     static func isSpace(_ byte: UInt8) -> Bool { byte <= 0x20 }
-    static func isDigit(_ byte: UInt8) -> Bool { (0x30...0x39).contains(byte) }
-    static func isAlphanumeric(_ byte: UInt8) -> Bool { isDigit(byte) || (0x61...0x7A).contains(byte | 0x20) }
     /// Everything beyond ASCII counts as a letter.
-    static func isInWord(_ byte: UInt8) -> Bool { isAlphanumeric(byte) || byte == 0x5F || byte >= 0x80 }
+    static func isInWord(_ byte: UInt8) -> Bool { byte.isAlphanumeric || byte == 0x5F || byte >= 0x80 }
 }

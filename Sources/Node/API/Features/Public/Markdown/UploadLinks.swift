@@ -48,7 +48,7 @@ enum UploadLinks {
             {
                 return true
             }
-            guard path.count >= 3, bytes.prefix(1).allSatisfy(MarkdownSource.isDigit) else { continue }
+            guard path.count >= 3, bytes.prefix(1).allSatisfy(\.isDigit) else { continue }
             let (folder, channel) = (path[path.count - 3], path[path.count - 2])
             if folder == "attachments" || folder.hasSuffix("attachment:"), UInt64(channel) != nil,
                 path.count != 5 || !discordHosts.contains(path[1])
@@ -75,6 +75,6 @@ enum UploadLinks {
     }
 
     private static func isInURL(_ byte: UInt8) -> Bool {
-        MarkdownSource.isAlphanumeric(byte) || #"-._~:/?#&=%+\"#.utf8.contains(byte)
+        byte.isAlphanumeric || #"-._~:/?#&=%+\"#.utf8.contains(byte)
     }
 }
