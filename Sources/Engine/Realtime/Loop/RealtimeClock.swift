@@ -5,11 +5,7 @@ struct RealtimeClock: Sendable {
     private let start = ContinuousClock.now
 
     /// Milliseconds since the engine began; never goes back.
-    var milliseconds: UInt64 {
-        let elapsed = ContinuousClock.now - start
-        return UInt64(elapsed.components.seconds) * 1000
-            + UInt64(elapsed.components.attoseconds / 1_000_000_000_000_000)
-    }
+    var milliseconds: UInt64 { UInt64((ContinuousClock.now - start).wholeMilliseconds) }
 
     /// Milliseconds since 1970, UTC.
     var wallMilliseconds: Int64 { Timestamp.now().milliseconds }

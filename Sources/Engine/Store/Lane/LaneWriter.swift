@@ -86,7 +86,7 @@ final class LaneWriter: Sendable {
     var isDiskFull: Bool { lastFullDisk.withLock { $0 }.map { now - $0 < .seconds(30) } ?? false }
 
     var isOverloaded: Bool {
-        let (waiting, now) = (lane.withLock { $0.pendingCount }, Self.milliseconds(now))
+        let (waiting, now) = (lane.withLock { $0.pendingCount }, UInt64(now.wholeMilliseconds))
         return backlog.withLock { $0.isOverloaded(waiting: waiting, at: now) }
     }
 
@@ -101,13 +101,8 @@ final class LaneWriter: Sendable {
 
     private var now: Duration { ContinuousClock.now - origin }
 
-    private static func milliseconds(_ time: Duration) -> UInt64 {
-        let (seconds, attoseconds) = time.components
-        return UInt64(clamping: seconds * 1_000 + attoseconds / 1_000_000_000_000_000)
-    }
-
     private func noteBacklog() {
-        let (wait, now) = (Self.milliseconds(load.age), Self.milliseconds(now))
+        let (wait, now) = (UInt64(load.age.wholeMilliseconds), UInt64(now.wholeMilliseconds))
         let waiting = lane.withLock { $0.pendingCount }
         backlog.withLock { $0.committed(after: wait, waiting: waiting, at: now) }
     }

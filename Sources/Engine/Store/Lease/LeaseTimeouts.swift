@@ -1,3 +1,5 @@
+import FluxCore
+
 /// How long Postgres waits for heartbeats before it lets a node's slots go.
 public struct LeaseTimeouts: Sendable {
     /// A heartbeat that is older says that its node is dead.
@@ -13,10 +15,6 @@ public struct LeaseTimeouts: Sendable {
         self.longestGap = longestGap
     }
 
-    var expiryMilliseconds: Int64 { LeaseTimeouts.milliseconds(expiry) }
-    var breakMilliseconds: Int64 { LeaseTimeouts.milliseconds(longestGap) }
-
-    private static func milliseconds(_ duration: Duration) -> Int64 {
-        duration.components.seconds * 1000 + duration.components.attoseconds / 1_000_000_000_000_000
-    }
+    var expiryMilliseconds: Int64 { expiry.wholeMilliseconds }
+    var breakMilliseconds: Int64 { longestGap.wholeMilliseconds }
 }
