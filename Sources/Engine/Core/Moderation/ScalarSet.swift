@@ -43,12 +43,8 @@ struct ScalarSet: Sendable {
     static func group(of value: UInt32) -> Int { Int(value < 128 ? value : 128 | value & 127) }
 
     func contains(_ value: UInt32, _ own: Letter.Classes) -> Bool {
-        var (low, high) = (0, ranges.count)
-        while low < high {
-            let middle = (low + high) / 2
-            if ranges[middle].upperBound < value { low = middle + 1 } else { high = middle }
-        }
-        let isListed = low < ranges.count && ranges[low].lowerBound <= value
+        let index = ranges.partitionPoint { $0.upperBound >= value }
+        let isListed = index < ranges.count && ranges[index].lowerBound <= value
         return (isListed || !classes.isDisjoint(with: own) || !oppositeClasses.isSubset(of: own)) != isNegated
     }
 }

@@ -77,12 +77,7 @@ package struct MessageTail {
 
     /// Ids grow along the tail, so bisection finds one.
     private func index(of id: MessageID) -> Int? {
-        var low = 0
-        var high = messages.count
-        while low < high {
-            let middle = (low + high) / 2
-            if messages[middle].id < id { low = middle + 1 } else { high = middle }
-        }
-        return low < messages.count && messages[low].id == id ? low : nil
+        let index = messages.partitionPoint { $0.id >= id }
+        return index < messages.count && messages[index].id == id ? index : nil
     }
 }

@@ -320,15 +320,7 @@ extension GuildState {
 
 extension [UserID] {
     /// Where an id stands, or would stand, in growing order.
-    func place(for id: UserID) -> Int {
-        var low = 0
-        var high = count
-        while low < high {
-            let middle = (low + high) / 2
-            if self[middle] < id { low = middle + 1 } else { high = middle }
-        }
-        return low
-    }
+    func place(for id: UserID) -> Int { partitionPoint { $0 >= id } }
 
     /// Adds an id at its place in growing order, unless it is there.
     fileprivate mutating func insertSorted(_ id: UserID) {
