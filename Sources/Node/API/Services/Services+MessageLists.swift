@@ -34,11 +34,7 @@ extension Services {
 
     /// A message as the caller sees it; nil if it is gone, or hidden from them.
     func visibleMessage(_ id: MessageID, in channel: ChannelID, _ request: APIRequest) async throws -> [UInt8]? {
-        do {
-            return try await channelReply(.message(id), on: channel, request).body
-        } catch let error as APIError where error.status == 403 || error.status == 404 {
-            return nil
-        }
+        try await unlessHidden { try await channelReply(.message(id), on: channel, request).body }
     }
 
     /// A failure after the head was sent breaks the response off, so that no client takes a part for the whole.

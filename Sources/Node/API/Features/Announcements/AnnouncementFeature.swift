@@ -57,9 +57,7 @@ public struct AnnouncementFeature: Feature {
 extension Services {
     /// Whether somebody can read a channel's messages. A follower gets new ones and edits only while its creator can.
     func canFollow(_ channel: ChannelID, in guild: GuildID, as user: UserID) async throws -> Bool {
-        do {
-            let access = try await access(of: user, in: guild, channels: .one(channel))
-            return access.channels[channel]?.contains(.readMessageHistory) == true
-        } catch let error as APIError where error.status == 403 || error.status == 404 { return false }
+        let access = try await unlessHidden { try await self.access(of: user, in: guild, channels: .one(channel)) }
+        return access?.channels[channel]?.contains(.readMessageHistory) == true
     }
 }
