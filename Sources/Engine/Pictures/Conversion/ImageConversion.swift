@@ -7,13 +7,6 @@ public struct ImageConversion: Sendable, Hashable {
     /// Whether all frames are kept. Only from and to GIF and WebP.
     public var isAnimated = false
 
-    public init(width: Int, height: Int, format: ImageHeader.Format, isAnimated: Bool = false) {
-        self.width = width
-        self.height = height
-        self.format = format
-        self.isAnimated = isAnimated
-    }
-
     /// Whether the picture has few enough pixels. JPEG is shrunk while it is decoded, so it may have more.
     func isAffordable(for picture: PictureInfo) -> Bool {
         let limit = picture.format == .jpeg ? 256_000_000.0 : 64_000_000.0

@@ -19,10 +19,4 @@ public struct LaneOutcome: Sendable, Equatable {
     public var origin: Int
     /// The mutation's result.
     public var result: Result
-
-    public init(id: MutationID, origin: Int, result: Result) {
-        self.id = id
-        self.origin = origin
-        self.result = result
-    }
 }

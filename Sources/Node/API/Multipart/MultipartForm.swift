@@ -55,11 +55,6 @@ public struct MultipartForm: Sendable {
         return try assembly.form()
     }
 
-    fileprivate init(payload: JSON?, files: [File]) {
-        self.payload = payload
-        self.files = files
-    }
-
     fileprivate static let malformed = APIError.form(
         [], code: "CONTENT_TYPE_INVALID", message: "The body is not a valid multipart form.")
 }

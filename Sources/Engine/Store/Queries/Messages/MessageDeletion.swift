@@ -5,10 +5,4 @@ public struct MessageDeletion: Sendable, Hashable {
     public var channelID: ChannelID
     public var messageID: MessageID
     public var seq: SequenceNumber
-
-    public init(channelID: ChannelID, messageID: MessageID, seq: SequenceNumber) {
-        self.channelID = channelID
-        self.messageID = messageID
-        self.seq = seq
-    }
 }

@@ -9,22 +9,10 @@ public struct StoredReadState: Sendable, Equatable {
     public var markedCount: Int
     public var version: Int64
     /// Where the channel itself stands.
-    public var head: LogHead
+    public var head = LogHead()
     public var lastPinAt: Timestamp?
     /// Whether the channel's last message is unread and deleted.
     package var hasDeletedTail = false
-
-    public init(
-        state: ReadState, guildID: GuildID? = nil, markedCount: Int, version: Int64, head: LogHead = LogHead(),
-        lastPinAt: Timestamp? = nil
-    ) {
-        self.state = state
-        self.guildID = guildID
-        self.markedCount = markedCount
-        self.version = version
-        self.head = head
-        self.lastPinAt = lastPinAt
-    }
 }
 
 /// Reads of read states. No count is stored: they are taken from the index of mentions.
