@@ -45,17 +45,13 @@ struct AccountTests {
         }
     }
 
-    @Test func usersAreFoundInBatchesAndByTheBeginningOfTheirName() async throws {
+    @Test func usersAreFoundInBatchesAndByName() async throws {
         try await withDatabase { database in
             let users = Users(database)
             let people = (1...2_500).map { Fixture.person($0, name: "person\($0)") }
             try await Provision(database).insert(users: people)
             let found = try await users.batch(people.map(\.id) + [Fixture.id(9_999)])
             #expect(found.count == 2_500 && found[people[77].id]?.username == "person78")
-            let byPrefix = try await users.search(prefix: "PERSON12", limit: 4)
-            #expect(byPrefix.map(\.username) == ["person12", "person120", "person1200", "person1201"])
-            #expect(try await users.search(prefix: "", limit: 4).isEmpty)
-            #expect(try await users.search(prefix: "person%", limit: 4).isEmpty)
             #expect(try await users.person(named: "Person7")?.id == people[6].id)
             var changed = people[0]
             changed.username = "renamed"

@@ -180,13 +180,13 @@ struct GuildTests {
             try await database.run(
                 .insertBan(
                     Ban(guildID: guildID, userID: Fixture.id(1), reason: "later", createdAt: .now()), by: nil))
-            #expect(try await bans.find(Fixture.id(1), guildID: guildID)?.ban.reason == "r1")
+            #expect(try await bans.list(guildID: guildID, limit: 1).first?.ban.reason == "r1")
             let after = try await bans.list(guildID: guildID, after: Fixture.id(1), limit: 2)
             #expect(after.map(\.user.username) == ["person2", "person3"])
             let before = try await bans.list(guildID: guildID, before: Fixture.id(4), limit: 2)
             #expect(before.map(\.user.username) == ["person2", "person3"])
             try await database.run(.deleteBan(Fixture.id(1), guildID: guildID))
-            #expect(try await bans.find(Fixture.id(1), guildID: guildID) == nil)
+            #expect(try await bans.list(guildID: guildID, limit: 1).first?.user.id == Fixture.id(2))
 
             let invites = Invites(database)
             let invite = Invite(
@@ -225,8 +225,6 @@ struct GuildTests {
             #expect(mutual.map(\.guildID) == [guildID] && mutual.first?.nick == "nick")
             #expect(try await memberships.member(Fixture.id(2), guildID: guildID)?.user.username == "person2")
             #expect(try await memberships.member(Fixture.id(4), guildID: guildID) == nil)
-            let page = try await memberships.members(of: guildID, after: Fixture.id(1), limit: 5)
-            #expect(page.map(\.user.username) == ["person2", "person3"])
             try await database.apply(.insertMember(Fixture.member(4, guildID: Fixture.id(703))))
             let commonest = try await memberships.commonestGuilds(of: [person, Fixture.id(4), Fixture.id(99)])
             #expect(commonest == [person: Fixture.id(703), Fixture.id(4): Fixture.id(703)])

@@ -39,11 +39,6 @@ extension Statement {
         Statement(Queries.deleteOverwrite, [.id(guildID), .id(channelID), .id(target)])
     }
 
-    /// Takes all overwrites of a channel away, before a whole new set is put.
-    public static func deleteOverwrites(channelID: ChannelID, guildID: GuildID) -> Statement {
-        Statement(Queries.deleteOverwrites, [.id(guildID), .id(channelID)])
-    }
-
     private static func channelParameters(_ channel: Channel) -> [SQLValue] {
         [
             .id(channel.id), .id(channel.guildID), .id(channel.parentID), .id(channel.ownerID),
@@ -106,8 +101,5 @@ extension Statement {
         static let deleteOverwrite = PreparedQuery(
             "overwrites.delete",
             "DELETE FROM overwrites WHERE guild_id = $1 AND channel_id = $2 AND target_id = $3", [.int8, .int8, .int8])
-
-        static let deleteOverwrites = PreparedQuery(
-            "overwrites.deleteAll", "DELETE FROM overwrites WHERE guild_id = $1 AND channel_id = $2", [.int8, .int8])
     }
 }

@@ -6,9 +6,6 @@ public struct ChannelPlace: Sendable, Equatable {
     /// Nil for a DM or a group DM, which has its own slot.
     public var guildID: GuildID?
     public var kind: ChannelKind
-
-    /// The slot whose owner runs the channel.
-    public var slot: Slot { Slot(of: guildID ?? id) }
 }
 
 /// The channel state that a new owner needs before it accepts the first write.

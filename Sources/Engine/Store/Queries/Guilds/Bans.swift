@@ -15,11 +15,6 @@ public struct Bans: Sendable {
 
     public init(_ database: Database) { self.database = database }
 
-    /// The ban of one person in a guild.
-    public func find(_ userID: UserID, guildID: GuildID) async throws(StoreError) -> BannedUser? {
-        try await database.run(Statement(Queries.find, [.id(guildID), .id(userID)])).first.map(Self.columns.read)
-    }
-
     /// A page of a guild's bans by growing user id: those above `after`, or the last ones below `before`.
     public func list(
         guildID: GuildID, before: UserID? = nil, after: UserID? = nil, limit: Int = pageLimit
@@ -51,12 +46,6 @@ public struct Bans: Sendable {
     }
 
     enum Queries {
-        static let find = PreparedQuery(
-            "bans.find",
-            """
-            SELECT \(columns) FROM bans b JOIN users u ON u.id = b.user_id WHERE b.guild_id = $1 AND b.user_id = $2
-            """, [.int8, .int8])
-
         static let search = PreparedQuery(
             "bans.search",
             """

@@ -93,15 +93,6 @@ public struct Memberships: Sendable {
         return try GuildMember.columns.read(row)
     }
 
-    /// Members with a user id above `after`, ascending.
-    public func members(
-        of guildID: GuildID, after: UserID = Snowflake(0), limit: Int
-    ) async throws(StoreError) -> [GuildMember] {
-        let rows = try await database.run(
-            Statement(Queries.members, [.id(guildID), .id(after), .int(Self.clamp(limit))]))
-        return try rows.map(GuildMember.columns.read)
-    }
-
     private static func clamp(_ limit: Int) -> Int { max(0, min(limit, pageLimit)) }
 
     enum Queries {
@@ -176,12 +167,5 @@ public struct Memberships: Sendable {
             SELECT \(GuildMember.columns) FROM members m JOIN users u ON u.id = m.user_id
             WHERE m.guild_id = $1 AND m.user_id = $2
             """, [.int8, .int8])
-
-        static let members = PreparedQuery(
-            "memberships.members",
-            """
-            SELECT \(GuildMember.columns) FROM members m JOIN users u ON u.id = m.user_id
-            WHERE m.guild_id = $1 AND m.user_id > $2 ORDER BY m.user_id LIMIT $3
-            """, [.int8, .int8, .int4])
     }
 }

@@ -36,18 +36,6 @@ public struct Users: Sendable {
         return try User.columns.read(row)
     }
 
-    /// People whose name begins with `prefix`, by name.
-    public func search(prefix: String, limit: Int) async throws(StoreError) -> [User] {
-        let prefix = prefix.lowercased()
-        guard !prefix.isEmpty else { return [] }
-        // A key range: everything from the prefix up to, and without, the prefix with the greatest character behind it.
-        let rows = try await database.run(
-            Statement(
-                Queries.search,
-                [.text(prefix), .text(prefix + "\u{10FFFF}"), .int(max(0, min(limit, Self.batchLimit)))]))
-        return try rows.map(User.columns.read)
-    }
-
     enum Queries {
         static let batch = PreparedQuery(
             "users.batch", "SELECT \(User.columns) FROM users u WHERE u.id = ANY (\(PreparedQuery.unsized("$1")))",
@@ -56,13 +44,6 @@ public struct Users: Sendable {
         static let named = PreparedQuery(
             "users.named",
             "SELECT \(User.columns) FROM users u WHERE u.username = $1 AND NOT u.is_bot LIMIT 1", [.text])
-
-        static let search = PreparedQuery(
-            "users.search",
-            """
-            SELECT \(User.columns) FROM users u WHERE u.username >= $1 AND u.username < $2 AND NOT u.is_bot
-            ORDER BY u.username LIMIT $3
-            """, [.text, .text, .int4])
     }
 }
 
