@@ -207,10 +207,10 @@ class Discord:
     def signature(self, path: str, end: int) -> str:
         return hashlib.sha256(f"{self.token}{path}{end}".encode()).hexdigest()
 
-    def limit(self, method: str, path: str) -> tuple[dict[str, str], float]:
-        """The headers, and how long the caller must wait."""
+    def limit(self, method: str, path: str, authorization: str) -> tuple[dict[str, str], float]:
+        """The headers, and how long the caller must wait. As on Discord, each token has its own limits."""
         route = method + re.sub(r"/(\d+|[\w-]{20,})", "/*", re.sub("/reactions/.*", "/reactions", path))
-        key, now = route + "".join(re.findall(r"^/(?:channels|guilds|webhooks)/(\d+)", path)), time.monotonic()
+        key, now = authorization + route + "".join(re.findall(r"^/(?:channels|guilds|webhooks)/(\d+)", path)), time.monotonic()
         end, used = self.windows.get(key, (0, 0))
         end, used = self.windows[key] = (end, used + 1) if end > now else (now + self.rate[1], 1)
         self.counts[route] += 1
@@ -373,10 +373,11 @@ class Handler(BaseHTTPRequestHandler):
         other = discord.interfere(self.command, self.path.removeprefix("/api/v10"))
         if other and other[0]:
             return self.respond(*other)
+        authorization = self.headers.get("Authorization", "")
         with discord.lock:
-            headers, wait = discord.limit(self.command, path)
+            headers, wait = discord.limit(self.command, path, authorization)
             answer = (429, {"message": "You are being rate limited.", "retry_after": wait, "global": False}) if wait else discord.answer(
-                self.command, path, query, self.headers.get("Authorization", ""), body, files)
+                self.command, path, query, authorization, body, files)
         if not other:
             self.respond(answer[0], answer[1], headers)
 
