@@ -210,8 +210,11 @@ extension AccessChange: WireCodable {
     public func encode(to writer: inout WireWriter) {
         writer.value(userID)
         writer.visibility(visibility)
-        writer.list(revealed.map(WireStreamEvent.init))
-        writer.list(hidden.map(WireStreamEvent.init))
+        // These are handed out whatever their audience, so an older node gets none that it cannot name.
+        for events in [revealed, hidden] {
+            let known = events.filter { writer.knows($0.kind) }
+            writer.list(known.map(WireStreamEvent.init))
+        }
     }
 
     public init(from reader: inout WireReader) throws(WireError) {
