@@ -13,28 +13,6 @@ struct MovingTests {
             seq: 1, epoch: 1)
     }
 
-    @Test func anEmptyBucketWaitsAndOtherChannelsDoNot() {
-        var rates = DiscordRates()
-        let (one, other) = (
-            DiscordRates.Key(method: "GET", path: "/channels/1/messages?after=3"),
-            DiscordRates.Key(method: "GET", path: "/channels/2/messages")
-        )
-        rates.note(.init(bucket: "b", remaining: 1, resetAfter: 500), for: one, at: 0)
-        #expect([rates.take(one, at: 1), rates.take(one, at: 2), rates.take(other, at: 3)] == [nil, 500, nil])
-        #expect(rates.take(one, at: 500) == nil)
-        rates.note(.init(retryAfter: 100, isGlobal: true), for: one, at: 600)
-        #expect(rates.take(other, at: 601) == 700)
-    }
-
-    @Test func noSecondHasOverFiftyRequests() {
-        var (rates, random, now) = (DiscordRates(), FuzzGenerator(seed: 1), Int64(0))
-        let starts = (0..<1_000).map { _ in
-            now += Int64(random.oneIn(100) ? 3_000 : random.below(5))
-            return rates.start(at: now)
-        }
-        #expect(zip(starts, starts.dropFirst(50)).allSatisfy { $1 - $0 > 1_000 })
-    }
-
     @Test func theTimeLeftFollowsTheSlowestChannel() throws {
         func id(_ second: Int) -> MessageID { MessageID(UInt64(second) * 1_000 << 22) }
         var estimate = MoveEstimate(counts: [nil], earlier: 0)

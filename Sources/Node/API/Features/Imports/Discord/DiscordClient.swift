@@ -65,12 +65,9 @@ package final class DiscordClient: Sendable {
         let key = DiscordRates.Key(method: method.rawValue, path: path)
         var failures = 0
         while true {
-            try await waitForTurn(key, patience)
             var reason: String
             do {
-                let response = try await http.send(request)
-                let body = parse(response.body) ?? .null
-                rates.withLockedValue { $0.note(Self.reading(response, body), for: key, at: now) }
+                let (response, body) = try await sendOnce(request, key, patience)
                 if response.status == 429 { continue }
                 if let result = Self.result(response, body) { return try result.get() }
                 reason = "Its status is \(response.status)."
@@ -118,15 +115,36 @@ package final class DiscordClient: Sendable {
 
     private var now: Int64 { Int64((.now - began) / .milliseconds(1)) }
 
-    private func waitForTurn(_ key: DiscordRates.Key, _ patience: Patience) async throws {
-        while let time = rates.withLockedValue({ $0.take(key, at: now) }) {
-            let wait = Duration.milliseconds(max(1, time - now))
+    private func sendOnce(_ request: OutgoingRequest, _ key: DiscordRates.Key, _ patience: Patience) async throws
+        -> (OutgoingResponse, JSON)
+    {
+        let turn = try await take(key, patience)
+        var reading = DiscordRates.Reading()
+        defer { rates.withLockedValue { $0.end(key, with: reading, at: now) } }
+        while let time = rates.withLockedValue({ $0.delay(of: turn, at: now) }) {
+            try await Task.sleep(until: began + .milliseconds(time))
+        }
+        let response = try await http.send(request)
+        let body = parse(response.body) ?? .null
+        reading = Self.reading(response, body)
+        return (response, body)
+    }
+
+    private func take(_ key: DiscordRates.Key, _ patience: Patience) async throws -> DiscordRates.Turn {
+        while true {
+            var wait = Duration.zero
+            let turn = rates.withLockedValue { rates -> DiscordRates.Turn? in
+                let now = self.now
+                guard let time = rates.delay(of: key, at: now) else { return rates.take(key, at: now) }
+                wait = .milliseconds(time - now)
+                return nil
+            }
+            if let turn { return turn }
             guard patience == .long || patience == .short && wait <= .seconds(10) else {
                 throw DiscordError.limited(wait)
             }
             try await Task.sleep(for: wait)
         }
-        try await Task.sleep(until: began + .milliseconds(rates.withLockedValue { $0.start(at: now) }))
     }
 
     private func request(_ method: HTTPMethod, _ path: String, _ json: JSON?, _ files: [(name: String, bytes: [UInt8])])
@@ -175,8 +193,9 @@ package final class DiscordClient: Sendable {
     }
 
     private static func reading(_ response: OutgoingResponse, _ body: JSON) -> DiscordRates.Reading {
+        // One more, because `now` rounds down.
         func milliseconds(_ seconds: Double?) -> Int64? {
-            seconds.flatMap { $0.isFinite ? Int64(min(max(0, $0), 86_400) * 1_000) + 1 : nil }
+            seconds.flatMap { $0.isFinite ? Int64((min(max(0, $0), 86_400) * 1_000).rounded(.up)) + 1 : nil }
         }
         func number(_ name: String) -> Double? { response.headers.first(name: name).flatMap(Double.init) }
         var reading = DiscordRates.Reading(

@@ -1,4 +1,6 @@
 /// Discord's rate limits for one token, as its responses tell them. Times are milliseconds of a monotonic clock.
+///
+/// Discord counts a request at any moment between its start and its response, so the limits are kept for every such moment.
 struct DiscordRates {
     /// What a response says about its limit.
     struct Reading {
@@ -27,8 +29,18 @@ struct DiscordRates {
         }
     }
 
-    /// Between two requests. Discord allows 50 a second.
-    static let spacing: Int64 = 21
+    /// A request's place in the queue for the global limit.
+    struct Turn {
+        fileprivate let number: Int
+        fileprivate let start: Int64
+    }
+
+    /// Discord allows so many requests a second.
+    private static let globalLimit = 50
+    /// A second, and the millisecond that the clock rounds off.
+    private static let window: Int64 = 1_001
+    /// Between two requests, which spreads them over the second.
+    private static let spacing: Int64 = 21
     /// Buckets that have reset are dropped beyond this many.
     private static let capacity = 1_000
 
@@ -36,28 +48,51 @@ struct DiscordRates {
     private var pausedUntil: Int64 = 0
     private var bucketNames: [String: String] = [:]
     private var buckets: [Key: (remaining: Int, resetAt: Int64)] = [:]
+    /// A channel, guild or webhook has one request at a time. Otherwise a late response would give back what a later request has used.
+    private var busy: Set<String> = []
+    private var turns = 0
+    /// When the requests of the last second ended, and how many ended before.
+    private var ended: (recent: [Int64], earlier: Int) = ([], 0)
 
-    /// Takes one request of the limit and returns nil, or returns when to ask again.
-    mutating func take(_ key: Key, at now: Int64) -> Int64? {
-        let key = resolved(key)
+    /// When to ask again whether the route takes a request. Nil if it does now.
+    func delay(of key: Key, at now: Int64) -> Int64? {
         guard now >= pausedUntil else { return pausedUntil }
-        guard let bucket = buckets[key], bucket.resetAt > now else { return nil }
-        guard bucket.remaining > 0 else { return bucket.resetAt }
-        buckets[key]?.remaining -= 1
-        return nil
+        if let bucket = buckets[resolved(key)], bucket.resetAt > now, bucket.remaining <= 0 { return bucket.resetAt }
+        return busy.contains(key.major) ? now + Self.spacing : nil
     }
 
-    /// The time at which a request that was taken may leave.
-    mutating func start(at now: Int64) -> Int64 {
-        defer { nextStart = max(now, nextStart) + Self.spacing }
-        return max(now, nextStart)
+    /// Takes one request of a route without a delay. `end` must follow.
+    mutating func take(_ key: Key, at now: Int64) -> Turn {
+        let turn = Turn(number: turns, start: max(now, nextStart))
+        (turns, nextStart) = (turns + 1, turn.start + Self.spacing)
+        busy.insert(key.major)
+        // The request may be counted and its response lost.
+        if let bucket = buckets[resolved(key)], bucket.resetAt > now { buckets[resolved(key)]?.remaining -= 1 }
+        return turn
     }
 
-    mutating func note(_ reading: Reading, for key: Key, at now: Int64) {
+    /// When to ask again whether the request may leave. Nil if it may now.
+    func delay(of turn: Turn, at now: Int64) -> Int64? {
+        var time = max(turn.start, pausedUntil)
+        // A request counts for the global limit until a second after its end.
+        let index = turn.number - Self.globalLimit - ended.earlier
+        if index >= 0 { time = max(time, (index < ended.recent.count ? ended.recent[index] : now) + Self.window) }
+        return time > now ? time : nil
+    }
+
+    /// Ends a request that was taken. The reading is empty if no response came.
+    mutating func end(_ key: Key, with reading: Reading, at now: Int64) {
+        busy.remove(key.major)
+        let expired = ended.recent.prefix { $0 + Self.window <= now }.count
+        ended = (ended.recent.dropFirst(expired) + [now], ended.earlier + expired)
         if let name = reading.bucket, bucketNames.count < Self.capacity { bucketNames[key.route] = name }
         if buckets.count >= Self.capacity { buckets = buckets.filter { $0.value.resetAt > now } }
         if let wait = reading.retryAfter {
-            if reading.isGlobal { pausedUntil = now + wait } else { buckets[resolved(key)] = (0, now + wait) }
+            if reading.isGlobal {
+                pausedUntil = max(pausedUntil, now + wait)
+            } else {
+                buckets[resolved(key)] = (0, now + wait)
+            }
         } else if let remaining = reading.remaining, let reset = reading.resetAfter {
             buckets[resolved(key)] = (remaining, now + reset)
         }
