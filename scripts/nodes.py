@@ -30,12 +30,12 @@ def free_port() -> int:
     raise RuntimeError("no port is free")
 
 
-def wait_for(what: str, condition: Callable[[], Value | None], seconds: float = 60) -> Value:
+def wait_for(what: str, condition: Callable[[], Value | None], seconds: float = 60, interval: float = 0.05) -> Value:
     end = time.monotonic() + seconds
     while time.monotonic() < end:
         if result := condition():
             return result
-        time.sleep(0.05)
+        time.sleep(interval)
     raise RuntimeError(f"waited {seconds} s for {what}")
 
 
@@ -122,7 +122,7 @@ class Node:
 
     def get(self, path: str) -> str | None:
         try:
-            with urllib.request.urlopen(self.admin_url + path, timeout=2) as answer:
+            with urllib.request.urlopen(urllib.request.Request(self.admin_url + path, headers={"X-Flux-Admin": "1"}), timeout=2) as answer:
                 return answer.read().decode()
         except OSError:
             return None
@@ -186,9 +186,7 @@ class Cluster:
 
     def slots(self) -> dict[str, int]:
         running = [node for node in self.nodes if node.process.poll() is None]
-        listed = subprocess.run([self.program, "node", "ls", "--json", "--admin", running[0].admin_url],
-                                capture_output=True, text=True).stdout
-        rows = json.loads(listed or "{}")
+        rows = json.loads(running[0].get("/admin/v1/cluster/nodes") or "{}")
         return {row["name"]: row["slots"] for row in (rows["nodes"] if isinstance(rows, dict) and rows else rows)}
 
     def wait_until_whole(self, names: list[str] | None = None) -> None:
@@ -201,7 +199,7 @@ class Cluster:
             seen.append(owned := [slots.get(name, 0) for name in names])
             return sum(owned) == 1024 and min(owned) * len(owned) > 800 and seen[-3:] == [owned] * 3
 
-        wait_for("the slots to be owned", whole, 120)
+        wait_for("the slots to be owned", whole, 120, interval=0.25)
 
     def provision(self, users: int, guilds: int, members: int, channels: int = 1) -> str:
         """Makes people, or finds those of an earlier call again and gives them new tokens."""
