@@ -30,6 +30,17 @@ import Testing
         #expect(former.registrations == [1])
     }
 
+    @Test(arguments: [true, false]) func aRelayKeepsItsFormerOwnersView(isSlotFirst: Bool) {
+        let (node, key) = (HubNode(RelayPair.ownerID, isHome: false), RelayPair.key)
+        let view = RelayView(heads: [], version: 7)
+        node.hub.streamBegan(key, at: StreamPublisher(key: key, epoch: 3, at: 1).position, now: 1)
+        node.hub.subscribe(loop: 0, to: key, at: 1, position: nil)
+        if isSlotFirst { node.hub.ownersChanged([key.slot], at: 2) { _ in view } }
+        node.hub.ownerLeft(key, view, at: 2)
+        if !isSlotFirst { node.hub.ownersChanged([key.slot], at: 2) { _ in nil } }
+        #expect(node.hub.returning(key)?.view == view)
+    }
+
     @Test func aHeadDoesNotOvertakeTheEventsOfItsTurn() {
         let pair = RelayPair()
         var publisher = pair.publisher

@@ -171,6 +171,14 @@ final class RealtimeLoop: @unchecked Sendable {
         if reason != .idle { relays.ownerLeft(key, view, at: now) }
     }
 
+    /// What the stream's listeners have seen; nil unless its owner is active on this loop.
+    func view(of key: StreamKey) -> RelayView? {
+        switch key.kind {
+        case .guild: guilds[key.id]?.view
+        case .user: userActors[key.id]?.assumeIsolated { $0.view }
+        }
+    }
+
     func publish(_ event: StreamEvent, of key: StreamKey) {
         positions[key] = event.position
         services.measurements.published()

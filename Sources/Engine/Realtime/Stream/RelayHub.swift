@@ -271,11 +271,14 @@ package final class RelayHub {
     }
 
     /// The streams of these slots have another owner now, which may be on this node.
-    package func ownersChanged(_ slots: Set<Slot>) {
+    /// - Parameter view: that of an owner which is still active on this loop, since this may come before `ownerLeft`. A relay at the
+    ///   owner's knows only what the events showed, and the next owner would not continue from that.
+    package func ownersChanged(_ slots: Set<Slot>, at now: UInt64, view: (StreamKey) -> RelayView?) {
         // The keys come first, because a change within a loop over the relays would copy them all.
         for key in relays.keys.filter({ slots.contains($0.slot) }) {
-            if relays[key]?.standing == .home, ways.isHome(key.slot) { continue }
-            registerAgain(key)
+            let wasHome = relays[key]?.standing == .home
+            if wasHome, ways.isHome(key.slot) { continue }
+            if wasHome, let view = view(key) { ownerLeft(key, view, at: now) } else { registerAgain(key) }
         }
     }
 

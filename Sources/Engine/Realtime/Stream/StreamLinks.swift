@@ -53,7 +53,7 @@ final class StreamLinks: Sendable {
         system.registerLinkObserver { [self] peer in onEachLoop { $0.relays.mistrust(peer) } }
         system.registerOwnerObserver { [self] loop, slots in
             mesh.run(on: loop) { loop in
-                loop.relays.ownersChanged(slots)
+                loop.relays.ownersChanged(slots, at: loop.now, view: loop.view(of:))
                 loop.voice.ownersChanged(slots)
             }
             onEachLoop { $0.slotsMoved(slots) }

@@ -256,7 +256,7 @@ final class ChatNode {
     }
 
     private func ownersChanged(_ slots: Set<Slot>) {
-        relays.ownersChanged(slots)
+        relays.ownersChanged(slots, at: now) { _ in nil }
         peopleMoved(slots)
         sendsMoved(slots)
     }
