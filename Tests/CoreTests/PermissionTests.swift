@@ -24,15 +24,16 @@ import Testing
     }
 
     @Test func theDefaultsAreThoseOfTheProtocol() {
-        let everyone = [0, 6, 9, 10, 11, 14, 15, 16, 18, 20, 21, 25, 26, 31, 32, 35, 36, 37, 38, 42, 45, 46, 49].reduce(
-            UInt64(0)
-        ) {
-            $0 | 1 << UInt64($1)
-        }
+        let everyone = [0, 6, 9, 10, 11, 14, 15, 16, 18, 20, 21, 25, 26, 31, 32, 35, 36, 37, 38, 42, 45, 46, 48, 49]
+            .reduce(
+                UInt64(0)
+            ) {
+                $0 | 1 << UInt64($1)
+            }
         #expect(Permissions.everyoneDefault.rawValue == everyone)
         let direct = [6, 10, 11, 14, 15, 16, 18, 20, 21, 25, 31, 37, 46, 49].reduce(UInt64(0)) { $0 | 1 << UInt64($1) }
         #expect(Permissions.directMessage.rawValue == direct)
-        let named = (Array(0...38) + [40, 42, 43, 44, 45, 46, 49, 50, 51, 52, 60]).reduce(UInt64(0)) {
+        let named = (Array(0...38) + [40, 42, 43, 44, 45, 46, 48, 49, 50, 51, 52, 60]).reduce(UInt64(0)) {
             $0 | 1 << UInt64($1)
         }
         #expect(Permissions.all.rawValue == named)

@@ -1901,6 +1901,18 @@ CREATE TABLE voice_states (
     CONSTRAINT voice_states_pkey PRIMARY KEY (host_id, user_id)
 );
 
+-- guild deletion: cascade
+-- export: omitted
+CREATE TABLE voice_statuses (
+    channel_id bigint NOT NULL,
+    guild_id bigint NOT NULL,
+    status text NOT NULL,
+    was_occupied boolean NOT NULL,
+    CONSTRAINT voice_statuses_channel_id_fkey FOREIGN KEY (channel_id) REFERENCES channels(id) ON DELETE CASCADE,
+    CONSTRAINT voice_statuses_pkey PRIMARY KEY (channel_id)
+);
+CREATE INDEX voice_statuses_guild ON voice_statuses USING btree (guild_id);
+
 -- export: omitted
 CREATE TABLE web_files (
     path text COLLATE "C" NOT NULL,

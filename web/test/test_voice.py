@@ -48,6 +48,21 @@ def test_two_people_hear_and_see_each_other(two):
     assert open_devices(ben) == 0
 
 
+def test_a_channel_status(two):
+    ada, ben = two
+    gather(ada, ben)
+    join(ben)
+    ben.page.get_by_role("button", name="Set a channel status").click()
+    ben.page.get_by_role("textbox", name="Status").fill("Chess <b>night</b>")
+    ben.page.keyboard.press("Enter")
+    above_people = ada.page.locator(".channel-status:has(+ .voice-people)")
+    expect(above_people).to_have_text("Chess <b>night</b>")
+    ada.page.reload()
+    expect(above_people).to_have_text("Chess <b>night</b>")
+    button(ben, "Disconnect").click()
+    expect(ada.page.locator(".channel-status")).to_have_count(0)
+
+
 # Notes when sound and picture last came on the present connection, and when they first come on a later one.
 GAPS = """() => {
   const first = peers.length, last = {};

@@ -14,6 +14,7 @@ extension WireVersion {
     package static let v10 = WireVersion(rawValue: 10)
     package static let v11 = WireVersion(rawValue: 11)
     package static let v12 = WireVersion(rawValue: 12)
+    package static let v13 = WireVersion(rawValue: 13)
 
     package static let voice = v4
     /// Streams know who lacks READ_MESSAGE_HISTORY.
@@ -29,6 +30,7 @@ extension WireVersion {
 extension EventKind {
     /// The first wire version that knows this kind.
     package var since: WireVersion {
+        if rawValue > Self.readReceiptsUpdate.rawValue { return .v13 }
         if rawValue > Self.channelHistoryUpdate.rawValue { return .v11 }
         if rawValue > Self.guildJoinRequestDelete.rawValue { return .v9 }
         if rawValue > Self.memberListUpdate.rawValue { return .v8 }

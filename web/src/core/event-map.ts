@@ -18,7 +18,7 @@ import type {
 } from "./model/types";
 import type { Reminder } from "./reminders";
 import type { ServerStatus } from "./server-status";
-import type { EventSummary } from "./store/live-tables";
+import type { EventSummary, VoiceStatus } from "./store/live-tables";
 import type { ChannelUnread, GuildCreate, MemberListUpdate, MentionsUpdate, Ready, WirePresence } from "./store/wire";
 import type { WatchAck } from "./watch/watch-list";
 
@@ -121,6 +121,7 @@ export interface GatewayEvents {
     sound_volume?: number;
     emoji?: { id: Id | null; name: string | null } | null;
   }>;
+  VOICE_CHANNEL_STATUS_UPDATE: VoiceStatus;
   VOICE_REFUSAL: OfChannel<{ code: number; message: string }>;
   VOICE_SERVER_UPDATE: OfChannel<{ token: string; guild_id?: Id | null }>;
   VOICE_STATE_UPDATE: VoiceState & { member?: Member };

@@ -12,7 +12,7 @@ public struct WireVersion: RawRepresentable, Hashable, Comparable, Sendable {
     }
 
     /// This build's wire version. Code that writes to a peer uses the version agreed with that peer (`WireDialect`, `Transport.version`).
-    public static let current = WireVersion(rawValue: 12)
+    public static let current = WireVersion(rawValue: 13)
     /// The oldest version that this build still reads and writes.
     public static let oldest = WireVersion(rawValue: 1)
 

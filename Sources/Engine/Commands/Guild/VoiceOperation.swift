@@ -1,6 +1,6 @@
 import FluxCluster
 
-/// An operation on a guild's voice states or live stages. The raw value is its number between nodes.
+/// An operation on a guild's voice states, channel statuses or live stages. The raw value is its number between nodes.
 public enum VoiceOperation: UInt8, Sendable, CaseIterable {
     /// Of a user.
     case state = 1
@@ -13,9 +13,19 @@ public enum VoiceOperation: UInt8, Sendable, CaseIterable {
     case closeStage = 6
     /// Of the guild: the `channels` of CHANNEL_INFO.
     case channelInfo = 7
+    /// Of a channel. Body: `status`.
+    case setStatus = 8
+    /// Of the guild, by itself: clears the statuses of channels that everybody has left.
+    case reviewStatuses = 9
 
     package var isRead: Bool { self == .state || self == .stage || self == .channelInfo }
 
     /// The first wire version that knows it.
-    var since: WireVersion { self == .channelInfo ? .v7 : .voice }
+    var since: WireVersion {
+        switch self {
+        case .setStatus, .reviewStatuses: .v13
+        case .channelInfo: .v7
+        default: .voice
+        }
+    }
 }

@@ -107,6 +107,7 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case guildSafetyUpdate = 115
     case channelRollback = 120
     case readReceiptsUpdate = 121
+    case voiceChannelStatusUpdate = 122
 
     /// The `t` of the dispatch, such as `MESSAGE_CREATE`.
     public var name: String {
@@ -230,6 +231,7 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
         case .channelHistoryUpdate: "CHANNEL_HISTORY_UPDATE"
         case .channelRollback: "CHANNEL_ROLLBACK"
         case .readReceiptsUpdate: "READ_RECEIPTS_UPDATE"
+        case .voiceChannelStatusUpdate: "VOICE_CHANNEL_STATUS_UPDATE"
         }
     }
 }
@@ -241,7 +243,7 @@ extension EventKind {
         case .guildCreate, .guildUpdate, .guildDelete, .guildRoleCreate, .guildRoleUpdate, .guildRoleDelete,
             .channelCreate, .channelUpdate, .channelDelete, .channelPinsUpdate, .threadCreate, .threadUpdate,
             .threadDelete, .threadListSync, .threadMemberUpdate, .threadMembersUpdate, .stageInstanceCreate,
-            .stageInstanceUpdate, .stageInstanceDelete:
+            .stageInstanceUpdate, .stageInstanceDelete, .voiceChannelStatusUpdate:
             .guilds
         case .guildMemberAdd, .guildMemberUpdate, .guildMemberRemove: .guildMembers
         case .guildBanAdd, .guildBanRemove, .guildAuditLogEntryCreate: .guildModeration

@@ -54,6 +54,7 @@ public struct Permissions: OptionSet, Hashable, Sendable {
     public static let createEvents = Permissions(rawValue: 1 << 44)
     public static let useExternalSounds = Permissions(rawValue: 1 << 45)
     public static let sendVoiceMessages = Permissions(rawValue: 1 << 46)
+    public static let setVoiceChannelStatus = Permissions(rawValue: 1 << 48)
     public static let sendPolls = Permissions(rawValue: 1 << 49)
     public static let useExternalApps = Permissions(rawValue: 1 << 50)
     public static let pinMessages = Permissions(rawValue: 1 << 51)
@@ -62,14 +63,14 @@ public struct Permissions: OptionSet, Hashable, Sendable {
     public static let publishChannels = Permissions(rawValue: 1 << 60)
 
     /// Every permission that has a name.
-    public static let all = Permissions(rawValue: 0x101E_7D7F_FFFF_FFFF)
+    public static let all = Permissions(rawValue: 0x101F_7D7F_FFFF_FFFF)
 
     /// The permissions of `@everyone` in a new guild.
     public static let everyoneDefault: Permissions = [
         .createInstantInvite, .addReactions, .viewChannel, .sendMessages, .embedLinks, .attachFiles,
         .readMessageHistory, .useExternalEmojis, .connect, .speak, .useVAD, .changeNickname, .useApplicationCommands,
         .sendMessagesInThreads, .createPublicThreads, .createPrivateThreads, .sendPolls, .stream, .requestToSpeak,
-        .useExternalStickers, .sendVoiceMessages, .useSoundboard, .useExternalSounds,
+        .useExternalStickers, .sendVoiceMessages, .useSoundboard, .useExternalSounds, .setVoiceChannelStatus,
     ]
 
     /// The permissions of the recipients in a direct conversation.

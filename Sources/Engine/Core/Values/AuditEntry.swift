@@ -40,6 +40,8 @@ public struct AuditEntry: Sendable, Equatable {
         case promptCreate = 163
         case promptUpdate, promptDelete
         case onboardingUpdate = 167
+        case voiceStatusCreate = 192
+        case voiceStatusDelete
     }
 
     public var id: Snowflake

@@ -55,6 +55,8 @@ extension AuditEntry {
         var entry = self
         entry.changes = changes.map { ["key": $0["key"] ?? .null] }
         entry.reason = nil
+        // Discord has the status among the options.
+        if action == .voiceStatusCreate { entry.options = options.keeping(["channel_id"]) }
         return entry
     }
 }

@@ -82,5 +82,6 @@ public struct Migration: Sendable {
         Migration(58, "mention_periods", PackageResources._058_mention_periods_sql, oldestReader: 11),
         Migration(59, "role_periods", PackageResources._059_role_periods_sql, oldestReader: 11),
         Migration(60, "pairs_by_user", PackageResources._060_pairs_by_user_sql, oldestReader: 11),
+        Migration(61, "voice_statuses", PackageResources._061_voice_statuses_sql, oldestReader: 11),
     ]
 }

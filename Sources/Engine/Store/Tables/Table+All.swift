@@ -66,6 +66,7 @@ extension Table {
         Table("new_member_settings", guild: .cascade, export: .guild),
         Table("onboarding_responses", guild: .cascade, account: .cascade, export: .person),
         Table("stage_instances", guild: .cascade, export: .omitted),
+        Table("voice_statuses", guild: .cascade, export: .omitted),
         Table("retentions", guild: .cascade, export: .omitted),
         Table("application_commands", guild: .cascade, account: .cascade, export: .omitted),
         Table("command_permissions", guild: .cascade, account: .shared, export: .omitted),

@@ -364,6 +364,7 @@ class Scene:
             "name": f"old {self.secret(POST, VIEW)}", "message": {"content": f"old {self.secret(POST, HISTORY)}"}})["id"]
         self.owner.patch(f"/channels/{made[POST]}", {"archived": True})
         self.owner.post("/stage-instances", {"channel_id": made[STAGE], "topic": self.secret(STAGE, VIEW)})
+        self.owner.put(f"/channels/{made[VOICE]}/voice-status", {"status": self.secret(VOICE, VIEW)})
         return made
 
     def person(self):

@@ -433,6 +433,7 @@ BODIES = {
     "PUT /users/@me/relationships/{user}": lambda w: Valid({"type": 1}, path={"user": w.friend}),
     "PATCH /users/@me/relationships/{user}": lambda w: Valid({"nickname": "Nick"}, path={"user": w.friend}),
     "PATCH /guilds/{guild}/voice-states/{user}": lambda w: Valid({"channel_id": w.stage, "suppress": True}, path={"user": w.speaker}),
+    "PUT /channels/{channel}/voice-status": lambda w: Valid({"status": fresh()}, path={"channel": w.room}),
     "POST /stage-instances": lambda w: {"channel_id": w.stage, "topic": "Bread"},
     "PATCH /stage-instances/{channel}": lambda w: Valid({"topic": "Cake"}, path={"channel": w.live_stage}),
     "POST /channels/{channel}/call/ring": lambda w: Valid({"recipients": [w.friend]}, path={"channel": w.call()}),

@@ -213,6 +213,7 @@ VOICE = [
     Op(2, "POST /stage-instances", "stage", body=lambda d: {"channel_id": d.channel, "topic": d.name}, makes="live"),
     Op(1, "PATCH /stage-instances/{channel}", "live", body=lambda d: {"topic": d.name}),
     Op(1, "DELETE /stage-instances/{channel}", "live", ends=True),
+    Op(3, f"PUT {C}/voice-status", "voice", body=lambda d: {"status": d.one(d.name, d.name, None)}),
     Op(1, f"PATCH {G}/voice-states/{{user}}", "stage", body=lambda d: {"channel_id": d.channel, "suppress": d.chance()}, user=b.in_voice),
     Op(2, f"PATCH {MEMBER}", "voice", body=lambda d: d.part(mute=d.chance(), channel_id=d.one(None, *d.ids("voice stage"))), user=b.in_voice),
     Op(2, f"POST {C}/send-soundboard-sound", "voice", "online", lambda d: {"sound_id": d.sound}, user=b.caller),

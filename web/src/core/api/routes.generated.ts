@@ -168,6 +168,7 @@ export interface Routes {
   "GET /channels/{}/threads/similar": { query: { name?: string }; response: PostList };
   "POST /channels/{}/typing": { response: undefined };
   "GET /channels/{}/users/@me/threads/archived/private": { query: { before?: Snowflake; limit?: number }; response: ThreadList };
+  "PUT /channels/{}/voice-status": { body: { status?: string | null }; response: undefined };
   "GET /channels/{}/webhooks": { response: Webhook[] };
   "POST /channels/{}/webhooks": { body: { name: string; avatar?: ImageData }; response: Webhook };
   "GET /gateway": { response: { url: string; limits: { attachment_size: number; attachments: number; message_length: number } } };

@@ -20,7 +20,15 @@ const chat = [
   "sendInThreads",
 ] as const;
 const chatModeration = ["mentionEveryone", "pinMessages", "bypassSlowMode", "manageThreads", "manageMessages"] as const;
-const voice = ["connect", "speak", "stream", "useSoundboard", "useOtherSounds", "requestToSpeak"] as const;
+const voice = [
+  "connect",
+  "speak",
+  "stream",
+  "useSoundboard",
+  "useOtherSounds",
+  "setVoiceStatus",
+  "requestToSpeak",
+] as const;
 const voiceModeration = ["muteMembers", "deafenMembers", "moveMembers"] as const;
 
 /** Permissions as people think of them, the everyday ones first. */

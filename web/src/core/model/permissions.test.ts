@@ -23,7 +23,7 @@ function inChannel(base: bigint, overwrites: Overwrite[], who = {}): bigint {
 }
 
 test("the sets are those of the contract", () => {
-  assert.equal(allPermissions, 0x101e_7d7f_ffff_ffffn);
+  assert.equal(allPermissions, 0x101f_7d7f_ffff_ffffn);
   assert.equal(defaultPermissions & directPermissions, directPermissions);
   assert.equal(
     defaultPermissions ^ directPermissions,
@@ -33,7 +33,8 @@ test("the sets are those of the contract", () => {
       Permission.createThreads |
       Permission.createPrivateThreads |
       Permission.useSoundboard |
-      Permission.useOtherSounds,
+      Permission.useOtherSounds |
+      Permission.setVoiceStatus,
   );
 });
 

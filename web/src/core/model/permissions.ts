@@ -46,16 +46,17 @@ export const Permission = {
   createEvents: bit(44),
   useOtherSounds: bit(45),
   sendVoiceMessages: bit(46),
+  setVoiceStatus: bit(48),
   sendPolls: bit(49),
   pinMessages: bit(51),
   bypassSlowMode: bit(52),
   publishChannels: bit(60),
 } as const;
 
-const named = [...Array(39).keys(), 40, 42, 43, 44, 45, 46, 49, 50, 51, 52, 60];
+const named = [...Array(39).keys(), 40, 42, 43, 44, 45, 46, 48, 49, 50, 51, 52, 60];
 export const allPermissions = named.reduce((all, index) => all | bit(index), 0n);
 export const defaultPermissions = [
-  0, 6, 9, 10, 11, 14, 15, 16, 18, 20, 21, 25, 26, 31, 35, 36, 37, 38, 42, 45, 46, 49,
+  0, 6, 9, 10, 11, 14, 15, 16, 18, 20, 21, 25, 26, 31, 35, 36, 37, 38, 42, 45, 46, 48, 49,
 ].reduce((a, b) => a | bit(b), 0n);
 /** The permissions of the people in a direct message. */
 export const directPermissions = [6, 9, 10, 11, 14, 15, 16, 18, 20, 21, 25, 31, 37, 46, 49].reduce(

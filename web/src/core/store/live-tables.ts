@@ -35,6 +35,25 @@ function putEvent(table: Events, d: EventSummary, isOpen = d.status < 3): void {
   table.put(d.guild_id, isOpen ? [...others, summary(d)] : others);
 }
 
+/** The status of the voice channel `id`. Null clears it. */
+export interface VoiceStatus {
+  id: Id;
+  guild_id: Id;
+  status: string | null;
+}
+
+type Statuses = Readonly<Record<Id, string>>;
+
+function putStatuses(table: Table<Statuses>, guild: Id, changed: VoiceStatus[] = [], kept: Statuses = {}): void {
+  const statuses = { ...kept };
+  for (const { id, status } of changed) {
+    if (status) statuses[id] = status;
+    else delete statuses[id];
+  }
+  if (Object.keys(statuses).length > 0) table.put(guild, statuses);
+  else table.delete(guild);
+}
+
 /**
  * The tables of the store that depend on no other table. A field here is the whole declaration: views read it as `client.store.NAME`,
  * READY and a log-out empty it, and it is saved for an offline start. Its rows must be plain data.
@@ -57,14 +76,25 @@ export class LiveTables {
     },
     USER_GUILD_SETTINGS_UPDATE: (table, d: GuildSettings) => table.put(d.guild_id ?? "", d),
   });
+  /** The statuses of voice channels, by guild and then by channel. A channel that is deleted or hidden has its status cleared first. */
+  readonly voiceStatuses = new LiveTable<Statuses>({
+    READY(table, d: Ready) {
+      const guilds: ({ id: Id } & LiveGuildFields)[] = d.guilds;
+      for (const { id, voice_statuses } of guilds) if (voice_statuses) putStatuses(table, id, voice_statuses);
+    },
+    GUILD_CREATE: (table, d: { id: Id } & LiveGuildFields) => putStatuses(table, d.id, d.voice_statuses),
+    GUILD_DELETE: (table, d: { id: Id }) => table.delete(d.id),
+    VOICE_CHANNEL_STATUS_UPDATE: (table, d: VoiceStatus) => putStatuses(table, d.guild_id, [d], table.peek(d.guild_id)),
+  });
 }
 
 /** The keys of GUILD_CREATE that live tables keep. The guild's row leaves them out, because its copy would go stale. */
 export interface LiveGuildFields {
   guild_scheduled_events?: EventSummary[];
+  voice_statuses?: VoiceStatus[];
 }
 
-export function withoutLiveFields<G extends LiveGuildFields>({ guild_scheduled_events, ...guild }: G) {
+export function withoutLiveFields<G extends LiveGuildFields>({ guild_scheduled_events, voice_statuses, ...guild }: G) {
   return guild;
 }
 

@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 import FluxStore
 
@@ -12,13 +13,20 @@ extension GuildHome: VoiceHostContext {
 
     func show(_ states: [VoiceState]) {
         for event in states.flatMap({ state?.show($0, at: .now()) ?? [] }) { publish(event) }
+        reviewVoiceStatuses()
     }
 
     func invite(_ userID: UserID, body: [UInt8]) {
         publish(GuildEvent(.voiceServerUpdate, body: body, audience: .users([userID])))
     }
 
-    func voiceRoundPassed() {}
+    /// Rounds go on for a minute after the last person has left, so they retry a review that has failed.
+    func voiceRoundPassed() { reviewVoiceStatuses() }
+
+    private func reviewVoiceStatuses() {
+        guard state?.voice.dueStatusChanges.isEmpty == false, let ownerID = state?.guild.ownerID else { return }
+        followUp(.voice(.reviewStatuses, guildID), by: Caller(userID: ownerID, isBot: false))
+    }
 
     /// Ends or changes the media that applied changes no longer allow (I7).
     func reviewVoice(after changes: [GuildChange]) {

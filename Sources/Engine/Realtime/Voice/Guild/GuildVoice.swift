@@ -2,10 +2,14 @@ import FluxCommands
 import FluxCore
 import FluxStore
 
-/// The voice states that were announced; `VoiceCoordinator` decides them. Members see those of the channels that they may view.
+/// The voice states that were announced, which `VoiceCoordinator` decides, and the statuses of voice channels.
+/// Members see those of the channels that they may view.
 struct GuildVoice: GuildSubject {
     private(set) var states: [UserID: VoiceState] = [:]
     private var startTimes = VoiceStartTimes()
+    var statuses: [ChannelID: VoiceStatus] = [:]
+
+    func isOccupied(_ channelID: ChannelID) -> Bool { startTimes[channelID] != nil }
 
     private static func body(of voice: VoiceState, _ state: inout GuildState) -> [UInt8] {
         voice.encoded(in: state.id, member: state.fullBody(of: voice.userID))
@@ -43,24 +47,30 @@ struct GuildVoice: GuildSubject {
 
     static func events(of channel: Channel, isRevealed: Bool, _ state: inout GuildState) -> [StreamEvent] {
         guard channel.kind.hasVoice else { return [] }
-        return state.voice.states.values.filter { $0.channelID == channel.id }.map {
+        var events = state.voice.states.values.filter { $0.channelID == channel.id }.map {
             StreamEvent(
                 kind: .voiceStateUpdate, body: body(of: isRevealed ? $0 : $0.ended, &state), intents: .guildVoiceStates,
                 subject: $0.userID)
         }
+        if let status = state.voice.statuses[channel.id] {
+            let body = statusBody(isRevealed ? status.text : nil, of: channel.id, in: state.id)
+            events.append(StreamEvent(kind: .voiceChannelStatusUpdate, body: body.encoded(), intents: .guilds))
+        }
+        return events
     }
 
     func states(in visibility: ChannelVisibility) -> [VoiceState] {
         states.values.filter { $0.channelID.map(visibility.contains) ?? false }
     }
 
-    /// The `channels` of CHANNEL_INFO. Flux has no status of voice channels.
+    /// The `channels` of CHANNEL_INFO.
     private func channelInfo(for userID: UserID, _ state: inout GuildState) -> JSON {
         let visibility = state.visibility(of: userID)
         return .array(
             state.orderedChannels.filter { $0.kind.hasVoice && visibility?.contains($0.id) == true }.map { channel in
                 let start = startTimes[channel.id].map { JSON(Int($0.microseconds / 1_000_000)) }
-                return ["id": JSON(channel.id), "status": .null, "voice_start_time": start ?? .null]
+                let status = statuses[channel.id].map { JSON.string($0.text) }
+                return ["id": JSON(channel.id), "status": status ?? .null, "voice_start_time": start ?? .null]
             })
     }
 
@@ -68,9 +78,12 @@ struct GuildVoice: GuildSubject {
         for userID: UserID, in visibility: ChannelVisibility, to writer: inout JSONWriter, _ state: inout GuildState
     ) {
         writer.list("voice_states", of: state.voice.states(in: visibility)) { $1.raw($0.encoded(in: state.id)) }
+        let shown = state.voice.statuses.filter { visibility.contains($0.key) }
+        writer.field("voice_statuses", JSON.array(shown.map { statusBody($1.text, of: $0, in: state.id) }))
     }
 
     static func load(_ loaded: LoadedGuild, _ state: inout GuildState) {
+        state.voice.statuses = loaded.voiceStatuses.filter { state.channels[$0.key] != nil }
         for voice in loaded.voiceStates.compactMap(VoiceState.init(stored:))
         where voice.channelID != nil && state.isMember(voice.userID) {
             state.voice.states[voice.userID] = voice
@@ -87,6 +100,8 @@ struct GuildVoice: GuildSubject {
             return GuildPlan(
                 reply: CommandReply(status: 200, body: channelInfo(for: request.callerID, &state).encoded()))
         }
+        if operation == .setStatus { return try setStatus(of: id, request, &state) }
+        if operation == .reviewStatuses { return GuildPlan(changes: dueStatusChanges, reply: .nothing) }
         guard operation == .state || operation == .updateState else {
             return try state.stages.plan(operation, in: id, request, &state)
         }

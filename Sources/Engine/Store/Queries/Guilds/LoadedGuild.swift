@@ -35,6 +35,7 @@ public struct LoadedGuild: Sendable, Equatable {
     public var stages: [StageInstance] = []
     package var scheduledEvents: [ScheduledEvents.Loaded] = []
     public var voiceStates: [JSON] = []
+    package var voiceStatuses: [ChannelID: VoiceStatus] = [:]
     /// The channels and threads that have voids among their newest entries, whether answered or not.
     public var channelsWithVoids: [ChannelID] = []
 
@@ -42,7 +43,7 @@ public struct LoadedGuild: Sendable, Equatable {
     static let parts: [GuildPart] = [
         .guild, .roles, .channels, .overwrites, .members, .emojis, .timeOuts, .mentions, .threads, .threadMembers,
         .rules, .safety, .stages, .voiceStates, .voids, .absentMutes, .stickers, .scheduledEvents, .newMembers,
-        .publications, .sounds, .retentions, .deletedTails,
+        .publications, .sounds, .retentions, .deletedTails, .voiceStatuses,
     ]
 
     public init(

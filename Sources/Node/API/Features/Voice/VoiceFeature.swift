@@ -1,7 +1,7 @@
 import FluxCommands
 import FluxCore
 
-/// Voice states, live stages and ringing (protocol 9.6).
+/// Voice states, channel statuses, live stages and ringing (protocol 9.6).
 public struct VoiceFeature: Feature {
     public let tag = "Voice"
     let services: Services
@@ -19,6 +19,10 @@ public struct VoiceFeature: Feature {
             body: ["channel_id?": .id, "suppress?": .bool, "request_to_speak_timestamp?": .nullable(.time)]
         ) { try await perform(onState: .updateState, $0) }
         Route(
+            .put, "/channels/{channel}/voice-status", "Set a voice channel's status", access: .user,
+            limit: .guildChange, body: ["status?": .nullable(.string(0, 500))]
+        ) { try await perform(onChannel: .setStatus, $0) }
+        Route(
             .post, "/stage-instances", "Open a stage", access: .user, limit: .guildChange,
             body: ["channel_id": .id, "topic": .string(1, 120), "guild_scheduled_event_id?": .nullable(.id)],
             response: .stageInstance
@@ -31,14 +35,14 @@ public struct VoiceFeature: Feature {
             return try await services.performInGuild(of: channel, request, body: body, .voice(.openStage, channel))
         }
         Route(.get, "/stage-instances/{channel}", "Get a live stage", access: .user, response: .stageInstance) {
-            try await perform(onStage: .stage, $0)
+            try await perform(onChannel: .stage, $0)
         }
         Route(
             .patch, "/stage-instances/{channel}", "Change a stage's topic", access: .user, limit: .guildChange,
             body: ["topic?": .string(1, 120)], response: .stageInstance
-        ) { try await perform(onStage: .updateStage, $0) }
+        ) { try await perform(onChannel: .updateStage, $0) }
         Route(.delete, "/stage-instances/{channel}", "Close a stage", access: .user, limit: .guildChange) {
-            try await perform(onStage: .closeStage, $0)
+            try await perform(onChannel: .closeStage, $0)
         }
         Route(
             .post, "/channels/{channel}/call/ring", "Ring the recipients of a call", access: .person,
@@ -59,7 +63,7 @@ public struct VoiceFeature: Feature {
             .voice(operation, request.userID()), on: request.id("guild"), request, body: request.json())
     }
 
-    private func perform(onStage operation: VoiceOperation, _ request: APIRequest) async throws -> APIResponse {
+    private func perform(onChannel operation: VoiceOperation, _ request: APIRequest) async throws -> APIResponse {
         let channel = try request.id("channel")
         return try await services.performInGuild(of: channel, request, body: request.json(), .voice(operation, channel))
     }
