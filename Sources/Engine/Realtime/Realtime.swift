@@ -190,11 +190,6 @@ public final class Realtime: SessionService, Sendable {
         return try services.identifiers.next(above: last)
     }
 
-    /// A user's public face; nil if there is no such user.
-    public func face(of userID: UserID) async throws(APIError) -> User? {
-        do { return try await services.users.user(userID) } catch { throw .notCommitted }
-    }
-
     /// Closes the sessions of a login that has ended, with 4004.
     public func loginEnded(_ loginID: LoginID, of userID: UserID) async throws(APIError) {
         try await carryOut(isIdempotent: true) { try await self.services.user(userID).loginEnded(loginID) }
@@ -203,11 +198,6 @@ public final class Realtime: SessionService, Sendable {
     /// Closes all sessions of a user whose credentials are void, with 4004.
     public func credentialsRevoked(of userID: UserID) async throws(APIError) {
         try await carryOut(isIdempotent: true) { try await self.services.user(userID).credentialsRevoked() }
-    }
-
-    /// Tells sessions, guilds and friends of an account's new face, which is committed already.
-    public func profileChanged(of userID: UserID) async throws(APIError) {
-        try await carryOut(isIdempotent: true) { try await self.services.user(userID).profileChanged() }
     }
 
     /// Longer than a lane holds a change that it cannot commit, so that a caller always learns what became of it. A command that

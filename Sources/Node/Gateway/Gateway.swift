@@ -3,7 +3,6 @@ import FluxCommands
 import FluxCore
 import FluxRealtime
 import FluxSecurity
-import Logging
 import NIOCore
 
 /// Finds out who a token belongs to. The API's accounts implement it.
@@ -47,7 +46,6 @@ public final class Gateway: Sendable {
     let configuration: GatewayConfiguration
     let sessions: any SessionService
     let authenticator: any GatewayAuthenticator
-    let logger: Logger
     /// Of every client, from the first request on.
     let connections = OpenChannels()
     private let loops: [ObjectIdentifier: GatewayLoop]
@@ -55,12 +53,11 @@ public final class Gateway: Sendable {
     /// - Parameter mesh: the loops that connections live on; the server's event loop group must be the same.
     public init(
         configuration: GatewayConfiguration, mesh: LoopMesh, sessions: any SessionService,
-        authenticator: any GatewayAuthenticator, logger: Logger
+        authenticator: any GatewayAuthenticator
     ) {
         self.configuration = configuration
         self.sessions = sessions
         self.authenticator = authenticator
-        self.logger = logger
         loops = Dictionary(
             uniqueKeysWithValues: mesh.executors.map { executor in
                 (

@@ -28,8 +28,7 @@ struct RunningPort {
         logger.logLevel = .critical
         let sessions = FakeSessions(eventLoops: mesh.executors.map(\.eventLoop))
         let gateway = Gateway(
-            configuration: gatewayConfiguration, mesh: mesh, sessions: sessions, authenticator: FakeAuthenticator(),
-            logger: logger)
+            configuration: gatewayConfiguration, mesh: mesh, sessions: sessions, authenticator: FakeAuthenticator())
         let (bound, continuation) = AsyncStream.makeStream(of: Int.self)
         let application = Application(
             router: router(), server: .clientPort(gateway: gateway, configuration: port),

@@ -19,7 +19,7 @@ public final class LoopExecutor: SerialExecutor, TaskExecutor {
     init(index: Int, count: Int, eventLoop: any EventLoop, counters: LoopCounters) {
         self.index = index
         self.eventLoop = eventLoop
-        turn = LoopTurn(eventLoop: eventLoop, index: index, targetCount: count, counters: counters)
+        turn = LoopTurn(eventLoop: eventLoop, targetCount: count)
         inbox = LoopInbox(eventLoop: eventLoop, turn: turn, counters: counters)
     }
 

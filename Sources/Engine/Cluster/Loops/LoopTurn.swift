@@ -33,8 +33,6 @@ final class LoopTurn: @unchecked Sendable {
     #endif
 
     private let eventLoop: any EventLoop
-    private let index: Int
-    private let counters: LoopCounters
     private var isScheduled = false
     /// Whether work waits beyond its turn. It stays true until `local` is empty, so nothing overtakes a batch that was queued there.
     private var isBehind = false
@@ -50,10 +48,8 @@ final class LoopTurn: @unchecked Sendable {
     /// The other loops' inboxes; set once, before any work runs.
     var inboxes: [LoopInbox] = []
 
-    init(eventLoop: any EventLoop, index: Int, targetCount: Int, counters: LoopCounters) {
+    init(eventLoop: any EventLoop, targetCount: Int) {
         self.eventLoop = eventLoop
-        self.index = index
-        self.counters = counters
         outboxes = Array(repeating: [], count: targetCount)
         outboxByteCounts = Array(repeating: 0, count: targetCount)
     }

@@ -1,10 +1,8 @@
 /// Where code begins and ends in a text: a run of backticks is closed by the next run of the same length.
 struct CodeSpans {
     private var ends: [Int: Int] = [:]
-    private let text: [UInt8]
 
     init(_ text: [UInt8]) {
-        self.text = text
         // From the back, so that the next run of each length is at hand: one pass, whatever the text.
         var nextOfLength: [Int: Int] = [:]
         var index = text.count

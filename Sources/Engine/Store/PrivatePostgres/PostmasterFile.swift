@@ -6,8 +6,6 @@ struct PostmasterFile: Sendable, Equatable {
     var process: pid_t
     var port: Int
     var socketDirectory: String
-    /// Whether it accepts connections.
-    var isReady: Bool
 
     /// The file of the server that runs in a data directory. Nil when none does, or its file is not whole yet.
     static func running(in dataDirectory: String) -> PostmasterFile? {
@@ -45,6 +43,5 @@ struct PostmasterFile: Sendable, Equatable {
         self.process = process
         self.port = port
         socketDirectory = lines[4]
-        isReady = lines.count >= 8 && lines[7] == "ready"
     }
 }

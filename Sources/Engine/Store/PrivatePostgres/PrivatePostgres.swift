@@ -45,7 +45,6 @@ public final class PrivatePostgres: Sendable {
     private struct Supervision {
         var isStopping = false
         var isRunning = false
-        var restarts = 0
         var isDiskFull = false
     }
 
@@ -105,9 +104,6 @@ public final class PrivatePostgres: Sendable {
 
     /// The server's process; nil while there is none.
     public var process: Int32? { PostmasterFile.running(in: place.data)?.process }
-
-    /// How often it has been started again because it had died.
-    public var restarts: Int { supervision.withLock { $0.restarts } }
 
     /// How a server is stopped, in Postgres's own words.
     public enum Shutdown: String, Sendable {
@@ -331,7 +327,6 @@ public final class PrivatePostgres: Sendable {
             releaseBallast(keeping: Ballast.size / 2)
             do throws(StoreError) {
                 try launch()
-                supervision.withLock { $0.restarts += 1 }
             } catch {
                 logger.error("\(error)")
                 backoff = min(.seconds(10), backoff * 2)

@@ -2,9 +2,6 @@
 ///
 /// Written straight in front of a body in the connection's one buffer, so that a frame costs no allocation and no copy.
 struct WebSocketFrameHeader {
-    /// Bytes that the largest header takes.
-    static let maximumByteCount = 10
-
     var opcode: WebSocketOpcode
     var payloadLength: Int
 

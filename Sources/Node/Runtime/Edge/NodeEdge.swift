@@ -125,8 +125,7 @@ package struct NodeEdge: Sendable {
             SocketRequests(services: services, limits: limits, admission: socketReads, logger: logger).respond
         gateway = Gateway(
             configuration: settings, mesh: engine.system.mesh, sessions: realtime,
-            authenticator: accounts.authenticator,
-            logger: logger)
+            authenticator: accounts.authenticator)
     }
 
     /// The server of the client port. `onListening` is called when it listens.

@@ -20,9 +20,6 @@ struct Canvas {
         }
     }
 
-    /// Where the picture ends on the right.
-    var right: Double { Double(width) / Double(height) }
-
     /// Paints a shape.
     /// - Parameter opacity: 1 covers what is there.
     mutating func paint(_ color: Color, opacity: Double = 1, _ shape: Shape) {
