@@ -9,7 +9,8 @@ import Testing
 /// Who sets a voice channel's status, who sees it, and when it ends.
 @Suite struct VoiceStatusTests {
     private var world = GuildWorld()
-    private let (plain, moderator) = (GuildWorld.plain, GuildWorld.moderator)
+    private let plain = GuildWorld.plain
+    private let moderator = GuildWorld.moderator
     private let room = ChannelID(5)
 
     init() {
