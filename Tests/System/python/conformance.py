@@ -1,5 +1,7 @@
-"""A pytest plugin (`-p conformance`) that checks every successful answer which a scenario gets against the node's OpenAPI document."""
+"""A pytest plugin (`-p conformance`) that checks every successful response which a test gets against the node's OpenAPI document."""
+import json
 import re
+from functools import cache
 
 import pytest
 from jsonschema import Draft202012Validator
@@ -8,39 +10,46 @@ from jsonschema.exceptions import best_match
 document = {}
 
 
-def fault(answer):
-    """Says how an answer differs from the document; None if it does not."""
-    method, path = answer.request.method.lower(), answer.url.path.removeprefix("/api/v10")
-    routes = [route for route, item in document["paths"].items() if method in item and re.fullmatch(re.sub(r"{\w+}", "[^/]+", route), path)]
-    if not routes or not answer.is_success:
+@cache
+def routes(method):
+    """A literal segment wins over a captured one, and sorts before its brace."""
+    return [(route, re.compile(re.sub(r"{\w+}", "[^/]+", route))) for route, item in sorted(document["paths"].items()) if method in item]
+
+
+def fault(method, path, status, body):
+    """Says how a response differs from the document; None if it does not."""
+    route = next((route for route, pattern in routes(method) if pattern.fullmatch(path)), None)
+    if route is None:
         return None
-    # A literal segment wins over a captured one, and sorts before its brace.
-    route = min(routes)
-    described = document["paths"][route][method].get("responses", {}).get(str(answer.status_code))
+    described = document["paths"][route][method].get("responses", {}).get(str(status))
     if described is None:
-        return f"{method} {route}: status {answer.status_code}"
+        return f"{method} {route}: status {status}"
     if content := described.get("content", {}).get("application/json"):
         validator = Draft202012Validator({**content["schema"], "components": document["components"]})
-        if error := best_match(validator.iter_errors(answer.json())):
-            return f"{method} {route}: {error.json_path}: {error.message}"
+        if error := best_match(validator.iter_errors(json.loads(body))):
+            return f"{method} {route}: {error.json_path}: {error.message[:300]}"
     return None
 
 
 @pytest.fixture(autouse=True)
-def checked_answers(monkeypatch):
+def checked_responses(monkeypatch):
+    """They are checked after the test, so that its timing stays the same."""
     # A plugin loads before conftest.py, which has to be the first to import the harness.
     from harness.client import Client
 
-    request, faults = Client.request, set()
+    request, responses = Client.request, set()
 
-    def checked(client, *arguments, **options):
-        if not document:
-            document.update(request(client, "GET", "/openapi.json").json())
-        answer = request(client, *arguments, **options)
-        faults.add(fault(answer))
-        return answer
+    def recorded(client, *arguments, **options):
+        response = request(client, *arguments, **options)
+        if response.is_success:
+            if not document:
+                document.update(request(Client(client.url), "GET", "/openapi.json").raise_for_status().json())
+            path = response.url.raw_path.decode().partition("?")[0].removeprefix("/api/v10")
+            responses.add((response.request.method.lower(), path, response.status_code, response.content))
+        return response
 
-    monkeypatch.setattr(Client, "request", checked)
-    yield
-    if found := faults - {None}:
+    monkeypatch.setattr(Client, "request", recorded)
+    yield responses
+    # A copy, because a thread of the test may still add to it.
+    if found := {fault(*response) for response in responses.copy()} - {None}:
         pytest.fail("\n".join(sorted(found)), pytrace=False)
