@@ -50,9 +50,15 @@ extension UserActor {
     ) {
         guard isLatest(writer, in: channelID), result != .lost else { return }
         guard result != .committed else { return forgetWrite(in: channelID) }
+        retryMark(in: channelID, by: writer, after: backoff)
+    }
+
+    private func retryMark(in channelID: ChannelID, by writer: ObjectIdentifier, after backoff: Int64) {
         loop.executor.eventLoop.scheduleTask(in: .seconds(backoff)) { [weak self] in
             self?.assumeIsolated { user in
                 guard user.isCurrent, user.isLatest(writer, in: channelID) else { return }
+                // The change that has the turn may be deleting the mark's row, which a write would bring back.
+                guard user.turns.isIdle else { return user.retryMark(in: channelID, by: writer, after: 1) }
                 user.rewriteMark(in: channelID, PendingCounters(), backoff: min(2 * backoff, Self.longestBackoff))
             }
         }
