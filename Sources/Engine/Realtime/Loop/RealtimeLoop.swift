@@ -146,9 +146,11 @@ final class RealtimeLoop: @unchecked Sendable {
             // from elsewhere could overtake that, and what happens between the two would reach nobody.
             services.run(on: here) { _ in
                 services.run(onLoopOf: key) { home in
-                    home.relays.whenReady(key, until: deadline) { isReady in
+                    func finish(_ isReady: Bool) {
                         services.run(on: here) { _ in continuation.resume(returning: isReady) }
                     }
+                    guard home.now < deadline else { return finish(home.relays.position(of: key) != nil) }
+                    home.relays.whenReady(key, until: deadline, finish)
                 }
             }
         }
