@@ -122,7 +122,10 @@ package final class DiscordClient: Sendable {
         var reading = DiscordRates.Reading()
         defer { rates.withLockedValue { $0.end(key, with: reading, at: now) } }
         while let time = rates.withLockedValue({ $0.delay(of: turn, at: now) }) {
-            try await Task.sleep(until: began + .milliseconds(time))
+            // A global pause may have begun since the request was taken.
+            let wait = Duration.milliseconds(time - now)
+            guard wait <= .seconds(10) || patience == .long else { throw DiscordError.limited(wait) }
+            try await Task.sleep(for: wait)
         }
         let response = try await http.send(request)
         let body = parse(response.body) ?? .null
