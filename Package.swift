@@ -304,7 +304,8 @@ let package = Package(
         .testTarget(
             name: "SystemTests",
             dependencies: [
-                "FluxCore", "FluxFuzzing", "FluxTestSupport", "CZlib", nioCore, nioPosix, nioHTTP1, concurrencyHelpers,
+                "FluxCore", "FluxCluster", "FluxFuzzing", "FluxTestSupport", "CZlib", nioCore, nioPosix, nioHTTP1,
+                concurrencyHelpers,
                 .target(name: "flux"),
                 .target(name: "flux-bench"),
             ],
