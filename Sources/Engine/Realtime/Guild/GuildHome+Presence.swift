@@ -22,8 +22,14 @@ extension GuildHome {
     func repeatOfflineMembers() {
         guard !exchange(&knowsShownPresences, with: true) else { return }
         owesOfflineMembers = true
-        loop.executor.eventLoop.scheduleTask(in: loop.services.limits.offlineDelay) { [weak self, weak loop] in
+        announceOfflineMembers(in: loop.services.limits.offlineDelay)
+    }
+
+    private func announceOfflineMembers(in delay: TimeAmount) {
+        loop.executor.eventLoop.scheduleTask(in: delay) { [weak self, weak loop] in
             guard let self, loop != nil, isCurrent else { return }
+            // Those who have not been asked yet would go offline and come back.
+            guard !presenceQuestions.isLearning else { return announceOfflineMembers(in: .seconds(1)) }
             owesOfflineMembers = false
             for id in state?.memberIDs ?? [] where state?.presences[id] == nil { announce(id, isLearned: true) }
         }

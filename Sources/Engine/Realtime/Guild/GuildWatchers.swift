@@ -45,7 +45,7 @@ package struct GuildWatchers {
 
     /// A node says who listens there, each session once. - Parameter position: where the guild's stream stands.
     package mutating func replace(_ users: [UserID], on node: NodeID, at position: StreamPosition) {
-        let all = users.reduce(into: [UserID: Int]()) { $0[$1, default: 0] += 1 }
+        let all = users.reduce(into: [UserID: Int](minimumCapacity: users.count)) { $0[$1, default: 0] += 1 }
         counts[node] = all.isEmpty ? nil : all
         for userID in all.keys where firstCounted[userID] == nil { firstCounted[userID] = position }
     }

@@ -7,26 +7,29 @@ import OrderedCollections
 ///
 /// `@unchecked Sendable` is sound because only the guild's loop touches it: replies and timers come there.
 final class PresenceQuestions: @unchecked Sendable {
-    /// How many calls are in flight at a time.
-    private static let concurrent = 32
     /// How many members of a slot share a call. A call for each would take most of a large guild's loop after a take-over.
     private static let batchSize = 32
-    /// For how many milliseconds after its start an owner repeats a question that has failed, and makes member lists wait.
-    private static let patience: UInt64 = 15_000
 
     private weak var home: GuildHome?
     private var unasked: OrderedDictionary<Slot, OrderedSet<UserID>> = [:]
     private var inFlight = 0
+    private var pace: PresencePace
 
-    init(of home: GuildHome) { self.home = home }
+    init(of home: GuildHome) {
+        self.home = home
+        pace = PresencePace(ownerBeganAt: home.presenceBacklog.beganAt)
+    }
 
     /// Whether a member list would show people as offline only because they have not been asked yet.
     var isLearning: Bool { inFlight > 0 && isPatient }
 
-    private var isPatient: Bool { home.map { $0.loop.now < $0.presenceBacklog.beganAt + Self.patience } ?? false }
+    private var isPatient: Bool { home.map { pace.isPatient(at: $0.loop.now) } ?? false }
 
     /// Asks those of these members of whom nothing is known.
-    func ask(_ users: [UserID]) { enqueue(users.filter { home?.state?.presences[$0] == nil }) }
+    func ask(_ users: [UserID]) {
+        guard let known = home?.state?.presences else { return }
+        enqueue(users.filter { known[$0] == nil })
+    }
 
     /// These slots have other owners. If a member's owner has died together with their sessions, nobody says that they are offline.
     func slotsMoved(_ slots: Set<Slot>) {
@@ -39,7 +42,10 @@ final class PresenceQuestions: @unchecked Sendable {
     private func enqueue(_ users: [UserID]) {
         guard let home, home.isCurrent else { return }
         for userID in users { unasked[Slot(of: userID), default: []].append(userID) }
-        while inFlight < Self.concurrent, !unasked.isEmpty {
+        let concurrent = pace.concurrentCalls(
+            memberCount: home.state?.members.count ?? 0, isLoopOpeningMany: home.loop.sessions.isOpeningMany,
+            at: home.loop.now)
+        while inFlight < concurrent, !unasked.isEmpty {
             var (slot, waiting) = unasked.removeLast()
             let batch = (0..<min(Self.batchSize, waiting.count)).map { _ in waiting.removeLast() }
             if !waiting.isEmpty { unasked[slot] = waiting }

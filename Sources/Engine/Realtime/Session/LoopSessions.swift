@@ -38,6 +38,7 @@ final class LoopSessions {
     var connectedUsers: [UserID] { sessions.values.compactMap { $0.isDetached ? nil : $0.userID } }
     var detachedCount: Int { sessions.values.reduce(0) { $0 + ($1.isDetached ? 1 : 0) } }
     var watchingCount: Int { sessions.values.count { $0.watchList != nil } }
+    var isOpeningMany: Bool { places.count > openings.concurrent / 8 }
     subscript(key: SessionKey) -> Session? { sessions[key] }
 
     // MARK: Identify
@@ -80,7 +81,7 @@ final class LoopSessions {
             places[key] = loop.now
             actor.assumeIsolated { $0.beginOpening() }
         }
-        if places.count > openings.concurrent / 8 { services.noteManyOpenings() }
+        if isOpeningMany { services.noteManyOpenings() }
         sortOpenings()
     }
 
