@@ -52,9 +52,7 @@ public struct ProvisionRequest: Sendable, Equatable {
         guard guilds.multipliedReportingOverflow(by: members).partialValue <= 2 * Self.limit else {
             throw Refusal(message: "guilds × members: at most \(2 * Self.limit)")
         }
-        let isFine = prefix.utf8.allSatisfy {
-            (97...122).contains($0) || (48...57).contains($0) || $0 == 95 || $0 == 46
-        }
+        let isFine = prefix.utf8.allSatisfy { $0.isLowercaseOrDigit || $0.isOne(of: "._") }
         guard isFine, (1...24).contains(prefix.utf8.count) else {
             throw Refusal(message: "prefix: 1 to 24 of a-z, 0-9, . and _")
         }

@@ -96,11 +96,9 @@ struct AuthorizationRoutes: Sendable {
     /// The summaries of the caller's guilds; empty for one that they have just left.
     private func guilds(_ request: APIRequest) async throws -> [[UInt8]] {
         try await boundedMap(try await services.directory.guilds(of: request.caller.userID), concurrency: 16) { guild in
-            do {
-                return try await services.guildReply(.summary(withCounts: false), on: guild, request).body
-            } catch let error as APIError where error.status == 404 || error.status == 403 {
-                return []
-            }
+            try await unlessHidden {
+                try await services.guildReply(.summary(withCounts: false), on: guild, request).body
+            } ?? []
         }
     }
 

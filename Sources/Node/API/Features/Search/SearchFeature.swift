@@ -81,11 +81,9 @@ public struct SearchFeature: Feature {
 
     /// Asks the channel, which knows how the message stands and whether the caller may still read it (I7).
     private func hit(at place: Mentions.Place, _ request: APIRequest) async throws -> JSON? {
-        do {
+        try await unlessHidden { () async throws -> JSON in
             let reply = try await services.channelReply(.message(place.messageID), on: place.channelID, request)
             return try MessageReply(reply).json.overlaid(with: ["hit": true])
-        } catch let error as APIError where error.status == 403 || error.status == 404 {
-            return .none
         }
     }
 }

@@ -142,12 +142,9 @@ public struct UserFeature: Feature {
         // Before a cursor the nearest ones count, else the first ones.
         ids = before != nil && after == nil ? Array(ids.suffix(limit)) : Array(ids.prefix(limit))
         let summaries = try await boundedMap(ids, concurrency: 16) { id -> [UInt8]? in
-            do {
-                let response = try await services.guildReply(.summary(withCounts: withCounts), on: id, request)
-                return response.body
-            } catch let error as APIError where error.status == 404 || error.status == 403 {
-                // Left or deleted since the list was read.
-                return nil
+            // Nil if left or deleted since the list was read.
+            try await unlessHidden {
+                try await services.guildReply(.summary(withCounts: withCounts), on: id, request).body
             }
         }
         return APIResponse.writing { $0.list(of: summaries.compactMap(\.self)) { $1.raw($0) } }

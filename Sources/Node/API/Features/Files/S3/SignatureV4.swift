@@ -1,6 +1,5 @@
 import FluxCore
 import FluxSecurity
-import Foundation
 
 /// AWS Signature Version 4 for one request, as a pure function of it
 /// (https://docs.aws.amazon.com/AmazonS3/latest/API/sig-v4-header-based-auth.html).
@@ -35,7 +34,6 @@ struct SignatureV4: Sendable {
         var headers = request.headers
         headers.append(("x-amz-content-sha256", request.payloadHash))
         headers.append(("x-amz-date", stamp))
-        if let token = credentials.sessionToken { headers.append(("x-amz-security-token", token)) }
         headers.sort { $0.name < $1.name }
         let names = headers.map(\.name).joined(separator: ";")
 
@@ -62,14 +60,7 @@ struct SignatureV4: Sendable {
 
     /// `20130524T000000Z`.
     private static func stamp(_ second: Int) -> String {
-        var clock = time_t(second)
-        var parts = tm()
-        gmtime_r(&clock, &parts)
-        func padded(_ number: Int32, _ width: Int) -> String {
-            let digits = String(number)
-            return String(repeating: "0", count: max(0, width - digits.count)) + digits
-        }
-        return padded(parts.tm_year + 1900, 4) + padded(parts.tm_mon + 1, 2) + padded(parts.tm_mday, 2) + "T"
-            + padded(parts.tm_hour, 2) + padded(parts.tm_min, 2) + padded(parts.tm_sec, 2) + "Z"
+        let time = Timestamp(milliseconds: Int64(second) * 1_000).iso8601
+        return String(time.prefix(19)).filter { $0 != "-" && $0 != ":" } + "Z"
     }
 }
