@@ -67,4 +67,10 @@ extension LeaseStore {
 
     static let ownedLeases = PreparedQuery(
         "leases.owned", "SELECT slot, epoch FROM leases WHERE node = $1 AND incarnation = $2", [.int2, .int8])
+
+    /// Changes a running node's share of the slots.
+    public func setWeight(_ weight: Double, ofNode node: UInt16) async throws(StoreError) {
+        let query = PreparedQuery("test.setWeight", "UPDATE nodes SET weight = $2 WHERE id = $1", [.int2, .float8])
+        try await database.run(Statement(query, [.int(node), .double(weight)]))
+    }
 }

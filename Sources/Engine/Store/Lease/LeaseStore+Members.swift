@@ -7,16 +7,13 @@ extension LeaseStore {
     }
 
     static func nodeRows(_ rows: Rows) throws(StoreError) -> [NodeRow] {
-        var nodes: [NodeRow] = []
-        for row in rows {
+        try rows.map { row throws(StoreError) -> NodeRow in
             guard let state = NodeState(rawValue: try row.text("state")) else { throw .corrupt("unknown node state") }
-            nodes.append(
-                NodeRow(
-                    identity: NodeRun(node: try row.integer("id"), incarnation: try row.int("incarnation")),
-                    name: try row.text("name"), address: try row.text("address"), weight: try row.double("weight"),
-                    state: state, isLive: try row.bool("is_live")))
+            return NodeRow(
+                identity: NodeRun(node: try row.integer("id"), incarnation: try row.int("incarnation")),
+                name: try row.text("name"), address: try row.text("address"), weight: try row.double("weight"),
+                state: state, isLive: try row.bool("is_live"))
         }
-        return nodes
     }
 
     /// Writes where a running node is reached and, unless it stays, what its share is. Throws `.fenced` when it runs no more.
@@ -48,13 +45,6 @@ extension LeaseStore {
             Statement(
                 LeaseStore.changeOwnState,
                 [.int(identity.node), .int(identity.incarnation), .text(state.rawValue)]))
-        return rows.affectedCount > 0
-    }
-
-    /// Says what the node's share of the slots is from now on. Whether there is such a node.
-    @discardableResult
-    public func setWeight(_ weight: Double, ofNode node: UInt16) async throws(StoreError) -> Bool {
-        let rows = try await database.run(Statement(LeaseStore.changeWeight, [.int(node), .double(weight)]))
         return rows.affectedCount > 0
     }
 
@@ -94,9 +84,6 @@ extension LeaseStore {
     static let changeOwnState = PreparedQuery(
         "leases.changeOwnState",
         "UPDATE nodes SET state = $3 WHERE id = $1 AND incarnation = $2 AND state <> 'removed'", [.int2, .int8, .text])
-
-    static let changeWeight = PreparedQuery(
-        "leases.changeWeight", "UPDATE nodes SET weight = $2 WHERE id = $1 AND state <> 'removed'", [.int2, .float8])
 
     static let writeVerdict = PreparedQuery(
         "leases.writeVerdict",

@@ -16,14 +16,14 @@ public struct LoadedGuild: Sendable, Equatable {
     /// By user id.
     public var members: [GuildMember]
     /// When the time-outs end of people who have left.
-    public var absentTimeOuts: [UserID: Timestamp]
+    public var absentTimeOuts: [UserID: Timestamp] = [:]
     public var absentMutes: [UserID: AbsentMute] = [:]
     public var inviteCount: Int
     public var banCount: Int
     /// Counts the guild's changes.
     public var version: UInt64
     /// The newest message that mentions anybody, of the channels that have one.
-    public var newestMentions: [ChannelID: MessageID]
+    public var newestMentions: [ChannelID: MessageID] = [:]
     /// The channels whose last message is deleted.
     package var deletedTails: Set<ChannelID> = []
     /// By id, each with its members and the head of its log. Most archived ones are unloaded, and left out.
@@ -48,19 +48,16 @@ public struct LoadedGuild: Sendable, Equatable {
 
     public init(
         guild: Guild, roles: [Role], channels: [Channel], members: [GuildMember], emojis: [GuildEmoji] = [],
-        absentTimeOuts: [UserID: Timestamp] = [:], inviteCount: Int, banCount: Int, version: UInt64 = 0,
-        newestMentions: [ChannelID: MessageID] = [:]
+        inviteCount: Int, banCount: Int, version: UInt64 = 0
     ) {
         self.guild = guild
         self.roles = roles
         self.channels = channels
         self.members = members
         self.emojis = emojis
-        self.absentTimeOuts = absentTimeOuts
         self.inviteCount = inviteCount
         self.banCount = banCount
         self.version = version
-        self.newestMentions = newestMentions
     }
 
     /// The latest epoch of an owner that has written to one of the channels; 0 where nobody has.

@@ -28,14 +28,11 @@ public struct S3Configuration: Sendable {
         public var accessKeyID: String
         /// The key's secret half.
         public var secretAccessKey: String
-        /// The token of temporary credentials.
-        public var sessionToken: String?
 
         /// Makes credentials.
-        public init(accessKeyID: String, secretAccessKey: String, sessionToken: String? = nil) {
+        public init(accessKeyID: String, secretAccessKey: String) {
             self.accessKeyID = accessKeyID
             self.secretAccessKey = secretAccessKey
-            self.sessionToken = sessionToken
         }
 
         /// The id alone, so that a log line cannot give the secret away.
