@@ -48,11 +48,7 @@ struct LaneFence: Sendable {
             Statement(LaneFence.leases, [.int(identity.node), .int(identity.incarnation)]),
         ])
         guard let row = answers[0].first else { return nil }
-        var leases: [Slot: Epoch] = [:]
-        for lease in answers[1] {
-            guard let slot = Slot(rawValue: try lease.integer("slot")) else { throw .corrupt("slot is out of range") }
-            leases[slot] = try lease.int("epoch")
-        }
+        let leases = try LeaseStore.epochs(answers[1])
         return LaneView(generation: try row.int("gen"), batch: try row.int("batch"), leases: leases)
     }
 

@@ -110,22 +110,17 @@ public struct LeaseStore: Sendable {
 
     /// All leases, by slot.
     public func leases() async throws(StoreError) -> [Lease] {
-        var leases: [Lease] = []
-        for row in try await database.run(Statement(LeaseStore.allLeases)) {
+        try await database.run(Statement(LeaseStore.allLeases)).list { row in
             let owner = NodeRun(node: try row.integer("node"), incarnation: try row.int("incarnation"))
-            leases.append(Lease(slot: try LeaseStore.slot(row), owner: owner, epoch: try row.int("epoch")))
+            return Lease(slot: try LeaseStore.slot(row), owner: owner, epoch: try row.int("epoch"))
         }
-        return leases
     }
 
     /// The present epoch of each of these slots that has a lease.
     public func epochs(of slots: [Slot]) async throws(StoreError) -> [Slot: Epoch] {
-        var epochs: [Slot: Epoch] = [:]
         let numbers = slots.map { Int64($0.rawValue) }
-        for row in try await database.run(Statement(LeaseStore.epochs, [.intArray(numbers)])) {
-            epochs[try LeaseStore.slot(row)] = try row.int("epoch")
-        }
-        return epochs
+        let rows = try await database.run(Statement(LeaseStore.epochs, [.intArray(numbers)]))
+        return try LeaseStore.epochs(rows)
     }
 
     /// Raises every epoch by a million, after a backup was put back: whatever epochs the lost time has seen are below.

@@ -20,14 +20,11 @@ extension ClusterStore {
     public func members() async throws(StoreError) -> [ClusterMemberRow] {
         let rows = try await database.run(Statement(ClusterStore.allMembers, [.int(timeouts.expiryMilliseconds)]))
         let nodes = try LeaseStore.nodeRows(rows)
-        var members: [ClusterMemberRow] = []
-        for (row, node) in zip(rows, nodes) {
-            members.append(
-                ClusterMemberRow(
-                    node: node, joinedAt: try row.timestamp("joined_at"), startedAt: try row.timestamp("started_at"),
-                    slotCount: try row.integer("slots"), certifiedUntil: try row.optionalTimestamp("certified_until")))
+        return try zip(rows, nodes).map { (row, node) throws(StoreError) in
+            ClusterMemberRow(
+                node: node, joinedAt: try row.timestamp("joined_at"), startedAt: try row.timestamp("started_at"),
+                slotCount: try row.integer("slots"), certifiedUntil: try row.optionalTimestamp("certified_until"))
         }
-        return members
     }
 
     /// SHA-256 of every certificate by which a member is known.

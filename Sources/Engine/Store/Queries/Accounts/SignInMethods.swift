@@ -39,8 +39,7 @@ public struct SignInMethods: Sendable {
         let answers = try await database.transaction(
             [Queries.summary, Queries.identities].map { Statement($0, [.id(userID)]) })
         guard let row = answers[0].first else { throw .corrupt("a summary without its row") }
-        var identities: [ProviderIdentity] = []
-        for row in answers[1] { identities.append(ProviderIdentity(issuer: try row.text(0), subject: try row.text(1))) }
+        let identities = try answers[1].list { ProviderIdentity(issuer: try $0.text(0), subject: try $0.text(1)) }
         return Summary(
             hasPassword: try row.bool(0), recoveryCodes: try row.optionalInt(1), hasApp: try row.bool(3),
             passkeys: try row.int(4), isEmailVerified: try row.bool(2),

@@ -47,7 +47,7 @@ extension Provision {
         }
     }
 
-    private func pieces<Element>(_ elements: [Element]) -> [ArraySlice<Element>] {
+    func pieces<Element>(_ elements: [Element]) -> [ArraySlice<Element>] {
         stride(from: 0, to: elements.count, by: Self.pieceSize).map { start in
             elements[start..<min(start + Self.pieceSize, elements.count)]
         }

@@ -60,11 +60,8 @@ public struct Provision: Sendable {
     private func inPieces<Element: Sendable>(
         _ elements: [Element], _ statements: (ArraySlice<Element>) -> [Statement]
     ) async throws(StoreError) {
-        var start = 0
-        while start < elements.count {
-            let end = min(start + Self.pieceSize, elements.count)
-            _ = try await database.transaction([Statement.approveAccounts] + statements(elements[start..<end]))
-            start = end
+        for piece in pieces(elements) {
+            _ = try await database.transaction([Statement.approveAccounts] + statements(piece))
         }
     }
 

@@ -16,15 +16,13 @@ public struct AuditLog: Sendable {
     ) async throws(StoreError) -> [JSON] {
         let query = after != nil && before == nil ? Queries.forward : Queries.backward
         let range: [SQLValue] = [.id(guildID), .id(after ?? Snowflake(0)), .id(before ?? .maximum)]
-        var entries: [JSON] = []
         let filters: [SQLValue] = [.id(userID), .int(action), .int(limit), .text(targetID?.description)]
-        for row in try await database.run(Statement(query, range + filters)) {
+        return try await database.run(Statement(query, range + filters)).map { row throws(StoreError) -> JSON in
             guard let entry = try? JSON.parse(row.secretBytes(0, of: .auditEntry)) else {
                 throw .corrupt("audit entry")
             }
-            entries.append(entry)
+            return entry
         }
-        return entries
     }
 
     /// Removes the entries that are too old, a piece at a time.

@@ -11,12 +11,10 @@ public struct Polls: Sendable {
         of ids: [MessageID], in channelID: ChannelID, viewer: UserID
     ) async throws(StoreError) -> [MessageID: PollTally] {
         guard !ids.isEmpty else { return [:] }
-        var tallies: [MessageID: PollTally] = [:]
-        for row in try await database.run(Statement(Queries.tallies, [.id(channelID), .ids(ids), .id(viewer)])) {
-            tallies[try row.id(0)] = PollTally(
-                counts: try row.ints(1).map { Int($0) }, own: Set(try row.ints(2).map { Int($0) }))
+        let rows = try await database.run(Statement(Queries.tallies, [.id(channelID), .ids(ids), .id(viewer)]))
+        return try rows.byID { row in
+            PollTally(counts: try row.ints(1).map { Int($0) }, own: Set(try row.ints(2).map { Int($0) }))
         }
-        return tallies
     }
 
     /// Who chose an answer: ids above `after`, ascending.

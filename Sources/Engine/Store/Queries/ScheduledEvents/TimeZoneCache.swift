@@ -27,9 +27,8 @@ package actor TimeZoneCache {
     }
 
     private func load(_ name: String) async throws(StoreError) -> ZoneOffsets {
-        var transitions: [ZoneOffsets.Transition] = []
-        for row in try await database.run(Statement(Queries.transitions, [.text(name)])) {
-            transitions.append(.init(at: try row.timestamp(0), from: try row.int(1), to: try row.int(2)))
+        let transitions = try await database.run(Statement(Queries.transitions, [.text(name)])).list { row in
+            ZoneOffsets.Transition(at: try row.timestamp(0), from: try row.int(1), to: try row.int(2))
         }
         guard let first = transitions.first else { throw .corrupt("time zone") }
         return ZoneOffsets(initial: first.to, transitions: Array(transitions.dropFirst()))

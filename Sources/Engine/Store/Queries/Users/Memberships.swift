@@ -59,8 +59,7 @@ public struct Memberships: Sendable {
             Statement(
                 isBackward ? Queries.guildsBackward : Queries.guildsForward,
                 [.id(userID), .id(after ?? Snowflake(0)), .id(before ?? .maximum), .int(Self.clamp(limit))]))
-        var guilds: [Guild] = []
-        for row in rows { guilds.append(try Guild.columns.read(row)) }
+        let guilds = try rows.map(Guild.columns.read)
         return isBackward ? guilds.reversed() : guilds
     }
 
