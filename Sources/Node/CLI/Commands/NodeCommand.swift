@@ -143,11 +143,7 @@ struct NodeCommand: ParsableCommand {
 
         private func text() throws -> String {
             guard let tokenFile else { return token?.normalized ?? "" }
-            do throws(TextFile.Failure) {
-                return try TextFile.read(tokenFile).normalized
-            } catch {
-                throw CommandFailure(.usage, "--token-file: \(error.reason)")
-            }
+            return try TextFile.read(tokenFile, option: "--token-file").normalized
         }
     }
 

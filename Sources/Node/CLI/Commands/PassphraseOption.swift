@@ -8,10 +8,6 @@ struct PassphraseOption: ParsableArguments {
 
     func read() throws(CommandFailure) -> Secret? {
         guard let passphraseFile else { return nil }
-        do throws(TextFile.Failure) {
-            return Secret(try TextFile.read(passphraseFile).normalized)
-        } catch {
-            throw CommandFailure(.usage, "--passphrase-file: \(error.reason)")
-        }
+        return Secret(try TextFile.read(passphraseFile, option: "--passphrase-file").normalized)
     }
 }

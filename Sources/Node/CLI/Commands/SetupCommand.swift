@@ -80,11 +80,7 @@ struct SetupCommand: AsyncParsableCommand {
 
     private func readPassword() throws(CommandFailure) -> String? {
         guard let passwordFile else { return nil }
-        do {
-            return try TextFile.read(passwordFile).trimmingCharacters(in: .newlines)
-        } catch {
-            throw CommandFailure(.usage, "--password-file: \(error.reason)")
-        }
+        return try TextFile.read(passwordFile, option: "--password-file").trimmingCharacters(in: .newlines)
     }
 
     private func configure(_ file: String) async throws {

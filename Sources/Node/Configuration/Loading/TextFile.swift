@@ -16,6 +16,15 @@ package enum TextFile {
         try decode(try content(of: path))
     }
 
+    /// The text of the file that a command's option names. A failure is a usage error that names the option.
+    package static func read(_ path: String, option: String) throws(CommandFailure) -> String {
+        do throws(Failure) {
+            return try read(path)
+        } catch {
+            throw CommandFailure(.usage, "\(option): \(error.reason)")
+        }
+    }
+
     private static func content(of path: String) throws(Failure) -> [UInt8] {
         let descriptor = open(path, O_RDONLY | O_CLOEXEC)
         guard descriptor >= 0 else { throw systemFailure() }

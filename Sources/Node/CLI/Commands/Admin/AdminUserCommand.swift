@@ -23,11 +23,7 @@ struct AdminUserCommand: ParsableCommand {
         func read() throws(CommandFailure) -> JSON {
             guard let passwordFile else { return .null }
             if passwordFile == "-" { return .string(readLine() ?? "") }
-            do {
-                return .string(String(try TextFile.read(passwordFile).prefix { !$0.isNewline }))
-            } catch {
-                throw CommandFailure(.usage, "--password-file: \(error.reason)")
-            }
+            return .string(String(try TextFile.read(passwordFile, option: "--password-file").prefix { !$0.isNewline }))
         }
 
         static func drawn(in answer: JSON) -> [String] {
