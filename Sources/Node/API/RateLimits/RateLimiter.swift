@@ -8,7 +8,7 @@ public struct RateLimitKey: Hashable, Sendable {
     /// The caller.
     public let subject: Subject
     /// The channel, guild or webhook of the path; 0 where there is none.
-    public let major: UInt64
+    public var major: UInt64 = 0
 
     /// A caller: a user, or an address where there is no user yet.
     public enum Subject: Hashable, Sendable {
@@ -16,13 +16,6 @@ public struct RateLimitKey: Hashable, Sendable {
         case address([UInt8])
         /// An application that acts for a user. It must not use up their own limit.
         case bearer(ApplicationID, UserID)
-    }
-
-    /// Makes a key.
-    public init(bucket: RateLimitBucket?, subject: Subject, major: UInt64 = 0) {
-        self.bucket = bucket
-        self.subject = subject
-        self.major = major
     }
 }
 
@@ -37,19 +30,12 @@ public struct RateLimitDecision: Hashable, Sendable {
     /// Seconds until the window is new.
     public var resetAfter: Double
 
-    /// Makes a decision.
-    public init(isAllowed: Bool, limit: Int, remaining: Int, resetAfter: Double) {
-        self.isAllowed = isAllowed
-        self.limit = limit
-        self.remaining = remaining
-        self.resetAfter = resetAfter
-    }
-
     /// The decision of a window of the engine's.
     package init(_ decision: RateWindow.Decision) {
-        self.init(
-            isAllowed: decision.isAllowed, limit: decision.limit, remaining: decision.remaining,
-            resetAfter: Double(decision.resetAfterMilliseconds) / 1_000)
+        isAllowed = decision.isAllowed
+        limit = decision.limit
+        remaining = decision.remaining
+        resetAfter = Double(decision.resetAfterMilliseconds) / 1_000
     }
 }
 

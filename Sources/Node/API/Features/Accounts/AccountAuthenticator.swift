@@ -7,21 +7,11 @@ import HTTPTypes
 /// Finds out who sends a request or opens a gateway session: a bot by its token, a person by an access token in the
 /// header or in the cookie.
 public struct AccountAuthenticator: Authenticator {
-    private let tokens: AccessTokens
-    private let ended: EndedLogins
-    private let bots: BotCredentials
-    private let oauth: OAuthTokens
-    private let origin: PublicOrigin
-
-    public init(
-        tokens: AccessTokens, ended: EndedLogins, bots: BotCredentials, oauth: OAuthTokens, origin: PublicOrigin
-    ) {
-        self.tokens = tokens
-        self.ended = ended
-        self.bots = bots
-        self.oauth = oauth
-        self.origin = origin
-    }
+    let tokens: AccessTokens
+    let ended: EndedLogins
+    let bots: BotCredentials
+    let oauth: OAuthTokens
+    let origin: PublicOrigin
 
     public func authenticate(_ head: HTTPRequest, from address: ClientAddress) async throws -> Credential? {
         let fields = head.headerFields

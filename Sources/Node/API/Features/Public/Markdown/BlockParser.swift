@@ -23,11 +23,6 @@ struct BlockParser {
         return parser.tokens
     }
 
-    private init(source: MarkdownSource, allowsQuotes: Bool) {
-        self.source = source
-        self.allowsQuotes = allowsQuotes
-    }
-
     private var lineEnd: Int { source.end(from: position) { $0 != 0x0A } }
 
     /// The rest of the line from `start` on. Reading goes on with the next line.
