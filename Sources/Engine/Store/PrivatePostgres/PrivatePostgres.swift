@@ -388,11 +388,7 @@ func onThread<Value: Sendable>(
 ) async throws(StoreError) -> Value {
     let result: Result<Value, StoreError> = await withCheckedContinuation { continuation in
         Thread.detachNamed(name) {
-            do throws(StoreError) {
-                continuation.resume(returning: .success(try body()))
-            } catch {
-                continuation.resume(returning: .failure(error))
-            }
+            continuation.resume(returning: Result { () throws(StoreError) in try body() })
         }
     }
     return try result.get()
