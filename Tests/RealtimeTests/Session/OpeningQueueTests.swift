@@ -9,7 +9,31 @@ struct OpeningQueueTests {
         #expect(queue.shed(after: 100, at: 102) == [0, 1])
         #expect(queue.shed(after: 100, at: 60_000) == [2, 3])
         queue.yields = true
-        #expect([queue.next(), queue.next()] == [4, nil])
+        #expect([queue.next(at: 100), queue.next(at: 100)] == [4, nil])
+    }
+
+    @Test func aShortQueueGetsMorePlacesOnceItIsOverdue() {
+        var queue = OpeningQueue<Int>(concurrent: 2, waiting: 100)
+        func begin(at now: UInt64) -> [Int] { Array(AnyIterator { queue.next(at: now) }) }
+        for session in 0..<10 { _ = queue.enqueue(session, at: 0) }
+        #expect(begin(at: 7_000) == [0, 1])
+        #expect(begin(at: 7_001) == Array(2..<8))
+        for session in 10..<17 { _ = queue.enqueue(session, at: 7_001) }
+        queue.finished()
+        #expect(queue.isLong)
+        #expect(begin(at: 30_000) == [])
+    }
+
+    @Test func roomIsReservedForTwoRoundsAndFreedIfNobodyComes() {
+        var queue = OpeningQueue<Int>(concurrent: 2, waiting: 100)
+        func reservations() -> Int { (0..<10).count { _ in queue.reserve() } }
+        #expect(reservations() == 4)
+        _ = queue.enqueue(0, at: 0)
+        #expect(reservations() == 0)
+        _ = queue.next(at: 0)
+        #expect(reservations() == 1)
+        for _ in 0..<4 { queue.expireReservations() }
+        #expect(reservations() == 4)
     }
 
     @Test func aGuildTakesNeitherAllTurnsNorAllRoom() {
@@ -19,7 +43,7 @@ struct OpeningQueueTests {
         #expect(queue.unsorted(atMost: 5) == [18, 19])
         #expect(queue.shed(after: 100, at: 0) == Array(0..<6))
         var order: [Int] = []
-        while let session = queue.next() {
+        while let session = queue.next(at: 100) {
             order.append(session)
             queue.finished()
         }

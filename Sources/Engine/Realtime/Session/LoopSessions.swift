@@ -65,10 +65,12 @@ final class LoopSessions {
         beginOpenings()
     }
 
+    func reserveOpening() -> Bool { openings.reserve() }
+
     private func beginOpenings() {
         openings.yields = loop.load.sendsNeedRoom
         if openings.delay(at: loop.now) > StandingDelay.Rule.node.target { services.askForRoom() }
-        while let key = openings.next() {
+        while let key = openings.next(at: loop.now) {
             guard let session = sessions[key] else {
                 openings.finished()
                 continue
@@ -128,6 +130,7 @@ final class LoopSessions {
         guard places.removeValue(forKey: key) != nil else { return }
         openings.finished()
         beginOpenings()
+        loop.arrivals.beginStranded()
     }
 
     private func sweepOpenings(at now: UInt64) {
@@ -141,6 +144,8 @@ final class LoopSessions {
         for (key, since) in places where now > since + 2 * interval && sessions[key]?.isAnnounced == true {
             openingFinished(key)
         }
+        openings.expireReservations()
+        beginOpenings()
     }
 
     // MARK: Resume

@@ -9,12 +9,18 @@ import FluxCore
 package struct OpeningQueue<Element> {
     private typealias Line = Deque<(element: Element, since: UInt64)>
 
+    /// A short queue is never shed, so after this wait its sessions get more places. Otherwise a loop that is busy with calls from other
+    /// nodes would keep them until their clients give up.
+    private static var overdue: UInt64 { 7_000 }
+
     /// Not sorted yet, and so younger than all in `lines`.
     private var arrivals: Line = []
     private var lines: [GuildID: Line] = [:]
     /// The keys of `lines`, the next one first.
     private var turns: Deque<GuildID> = []
     private var waitingCount = 0
+    /// Clients that were told to identify and have not done so yet.
+    private var expected = 0
     private(set) var running = 0
     private var isFilling = true
     let concurrent: Int
@@ -33,20 +39,32 @@ package struct OpeningQueue<Element> {
 
     /// Queues one. - Returns: false if too many wait.
     package mutating func enqueue(_ element: Element, at now: UInt64) -> Bool {
+        expected = max(0, expected - 1)
         guard waitingCount < capacity else { return false }
         arrivals.append((element, now))
         waitingCount += 1
         return true
     }
 
+    /// Keeps room for one that is about to come. - Returns: false, without effect, if two rounds are waiting or expected already.
+    package mutating func reserve() -> Bool {
+        guard waitingCount + expected < 2 * concurrent else { return false }
+        expected += 1
+        return true
+    }
+
+    /// Frees a quarter of the reserved room, because some clients never come. Called once a second.
+    package mutating func expireReservations() { expected = expected * 3 / 4 }
+
     /// The next one to begin now, if there is one and a place for it. Each is followed by one `finished`.
-    package mutating func next() -> Element? {
+    package mutating func next(at now: UInt64) -> Element? {
+        let isOverdue = !isLong && running < 4 * concurrent && wait(at: now) > Self.overdue
         let concurrent = yields ? max(1, concurrent / 2) : concurrent
         if running <= concurrent / 4 { isFilling = true }
-        guard isFilling, running < concurrent, let element = takeTurn() else { return nil }
+        guard isOverdue || isFilling && running < concurrent, let element = takeTurn() else { return nil }
         waitingCount -= 1
         running += 1
-        if running == concurrent { isFilling = false }
+        if running >= concurrent { isFilling = false }
         return element
     }
 
@@ -72,9 +90,10 @@ package struct OpeningQueue<Element> {
     }
 
     /// How long the next one has waited, or 0 in a short queue.
-    package func delay(at now: UInt64) -> UInt64 {
-        guard isLong, let next = turns.first.flatMap({ lines[$0]?.first }) ?? arrivals.first else { return 0 }
-        return now - next.since
+    package func delay(at now: UInt64) -> UInt64 { isLong ? wait(at: now) : 0 }
+
+    private func wait(at now: UInt64) -> UInt64 {
+        (turns.first.flatMap { lines[$0]?.first } ?? arrivals.first).map { now - $0.since } ?? 0
     }
 
     /// Takes out of a long queue those that have waited too long, the longest lines first. A line also keeps no more than half of the room.

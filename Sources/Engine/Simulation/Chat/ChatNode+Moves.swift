@@ -42,6 +42,7 @@ extension ChatNode: SessionMoveHost {
     func reaches(_ node: NodeID) -> Bool { world.nodes[node]?.isRunning == true }
     func isOver(_ node: NodeID) -> Bool { world.cluster.isOver(node, at: id) }
     func hasDied(_ node: NodeID) -> Bool { isOver(node) }
+    func reserveOpening() -> Bool { true }
 
     func send(_ message: SessionMoveMessage, to peer: NodeID) -> Bool {
         world.send(from: self, to: peer) { [id] in $0.receive(message, from: id) }

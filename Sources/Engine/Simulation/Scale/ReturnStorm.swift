@@ -86,8 +86,8 @@ struct ReturnStorm {
     }
 
     private mutating func advance(_ loop: Int) {
-        let node = loop / model.loops
-        while let session = openings[loop].next() { pools[node].line.append(session) }
+        let (node, now) = (loop / model.loops, UInt64(events.now / .milliseconds(1)))
+        while let session = openings[loop].next(at: now) { pools[node].line.append(session) }
         while let session = pools[node].next() { postgres.line.append(session) }
         while let session = postgres.next() { schedule(.answered(session), inMilliseconds: 0...2 * databaseTime) }
         while let session = loops[loop].next() { schedule(.opened(session), inMilliseconds: 0...2 * loopTime) }

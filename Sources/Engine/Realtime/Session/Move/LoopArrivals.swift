@@ -23,8 +23,10 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     /// How long an owner is waited for that cannot be asked now, before it is asked again, in milliseconds.
     private static var backoff: Int64 { 100 }
 
-    /// How long a client waits for its search to begin, in milliseconds. A longer queue would serve only clients that have given up.
-    private static var longestWait: UInt64 { 5_000 }
+    /// How long a client waits for its search to begin, in milliseconds. After that its session is taken to have died with its node.
+    private static var searchWait: UInt64 { 5_000 }
+    /// How long it waits in all, if the loop has no room for its new session. Its timeout for READY begins only when it is refused.
+    private static var longestWait: UInt64 { 15_000 }
 
     /// A session on its way.
     private struct Arriving {
@@ -74,10 +76,13 @@ package final class LoopArrivals<Host: SessionMoveHost> {
         host.directory.departure(of: key)?.node ?? NodeID(rawValue: key.nodeID)
     }
 
-    private func beginStranded() {
-        while let first = stranded.first, host.now > first.since + Self.longestWait {
+    func beginStranded() {
+        while let first = stranded.first, host.now > first.since + Self.searchWait {
+            let isGone = holder(of: first.key).map(host.hasDied) == true
+            // Searches wait too, because nearly all of them would end in another opening.
+            if isGone, host.now <= first.since + Self.longestWait, !host.reserveOpening() { return }
             stranded.removeFirst()
-            first.client.refuse(resumable: holder(of: first.key).map(host.hasDied) != true)
+            first.client.refuse(resumable: !isGone)
         }
         while searches < Self.concurrentSearches, let next = stranded.popFirst() { begin(next.key, for: next.client) }
     }
@@ -310,6 +315,7 @@ package final class LoopArrivals<Host: SessionMoveHost> {
 
     /// Once a second: nobody waits for ever, and who has not heard whether a session is settled asks again.
     package func sweep(at now: UInt64) {
+        beginStranded()
         for ticket in arrivals.keys.sorted() { advance(ticket) { $0.timedOut(at: now) } }
         for ticket in claims.keys.sorted() {
             guard let claimed = claims[ticket], let claim = claimed.session.claim else { continue }

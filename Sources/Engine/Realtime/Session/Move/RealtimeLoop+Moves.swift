@@ -9,6 +9,8 @@ extension RealtimeLoop: SessionMoveHost {
     var directory: SessionDirectory { services.sessions }
     var isDraining: Bool { services.isDraining }
 
+    func reserveOpening() -> Bool { sessions.reserveOpening() }
+
     func makeTicket() -> UInt64 { SessionMoves.ticket(onLoop: index) }
 
     func schedule(in milliseconds: Int64, _ work: @escaping () -> Void) {
