@@ -4,6 +4,8 @@
 /// So they give way to the people who are reconnecting there.
 package struct PresencePace {
     private static let patience: (usual: UInt64, slowed: UInt64) = (15_000, 60_000)
+    /// This leaves the usual time for the questions at full pace.
+    private static let longestSlowdown = patience.slowed - patience.usual
 
     private let ownerBeganAt: UInt64
     private var wasSlowed = false
@@ -17,7 +19,9 @@ package struct PresencePace {
 
     /// How many calls may be in flight. It is never 0, because only an answer starts the next call.
     package mutating func concurrentCalls(memberCount: Int, isLoopOpeningMany: Bool, at now: UInt64) -> Int {
-        guard isLoopOpeningMany, memberCount > PresenceBacklog.smallGuild, isPatient(at: now) else { return 32 }
+        guard isLoopOpeningMany, memberCount > PresenceBacklog.smallGuild, isPatient(at: now),
+            now < ownerBeganAt + Self.longestSlowdown
+        else { return 32 }
         wasSlowed = true
         return 1
     }

@@ -46,7 +46,8 @@ final class PresenceQuestions: @unchecked Sendable {
             memberCount: home.state?.members.count ?? 0, isLoopOpeningMany: home.loop.sessions.isOpeningMany,
             at: home.loop.now)
         while inFlight < concurrent, !unasked.isEmpty {
-            var (slot, waiting) = unasked.removeLast()
+            // The slots take turns, so that one without an owner holds up no other.
+            var (slot, waiting) = unasked.removeFirst()
             let batch = (0..<min(Self.batchSize, waiting.count)).map { _ in waiting.removeLast() }
             if !waiting.isEmpty { unasked[slot] = waiting }
             let known = batch.map { home.state?.presences[$0] }
