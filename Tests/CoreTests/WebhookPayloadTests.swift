@@ -43,6 +43,7 @@ import Testing
         ("*Down* and ~up~, _now_", "**Down** and ~~up~~, _now_"), ("*a ~b~ c*: (*d*)", "**a ~~b~~ c**: (**d**)"),
         ("2*3*4 * 5 * **kept** *open", "2*3*4 * 5 * **kept** *open"), ("*a\nb*", "*a\nb*"),
         ("`*a*` ```\n~b~ <https://a.example|c> &lt;\n``` *d*", "`*a*` ```\n~b~ c <\n``` **d**"),
+        ("```SELECT\n `a```` ```b``` ```c\nd``` ```e\n", "```\nSELECT\n `a```` ```b``` ```\nc\nd``` ```e"),
         ("https://a.example/~b~/ *<https://a.example|c*>*", #"https://a.example/~b~/ **[c\*](https://a.example)**"#),
         ("<@U1|ada> <@U2> <@12> <@&13> <#C1|ops> <!subteam^S1|@team>", "@ada @U2 <@12> <@&13> #ops @team"),
         ("<!date^86400^{date}|2 Jan> a < b <>", "<t:86400> a < b <>"),

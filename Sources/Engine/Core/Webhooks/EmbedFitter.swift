@@ -30,14 +30,14 @@ package struct EmbedFitter {
     }
 
     /// A Markdown link, or the label alone where the address is none.
-    static func markdownLink(_ label: String, to address: JSON?) -> String {
+    package static func markdownLink(_ label: String, to address: JSON?) -> String {
         guard let address = link(address)?.stringValue else { return label }
         return
             "[\(label)](\(address.replacing("(", with: "%28").replacing(")", with: "%29").replacing(" ", with: "%20")))"
     }
 
     /// Text that Markdown shows as it is.
-    static func escaped(_ text: String) -> String {
+    package static func escaped(_ text: String) -> String {
         var escaped: [UInt8] = []
         for byte in text.utf8 {
             if markup.contains(byte) { escaped.append(UInt8(ascii: "\\")) }

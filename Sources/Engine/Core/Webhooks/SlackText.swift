@@ -35,7 +35,21 @@ struct SlackText {
                 index += 1
             }
         }
-        return output.text
+        return String(decoding: Self.withoutLanguages(output.doubled), as: UTF8.self)
+    }
+
+    /// Starts each code block of several lines on a new line. Slack's have no language, and Markdown would take a first word for one.
+    private static func withoutLanguages(_ text: [UInt8]) -> [UInt8] {
+        guard text.contains(UInt8(ascii: "`")) else { return text }
+        let (fence, newline) = (Array("```".utf8), UInt8(ascii: "\n"))
+        var (bytes, rest) = ([UInt8](), text[...])
+        while let start = rest.firstRange(of: fence)?.upperBound, let end = rest[start...].firstRange(of: fence) {
+            bytes += rest[..<start]
+            if rest[start] != newline, rest[start..<end.lowerBound].contains(newline) { bytes.append(newline) }
+            bytes += rest[start..<end.upperBound]
+            rest = rest[end.upperBound...]
+        }
+        return bytes + rest
     }
 
     /// A string or a number that is shown as it is.
@@ -127,12 +141,12 @@ private struct Emphasis {
         }
     }
 
-    var text: String {
+    var doubled: [UInt8] {
         var (doubled, start) = ([UInt8](), 0)
         for place in paired.sorted() {
             doubled += bytes[start...place]
             start = place
         }
-        return String(decoding: doubled + bytes[start...], as: UTF8.self)
+        return doubled + bytes[start...]
     }
 }

@@ -59,11 +59,12 @@ final class SlackExport {
         for (position, (channel, isPrivate)) in all.sorted(by: { $0.0.label("name") ?? "" < $1.0.label("name") ?? "" })
             .enumerated()
         {
-            describe(channel, isPrivate: isPrivate, position: position, format.ids)
+            describe(channel, isPrivate: isPrivate, position: position, &format)
+            let pins = SlackPins(channel: channel)
             var titles: [String: String] = [:]
             for day in days["\(top)/\(channel["name"]?.stringValue ?? "")"] ?? [] {
                 report.progress("converting \(folder.name(of: day))")
-                try convert(day, of: channel["id"]?.stringValue ?? "", titles: &titles, &format, out)
+                try convert(day, of: channel["id"]?.stringValue ?? "", pins: pins, titles: &titles, &format, out)
             }
         }
         try writeLayout(format, out)
@@ -84,7 +85,8 @@ final class SlackExport {
         return JSONRepair.parse(Array(bytes.trimmingPrefix([0xEF, 0xBB, 0xBF])))?.arrayValue
     }
 
-    private func describe(_ json: JSON, isPrivate: Bool, position: Int, _ ids: SlackIdentifiers) {
+    private func describe(_ json: JSON, isPrivate: Bool, position: Int, _ format: inout SlackFormat) {
+        let ids = format.ids
         let (guild, key) = (ids.id("guild"), json["id"]?.stringValue ?? "")
         let isArchived = json["is_archived"] == true
         var denied: Permissions = isPrivate ? .viewChannel : []
@@ -103,7 +105,7 @@ final class SlackExport {
                 Overwrite(id: ids.id($0), kind: .member, allow: .viewChannel, deny: [])
             }
         }
-        let topic = json["topic"]?.label("value", limit: 1_024) ?? json["purpose"]?.label("value", limit: 1_024)
+        let topic = format.topic(of: json)
         channels.append(
             .present([
                 "id": JSON(ids.id(key)), "type": 0, "name": .string(json.label("name") ?? key),
@@ -115,7 +117,7 @@ final class SlackExport {
 
     /// - Parameter titles: the names of the channel's threads so far, by `ts`.
     private func convert(
-        _ day: String, of channel: String, titles: inout [String: String], _ format: inout SlackFormat,
+        _ day: String, of channel: String, pins: SlackPins, titles: inout [String: String], _ format: inout SlackFormat,
         _ out: ScratchFolder
     ) throws {
         let place = String(day.dropFirst(top.count + 1))
@@ -130,13 +132,13 @@ final class SlackExport {
                 continue
             }
             let message: JSON
-            do { message = try format.message(json, id: id) } catch {
+            do { message = try format.message(json, id: id, pins: pins) } catch {
                 report.problem("\(place), \(ts)", "message skipped: \(error.fieldsAndReasons)")
                 continue
             }
-            for file in SlackFormat.files(of: json) { note(file, in: day) }
+            for file in SlackFormat.uploads(of: json) { note(file, in: day) }
             let starter = json["thread_ts"]?.stringValue
-            if starter == ts { titles[ts] = Self.title(of: message) }
+            if starter == ts { titles[ts] = SlackFormat.threadName(message) }
             guard let starter, starter != ts, let thread = ids.id(ts: starter, in: channel),
                 threads.contains(thread) || threads.count < GuildLayout.limits.threads
             else {
@@ -158,15 +160,9 @@ final class SlackExport {
         }
     }
 
-    private static func title(of message: JSON) -> String? {
-        let line = (message["content"]?.stringValue ?? "").unicodeScalars.prefix(300).prefix { $0 != "\n" }
-        let plain = String(line).replacing(/\]\([^)]*\)?|<[@#][0-9]*>?|[*~`\[]/, with: "").withoutSpaceAround
-        return plain.isInvisible ? nil : String(plain.unicodeScalars.prefix(100))
-    }
-
     /// Tools that download an export's files put them in one of these two places.
     private func note(_ file: JSON, in day: String) {
-        guard let address = SlackFormat.address(of: file), file["is_external"] != true else { return }
+        guard let address = SlackFormat.address(of: file) else { return }
         let (id, name) = (file["id"]?.stringValue ?? "", file["name"]?.stringValue ?? "")
         files[address] = .some(
             folder.locate("__uploads/\(id)/\(name)", from: "\(top)/channels.json")

@@ -44,7 +44,8 @@ struct SlackFormat {
     }
 
     /// Throws the fields that are wrong.
-    mutating func message(_ json: JSON, id: MessageID) throws(APIError) -> JSON {
+    /// - Parameter pins: those of its channel.
+    mutating func message(_ json: JSON, id: MessageID, pins: SlackPins = SlackPins()) throws(APIError) -> JSON {
         var mentions: [JSON] = []
         var text = linking(json["text"]?.stringValue ?? "", mentions: &mentions)
         if json["subtype"] == "me_message" { text = "_\(text)_" }
@@ -59,18 +60,58 @@ struct SlackFormat {
         let isWebhook = user == nil || json["subtype"] == "bot_message"
         let bot = json.label("username", limit: 80) ?? json["bot_profile"]?.label("name", limit: 80) ?? "Bot"
         let edited = json["edited"]?["ts"]?.stringValue.flatMap(SlackIdentifiers.microseconds)
+        let content = emoji.replacingNames(in: body["content"]?.stringValue ?? "")
+        let pin = pins.pin(of: json)
         return .present([
-            "id": JSON(id), "content": .string(emoji.replacingNames(in: body["content"]?.stringValue ?? "")),
+            "id": JSON(id), "content": .string(Self.addingLinks(of: json, to: content)),
             "author": isWebhook
                 ? ["id": JSON(ids.id("bot/" + (json["bot_id"]?.stringValue ?? bot))), "name": .string(bot)]
                 : person(user ?? "", profile: json["user_profile"]),
             "timestampEdited": edited.map { .string(Timestamp(microseconds: $0).iso8601) },
-            "isPinned": .bool(!json.elements("pinned_to").isEmpty), "mentions": .array(mentions),
+            "isPinned": .bool(pin != nil), "mentions": .array(mentions),
             "embeds": .array(body.elements("embeds").filter { $0 != [:] }.map(ExportFormat.exportedEmbed)),
-            "attachments": .array(Self.files(of: json).prefix(100).map(Self.attachment)),
+            "attachments": .array(Self.uploads(of: json).prefix(100).map(Self.attachment)),
             "reactions": .array(json.elements("reactions").prefix(100).map { reaction($0) }),
-            "flux": ["isWebhook": .bool(isWebhook)],
+            "flux": .present(["isWebhook": .bool(isWebhook), "pinnedAt": pin?.time.map { JSON.string($0.iso8601) }]),
         ])
+    }
+
+    /// A channel's topic, or else its purpose. Slack writes them as it does messages.
+    mutating func topic(of channel: JSON) -> String? {
+        let given = ["topic", "purpose"].compactMap { channel[$0]?.label("value", limit: 10_000) }.first
+        var mentions: [JSON] = []
+        let text = linking(given ?? "", mentions: &mentions)
+        let body = try? SlackPayload.message(["text": .string(text)], contentLimit: ExportedMessage.contentLimit)
+        return EmbedFitter.cut(body?["content"]?.stringValue.map(emoji.replacingNames), 1_024)
+    }
+
+    /// Names a thread by the start of its converted message. The first line alone is often just a greeting.
+    static func threadName(_ message: JSON) -> String? {
+        let start = String((message["content"]?.stringValue ?? "").unicodeScalars.prefix(2_000))
+        let plain = start.replacing(/\]\([^)]*\)?|<[@#][0-9]*>?|[*~`\[]|\\(?=[_|<>\]*~`\[])/, with: "")
+        let words = plain.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        guard words.isInvisible else { return EmbedFitter.cut(words, 100) }
+        return message.elements("embeds").first?.label("title")
+            ?? message.elements("attachments").first?.label("fileName")
+    }
+
+    /// The files that Slack itself stores.
+    static func uploads(of json: JSON) -> [JSON] { files(of: json).filter { !isExternal($0) } }
+
+    private static func isExternal(_ file: JSON) -> Bool { file["is_external"] == true || file["mode"] == "external" }
+
+    /// A file on another site, such as Google Docs, stays a link. Downloading it would give the site's page.
+    private static func addingLinks(of json: JSON, to text: String) -> String {
+        let lines = files(of: json).filter(isExternal).prefix(100).map { file -> String in
+            let name = file.label("name", limit: 200) ?? file.label("title") ?? "file"
+            let given = file.label("external_url", limit: 10_000) ?? file["url_private"]?.stringValue ?? ""
+            // The export's token would open every file of the workspace.
+            let address = given.replacing(/([?&])t=xox[^&#]*(&?)/) { $0.2.isEmpty ? "" : String($0.1) }
+            return EmbedFitter.markdownLink(EmbedFitter.escaped(name), to: .string(address))
+        }
+        let limit = ExportedMessage.contentLimit
+        guard let links = EmbedFitter.cut(lines.joined(separator: "\n"), limit / 2) else { return text }
+        return EmbedFitter.cut(text, limit - links.unicodeScalars.count - 1).map { $0 + "\n" + links } ?? links
     }
 
     static func files(of json: JSON) -> [JSON] {

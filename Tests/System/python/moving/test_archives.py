@@ -65,8 +65,10 @@ def test_slacks_export(target, discord, tmp_path):
     start = "1785747660.000200"
     export = {
         "users.json": [{"id": "U1", "name": "ilka.b", "is_admin": True, "profile": {"display_name": "Ilka"}}, {"id": "U2", "name": "renzo77"}],
-        "channels.json": [{"id": f"C{key}", "name": "general", "created": 1, "topic": {"value": "All of it"}}, {"id": "C2", "name": "old", "is_archived": True}],
-        "groups.json": [{"id": "G1", "name": "wardens", "members": ["U2"]}],
+        "channels.json": [{"id": f"C{key}", "name": "general", "created": 1, "topic": {"value": "Q&amp;A: <https://club.example|here>"},
+                           "pins": [{"id": start, "created": 1785747900}, {"id": "1785747660.000300", "created": 1785747800}]},
+                          {"id": "C2", "name": "old", "is_archived": True}],
+        "groups.json": [{"id": "G1", "name": "wardens", "members": ["U2"], "pins": [{"id": start}]}],
         "dms.json": [{"id": "D1"}],
         "general/2026-08-03.json": [
             said("000100", "<@U2> has joined the channel", "U2", subtype="channel_join"),
@@ -80,6 +82,9 @@ def test_slacks_export(target, discord, tmp_path):
         "general/2026-08-04.json": [said("900000", "Done", "U2", thread_ts=start), said("900001", "No parent", thread_ts="1400000000.000001")],
         "general/2026-08-05.json": "broken",
         "wardens/2026-08-03.json": [said("000200", "Only for us")],
+        "old/2026-08-03.json": [
+            said("000200", "Hi team,\n```SELECT\n 1```", thread_ts=start),
+            said("000300", "", thread_ts=start, files=[{"name": "Plan", "is_external": True, "url_private": url}])],
     }
 
     def run(*words):
@@ -101,6 +106,12 @@ def test_slacks_export(target, discord, tmp_path):
     assert (first["timestamp"][:19], texts(owner, first["id"])) == ("2026-08-03T09:01:00", ["Done"])
     assert second["content"] == f"A picture 🎉 `:tada:`\n[file hidden by Slack]\n{discord.url}/attachments/gone.png"
     assert (download(second["attachments"][0]["url"]), bot["author"]["username"], bot["embeds"][0]["title"]) == (PNG, "CI", "Green")
+    assert owner.get(f"/channels/{channels['general']}")["topic"] == "Q&A: [here](https://club.example)"
+    assert [one["id"] for one in owner.get(f"/channels/{channels['general']}/pins")] == [first["id"], second["id"]]
+    assert history(owner, channels["wardens"])[0]["pinned"]
+    code, = history(owner, channels["old"])
+    assert (code["content"], owner.get(f"/channels/{code['id']}")["name"]) == ("Hi team,\n```\nSELECT\n 1```", "Hi team, SELECT 1")
+    assert [(one["content"], one["attachments"]) for one in history(owner, code["id"])] == [(f"[Plan]({url})", [])]
 
     owner.invite(member, channels["general"])
     assert member.refusal("GET", f"/channels/{channels['wardens']}")[0] == member.refusal("POST", f"/channels/{channels['old']}/messages", {"content": "a"})[0] == 403
