@@ -4,6 +4,8 @@ public struct Application: Sendable, Equatable {
     public var id: ApplicationID
     public var name: String
     public var description: String
+    /// Words that describe what it does.
+    public var tags: [String] = []
     /// Image hash.
     public var icon: String?
     public var ownerID: UserID
@@ -82,7 +84,7 @@ public struct Application: Sendable, Equatable {
         writer.field("flags", Self.flags)
         writer.field("flags_new", String(Self.flags))
         writer.emptyListField("rpc_origins")
-        writer.emptyListField("tags")
+        writer.field("tags", tags)
         if let bot {
             writer.key("bot")
             bot.write(to: &writer)

@@ -384,6 +384,17 @@ def test_an_application_does_not_use_up_the_persons_rate_limit(own_cluster):
     assert ada.get("/users/@me")
 
 
+def test_an_application_keeps_its_tags(person):
+    ada, tags = person(), ["music", "語" * 20, '{"a",b}\\']
+    path = "/applications/" + ada.post("/applications", {"name": "Player", "tags": ["first"]})["id"]
+    assert ada.get(path)["tags"] == ["first"]
+    assert ada.patch(path, {"tags": tags + ["music"]})["tags"] == ada.patch(path, {"description": "Plays"})["tags"] == tags
+    for wrong in list("abcdef"), ["x" * 21], ["\0"], [None], "music":
+        assert list(ada.request("PATCH", path, {"tags": wrong}).json()["errors"]) == ["tags"]
+    assert ada.get(path)["tags"] == tags
+    assert ada.patch(path, {"tags": None})["tags"] == ada.get(path)["tags"] == []
+
+
 @long
 def test_a_bot_reads_and_changes_its_own_application(app, club):
     bot = club.owner.make_bot(club.guild)

@@ -96,7 +96,7 @@ public struct Applications: Sendable {
         [
             .id(application.id), .id(application.ownerID), .bool(application.isPublic), .text(application.name),
             .text(application.description), .text(application.icon), .text(application.verifyKey),
-            .text(application.interactionsEndpointURL),
+            .text(application.interactionsEndpointURL), .textArray(application.tags),
         ]
     }
 
@@ -108,24 +108,26 @@ public struct Applications: Sendable {
         application.signingKey = row.secret("signing_key", .applicationKey)
         (application.redirectURIs, application.isPublicClient) = (row["redirect_uris"], row["public_client"])
         application.secretHash = row["secret_hash"]
+        application.tags = row["tags"]
         return application
     }
 
     enum Queries {
-        static let types: [SQLType] = [.int8, .int8, .bool, .text, .text, .text, .text, .text]
+        static let types: [SQLType] = [.int8, .int8, .bool, .text, .text, .text, .text, .text, .textArray]
 
         static let insert = PreparedQuery(
             "applications.insert",
             """
             INSERT INTO applications (id, owner_id, bot_public, name, description, icon, verify_key, interactions_endpoint_url,
-                created_at, signing_key, redirect_uris, public_client) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)
+                tags, created_at, signing_key, redirect_uris, public_client)
+            VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
             """, types + [.timestamptz, .bytea, .textArray, .bool])
 
         static let update = PreparedQuery(
             "applications.update",
             """
             UPDATE applications SET owner_id = $2, bot_public = $3, name = $4, description = $5, icon = $6,
-                verify_key = $7, interactions_endpoint_url = $8
+                verify_key = $7, interactions_endpoint_url = $8, tags = $9
             WHERE id = $1
             """, types)
 

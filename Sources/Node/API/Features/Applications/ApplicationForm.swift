@@ -8,10 +8,15 @@ struct ApplicationForm: Sendable {
         case set(String?)
     }
 
+    /// Discord's limits: the number of tags, and the characters of each.
+    static let tagLimits = (count: 5, length: 20)
+
     /// 1 to 32 characters, without white space around them.
     let name: String?
     /// At most 400 characters.
     let description: String?
+    /// Without repeats.
+    let tags: [String]?
     var isPublic: Bool?
     /// The hash of an image that has been stored.
     let icon: Icon
@@ -53,7 +58,26 @@ struct ApplicationForm: Sendable {
             endpoint = body["interactions_endpoint_url"] == .none ? .absent : .null
         }
         try reader.check()
+        tags = try Self.tags(of: body)
         try readClient(body, allowsHTTP: allowsHTTP)
+    }
+
+    private static func tags(of body: JSON) throws(APIError) -> [String]? {
+        guard body.objectValue != nil else { return nil }
+        var reader = BodyReader(body)
+        let list = reader.list("tags", count: 0...tagLimits.count)
+        var tags: [String] = []
+        for (index, element) in (list.value ?? []).enumerated() {
+            if let tag = element.stringValue, tag.unicodeScalars.count <= tagLimits.length, !tag.utf8.contains(0) {
+                if !tags.contains(tag) { tags.append(tag) }
+            } else {
+                reader.errors.add(
+                    ["tags", String(index)], code: "BASE_TYPE_BAD_LENGTH",
+                    message: "Must be a text of \(tagLimits.length) or fewer characters, without NUL.")
+            }
+        }
+        try reader.finish()
+        return list.isPresent ? tags : nil
     }
 
     private mutating func readClient(_ body: JSON, allowsHTTP: Bool) throws(APIError) {

@@ -58,6 +58,7 @@ public struct ApplicationService: Sendable {
             verifyKey: Hexadecimal.encode(key.publicKey.rawRepresentation), createdAt: moment)
         application.signingKey = key.rawRepresentation
         if case .set(let icon) = form.icon { application.icon = icon }
+        application.tags = form.tags ?? []
         application.redirectURIs = form.redirectURIs ?? []
         application.isPublicClient = form.isPublicClient ?? false
         let bot = User(id: id, username: name, isBot: true, createdAt: moment)
@@ -112,6 +113,7 @@ public struct ApplicationService: Sendable {
         }
         if let name = form.name { application.name = name }
         if let description = form.description { application.description = description }
+        if let tags = form.tags { application.tags = tags }
         if let isPublic = form.isPublic { application.isPublic = isPublic }
         switch form.icon {
         case .keep: break

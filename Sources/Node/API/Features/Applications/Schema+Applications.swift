@@ -7,7 +7,7 @@ extension Schema {
         "PartialApplication",
         [
             "id": .id, "name": .text, "icon": .imageHash, "description": .text, "bot_public": .bool,
-            "verify_key": .text, "flags": .integer, "bot?": .user,
+            "verify_key": .text, "flags": .integer, "bot?": .user, "tags": .list(.text),
         ])
     static let application = named(
         "Application",
@@ -15,7 +15,7 @@ extension Schema {
             "id": .id, "name": .text, "icon": .imageHash, "description": .text, "bot_public": .bool,
             "verify_key": .text, "owner": .user, "flags": .integer, "approximate_guild_count": .integer,
             "interactions_endpoint_url": .nullable(.text), "bot?": .user, "redirect_uris": .list(.text),
-            "public_client": .bool, "approximate_user_authorization_count": .integer,
+            "public_client": .bool, "approximate_user_authorization_count": .integer, "tags": .list(.text),
         ])
     static let applicationEdit = named(
         "ApplicationEdit",
@@ -24,5 +24,6 @@ extension Schema {
             "interactions_endpoint_url?": .nullable(.link),
             "redirect_uris?": .list(.string(1, RedirectURI.byteLimit), 0, RedirectURI.perApplication),
             "public_client?": .bool,
+            "tags?": .nullable(.list(.string(0, ApplicationForm.tagLimits.length), 0, ApplicationForm.tagLimits.count)),
         ])
 }

@@ -1,0 +1,2 @@
+-- The words with which an application describes itself.
+ALTER TABLE applications ADD COLUMN tags text[] NOT NULL DEFAULT '{}';
