@@ -99,10 +99,10 @@ def test_the_node_relays_a_provider_and_keeps_its_key(klipy, own_cluster):
     script = {"file": {"md": {"gif": {"url": "javascript:alert(1)", "width": 1, "height": 1}}}}
     klipy.answer = 200, json.dumps({"data": {"data": [klipy.item(klipy.key), script, {"type": "ad"}, 7, klipy.item("good")]}}).encode()
     assert [one["title"] for one in search(q="odd").json()["gifs"]] == ["good"]
-    for klipy.answer in [(401, f"{klipy.key} is wrong".encode()), (200, klipy.key.encode()), (200, b"{}"), (200, b" " * (2 << 20))]:
+    for klipy.answer in [(401, f"{klipy.key} is wrong".encode()), (429, b"{}"), (200, klipy.key.encode()), (200, b"{}"), (200, b" " * (2 << 20))]:
         assert search(q="broken").status_code == 502
     klipy.stop()
     assert search(q="away").status_code == 502
     log = node.log.read_text()
-    assert "GIF search failed" in log
+    assert "GIF search failed" in log and "rate limit is reached" in log and log.count("is gifs.api_key right?") == 1
     assert not any(klipy.key in text for text in [log, *(f"{one.headers} {one.text}" for one in answers)])

@@ -62,11 +62,19 @@ public struct KlipyClient: Sendable {
         do {
             response = try await http.send(OutgoingRequest(.GET, address, chosenBy: .operator, timeLimit: .seconds(5)))
         } catch { throw report(error.description) }
-        guard response.status == 200 else { throw report("status \(response.status); is gifs.api_key right?") }
+        guard response.status == 200 else { throw report(Self.reason(status: response.status)) }
         guard let json = try? JSON.parse(response.body), let page = Self.page(of: json, hiding: key) else {
             throw report("the response is no list of GIFs")
         }
         return page
+    }
+
+    private static func reason(status: Int) -> String {
+        switch status {
+        case 429: "status 429: the key's rate limit is reached; if it is a test key, ask KLIPY for production access"
+        case 500...: "status \(status): KLIPY has failed; try again later"
+        default: "status \(status); is gifs.api_key right?"
+        }
     }
 
     private func report(_ reason: String) -> APIError {
