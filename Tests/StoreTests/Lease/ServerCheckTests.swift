@@ -16,6 +16,10 @@ struct ServerCheckTests {
             return
         }
         #expect(remedy.contains("\(name) = on"))
+        let warning = try? await ServerCheck(database).requireDurability(allowsFsyncOff: true)
+        let mayBeOff = name != "synchronous_commit"
+        #expect(remedy.contains("database.allow_fsync_off") == mayBeOff)
+        #expect((warning ?? "").contains("\(name) = off") == mayBeOff)
         await database.close()
         try await server.stop(.immediate)
     }

@@ -7,17 +7,30 @@ public struct ServerCheck: Sendable {
     public init(_ database: Database) { self.database = database }
 
     /// Throws `StoreError.unsafeSettings` when the server would lose a commit that it has reported.
-    public func requireDurability() async throws(StoreError) {
-        let rows = try await database.run(Statement(ServerCheck.settings))
-        for row in rows {
+    /// - Parameter allowsFsyncOff: the operator vouches for the storage, so `fsync` and `full_page_writes` may be off.
+    /// - Returns: a warning, if one of those two is off.
+    @discardableResult
+    public func requireDurability(allowsFsyncOff: Bool = false) async throws(StoreError) -> String? {
+        var allowed: [String] = []
+        for row in try await database.run(Statement(ServerCheck.settings)) {
             let (name, value) = (try row.text("name"), try row.text("setting"))
             guard value == "off" else { continue }
-            throw .unsafeSettings(
-                setting: name, value: value,
-                remedy: "set \(name) = on in postgresql.conf (or ALTER SYSTEM SET \(name) = on; a role or a database "
-                    + "may have a setting of its own) and reload; without it a crash of the server loses messages "
-                    + "that were acknowledged")
+            // No storage can make up for a commit that is reported before it is written.
+            let concernsStorage = name != "synchronous_commit"
+            guard concernsStorage, allowsFsyncOff else {
+                let override =
+                    "; if its storage makes commits durable by itself, as Neon's does, set database.allow_fsync_off"
+                throw .unsafeSettings(
+                    setting: name, value: value,
+                    remedy: "set \(name) = on in postgresql.conf (or ALTER SYSTEM SET \(name) = on; a role or a "
+                        + "database may have a setting of its own) and reload; without it a crash of the server loses "
+                        + "messages that were acknowledged" + (concernsStorage ? override : ""))
+            }
+            allowed.append("\(name) = off")
         }
+        guard !allowed.isEmpty else { return nil }
+        return "database.allow_fsync_off accepts \(allowed.joined(separator: " and ")), "
+            + "so acknowledged messages are only as safe as the server's storage makes them"
     }
 
     /// Why a fail-over would lose acknowledged writes. Nil if commits wait for a standby, or if nothing points to one.

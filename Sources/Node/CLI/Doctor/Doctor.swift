@@ -20,6 +20,7 @@ struct Doctor {
         findings += await CertificateCheck(installation: installation).run()
         findings.append(images())
         findings += await bucket()
+        findings += await ProxyCheck(configuration: configuration).run()
         findings += await database(identity)
         findings += timeService()
         let origin = installation.card?.url ?? configuration.publicURL ?? "http://\(configuration.listen)"
@@ -171,7 +172,12 @@ struct Doctor {
                 Finding("postgres", .warning, "autovacuum = off", remedy: "Turn it on, or tables keep growing."))
         }
         do throws(StoreError) {
-            try await ServerCheck(database).requireDurability()
+            let warning = try await ServerCheck(database).requireDurability(
+                allowsFsyncOff: configuration.database.allowsFsyncOff)
+            if let warning {
+                findings.append(
+                    Finding("postgres", .warning, warning, remedy: "On ordinary disks, turn the setting on again."))
+            }
         } catch .unsafeSettings(let setting, let value, let remedy) {
             findings.append(Finding("postgres", .problem, "\(setting) = \(value)", remedy: remedy))
         }

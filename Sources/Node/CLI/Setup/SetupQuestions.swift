@@ -39,8 +39,9 @@ struct SetupQuestions {
             throw CommandFailure(.usage, "expected postgres:// and then USER:PASSWORD@HOST/DATABASE")
         }
         let own = try installation.identity()?.cluster.bytes
+        let allowsFsyncOff = configuration.database.allowsFsyncOff
         try await installation.withDatabase(at: url) { database in
-            try await ServerCheck(database).requireDurability()
+            try await ServerCheck(database).requireDurability(allowsFsyncOff: allowsFsyncOff)
             guard try await DatabaseInfo(database).cluster == own else {
                 throw CommandFailure(
                     .wrongCluster, "the database belongs to another server; `flux node join` adds a node to that one")

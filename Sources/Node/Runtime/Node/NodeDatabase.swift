@@ -48,7 +48,9 @@ package struct NodeDatabase: Sendable {
             do throws(CommandFailure) {
                 let sealing = NodeSealing(configuration: configuration, database: control, logger: logger)
                 try await requiringOwnership {
-                    try await ServerCheck(control).requireDurability()
+                    let warning = try await ServerCheck(control).requireDurability(
+                        allowsFsyncOff: configuration.database.allowsFsyncOff)
+                    if let warning { logger.warning("\(warning)") }
                     if let risk = try? await ServerCheck(control).failoverRisk(url: url) { logger.warning("\(risk)") }
                     if !losesSecrets { try await sealing.check(known, isAnew: isAnew) }
                     try await migrate(url, logger: logger)

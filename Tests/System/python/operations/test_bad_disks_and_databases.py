@@ -195,6 +195,25 @@ def pgbouncer():
 
 
 @pytest.mark.long
+def test_a_server_without_fsync_needs_the_override(own_cluster, machine):
+    url = own_cluster(0).database
+
+    def turn_off(setting):
+        sql(url, f"ALTER SYSTEM SET {setting} = off")
+        sql(url, "SELECT pg_reload_conf()")
+        until(lambda: sql(url, f"SHOW {setting}") == "off")
+
+    turn_off("fsync")
+    assert "database.allow_fsync_off" in machine.configure(database={"url": url}).flux("node", "run", status=78).stderr
+    turn_off("full_page_writes")
+    machine.configure(database={"url": url, "allow_fsync_off": True}).start()
+    assert "fsync = off and full_page_writes = off" in machine.doctor("warning")["postgres"]
+    machine.stop()
+    turn_off("synchronous_commit")
+    assert "synchronous_commit = on" in machine.flux("node", "run", status=78).stderr
+
+
+@pytest.mark.long
 def test_a_pooler_is_refused_before_anything_is_made(own_cluster, machine, pgbouncer):
     database = own_cluster(0).database
     server, file = urlsplit(database), machine.home / "pgbouncer.ini"
