@@ -27,6 +27,19 @@ struct ACMETests {
         #expect(RenewalSchedule().backoff(failures: 1, retryAfter: 50_000) == 50_000)
     }
 
+    @Test func aPausedAccountGetsItsWholeLink() {
+        let link = "https://portal.example/sfe/v1/unpause?jwt=" + String(repeating: "a.B-", count: 400)
+        func line(_ type: String, _ detail: String) -> String {
+            let problem: JSON = ["type": .string("urn:ietf:params:acme:error:" + type), "detail": .string(detail)]
+            return ACMEError(problem: problem, domain: "a.example").description
+        }
+        let paused = line("rateLimited", "No certificates for a.example. Please visit: \(link)")
+        #expect(paused.hasSuffix(" " + link) && !paused.contains("wait"))
+        #expect(line("rateLimited", "too many certificates: see https://docs.example/limits").contains("wait"))
+        // This type quotes a page that anybody may have written.
+        #expect(!line("unauthorized", "Invalid response: \" \(link) \"").contains("unpause"))
+    }
+
     @Test func retryAfterHasSecondsOrADate() {
         let texts = ["120", "-5", "99999999", "Fri, 15 Jan 2027 08:01:00 GMT", "soon"]
         #expect(texts.map { ACMEError.seconds(retryAfter: $0, now: start) } == [120, 0, 86_400, 60, nil])

@@ -24,7 +24,8 @@ struct ACMESetup {
             )
         }
         let settings = configuration.tls.acme
-        var order = try ACMEOrder(settings, domain: domain, accountKey: P256PrivateKey())
+        var order = try ACMEOrder(
+            settings, domain: domain, accountKey: P256PrivateKey(), proxy: configuration.outgoingProxy)
         dialogue.say("Asking \(WebAddress(settings.directory)?.host ?? settings.directory) to validate \(domain).")
         let challenge = NIOLockedValueBox("")
         let server = try await RedirectServer(

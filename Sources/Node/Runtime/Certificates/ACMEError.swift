@@ -1,7 +1,7 @@
 import FluxCore
 import Foundation
 
-/// Why an order failed, in one sentence with the remedy. It holds no secret and no control character.
+/// Why an order failed, in one sentence with the remedy. It holds no key and no control character.
 package struct ACMEError: Error, CustomStringConvertible {
     private static let prefix = "urn:ietf:params:acme:error:"
 
@@ -10,22 +10,38 @@ package struct ACMEError: Error, CustomStringConvertible {
     private(set) var type: String?
     /// Seconds that the server asked to wait.
     private(set) var retryAfter: Int64?
+    /// Whether the same request may succeed a moment later.
+    private(set) var isTransient: Bool
 
-    init(_ description: String) {
-        self.description = Self.printable(description, limit: 1_000)
+    init(_ description: String, isTransient: Bool = false) {
+        self.description = Self.printable(description, limit: 4_000)
+        self.isTransient = isTransient
     }
 
     /// Explains a problem document (RFC 7807).
-    init(problem: JSON, domain: String, retryAfter: Int64? = nil) {
+    init(problem: JSON, domain: String, retryAfter: Int64? = nil, isTransient: Bool = false) {
         let problem = problem["subproblems"]?.arrayValue?.first ?? problem
         let type = problem["type"]?.stringValue.map { String($0.trimmingPrefix(Self.prefix)) }
         let (cause, remedy) = Self.explanation(of: type, domain: domain)
         var detail = Self.printable(problem["detail"]?.stringValue ?? type ?? "no reason given", limit: 300)
         // What follows quotes the other server's page.
         if type == "unauthorized" { detail = detail.prefix { $0 != "\"" }.trimmingCharacters(in: [" ", ":"]) }
-        self.init("the certificate authority \(cause) (\(detail)); \(remedy)")
+        if type == "rateLimited", let link = Self.unpauseLink(in: problem["detail"]?.stringValue ?? "") {
+            self.init(
+                "the certificate authority has paused the account for \(domain) after many failed validations; "
+                    + "check the A and AAAA records and port 80, then end the pause at \(link)")
+        } else {
+            self.init("the certificate authority \(cause) (\(detail)); \(remedy)", isTransient: isTransient)
+        }
         self.type = type
         self.retryAfter = retryAfter
+    }
+
+    /// Let's Encrypt reports a paused account as a rate limit, but only a visit to this link ends the pause.
+    private static func unpauseLink(in detail: String) -> Substring? {
+        printable(detail, limit: 3_500).split(separator: " ").first {
+            $0.hasPrefix("https://") && $0.contains("/unpause?")
+        }
     }
 
     static func missing(_ part: String) -> ACMEError {

@@ -19,11 +19,13 @@ package struct ACMEOrder {
     private var nonce: String?
     private var url = ""
 
-    package init(_ settings: ACMESettings, domain: String, accountKey: P256PrivateKey) throws(CommandFailure) {
+    package init(
+        _ settings: ACMESettings, domain: String, accountKey: P256PrivateKey, proxy: OutgoingProxy?
+    ) throws(CommandFailure) {
         self.settings = settings
         self.domain = domain
         account = ACMEAccount(key: accountKey)
-        http = OutgoingHTTP(authoritiesPEM: try settings.authorities())
+        http = OutgoingHTTP(authoritiesPEM: try settings.authorities(), proxy: proxy)
     }
 
     /// Places the order and proves control of the domain. Nothing is issued yet.
@@ -46,10 +48,9 @@ package struct ACMEOrder {
     /// Gets the certificate, for a new key.
     mutating func finalize() async throws -> TLSIdentity {
         let (request, key) = try CertificateSigningRequest.generate(hostName: domain)
-        let ready = try await poll(url, until: "ready")
-        _ = try await post(ready.required("finalize"), ["csr": .string(Base64URL.encode(request.bytes))])
+        try await submit(["csr": .string(Base64URL.encode(request.bytes))])
         let issued = try await poll(url, until: "valid")
-        let chain = try await post(issued.required("certificate")).body
+        let chain = try await read(issued.required("certificate")).body
         let identity = TLSIdentity(certificateChainPEM: chain, privateKeyPEM: key)
         guard identity.hostNames.contains(domain), !chain.contains(0), try identity.validity().until > .now() else {
             throw ACMEError.missing("certificate for \(domain)")
@@ -58,7 +59,7 @@ package struct ACMEOrder {
     }
 
     private mutating func validate(_ url: String, publish: (String) async throws -> Void) async throws {
-        let authorization = try await post(url).json
+        let authorization = try await read(url).json
         // The server may remember an earlier validation.
         guard authorization["status"]?.stringValue != "valid" else { return }
         guard let challenge = authorization.challenge, let token = challenge["token"]?.stringValue,
@@ -69,21 +70,45 @@ package struct ACMEOrder {
         _ = try await poll(url, until: "valid")
     }
 
-    /// Waits for an order or an authorization to reach a status.
-    private mutating func poll(_ url: String, until wanted: String) async throws -> JSON {
-        var pause = Duration.milliseconds(250)
+    /// Sends the certificate request. After a failure, the order's status says whether it has arrived.
+    private mutating func submit(_ request: JSON) async throws {
+        var order = try await poll(url, until: "ready")
+        var backoff = Backoff(deadline: deadline)
+        while order["status"] == "ready" {
+            do {
+                _ = try await post(order.required("finalize"), request)
+                return
+            } catch let error as ACMEError where error.isTransient || error.type == "orderNotReady" {
+                try await backoff.wait(atLeast: error.retryAfter, orThrow: error)
+                order = try await poll(url, until: "ready", "processing", "valid")
+            }
+        }
+    }
+
+    /// Waits for an order or an authorization to reach one of these statuses.
+    private mutating func poll(_ url: String, until wanted: String...) async throws -> JSON {
+        var backoff = Backoff(deadline: deadline)
         while true {
-            let response = try await post(url)
+            let response = try await read(url)
             let resource = response.json
             let status = try resource.required("status")
-            if status == wanted { return resource }
+            if wanted.contains(status) { return resource }
             let problem = resource["error"] ?? resource.challenge?["error"]
-            let next = ContinuousClock.now + max(pause, .seconds(response.retryAfter ?? 0))
-            guard ["pending", "ready", "processing"].contains(status), next < deadline else {
-                throw ACMEError(problem: problem ?? ["detail": .string("its status is \(status)")], domain: domain)
+            let error = ACMEError(problem: problem ?? ["detail": .string("its status is \(status)")], domain: domain)
+            guard ["pending", "ready", "processing"].contains(status) else { throw error }
+            try await backoff.wait(atLeast: response.retryAfter, orThrow: error)
+        }
+    }
+
+    /// Retries until the deadline, because a new order would count against the authority's rate limits.
+    private mutating func read(_ url: String) async throws -> OutgoingResponse {
+        var backoff = Backoff(deadline: deadline)
+        while true {
+            do {
+                return try await post(url)
+            } catch let error as ACMEError where error.isTransient {
+                try await backoff.wait(atLeast: error.retryAfter, orThrow: error)
             }
-            try await Task.sleep(until: next)
-            pause = min(pause * 2, .seconds(4))
         }
     }
 
@@ -118,14 +143,16 @@ package struct ACMEOrder {
             let reason = if case .failed(let reason) = error { reason } else { String(error.description.dropLast()) }
             throw ACMEError(
                 "the certificate authority at \(request.address.origin) cannot be reached (\(reason)); "
-                    + "allow outgoing HTTPS, and check tls.acme.directory and tls.acme.ca_file")
+                    + "allow outgoing HTTPS, and check tls.acme.directory and tls.acme.ca_file", isTransient: true)
         }
         nonce = response.headers.first(name: "Replay-Nonce")
         guard (200..<300).contains(response.status) else {
             let problem: JSON =
                 response.json["type"]?.stringValue != nil
                 ? response.json : ["detail": .string("status \(response.status)")]
-            throw ACMEError(problem: problem, domain: domain, retryAfter: response.retryAfter)
+            // A replica of the authority's database may not know a new order or certificate yet.
+            let isTransient = response.status >= 500 || [404, 408, 429].contains(response.status)
+            throw ACMEError(problem: problem, domain: domain, retryAfter: response.retryAfter, isTransient: isTransient)
         }
         return response
     }
@@ -133,6 +160,20 @@ package struct ACMEOrder {
     private static func address(_ url: String) throws(ACMEError) -> WebAddress {
         guard let address = WebAddress(url), address.isSecure else { throw .missing("https:// URL") }
         return address
+    }
+}
+
+/// Pauses between requests, which double from 250 ms to 4 s.
+private struct Backoff {
+    let deadline: ContinuousClock.Instant
+    var pause = Duration.milliseconds(250)
+
+    /// Throws `error` if the pause would pass the deadline.
+    mutating func wait(atLeast seconds: Int64?, orThrow error: ACMEError) async throws {
+        let next = ContinuousClock.now + max(pause, .seconds(seconds ?? 0))
+        guard next < deadline else { throw error }
+        try await Task.sleep(until: next)
+        pause = min(pause * 2, .seconds(4))
     }
 }
 

@@ -14,6 +14,7 @@ struct CertificateRenewal: CertificateSource {
     let served: ServedCertificate
     private let settings: ACMESettings
     private let domain: String
+    private let proxy: OutgoingProxy?
     private let store: ACMEStore
     private let logger: Logger
     /// A certificate that Postgres has not taken yet. Another order would count against the authority's rate limit.
@@ -21,11 +22,13 @@ struct CertificateRenewal: CertificateSource {
 
     /// Installs the stored certificate, if there is one.
     init(
-        served: ServedCertificate, settings: ACMESettings, domain: String, database: Database, logger: Logger
+        served: ServedCertificate, settings: ACMESettings, domain: String, proxy: OutgoingProxy?, database: Database,
+        logger: Logger
     ) async throws {
         self.served = served
         self.settings = settings
         self.domain = domain
+        self.proxy = proxy
         self.logger = logger
         store = ACMEStore(database, domain: domain, directory: settings.directory)
         _ = try await load()
@@ -63,7 +66,7 @@ struct CertificateRenewal: CertificateSource {
     }
 
     private func order(accountKey: P256PrivateKey) async throws {
-        var order = try ACMEOrder(settings, domain: domain, accountKey: accountKey)
+        var order = try ACMEOrder(settings, domain: domain, accountKey: accountKey, proxy: proxy)
         try await order.authorize { try await store.publish(challenge: $0) }
         let identity = try await order.finalize()
         let expiry = try identity.validity().until

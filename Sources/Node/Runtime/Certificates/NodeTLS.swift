@@ -21,7 +21,8 @@ struct NodeTLS: Sendable {
         } else if let domain = configuration.acmeDomain {
             source = try await CommandFailure.explaining {
                 try await CertificateRenewal(
-                    served: served, settings: settings.acme, domain: domain, database: store.database, logger: logger)
+                    served: served, settings: settings.acme, domain: domain, proxy: configuration.outgoingProxy,
+                    database: store.database, logger: logger)
             }
             // Anybody can ask, so these queries take no connection from members.
             let shared = ACMEStore(store.visitors, domain: domain, directory: settings.acme.directory)

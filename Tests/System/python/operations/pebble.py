@@ -4,6 +4,8 @@ import json
 import os
 import ssl
 import subprocess
+import threading
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import httpx
 from harness.client import until
@@ -52,3 +54,45 @@ class Pebble:
     def stop(self):
         self.process.kill()
         self.process.wait()
+
+
+class Unreliable(ThreadingHTTPServer):
+    """Stands in front of a Pebble, whose `settings` then point here.
+
+    `faults` are used up in order. Each is the start of a path, a status and a body. Without a status, Pebble's response is lost."""
+
+    def __init__(self, pebble, faults):
+        super().__init__(("127.0.0.1", 0), self.Handler)
+        own, context = pebble.settings["tls.acme.ca_file"], ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        context.load_cert_chain(own, pebble.root.with_name("privkey.pem"))
+        self.socket, self.faults = context.wrap_socket(self.socket, server_side=True), faults
+        self.pebble = httpx.Client(base_url=pebble.settings["tls.acme.directory"].removesuffix("/dir"),
+                                   verify=ssl.create_default_context(cafile=own), trust_env=False)
+        pebble.settings["tls.acme.directory"] = f"https://localhost:{self.server_port}/dir"
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+    def __exit__(self, *_):
+        self.shutdown()
+        self.server_close()
+
+    class Handler(BaseHTTPRequestHandler):
+        def do_POST(self):
+            body, faults = self.rfile.read(int(self.headers.get("Content-Length", 0))), self.server.faults
+            fails = faults and self.path.startswith(faults[0][0])
+            if fails and faults[0][1]:
+                _, status, answer = faults.pop(0)
+                response = httpx.Response(status, json=answer)
+            else:
+                response = self.server.pebble.request(self.command, self.path, headers=self.headers.items(), content=body)
+                if fails and response.is_success:
+                    faults.pop(0)
+                    return
+            self.send_response_only(response.status_code)
+            for name, value in response.headers.multi_items():
+                if name != "transfer-encoding":
+                    self.send_header(name, value)
+            self.send_header("Connection", "close")
+            self.end_headers()
+            self.wfile.write(response.content)
+
+        do_GET = do_HEAD = do_POST

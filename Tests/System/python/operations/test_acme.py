@@ -19,7 +19,7 @@ from harness import client
 from harness.client import Client, until
 from harness.machine import Machine, log_in, make_certificate, new_channel, run, sql
 from nodes import Node, free_port, wait_for
-from pebble import DOMAIN, Pebble
+from pebble import DOMAIN, Pebble, Unreliable
 
 pytestmark = [pytest.mark.isolated, pytest.mark.skipif(not DOMAIN, reason="needs the namespace of `run`")]
 URL, ADMIN = f"https://{DOMAIN}", "http://127.0.0.1:9400"
@@ -246,6 +246,24 @@ def test_three_nodes_share_a_certificate_and_renew_it_under_open_connections(own
     chat_until(lambda node: expiry(node.client) > first and not metric("certificate_renewal_failures", node.admin_url))
     chat_until(lambda node: metric("certificate_expiry_seconds", node.admin_url) == expiry(cluster.nodes[0].client))
     assert pebble.issued == 2
+
+
+@pytest.mark.long
+def test_a_pause_shows_its_link_and_failed_requests_cost_no_second_order(machine, authority, monkeypatch):
+    pebble, link = authority(), "https://portal.flux.test/sfe/v1/unpause?jwt=" + "a" * 900
+    paused = {"type": "urn:ietf:params:acme:error:rateLimited", "detail": f"No certificates for {DOMAIN}. Please visit: {link}"}
+    faults = [("/order-plz", 429, paused), ("/authZ", 503, None), ("/authZ", None, None), ("/my-order", 502, None),
+              ("/finalize-order", 503, None), ("/finalize-order", 403, {"type": "urn:ietf:params:acme:error:orderNotReady"}),
+              ("/my-order", 200, {"status": "pending"}), ("/finalize-order", None, None), ("/my-order", 503, None), ("/my-order", 429, None),
+              ("/certZ", 404, None), ("/certZ", None, None)]
+    with Unreliable(pebble, faults):
+        use_variables(monkeypatch, pebble)
+        machine.configure().start()
+        until(lambda: metric("certificate_renewal_failures"))
+        assert machine.doctor("problem")["certificate"].endswith(f"end the pause at {link}")
+        os.kill(json.loads((machine.data / "node.json").read_text())["pid"], signal.SIGHUP)
+        until(expiry)
+    assert (faults, pebble.orders, pebble.issued) == ([], 1, 1)
 
 
 @pytest.mark.long
