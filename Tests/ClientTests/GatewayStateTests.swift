@@ -22,6 +22,39 @@ struct GatewayStateTests {
         #expect(throws: GatewayError.closed(code: 4_004)) { try state.disconnected(code: 4_004) }
     }
 
+    private func opened(followsResumeURL: Bool) -> GatewayState {
+        var state = GatewayState(intents: [])
+        state.followsResumeURL = followsResumeURL
+        _ = state.received(["op": 0, "t": "READY", "s": 1, "d": ["session_id": "s", "resume_gateway_url": "wss://b"]])
+        return state
+    }
+
+    private func resumes(_ state: GatewayState) -> Bool {
+        var state = state
+        guard case .write(let greeting)? = state.received(hello).last else { return false }
+        return greeting["op"] == 6
+    }
+
+    @Test(arguments: [true, false])
+    func aDeadResumeAddressIsLeftButAnOutageKeepsTheSession(followsResumeURL: Bool) throws {
+        var state = opened(followsResumeURL: followsResumeURL)
+        _ = try state.disconnected(code: nil)
+        for _ in 1...3 {
+            #expect(resumes(state) && (state.resumeURL != nil) == followsResumeURL)
+            state.connecting(token: "")
+            _ = try state.disconnected(code: nil)
+        }
+        #expect(state.resumeURL == nil && resumes(state) != followsResumeURL && !state.hasBegunToFail)
+        for _ in 1...2 { _ = try state.disconnected(code: nil) }
+        #expect(state.hasBegunToFail)
+    }
+
+    @Test(arguments: [4_000, 4_007, 4_009]) func twoCloseCodesEndTheSession(code: Int) throws {
+        var state = opened(followsResumeURL: true)
+        _ = try state.disconnected(code: code)
+        #expect(resumes(state) == (code == 4_000))
+    }
+
     @Test func aShedSendIsRetried() {
         var state = GatewayState(intents: [])
         let actions = state.received(["op": 101, "d": ["nonce": "n", "error": ["code": 130_000, "retry_after": 2]]])

@@ -24,7 +24,8 @@ public actor GatewayClient {
     private let socket: GatewaySocket
     private let token: @Sendable () async throws -> String
     private var state: GatewayState
-    private var followsResumeURL = false
+    private var report: (@Sendable (String) async -> Void)?
+    private var tunnel: GatewaySocket.Tunnel?
     private var running: Task<Void, Never>?
     private var beating: Task<Void, Never>?
     private var channel: (any NIOCore.Channel)?
@@ -44,7 +45,15 @@ public actor GatewayClient {
     }
 
     /// Resumes at the address that READY names, as Discord requires. A Flux server may be reached by another than its public one.
-    package func followResumeURL() { followsResumeURL = true }
+    package func followResumeURL() { state.followsResumeURL = true }
+
+    /// - Parameter tunnel: gives an active channel to a host and a port, such as through a proxy, or nil to connect directly.
+    package func connect(through tunnel: @escaping @Sendable (String, Int) async throws -> (any NIOCore.Channel)?) {
+        self.tunnel = tunnel
+    }
+
+    /// Calls `report` with the reason when connections keep failing. The next READY or RESUMED ends that failure.
+    package func reportLastingFailures(to report: @escaping @Sendable (String) async -> Void) { self.report = report }
 
     /// Starts the session. It runs until ``close()``, until the events are dropped, or until they end with a ``GatewayError``.
     public func connect() throws(GatewayError) -> Events {
@@ -98,17 +107,20 @@ public actor GatewayClient {
     private func stayConnected(_ sink: Events.Continuation) async throws {
         while true {
             var code: Int?
+            var reason: String
             do {
                 let token = try await token()
                 state.connecting(token: token)
-                let named =
-                    followsResumeURL
-                    ? state.resumeURL.flatMap { try? GatewaySocket(url: $0, authoritiesPEM: nil) } : nil
-                code = try await read((named ?? socket).open(), into: sink)
+                let named = state.resumeURL.flatMap { try? GatewaySocket(url: $0, authoritiesPEM: nil) }
+                code = try await read((named ?? socket).open(through: tunnel), into: sink)
+                reason = "the server closes the connection" + (code.map { " with \($0)" } ?? "")
             } catch {
                 guard state.wasGreeted else { throw error as? GatewayError ?? .unreachable("\(error)") }
+                if case GatewayError.unreachable(let text) = error { reason = text } else { reason = "\(error)" }
             }
-            try await Task.sleep(for: state.disconnected(code: code) * Double.random(in: 0.5...1))
+            let pause = try state.disconnected(code: code)
+            if state.hasBegunToFail { await report?(reason) }
+            try await Task.sleep(for: pause * Double.random(in: 0.5...1))
         }
     }
 

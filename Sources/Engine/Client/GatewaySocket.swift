@@ -8,6 +8,7 @@ import NIOWebSocket
 /// Opens WebSockets to one gateway.
 struct GatewaySocket: Sendable {
     typealias Connection = NIOAsyncChannel<WebSocketFrame, WebSocketFrame>
+    typealias Tunnel = @Sendable (String, Int) async throws -> (any Channel)?
 
     /// The largest payload that is read. A READY of a large community is below it.
     private static let payloadLimit = 64 << 20
@@ -27,8 +28,11 @@ struct GatewaySocket: Sendable {
         tls = isSecure ? try TLSContext(TLSConfiguration(role: .client(authoritiesPEM: authoritiesPEM))) : nil
     }
 
-    func open() async throws -> Connection {
-        try await ClientBootstrap(group: .singletonMultiThreadedEventLoopGroup).connect(host: host, port: port) {
+    func open(through tunnel: Tunnel?) async throws -> Connection {
+        if let channel = try await tunnel?(host, port) {
+            return try await channel.eventLoop.submit { try upgrade(channel) }.flatMap { $0 }.get()
+        }
+        return try await ClientBootstrap(group: .singletonMultiThreadedEventLoopGroup).connect(host: host, port: port) {
             channel in
             channel.eventLoop.makeCompletedFuture { try upgrade(channel) }
         }.get()

@@ -14,14 +14,24 @@ struct GatewayState {
         case reconnect
     }
 
+    /// After so many failed resumes in a row, a new session is started at the first address.
+    private static let resumeLimit = 3
+    /// Failed connections in a row that make a lasting failure. By then the first address has failed too.
+    private static let lastingFailures = 6
+
+    /// Whether it resumes at the address that READY names.
+    var followsResumeURL = false
     private let intents: Intents
     private var token = ""
     private var session: String?
     private var sequence: Int?
     private var isBeatAnswered = true
     private var failures = 0
+    private var failedResumes = 0
+    /// Whether a failure of this connection speaks against the session. That of a server which is down does not.
+    private var isResuming = false
     private(set) var isOpen = false
-    /// Where READY says that the session is to be resumed.
+    /// Where the next connection goes, if not to the first address.
     private(set) var resumeURL: String?
     /// Whether a gateway has ever greeted.
     private(set) var wasGreeted = false
@@ -31,7 +41,11 @@ struct GatewayState {
     mutating func connecting(token: String) {
         self.token = token
         isBeatAnswered = true
+        isResuming = resumeURL != nil
     }
+
+    /// Whether the last connection was the one with which a failure became lasting.
+    var hasBegunToFail: Bool { failures == Self.lastingFailures }
 
     /// Unknown opcodes are skipped, so that a newer server can add some.
     mutating func received(_ payload: JSON) -> [Action] {
@@ -42,10 +56,11 @@ struct GatewayState {
         case 1: return [heartbeat]
         case 7, nil: return [.reconnect]
         case 9:
-            if data != true { (session, sequence, resumeURL) = (nil, nil, nil) }
+            if data != true { forgetSession() }
             return [.reconnect]
         case 10:
             wasGreeted = true
+            isResuming = session != nil
             let interval = min(max(data["heartbeat_interval"]?.intValue ?? 0, 1_000), 55_000)
             return [.beat(every: .milliseconds(interval)), .write(greeting)]
         case 11:
@@ -80,8 +95,17 @@ struct GatewayState {
     mutating func disconnected(code: Int?) throws(GatewayError) -> Duration {
         isOpen = false
         if let code, code == 4_004 || (4_010...4_014).contains(code) { throw .closed(code: code) }
+        if isResuming { failedResumes += 1 }
+        // 4007: the sequence number is invalid. 4009: the session has timed out.
+        if failedResumes >= Self.resumeLimit || code == 4_007 || code == 4_009 { forgetSession() }
+        isResuming = false
         failures = min(failures + 1, 8)
         return .milliseconds(100 << failures)
+    }
+
+    private mutating func forgetSession() {
+        (session, sequence, resumeURL) = (nil, nil, nil)
+        (failedResumes, isResuming) = (0, false)
     }
 
     private var heartbeat: Action { .write(["op": 1, "d": sequence.map { JSON($0) } ?? .null]) }
@@ -102,13 +126,12 @@ struct GatewayState {
     private mutating func dispatched(_ event: GatewayEvent, _ number: Int?) -> [Action] {
         sequence = number ?? sequence
         if event.name == "READY" {
-            (session, resumeURL) = (
-                event.data["session_id"]?.stringValue, event.data["resume_gateway_url"]?.stringValue
-            )
+            session = event.data["session_id"]?.stringValue
+            resumeURL = followsResumeURL ? event.data["resume_gateway_url"]?.stringValue : nil
         }
         guard !isOpen, ["READY", "RESUMED"].contains(event.name) else { return [.deliver(event)] }
         isOpen = true
-        failures = 0
+        (failures, failedResumes, isResuming) = (0, 0, false)
         return [.opened, .deliver(event)]
     }
 }

@@ -12,7 +12,8 @@ extension ChannelActor {
         try await withMessage(id) { channel, entry, _ in
             // A pin may come between the decision and its commit. Then the decision is made again.
             for _ in 1...3 {
-                guard let message = entry.message, message.editedAt == editedAt, message.previewedLinks == links
+                guard let message = entry.message, message.editedAt == editedAt, message.previewedLinks == links,
+                    !message.hasEmbedsOfDiscord
                 else { return }
                 var changed = message
                 changed.embeds = channel.stored(previews, among: [])
@@ -20,8 +21,11 @@ extension ChannelActor {
                 let right = WriteRight(
                     caller: Caller(userID: message.authorID, isBot: false),
                     needed: changed.permissionsToBorrow(since: message).union(.embedLinks), reachesOthers: true)
+                let granted = message.permissionsAsNonMember(in: channel.conversation)
+                guard granted?.isSuperset(of: right.needed) != false else { return }
+                let isOfMember = message.webhookID == nil && granted == nil
                 do {
-                    return try await channel.store(changed, in: entry, by: message.webhookID == nil ? right : nil) {
+                    return try await channel.store(changed, in: entry, by: isOfMember ? right : nil) {
                         guard entry.message == message else { throw Overtaken() }
                     }
                 } catch is Overtaken {}
@@ -38,12 +42,31 @@ extension PreviewQueue {
     /// Notes a message after its commit. One without a link takes no lock.
     func note(_ message: Message, in conversation: any Conversation) {
         // A copy gets the previews of its source.
-        guard !message.isCrosspostCopy, let request = PreviewRequest(message) else { return }
+        guard !message.isCrosspostCopy, !message.hasEmbedsOfDiscord, let request = PreviewRequest(message) else {
+            return
+        }
         // The token of a webhook or an interaction grants the right to embed.
         if message.webhookID == nil {
-            let permissions = try? conversation.permissions(of: message.authorID, in: message.channelID)
+            let permissions =
+                message.permissionsAsNonMember(in: conversation)
+                ?? (try? conversation.permissions(of: message.authorID, in: message.channelID))
             guard permissions?.contains(.embedLinks) == true else { return }
         }
         add(request)
+    }
+}
+
+extension Message {
+    /// The previews that came over the bridge stay.
+    fileprivate var hasEmbedsOfDiscord: Bool { flags & MessageLimits.bridgedFlag != 0 && embeds != [] }
+
+    /// Somebody who writes over the bridge and is no member here has the permissions of @everyone. Nil for other authors.
+    fileprivate func permissionsAsNonMember(in conversation: any Conversation) -> Permissions? {
+        guard flags & MessageLimits.bridgedFlag != 0, webhookID == nil, conversation.participant(authorID) == nil,
+            let home = conversation as? GuildHome
+        else { return nil }
+        return PermissionComputation.inChannel(
+            base: home.state?.roles[home.guildID]?.permissions ?? [], guildID: home.guildID, memberID: authorID,
+            hasRole: { _ in false }, overwrites: home.channel(channelID)?.overwrites ?? [], isTimedOut: false)
     }
 }

@@ -73,20 +73,38 @@ extension ChannelActor {
             guard state.timeUntilRoomForNonce(at: services.clock.wallMilliseconds) == nil else {
                 throw APIError.notCommitted
             }
-            var message = source
-            (message.id, message.epoch) = (id, state.epoch)
-            return home?.blocks(source) == false ? message : nil
+            var message = screened(source)
+            message?.id = id
+            message?.epoch = state.epoch
+            return message
         }
     }
 
     private func editBridged(_ id: MessageID, to source: Message) async throws {
-        guard home?.blocks(source) == false else { return }
+        guard let source = screened(source) else { return }
         _ = try await withMessage(id) { channel, entry, _ in
-            try await channel.change(entry, by: nil) {
-                ($0.content, $0.embeds, $0.components) = (source.content, source.embeds, source.components)
-                ($0.attachments, $0.mentions, $0.editedAt) = (source.attachments, source.mentions, source.editedAt)
+            func apply(to message: inout Message) {
+                (message.content, message.embeds, message.components) = (
+                    source.content, source.embeds, source.components
+                )
+                (message.attachments, message.mentions) = (source.attachments, source.mentions)
+                message.editedAt = source.editedAt
+                // Either side may suppress the previews.
+                message.flags |= source.flags & MessageLimits.suppressEmbedsFlag
+                if message.flags & MessageLimits.suppressEmbedsFlag != 0 { message = message.withoutPreviews }
             }
+            guard var changed = entry.message else { return }
+            apply(to: &changed)
+            guard changed != entry.message else { return }
+            changed = try await channel.change(entry, by: nil, apply)
+            channel.services.settings.previews?.note(changed, in: channel.conversation)
         }
+    }
+
+    /// Nil if AutoMod, a ban or a timeout keeps it out. A preview that AutoMod blocks is only left out.
+    private func screened(_ message: Message) -> Message? {
+        if home?.blocks(message) == false { return message }
+        return message.hasPreviews && home?.blocks(message.withoutPreviews) == false ? message.withoutPreviews : nil
     }
 
     private func bridged(_ body: JSON) throws -> Message {

@@ -8,6 +8,8 @@ extension ChannelBridge {
     struct RemotePermissions {
         var roles: [Role]?
         var overwrites: [Overwrite]?
+        /// The inbox's count before they were read.
+        var changes = 0
         /// In case the gateway is silent.
         let expiry = ContinuousClock.now + .seconds(60)
     }
@@ -23,7 +25,7 @@ extension ChannelBridge {
     /// Call it after reading a message, so that the permissions are no older than the text.
     func requireSameViewers() async throws {
         try await readRemotePermissions()
-        let (roles, overwrites) = try await GuildLoading(database).permissions(in: state.id, of: bridge.guild)
+        let (roles, overwrites) = try await GuildLoading(database).permissions(in: id, of: bridge.guild)
         let members = (overwrites + (remote.overwrites ?? [])).filter { $0.kind == .member }.map(\.id)
         let claimants = members.isEmpty ? [:] : try await authors.claimants(among: members)
         // The bridge's bot has to be let into a private channel there.
@@ -39,7 +41,8 @@ extension ChannelBridge {
     }
 
     private func readRemotePermissions() async throws {
-        if remote.expiry < .now { remote = RemotePermissions() }
+        let changes = inbox.permissionChanges
+        if remote.expiry < .now || remote.changes != changes { remote = RemotePermissions(changes: changes) }
         if remote.roles == nil {
             // A bot's own role has no members here.
             let roles = try await client.get("/guilds/\(bridge.guild)").elements("roles")
@@ -49,7 +52,7 @@ extension ChannelBridge {
             }
         }
         if remote.overwrites == nil {
-            let channel = try await client.get("/channels/\(state.id)")
+            let channel = try await client.get("/channels/\(id)")
             remote.overwrites = channel.elements("permission_overwrites").compactMap { json in
                 var reader = BodyReader(json)
                 return Overwrite(imported: &reader)

@@ -1,95 +1,81 @@
 import FluxAPI
-import FluxCommands
 import FluxCore
 import FluxStore
+import Logging
 
-/// Carries one channel's messages in both directions, one at a time. Its cursors are stored, so any node can go on.
+/// What the two directions of a bridged channel have in common. Each has one of these, and a task of its own.
 final class ChannelBridge {
-    /// A request that got no answer may still arrive for so long.
-    static let settleTime = Duration.seconds(10)
-
-    let bridge: DiscordBridge
-    let inbox: BridgeInbox
-    let downloads: DiscordDownloads
-    let bot: UserID
-    let pairs: BridgedMessages
-    var state: Bridges.BridgedChannel
-    var work = BridgeInbox.Work()
-    /// Events of the log here that are still to be carried.
-    var events: ArraySlice<ChannelEvent> = []
-    /// Nothing is sent before: Discord's rate limit, or the wait for a message in doubt.
-    var sendsAt = ContinuousClock.now
-    /// Why the last message that Discord refused did not get there.
-    var lastRefusal: String?
-    var remote = RemotePermissions()
-
-    init(
-        _ state: Bridges.BridgedChannel, of bridge: DiscordBridge, inbox: BridgeInbox, downloads: DiscordDownloads,
-        bot: UserID
-    ) {
-        (self.state, self.bridge, self.inbox, self.downloads, self.bot) = (state, bridge, inbox, downloads, bot)
-        pairs = BridgedMessages(in: state.id, bridge.runner.database)
-        inbox.webhook = state.webhook?.id
-        if state.pending != nil { sendsAt += Self.settleTime }
+    enum Direction: String, CaseIterable {
+        case incoming = "from Discord"
+        case outgoing = "to Discord"
     }
 
-    var client: DiscordClient { downloads.client }
+    let id: ChannelID
+    let bridge: DiscordBridge
+    let inbox: BridgeInbox
+    let client: DiscordClient
+    let bot: UserID
+    let pairs: BridgedMessages
+    var remote = RemotePermissions()
+    private let direction: Direction
+    private var failures = 0
+
+    init(
+        _ direction: Direction, in id: ChannelID, of bridge: DiscordBridge, inbox: BridgeInbox, client: DiscordClient,
+        bot: UserID
+    ) {
+        (self.direction, self.id, self.bridge, self.inbox) = (direction, id, bridge, inbox)
+        (self.client, self.bot) = (client, bot)
+        pairs = BridgedMessages(in: id, bridge.runner.database)
+    }
+
     var database: Database { bridge.runner.database }
     var authors: ImportedAuthors { ImportedAuthors(of: bridge.guild, in: database) }
 
     /// Ends when it is cancelled. Throws if the token is wrong or another node has taken over, and retries everything else.
-    func run() async throws {
-        var failures = 0
-        for await _ in inbox.wakeups {
+    /// - Parameter step: does a bounded part of the work, and returns whether there was any.
+    func run(_ step: () async throws -> Bool) async throws {
+        for await _ in inbox.wakeups(direction) {
             do {
-                while try await step() { failures = 0 }
-                if state.error != lastRefusal { try await save { $0.error = lastRefusal } }
+                while try await step() {
+                    try Task.checkCancellation()
+                    noteProgress()
+                }
+                noteProgress()
+                inbox.changeStatus { $0.waitingSince[direction] = nil }
             } catch {
                 try Task.checkCancellation()
-                if error as? DiscordError == .wrongToken || error as? StoreError == .fenced { throw error }
-                try? await save { $0.error = (error as? APIError)?.message ?? "\(error)" }
+                let failure = BridgeFailure(error)
+                if failure.scope == .bridge { throw error }
+                if failures == 0 { log("a bridged channel is interrupted", failure.text) }
                 failures += 1
-                // Too many refusals ban the address.
-                let isRefused = (error as? DiscordError)?.status != nil
-                try await Task.sleep(for: .milliseconds(isRefused ? 60_000 : 250 << min(failures, 6)))
+                inbox.changeStatus { $0.errors[direction] = failure.text }
+                noteWaiting()
+                try await Task.sleep(for: failure.backoff(after: failures))
             }
         }
     }
 
-    /// One round in each direction. Returns whether there was anything to do.
-    private func step() async throws -> Bool {
-        try Task.checkCancellation()
-        work.merge(inbox.take())
-        if work.hasNewPermissions { (remote, work.hasNewPermissions) = (RemotePermissions(), false) }
-        let maySend = sendsAt <= .now
-        let settlesDoubt = state.pending != nil && maySend
-        guard !work.isEmpty || settlesDoubt || maySend && inbox.head > state.localSeq else { return false }
-        if settlesDoubt { work.hasNew = true }
-        try await receive()
-        // Discord has been read to its end, and the message is not there.
-        if settlesDoubt, !work.hasNew { state.pending = nil }
-        let end = ContinuousClock.now + .seconds(1)
-        while state.pending == nil, sendsAt <= .now, .now < end, inbox.head > state.localSeq {
-            do { try await sendNext() } catch DiscordError.limited(let wait) { sendsAt = .now + wait }
-        }
-        return true
+    /// - Parameter time: when the message that is next was written. Without one, an earlier time stays.
+    func noteWaiting(since time: Timestamp? = nil) {
+        inbox.changeStatus { $0.waitingSince[direction] = time ?? $0.waitingSince[direction] ?? .now() }
     }
 
-    /// The state changes only if it is stored.
-    func save(sent: (local: MessageID, remote: MessageID)? = nil, _ change: (inout Bridges.BridgedChannel) -> Void)
-        async throws
-    {
-        var changed = state
-        change(&changed)
-        try await bridge.store.save(changed, sent: sent)
-        state = changed
+    /// Names a message that did not cross as it was. The text must hold nothing of what it says.
+    func noteSkipped(_ text: String) {
+        log("the bridge skipped something", text)
+        inbox.changeStatus { $0.skipped = Bridges.Skip(text: text, time: .now()) }
     }
 
-    /// A message that is gone is no error.
-    func perform(_ operation: ChannelOperation, body: JSON = .null) async throws {
-        do {
-            _ = try await bridge.runner.services.owners.perform(
-                ChannelCommand(caller: .nobody, operation: operation, body: body), on: state.id)
-        } catch let error as APIError where error == .unknownMessage {}
+    func noteError(_ text: String?) { inbox.changeStatus { $0.errors[direction] = text } }
+
+    private func noteProgress() {
+        failures = 0
+        noteError(nil)
+    }
+
+    private func log(_ message: String, _ error: String) {
+        bridge.runner.logger.warning(
+            "\(message)", metadata: ["channel": "\(id)", "direction": "\(direction.rawValue)", "error": "\(error)"])
     }
 }

@@ -2,8 +2,9 @@ import FluxAPI
 import FluxClient
 import FluxCore
 import FluxStore
+import Logging
 
-/// One guild's bridge: a session of Discord's gateway, a look at the logs here, and a task for each channel (docs/internals/moving.md).
+/// One guild's bridge: a session of Discord's gateway, a look at the logs here, and two tasks for each channel (docs/internals/moving.md).
 struct DiscordBridge: Sendable {
     private static let tick = Duration.milliseconds(250)
     /// Discord is also asked without an event, in case its gateway is silent.
@@ -11,6 +12,8 @@ struct DiscordBridge: Sendable {
     /// 1,000 new sessions in a day reset a bot's token.
     private static let sessionReserve = 100
     private static let sessionsPerClient = 10
+    private static let withoutGateway =
+        "Until it is back, messages from Discord take up to a minute, its edits and deletions wait, and /flux does not answer."
 
     let guild: GuildID
     let runner: MoveRunner
@@ -25,7 +28,7 @@ struct DiscordBridge: Sendable {
     func run() async throws {
         guard let bridge = try await store.takeOver() else { return }
         let client = runner.client(bridge.token)
-        let inboxes = Dictionary(uniqueKeysWithValues: bridge.channels.map { ($0.id, BridgeInbox()) })
+        let inboxes = Dictionary(uniqueKeysWithValues: bridge.channels.map { ($0.id, BridgeInbox($0)) })
         do {
             // Messages without their text must not be carried, because they would not be read again.
             let preview = try await DiscordPreview(client, guild: guild)
@@ -37,27 +40,43 @@ struct DiscordBridge: Sendable {
             let format = DiscordFormat(addresses: runner.discord, stickers: Set(stickers))
             let downloads = DiscordDownloads(client: client, format: format, spool: runner.spool)
             try await store.report(nil)
+            // A client sends one request of a channel at a time, so a slow one would hold up the other direction.
+            let (reader, writer) = (channelClient(bridge.token), channelClient(bridge.token))
             try await withThrowingTaskGroup(of: Void.self) { group in
                 for channel in bridge.channels {
                     guard let inbox = inboxes[channel.id] else { continue }
                     group.addTask {
-                        try await ChannelBridge(
-                            channel, of: self, inbox: inbox, downloads: downloads, bot: preview.botID
-                        ).run()
+                        let shared = ChannelBridge(
+                            .incoming, in: channel.id, of: self, inbox: inbox, client: reader, bot: preview.botID)
+                        try await IncomingBridge(channel, shared, downloads: downloads).run()
+                    }
+                    group.addTask {
+                        let shared = ChannelBridge(
+                            .outgoing, in: channel.id, of: self, inbox: inbox, client: writer, bot: preview.botID)
+                        try await OutgoingBridge(channel, shared).run()
                     }
                 }
                 group.addTask { try await watchLogs(inboxes) }
-                group.addTask { try await listen(token: bridge.token, preview.applicationID, downloads, inboxes) }
+                group.addTask { try await saveStatuses(inboxes) }
+                group.addTask {
+                    try await keepListening(token: bridge.token, preview.applicationID, downloads, inboxes)
+                }
                 try await group.next()
                 group.cancelAll()
             }
         } catch {
-            if !Task.isCancelled { try? await store.report("\(error)") }
+            if !Task.isCancelled { try? await store.reportStop(BridgeFailure(error).text) }
             throw error
         }
     }
 
     private struct Stop: Error, CustomStringConvertible { let description: String }
+
+    /// It repeats no request, so a failure shows in the status at once. The channels retry by themselves.
+    private func channelClient(_ token: String) -> DiscordClient {
+        DiscordClient(
+            runner.discord, http: runner.http, authorization: "Bot \(token)", patience: .short, parse: JSONRepair.parse)
+    }
 
     private func watchLogs(_ inboxes: [ChannelID: BridgeInbox]) async throws {
         for count in 1... {
@@ -71,6 +90,52 @@ struct DiscordBridge: Sendable {
             }
             try await Task.sleep(for: Self.tick)
         }
+    }
+
+    private func saveStatuses(_ inboxes: [ChannelID: BridgeInbox]) async throws {
+        var saved: [ChannelID: Bridges.Status] = [:]
+        while true {
+            for (id, inbox) in inboxes {
+                let status = inbox.status.stored(at: .now())
+                guard status != saved[id], (try? await store.save(status, of: id)) != nil else { continue }
+                saved[id] = status
+            }
+            try await Task.sleep(for: Self.tick * 2)
+        }
+    }
+
+    /// Messages cross without the gateway too, so only a refusal of the bot ends the bridge.
+    private func keepListening(
+        token: String, _ application: ApplicationID, _ downloads: DiscordDownloads, _ inboxes: [ChannelID: BridgeInbox]
+    ) async throws {
+        var failures = 0
+        while true {
+            let began = ContinuousClock.now
+            do { return try await listen(token: token, application, downloads, inboxes) } catch {
+                try Task.checkCancellation()
+                if case GatewayError.closed(let code) = error {
+                    throw code == 4_004
+                        ? DiscordError.wrongToken
+                        : Stop(description: "Discord closed the gateway with \(code). \(DiscordPreview.contentRemedy)")
+                }
+                var cause: any Error = error
+                if case GatewayError.unreachable(let reason) = error { cause = DiscordError.unreachable("(\(reason))") }
+                let failure = BridgeFailure(cause)
+                if failure.scope == .bridge { throw error }
+                failures = .now - began > .seconds(300) ? 1 : failures + 1
+                await reportGateway(failure.text)
+            }
+            try await Task.sleep(for: .seconds(min(300, 1 << min(failures, 9))))
+        }
+    }
+
+    /// - Parameter failure: nil once a session is open.
+    private func reportGateway(_ failure: String?) async {
+        if let failure {
+            runner.logger.warning("a bridge has no gateway", metadata: ["guild": "\(guild)", "error": "\(failure)"])
+        }
+        try? await store.report(
+            failure.map { "The bridge has no connection to Discord's gateway. \($0) \(Self.withoutGateway)" })
     }
 
     private func listen(
@@ -87,38 +152,37 @@ struct DiscordBridge: Sendable {
         } catch DiscordError.refused {}
         let gateway = try await client.get("/gateway/bot")
         guard gateway["session_start_limit"]?["remaining"]?.intValue ?? .max > Self.sessionReserve else {
-            throw Stop(
-                description: "The bot has started too many sessions today. The bridge waits, and then catches up.")
+            throw Stop(description: "The bot has started too many sessions today, so it waits.")
         }
         let session = try GatewayClient(
             url: gateway["url"]?.stringValue ?? "", intents: [.guilds, .guildMessages, .messageContent]
         ) { token }
         await session.followResumeURL()
+        await session.connect(through: { [http = runner.http] in try await http.tunnel(toHost: $0, port: $1) })
+        await session.reportLastingFailures {
+            await reportGateway(BridgeFailure(DiscordError.unreachable("(\($0))")).text)
+        }
         var sessions = 0
-        do {
-            for try await event in try await session.connect() {
-                if event.name == "READY" {
-                    sessions += 1
-                    guard sessions <= Self.sessionsPerClient else {
-                        throw Stop(description: "Discord keeps ending the bot's session.")
-                    }
-                    for inbox in inboxes.values {
-                        inbox.add(.init(hasNew: true, hasGap: true, hasNewPermissions: true))
-                    }
-                } else if event.name == "CHANNEL_UPDATE", let id = event.data["id"]?.snowflakeValue {
-                    inboxes[id]?.add(.init(hasNewPermissions: true))
-                } else if event.name.hasPrefix("GUILD_ROLE_"), event.data["guild_id"]?.snowflakeValue == guild {
-                    for inbox in inboxes.values { inbox.add(.init(hasNewPermissions: true)) }
-                } else if event.name == "INTERACTION_CREATE" {
-                    try? await answer(event.data, downloads)
-                } else if let inbox = event.data["channel_id"]?.snowflakeValue.flatMap({ inboxes[$0] }) {
-                    if let work = BridgeInbox.Work(event, ownWebhook: inbox.webhook) { inbox.add(work) }
+        for try await event in try await session.connect() {
+            if event.name == "READY" || event.name == "RESUMED" { await reportGateway(nil) }
+            if event.name == "READY" {
+                sessions += 1
+                guard sessions <= Self.sessionsPerClient else {
+                    throw Stop(description: "Discord keeps ending the bot's session.")
                 }
+                for inbox in inboxes.values {
+                    inbox.notePermissionChange()
+                    inbox.add(.init(hasNew: true, hasGap: true))
+                }
+            } else if event.name == "CHANNEL_UPDATE", let id = event.data["id"]?.snowflakeValue {
+                inboxes[id]?.notePermissionChange()
+            } else if event.name.hasPrefix("GUILD_ROLE_"), event.data["guild_id"]?.snowflakeValue == guild {
+                for inbox in inboxes.values { inbox.notePermissionChange() }
+            } else if event.name == "INTERACTION_CREATE" {
+                try? await answer(event.data, downloads)
+            } else if let inbox = event.data["channel_id"]?.snowflakeValue.flatMap({ inboxes[$0] }) {
+                if let work = BridgeInbox.Work(event, isOwn: inbox.isOwn(event.data)) { inbox.add(work) }
             }
-        } catch GatewayError.closed(let code) {
-            throw code == 4_004
-                ? DiscordError.wrongToken
-                : Stop(description: "Discord closed the gateway with \(code). \(DiscordPreview.contentRemedy)")
         }
         try Task.checkCancellation()
     }
@@ -152,7 +216,7 @@ struct DiscordBridge: Sendable {
             patience: .short)
     }
 
-    func media(_ source: DiscordMedia) -> ImportedMedia {
+    func media(_ source: any MediaSource) -> ImportedMedia {
         ImportedMedia(
             source, report: MoveReport(isSilent: true),
             server: ServerData(database: runner.database, storage: runner.storage))
@@ -161,8 +225,7 @@ struct DiscordBridge: Sendable {
 
 extension BridgeInbox.Work {
     /// Nil for an event that needs no look.
-    init?(_ event: GatewayEvent, ownWebhook: WebhookID?) {
-        let isOwn = ownWebhook != nil && event.data["webhook_id"]?.snowflakeValue == ownWebhook
+    init?(_ event: GatewayEvent, isOwn: Bool) {
         let ids = Set(([event.data["id"] ?? .null] + event.data.elements("ids")).compactMap(\.snowflakeValue))
         switch event.name {
         case "MESSAGE_CREATE" where !isOwn: self.init(hasNew: true, created: ids)

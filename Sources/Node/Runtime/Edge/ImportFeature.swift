@@ -17,6 +17,7 @@ struct ImportFeature: Feature {
         [
             Job("imports.complete", every: .seconds(1)) { try await complete() },
             Job("imports.moves") { await mover.run(on: node) },
+            imports.bridgeLagJob,
         ]
     }
 

@@ -76,7 +76,7 @@ def test_it_catches_up_and_doubles_nothing_whose_answer_was_lost(discord, bridge
         discord.add_message(talk, bridged.ada, "three")
     until(lambda: bridged.here() == ["one, edited", "three"])
     lost = [(0, None)]
-    discord.interfere = lambda method, path: lost.pop() if lost and "wait=true" in path else None
+    discord.instead = lambda request: lost.pop() if lost and "wait=true" in request.target else None
     for text in "four", "five":
         owner.send(talk, text)
     until(lambda: bridged.there()[-1] == "five")

@@ -1,5 +1,6 @@
 import FluxCore
 import FluxStore
+import Metrics
 
 /// Starts, changes and ends a guild's bridge to Discord. A node's job runs it.
 struct BridgeRoutes: Sendable {
@@ -31,10 +32,22 @@ struct BridgeRoutes: Sendable {
         let available = try await ImportedGuild.bridgeableChannels(of: guild, in: imports.database)
         return .json([
             "enabled": .bool(bridge != nil), "error": bridge?.error.map(JSON.string) ?? .null,
-            "channels": .array(
-                (bridge?.channels ?? []).map { ["id": JSON($0.id), "error": $0.error.map(JSON.string) ?? .null] }),
+            "channels": .array((bridge?.channels ?? []).map(Self.status)),
             "available_channel_ids": .array(available.map { JSON($0) }),
         ])
+    }
+
+    private static func status(of channel: Bridges.BridgedChannel) -> JSON {
+        let status = channel.status
+        return [
+            "id": JSON(channel.id), "error": (status.error ?? status.skipped?.text).map(JSON.string) ?? .null,
+            "interrupted": .bool(status.error != nil), "lag_seconds": JSON(lag(since: status.waitingSince)),
+            "skipped_at": status.skipped.map { JSON.string($0.time.iso8601) } ?? .null,
+        ]
+    }
+
+    fileprivate static func lag(since time: Timestamp?) -> Int {
+        time.map { Int(max(0, Timestamp.now().seconds - $0.seconds)) } ?? 0
     }
 
     private func requireRight(_ request: APIRequest) async throws {
@@ -123,5 +136,15 @@ struct BridgeRoutes: Sendable {
                 if let id = command["id"]?.snowflakeValue { try await client.send(.DELETE, "\(path)/\(id)") }
             }
         } catch {}
+    }
+}
+
+extension ImportServices {
+    /// Every node reads the lag from Postgres, so it also grows while no node runs a bridge.
+    package var bridgeLagJob: Job {
+        Job("bridges.lag", every: .seconds(5)) {
+            let since = try await Bridges.waitingSince(in: database)
+            Gauge(label: "flux_bridge_lag_seconds").record(BridgeRoutes.lag(since: since))
+        }
     }
 }
