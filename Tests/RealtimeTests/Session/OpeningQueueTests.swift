@@ -16,9 +16,9 @@ struct OpeningQueueTests {
         var queue = OpeningQueue<Int>(concurrent: 2, waiting: 100)
         func begin(at now: UInt64) -> [Int] { Array(AnyIterator { queue.next(at: now) }) }
         for session in 0..<10 { _ = queue.enqueue(session, at: 0) }
-        #expect(begin(at: 7_000) == [0, 1])
-        #expect(begin(at: 7_001) == Array(2..<8))
-        for session in 10..<17 { _ = queue.enqueue(session, at: 7_001) }
+        #expect(begin(at: 10_000) == [0, 1])
+        #expect(begin(at: 10_001) == Array(2..<8))
+        for session in 10..<17 { _ = queue.enqueue(session, at: 10_001) }
         queue.finished()
         #expect(queue.isLong)
         #expect(begin(at: 30_000) == [])

@@ -10,8 +10,7 @@ final class LoopGuildOpenings {
 
     /// A session that gives up on a slow owner lists the guild as unavailable, and retries after READY.
     static let timeout: TimeAmount = .seconds(10)
-    /// A busy owner takes seconds for a call, so this limits how fast a loop's sessions return after a node's death.
-    private static let batchSize = 512
+    private static let batchSize = 128
 
     private unowned let loop: RealtimeLoop
     /// The first ones of each guild are in flight.

@@ -11,7 +11,7 @@ package struct OpeningQueue<Element> {
 
     /// A short queue is never shed, so after this wait its sessions get more places. Otherwise a loop that is busy with calls from other
     /// nodes would keep them until their clients give up.
-    private static var overdue: UInt64 { 7_000 }
+    private static var overdue: UInt64 { 10_000 }
 
     /// Not sorted yet, and so younger than all in `lines`.
     private var arrivals: Line = []
