@@ -92,6 +92,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "New messages cannot be found yet. Check the load on Postgres."
+      - alert: FluxBridgeBehind
+        expr: max by (job) (flux_bridge_lag_seconds) > 300
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A bridge to Discord is behind. Its settings page and the log give the reason."
       - alert: FluxBackupOverdue
         expr: time() - max by (job) (flux_backup_last_success_seconds > 0) > 2 * max by (job) (flux_backup_interval_seconds)
         for: 10m

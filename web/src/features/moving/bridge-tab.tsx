@@ -2,6 +2,7 @@ import { type FormEvent, useState } from "react";
 import { bridgeStrings } from "strings/bridge";
 import { movingStrings } from "strings/moving";
 import { errorMessage } from "../../core/i18n/error-messages";
+import { formatDayAndTime, formatDuration } from "../../core/i18n/times";
 import type { Id } from "../../core/model/types";
 import { serverStatus } from "../../core/server-status";
 import { client } from "../../core/start";
@@ -19,14 +20,24 @@ import { importKey, isOwner } from "./imported";
 import { Checklist, TokenField } from "./parts";
 import { usePolling } from "./polling";
 
+interface BridgedChannel {
+  id: Id;
+  error: string | null;
+  /** An older node gives none of these. */
+  interrupted?: boolean;
+  lag_seconds?: number;
+  skipped_at?: string | null;
+}
+
 interface Bridge {
   enabled: boolean;
   error: string | null;
-  channels: { id: Id; error: string | null }[];
+  channels: BridgedChannel[];
   available_channel_ids: Id[];
 }
 
 const maxChannels = 50;
+const usualLagSeconds = 5;
 const keyOf = (guild: Id) => `moving/bridge/${guild}`;
 const pathOf = (guild: Id) => `/guilds/${guild}/bridge` as const;
 
@@ -69,13 +80,37 @@ function Running({ guild, bridge }: { guild: Id; bridge: Bridge }) {
       </div>
       <ErrorText text={bridge.error} />
       <ul className="bridge-channels" aria-label={t.state}>
-        {bridge.channels.map(({ id, error }, index) => (
-          <li key={id} data-failed={error || bridge.error ? "" : undefined}>
-            <b dir="auto">{`#${names[index]}`}</b> <span>{error ?? (bridge.error ? t.interrupted : t.working)}</span>
-          </li>
+        {bridge.channels.map((channel, index) => (
+          <ChannelStatus
+            key={channel.id}
+            name={names[index] ?? channel.id}
+            channel={channel}
+            hasFailed={Boolean(bridge.error)}
+          />
         ))}
       </ul>
     </section>
+  );
+}
+
+function ChannelStatus({ name, channel, hasFailed }: { name: string; channel: BridgedChannel; hasFailed: boolean }) {
+  const t = useStrings(bridgeStrings);
+  const { error, interrupted = Boolean(error), lag_seconds: lag = 0, skipped_at: skippedAt } = channel;
+  const unit = lag >= 7200 ? 3600 : lag >= 120 ? 60 : 1;
+  const isBehind = lag >= usualLagSeconds;
+  const state = interrupted || hasFailed ? t.interrupted : isBehind ? t.behind : t.working;
+  return (
+    <li data-failed={interrupted || hasFailed ? "" : undefined}>
+      <b dir="auto">{`#${name}`}</b>{" "}
+      <span>{isBehind ? `${state} · ${t.behindBy(formatDuration(lag - (lag % unit)))}` : state}</span>
+      {error && (
+        <div>
+          <span>
+            {interrupted || !skippedAt ? error : `${t.lastError(formatDayAndTime(Date.parse(skippedAt)))} ${error}`}
+          </span>
+        </div>
+      )}
+    </li>
   );
 }
 
