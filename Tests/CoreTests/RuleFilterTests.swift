@@ -92,6 +92,21 @@ import Testing
         #expect(tries == 500)
     }
 
+    @Test func rustsPropertiesAndFlags() throws {
+        func check(_ pattern: String, finds: [String], passes: [String]) throws {
+            try self.check(["regex_patterns": [.string(pattern)]], finds: finds, passes: passes)
+        }
+        try check(#"\p{M}{3,}"#, finds: ["z\u{301}\u{302}\u{303}"], passes: ["e\u{301}", "abc"])
+        try check(#"^[\p{Lu}\pN]+$"#, finds: ["Ä1", "ä٣"], passes: ["a!", "中"])
+        try check(#"a\P{Letter}b"#, finds: ["a1b", "a€b"], passes: ["aab", "aéb"])
+        try check(#"(?s)(\p{Extended_Pictographic}.*){2}"#, finds: ["😀\n🚣"], passes: ["😀 1 #"])
+        try check("(?s:a.b).c", finds: ["a\nb c"], passes: ["a\nb\nc"])
+        try check("(?im)^# (?P<word>x)$", finds: ["a\n# X\nb"], passes: ["a # x", "# xy"])
+        for pattern in [#"\p{Han}"#, #"\p{Cf}"#, #"\p{L"#, #"\p"#, "(?-i)A", "(?<=a)b", "(?x)a", "(?s"] {
+            #expect(throws: PatternParser.Failure.self, "\(pattern)") { try TextPattern(pattern) }
+        }
+    }
+
     @Test func usualPatternsAreWithinTheLimit() throws {
         let patterns: [JSON] = [
             "(https?://)?(www\\.)?(chat\\.example|invite\\.example)/[a-z0-9-]{2,32}", "\\d{3}[ -]?\\d{3}[ -]?\\d{4}",

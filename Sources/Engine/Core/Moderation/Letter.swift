@@ -13,6 +13,8 @@ struct Letter: Sendable, Equatable {
 
     let written: Unicode.Scalar
     let folded: Unicode.Scalar
+    /// Empty for ASCII, for which a `ScalarSet` has a table.
+    let properties: ScalarProperties
     let classes: Classes
     /// Markdown was removed before it. That may have been shown, so a word may begin or end here.
     var followsMarkup = false
@@ -22,6 +24,7 @@ struct Letter: Sendable, Equatable {
         guard !scalar.isInvisible else { return nil }
         written = scalar
         folded = scalar.folded
+        properties = folded.isASCII ? [] : ScalarProperties(of: folded)
         classes = folded.classes
     }
 

@@ -13,6 +13,8 @@ struct PatternParser {
 
     private var rest: ArraySlice<Unicode.Scalar>
     private var sets: [ScalarSet]
+    /// The flags `s` and `m`. They last until their group ends.
+    private var flags = (dotTakesNewline: false, isMultiline: false)
 
     /// The program, and the sets to which it refers by number.
     static func program(of source: String) throws(Failure) -> (Program, [ScalarSet]) {
@@ -87,25 +89,51 @@ struct PatternParser {
     }
 
     private mutating func atom(depth: Int) throws(Failure) -> Program {
-        if skip("(?i)") { return [] }
-        if skip("(") {
-            guard skip("?:") || skip("?i:") || rest.first != "?" else {
-                throw Failure("Look-around, named groups and flags other than i are not supported.")
-            }
-            let inner = try alternatives(depth: depth + 1)
-            guard skip(")") else { throw Failure("A group is not closed.") }
-            return inner
-        }
-        if skip("^") || skip("\\A") { return [.atStart] }
-        if skip("$") || skip("\\z") { return [.atEnd] }
+        if skip("(") { return try group(depth: depth) }
+        if skip("^") { return [flags.isMultiline ? .atLineStart : .atStart] }
+        if skip("$") { return [flags.isMultiline ? .atLineEnd : .atEnd] }
+        if skip("\\A") { return [.atStart] }
+        if skip("\\z") { return [.atEnd] }
         if skip("\\b") { return [.atWordEdge(true)] }
         if skip("\\B") { return [.atWordEdge(false)] }
-        if skip(".") { return take(ScalarSet(ranges: ["\n"..."\n"], isNegated: true)) }
+        if skip(".") { return take(ScalarSet(ranges: flags.dotTakesNewline ? [] : ["\n"..."\n"], isNegated: true)) }
         if skip("[") { return take(try set()) }
-        if let (own, opposite) = namedClass() { return take(ScalarSet(classes: own, oppositeClasses: opposite)) }
+        var named = ScalarSet.Named()
+        if try readClass(into: &named) { return take(ScalarSet(named: named)) }
         guard try repetition() == nil else { throw Failure("A repetition follows nothing.") }
         let scalar = try literal().folded
         return take(ScalarSet(ranges: [scalar...scalar]))
+    }
+
+    private mutating func group(depth: Int) throws(Failure) -> Program {
+        let outer = flags
+        if rest.dropFirst(2).first?.isAlphanumeric == true && skip("?<") || skip("?P<") {
+            rest = rest.drop { $0.isAlphanumeric || $0 == "_" }
+            guard skip(">") else { throw Failure("A group's name is not closed.") }
+        } else if skip("?") {
+            try readFlags()
+            if skip(")") { return [] }
+            guard skip(":") else { throw Failure("A group is not closed.") }
+        }
+        let inner = try alternatives(depth: depth + 1)
+        guard skip(")") else { throw Failure("A group is not closed.") }
+        flags = outer
+        return inner
+    }
+
+    private mutating func readFlags() throws(Failure) {
+        var isOn = true
+        while let flag = rest.first, flag != ")", flag != ":" {
+            switch flag {
+            case "-" where isOn: isOn = false
+            case "s": flags.dotTakesNewline = isOn
+            case "m": flags.isMultiline = isOn
+            // Filters always ignore case and know Unicode, and laziness does not change whether there is a match.
+            case "i" where isOn, "u" where isOn, "U": break
+            default: throw Failure("Look-around and flags other than i, m, s, u and U are not supported, nor is -i.")
+            }
+            rest.removeFirst()
+        }
     }
 
     private mutating func take(_ set: ScalarSet) -> Program {
@@ -116,22 +144,18 @@ struct PatternParser {
     private mutating func set() throws(Failure) -> ScalarSet {
         let isNegated = skip("^")
         var ranges: [ClosedRange<Unicode.Scalar>] = []
-        var (classes, oppositeClasses): (Letter.Classes, Letter.Classes) = ([], [])
+        var named = ScalarSet.Named()
         repeat {
             if skip("[") || skip("&&") || skip("--") || skip("~~") {
                 throw Failure("Nested classes are not supported.")
             }
-            if let (own, opposite) = namedClass() {
-                classes.formUnion(own)
-                oppositeClasses.formUnion(opposite)
-                continue
-            }
+            if try readClass(into: &named) { continue }
             let low = try literal()
             let high = rest.dropFirst().first != "]" && skip("-") ? try literal() : low
             guard low <= high else { throw Failure("A range runs backwards.") }
             ranges += Self.folded(low...high)
         } while !skip("]")
-        return ScalarSet(ranges: ranges, classes: classes, oppositeClasses: oppositeClasses, isNegated: isNegated)
+        return ScalarSet(ranges: ranges, named: named, isNegated: isNegated)
     }
 
     /// A range and the lower case of its letters, since texts are compared in lower case. An alphabet fits into 128 scalars.
@@ -148,18 +172,42 @@ struct PatternParser {
         return ranges
     }
 
-    /// `\d`, `\s`, `\w` or the opposite of one.
-    private mutating func namedClass() -> (own: Letter.Classes, opposite: Letter.Classes)? {
-        guard rest.first == "\\", let letter = rest.dropFirst().first else { return nil }
+    /// Reads `\d`, `\s`, `\w`, `\p` or the opposite of one. False if something else follows.
+    private mutating func readClass(into named: inout ScalarSet.Named) throws(Failure) -> Bool {
+        guard rest.first == "\\", let letter = rest.dropFirst().first else { return false }
         let classes: Letter.Classes
         switch letter {
         case "d", "D": classes = .digit
         case "s", "S": classes = .space
         case "w", "W": classes = .word
-        default: return nil
+        case "p", "P":
+            rest.removeFirst(2)
+            let properties = try property()
+            if letter == "p" {
+                named.properties.formUnion(properties)
+            } else {
+                named.oppositeProperties.append(properties)
+            }
+            return true
+        default: return false
         }
         rest.removeFirst(2)
-        return letter == letter.folded ? (classes, []) : ([], classes)
+        if letter == letter.folded {
+            named.classes.formUnion(classes)
+        } else {
+            named.oppositeClasses.formUnion(classes)
+        }
+        return true
+    }
+
+    /// One letter, or a name in braces.
+    private mutating func property() throws(Failure) -> ScalarProperties {
+        let hasBraces = skip("{")
+        let name = hasBraces ? rest.prefix { $0 != "}" } : rest.prefix(1)
+        rest.removeFirst(name.count)
+        guard !hasBraces || skip("}"), let properties = ScalarProperties(name: String(String.UnicodeScalarView(name)))
+        else { throw Failure("\\p takes a general category of visible characters, or an emoji property.") }
+        return properties
     }
 
     private mutating func literal() throws(Failure) -> Unicode.Scalar {
@@ -170,9 +218,12 @@ struct PatternParser {
         case "n": return "\n"
         case "r": return "\r"
         case "t": return "\t"
-        case "x", "u":
+        case "f": return "\u{C}"
+        case "v": return "\u{B}"
+        case "x", "u", "U":
             let hasBraces = skip("{")
-            guard let value = number(digits: hasBraces ? 6 : scalar == "x" ? 2 : 4, radix: 16), !hasBraces || skip("}"),
+            let digits = hasBraces || scalar == "U" ? 8 : scalar == "x" ? 2 : 4
+            guard let value = number(digits: digits, radix: 16), !hasBraces || skip("}"),
                 let named = Unicode.Scalar(value)
             else { throw Failure("An escape names no character.") }
             return named

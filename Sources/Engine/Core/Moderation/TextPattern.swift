@@ -7,7 +7,7 @@ struct TextPattern: Sendable {
         /// Go on both here and there.
         case fork(Int)
         case jump(Int)
-        case atStart, atEnd
+        case atStart, atEnd, atLineStart, atLineEnd
         case atWordEdge(Bool)
     }
 
@@ -39,7 +39,7 @@ struct TextPattern: Sendable {
             body(place + 1)
             body(place + distance)
         case .jump(let distance): body(place + distance)
-        case .atStart, .atEnd, .atWordEdge: body(place + 1)
+        case .atStart, .atEnd, .atLineStart, .atLineEnd, .atWordEdge: body(place + 1)
         }
     }
 
@@ -108,7 +108,7 @@ struct TextPattern: Sendable {
                             switch program[place] {
                             case .take(let set):
                                 if hasLetter, groups[set].has(group),
-                                    value < 128 || sets[set].contains(value, letter.classes)
+                                    value < 128 || sets[set].contains(value, letter.classes, letter.properties)
                                 {
                                     next[nextCount] = (place + 1, start)
                                     nextCount += 1
@@ -120,6 +120,8 @@ struct TextPattern: Sendable {
                             case .jump(let distance): follower = place + distance
                             case .atStart: if index == 0 { follower = place + 1 }
                             case .atEnd: if !hasLetter { follower = place + 1 }
+                            case .atLineStart: if index == 0 || text[index - 1].folded == "\n" { follower = place + 1 }
+                            case .atLineEnd: if !hasLetter || letter.folded == "\n" { follower = place + 1 }
                             case .atWordEdge(let wanted):
                                 if isEdge == wanted || wanted && hasLetter && letter.followsMarkup {
                                     follower = place + 1
