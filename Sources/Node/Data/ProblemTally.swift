@@ -1,7 +1,7 @@
 /// Counts an import's problems by kind.
 struct ProblemTally {
     /// Further kinds are neither shown nor counted on their own.
-    static let kindLimit = 20
+    static let kindLimit = 100
 
     struct Kind {
         let name: String

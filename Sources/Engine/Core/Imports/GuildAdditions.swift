@@ -27,7 +27,7 @@ package struct GuildAdditions: Sendable, Equatable {
                 let name = part.require("name", part.string("name", length: 1...32))
             else { return nil }
             var emoji = GuildEmoji(id: id, guildID: guildID, name: name, animated: part.bool("animated").value == true)
-            emoji.roles = part.snowflakes("roles", count: 0...250).value ?? []
+            emoji.roles = part.snowflakes("roles", count: 0...ImportLimits.roles).value ?? []
             return emoji
         }
         stickers = list("stickers") { part in
@@ -51,7 +51,7 @@ package struct GuildAdditions: Sendable, Equatable {
             }
         }
         let given: [(UserID, [RoleID])] = list("members") { part in
-            let roles = part.snowflakes("roles", count: 0...250).value ?? []
+            let roles = part.snowflakes("roles", count: 0...ImportLimits.roles).value ?? []
             return part.require("user_id", part.snowflake("user_id")).map { ($0, roles) }
         }
         memberRoles = Dictionary(given) { first, _ in first }
@@ -76,6 +76,8 @@ package struct GuildAdditions: Sendable, Equatable {
 
     /// The most of one kind in one command.
     private static let pieceLimit = 250
+    /// The most overwrites in one command, which must stay within `JSONLimits.request`.
+    private static let pieceOverwrites = 4_000
 
     /// The same in pieces that each fit into a command, in the order in which they must be added. There is at least one.
     package var pieces: [GuildAdditions] {
@@ -86,9 +88,11 @@ package struct GuildAdditions: Sendable, Equatable {
                 return piece
             }
         }
-        var first = Self()
-        (first.roles, first.icon) = (roles, icon)
-        var pieces = [first] + split(channels, 20) { $0.channels = $1 }
+        var pieces = split(roles.sorted { $0.position < $1.position }, Self.pieceLimit) { $0.roles = $1 }
+        if pieces.isEmpty { pieces = [Self()] }
+        pieces[0].icon = icon
+        let most = channels.map(\.overwrites.count).max() ?? 0
+        pieces += split(channels, max(1, min(20, Self.pieceOverwrites / max(1, most)))) { $0.channels = $1 }
         pieces += split(emojis, 100) { $0.emojis = $1 } + split(stickers, 100) { $0.stickers = $1 }
         pieces += split(rules, 1) { $0.rules = $1 } + split(bans, 200) { $0.bans = $1 }
         return pieces

@@ -2,6 +2,19 @@
 
 private let number = 0...Int(Int32.max)
 
+/// What an import may bring to one guild. Discord's own limits are not exact, and old guilds predate them.
+/// A guild that is above one of `GuildLimits` works as usual, but cannot create more.
+package enum ImportLimits {
+    package static let channels = 1_000
+    package static let roles = 500
+    /// Of one channel.
+    package static let overwrites = 1_000
+    /// Of all channels together.
+    package static let overwritesOfGuild = 50_000
+
+    package static func rules(of trigger: ModerationRule.Trigger) -> Int { 2 * trigger.limit }
+}
+
 extension Role {
     /// Nil without an id or a name. The reader gathers the complaints.
     package init?(imported reader: inout BodyReader, guildID: GuildID) {
@@ -15,10 +28,10 @@ extension Role {
             mentionable: reader.bool("mentionable").value ?? false)
         icon = reader.string("icon", length: 1...4_096).value
         unicodeEmoji = reader.string("unicode_emoji", length: 0...100).value
-        var colors = BodyReader(reader.object("colors").value ?? [:], path: ["roles", "\(id)", "colors"])
-        secondaryColor = colors.integer("secondary_color", in: 0...0xFF_FFFF).value
-        tertiaryColor = colors.integer("tertiary_color", in: 0...0xFF_FFFF).value
-        reader.merge(colors)
+        _ = reader.part("colors") { (colors: inout BodyReader) -> Void in
+            secondaryColor = colors.integer("secondary_color", in: 0...0xFF_FFFF).value
+            tertiaryColor = colors.integer("tertiary_color", in: 0...0xFF_FFFF).value
+        }
     }
 }
 
@@ -42,20 +55,21 @@ extension Channel {
         threadDefaults.slowmodeSeconds = reader.integer("default_thread_rate_limit_per_user", in: 0...21_600).value ?? 0
         bitrate = reader.integer("bitrate", in: 8_000...384_000).value ?? bitrate
         userLimit = reader.integer("user_limit", in: 0...(kind == .stage ? 10_000 : 99)).value ?? 0
-        overwrites =
-            reader.parts("permission_overwrites", count: 0...1_000, Overwrite.init(imported:)).value?.compactMap(\.self)
-            ?? []
+        let listed = reader.parts(
+            "permission_overwrites", count: 0...ImportLimits.overwrites, Overwrite.init(imported:))
+        overwrites = listed.value?.compactMap(\.self) ?? []
         guard kind.isThread else { return }
         ownerID = reader.snowflake("owner_id").value
-        var metadata = BodyReader(
-            reader.object("thread_metadata").value ?? [:], path: ["channels", "\(id)", "thread_metadata"])
-        var details = ThreadDetails(createdAt: metadata.timestamp("create_timestamp").value ?? id.timestamp)
-        details.changedAt = metadata.timestamp("archive_timestamp").value ?? details.createdAt
-        details.idleMinutes = metadata.choice("auto_archive_duration", of: ThreadDetails.idleChoices).value ?? 1_440
-        details.isArchived = metadata.bool("archived").value ?? true
-        details.isLocked = metadata.bool("locked").value ?? false
-        details.isInvitable = metadata.bool("invitable").value ?? true
-        reader.merge(metadata)
+        var details = ThreadDetails(createdAt: id.timestamp)
+        details.isArchived = true
+        _ = reader.part("thread_metadata") { (metadata: inout BodyReader) -> Void in
+            details = ThreadDetails(createdAt: metadata.timestamp("create_timestamp").value ?? id.timestamp)
+            details.changedAt = metadata.timestamp("archive_timestamp").value ?? details.createdAt
+            details.idleMinutes = metadata.choice("auto_archive_duration", of: ThreadDetails.idleChoices).value ?? 1_440
+            details.isArchived = metadata.bool("archived").value ?? true
+            details.isLocked = metadata.bool("locked").value ?? false
+            details.isInvitable = metadata.bool("invitable").value ?? true
+        }
         details.post = PostDetails(answerID: reader.snowflake("answer_id").value)
         details.post?.read(&reader)
         thread = details

@@ -41,6 +41,12 @@ public struct RuleFilter: Sendable {
         return cost(of: others + rule.patterns.compactMap { try? TextPattern($0) })
     }
 
+    /// The position of the pattern that costs most; nil without patterns.
+    package var costliestPattern: Int? {
+        let costs = patterns.map { Self.cost(of: [$0]) }
+        return costs.indices.max { costs[$0] < costs[$1] }
+    }
+
     private static func cost(of patterns: [TextPattern]) -> Int {
         var costs = [Int](repeating: 0, count: ScalarSet.groupCount)
         for pattern in patterns { pattern.addCost(to: &costs) }

@@ -63,3 +63,9 @@ enum GuildLimits {
     /// Members in one GUILD_MEMBERS_CHUNK.
     static let chunk = 1000
 }
+
+/// The most entries of a request's list. An import may have brought more channels and roles than can be created.
+extension GuildState {
+    var channelListLimit: Int { max(GuildLimits.channels, channels.count) }
+    var roleListLimit: Int { max(GuildLimits.roles, roles.count) }
+}

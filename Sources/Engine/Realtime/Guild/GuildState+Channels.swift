@@ -87,7 +87,7 @@ extension GuildState {
 
     mutating func reorderChannels(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.manageChannels)
-        guard case .array(let elements) = request.body, elements.count <= GuildLimits.channels else {
+        guard case .array(let elements) = request.body, elements.count <= channelListLimit else {
             throw .form([], code: "LIST_TYPE_CONVERT", message: "Only iterables may be used in a ListType")
         }
         var moved: [ChannelID: Channel] = [:]

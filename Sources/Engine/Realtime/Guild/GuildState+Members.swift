@@ -53,7 +53,7 @@ extension GuildState {
     }
 
     private func readRoles(_ reader: inout BodyReader) -> BodyField<[RoleID]> {
-        let field = reader.snowflakes("roles", count: 0...GuildLimits.roles)
+        let field = reader.snowflakes("roles", count: 0...roleListLimit)
         for (index, id) in (field.value ?? []).enumerated() where roles[id] == nil || id == guild.id {
             reader.errors.add(["roles", String(index)], code: "ROLE_INVALID", message: "No such role of the guild.")
         }

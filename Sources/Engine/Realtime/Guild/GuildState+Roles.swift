@@ -68,7 +68,7 @@ extension GuildState {
 
     func reorderRoles(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.manageRoles)
-        guard case .array(let elements) = request.body, elements.count <= GuildLimits.roles else {
+        guard case .array(let elements) = request.body, elements.count <= roleListLimit else {
             throw .form([], code: "LIST_TYPE_CONVERT", message: "Only iterables may be used in a ListType")
         }
         var wanted: [RoleID: Int] = [:]

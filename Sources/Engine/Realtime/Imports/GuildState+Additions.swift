@@ -25,7 +25,7 @@ extension GuildState {
         var seen: Set<RoleID> = []
         let newRoles = additions.roles.filter { roles[$0.id] == nil && seen.insert($0.id).inserted }
         var changes = roleChanges(
-            new: newRoles.fitting(GuildLimits.roles - roles.count, \.id, &skipped), known: additions.roles)
+            new: newRoles.fitting(ImportLimits.roles - roles.count, \.id, &skipped), known: additions.roles)
         changes += channelChanges(additions.channels, skipped: &skipped)
         let newEmojis = additions.emojis.filter { expressions.emojis[$0.id] == nil }
         for var emoji in newEmojis.fitting(GuildLimits.emojis - expressions.emojis.count, \.id, &skipped) {
@@ -37,7 +37,7 @@ extension GuildState {
             .subject($0.change(to: $0))
         }
         for rule in additions.rules where !autoMod.filters.contains(where: { $0.rule.id == rule.id }) {
-            let room = rule.trigger.limit - autoMod.filters.count { $0.rule.trigger == rule.trigger }
+            let room = ImportLimits.rules(of: rule.trigger) - autoMod.filters.count { $0.rule.trigger == rule.trigger }
             changes += [rule].fitting(room, \.id, &skipped).map { .subject(AutoModChange.ruleChanged($0)) }
         }
         let newBans = additions.bans.filter { bans[$0.userID] == nil && $0.userID != guild.ownerID }
@@ -99,15 +99,21 @@ extension GuildState {
             let parent = channel.parentID.flatMap { added[$0] ?? channels[$0]?.kind }
             if !channel.kind.isThread {
                 if parent != .category || channel.kind == .category { channel.parentID = nil }
-                overwrites += channel.overwrites.count
+                let hasRoom =
+                    channel.overwrites.isEmpty
+                    || overwrites + channel.overwrites.count <= ImportLimits.overwritesOfGuild
                 if let old = channels[channel.id] {
                     // A category opens without its closed channels, because each may be private at the source.
                     guard old.overwrites == [.closing(guild.id)] else { continue }
-                    if overwrites <= GuildLimits.overwritesOfGuild {
+                    if hasRoom {
+                        overwrites += channel.overwrites.count
                         changes.append(.channelUpdated(old.opened(as: channel)))
+                    } else {
+                        skipped.append(channel.id)
                     }
-                } else if channelCount < GuildLimits.channels, overwrites <= GuildLimits.overwritesOfGuild {
+                } else if channelCount < ImportLimits.channels, hasRoom {
                     channelCount += 1
+                    overwrites += channel.overwrites.count
                     added[channel.id] = channel.kind
                     changes.append(.channelCreated(channel))
                 } else {

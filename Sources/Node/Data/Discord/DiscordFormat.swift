@@ -41,6 +41,12 @@ struct DiscordFormat: Sendable {
         ])
     }
 
+    func event(_ json: JSON) -> JSON {
+        let folder = "guild-events/\(json["id"]?.snowflakeValue ?? Snowflake(0))"
+        return ScheduledEvent.completing(discords: json)
+            .overlaid(with: ["image": picture(folder, json["image"], size: 1_024)])
+    }
+
     /// Lottie has no picture.
     func sticker(_ json: JSON) -> JSON {
         let format = json["format_type"]?.intValue ?? 1
@@ -74,6 +80,8 @@ struct DiscordFormat: Sendable {
             "tts": json["tts"], "mentionsEveryone": json["mention_everyone"], "mentionedRoles": json["mention_roles"],
             "components": json["components"], "poll": json["poll"].flatMap { $0.isNull ? .none : $0 },
             "pinnedAt": pinnedAt,
+            "hadLottie": json.elements("sticker_items").contains { $0["format_type"] == 3 }
+                ? JSON.bool(true) : JSON?.none,
         ])
         return .object(result)
     }
@@ -85,10 +93,13 @@ struct DiscordFormat: Sendable {
         for embed in json.elements("embeds") {
             // The preview of a pasted link to an upload would expire with it.
             if ["image", "video"].contains(embed["type"]),
-                let url = embed["thumbnail"]?["url"] ?? embed["video"]?["url"],
+                let url = embed["video"]?["url"] ?? embed["thumbnail"]?["url"],
                 addresses.isAttachment(url.stringValue ?? "")
             {
                 files.append(["url": url])
+            } else if embed["type"] == "gifv", let video = embed["video"]?["url"] {
+                // Its thumbnail is a still.
+                embeds.append(ExportFormat.exportedEmbed(embed).overlaid(with: ["video": ["url": video]]))
             } else {
                 embeds.append(ExportFormat.exportedEmbed(embed))
             }
@@ -120,7 +131,7 @@ struct DiscordFormat: Sendable {
         ])
     }
 
-    /// The files that a rewritten message needs, each once. Pictures on other sites stay there.
+    /// The files that a rewritten message needs, each once. Pictures on other sites stay there, but not the videos of GIFs.
     func downloads(of message: JSON) -> [String] {
         var found: [String] = []
         func search(_ json: JSON?, key: String = "") {
@@ -135,6 +146,7 @@ struct DiscordFormat: Sendable {
         }
         for part in [message, message["forwardedMessage"] ?? .null] {
             found += part.elements("attachments").compactMap { $0["url"]?.stringValue }
+            found += part.elements("embeds").compactMap { $0["video"]?["url"]?.stringValue }
             search(part["embeds"])
         }
         search(message["flux"]?["components"])

@@ -2,7 +2,7 @@ import FluxAPI
 import FluxConfiguration
 import FluxCore
 
-/// Reads all of a guild on Discord but its messages. A part that the bot may not read, or that Flux cannot take, is named and left out.
+/// Reads all of a guild on Discord but its messages. What Flux cannot take as it is, is fitted. What the bot may not read is left out. Both are named.
 final class DiscordSurvey {
     /// A channel whose messages can be read.
     struct Source {
@@ -13,7 +13,7 @@ final class DiscordSurvey {
         let count: Int?
     }
 
-    private static let place = "Discord"
+    private static let place = DiscordLayout.place
     private static let page = 1_000
     private static let banLimit = 100_000
 
@@ -21,15 +21,18 @@ final class DiscordSurvey {
     let format: DiscordFormat
     /// Channels before threads, because the largest take longest.
     private(set) var sources: [Source] = []
+    /// Channels whose threads Discord has not listed to the end.
+    private(set) var partlyListed: Set<ChannelID> = []
     private let found: DiscordPreview.Found
     private let client: DiscordClient
     private let report: MoveReport
-    private var threadCount = 0
+    private var counts = (threads: 0, posts: 0)
+    private var absentRoles: Set<RoleID> = []
 
     init(_ found: DiscordPreview.Found, client: DiscordClient, report: MoveReport) {
         (self.found, self.client, self.report) = (found, client, report)
         guild = ExportedGuild(GuildLayout(id: found.id, name: found.name))
-        guild.layoutFile = Self.place
+        (guild.layoutFile, guild.discord) = (Self.place, client.addresses)
         let stickers = found.json.elements("stickers").filter { $0["format_type"] != 3 }
         format = DiscordFormat(
             addresses: client.addresses, stickers: Set(stickers.compactMap { $0["id"]?.snowflakeValue }))
@@ -39,56 +42,61 @@ final class DiscordSurvey {
 
     /// - Parameter only: these channels, without threads and the guild's other parts.
     func readStructure(only: [ChannelID]?) async throws {
-        let channels = found.channels.filter { json in
-            only.map { $0.contains(json["id"]?.snowflakeValue ?? ChannelID(0)) } ?? true
-        }.filter { valid($0, "channel") { Channel(imported: &$0, guildID: found.id) } != nil }
-        var file = found.json.overlaid(with: [
-            "version": JSON(ExportFormat.layoutVersion), "roles": .array(roles()), "channels": .array(channels),
-            "welcome_screen": nil,
-            "icon": format.picture("icons/\(found.id)", found.json["icon"], size: 512),
-            "splash": format.picture("splashes/\(found.id)", found.json["splash"], size: 2_048),
-            "banner": format.picture("banners/\(found.id)", found.json["banner"], size: 2_048),
-        ])
+        let layout = DiscordLayout(
+            of: found.id, roles: found.json.elements("roles"), channels: found.channels, report: report)
+        absentRoles = layout.absentRoles
+        let channels = layout.channels { only?.contains($0) ?? true }
+        let roles = layout.roles.map { role in
+            let folder = "role-icons/\(role["id"]?.snowflakeValue ?? Snowflake(0))"
+            return role.overlaid(with: ["icon": format.picture(folder, role["icon"], size: 128)])
+        }
+        var file = settings().overlaid(with: ["roles": .array(roles), "channels": .array(channels)])
         if only == nil { file = file.overlaid(with: try await newMemberSettings()) }
         do { try guild.layout.apply(file) } catch {
             throw CommandFailure(.failure, "the guild's settings cannot be read: \(error.fieldsAndReasons)")
         }
-        let readable = channels.filter(found.canRead)
+        for json in found.channels {
+            guard let id = json["id"]?.snowflakeValue else { continue }
+            guild.sourceOverwrites[id] = DiscordPreview.Found.overwrites(of: json)
+        }
+        // By Discord's overwrites, not by the fitted ones.
+        let visible = Set(found.channels.filter(found.canRead).compactMap { $0["id"]?.snowflakeValue })
+        let readable = channels.filter { $0["id"]?.snowflakeValue.map(visible.contains) == true }
         sources = readable.compactMap(source)
         if only == nil {
             try await readThreads(of: readable)
             try await readParts()
         }
-        if let reason = guild.layout.settle() { throw CommandFailure(.failure, reason) }
+        if let reason = guild.layout.settle(report) { throw CommandFailure(.failure, reason) }
     }
 
-    private func valid<Value>(_ json: JSON, _ kind: String, _ read: (inout BodyReader) -> Value?) -> Value? {
-        var reader = BodyReader(json)
-        let value = read(&reader)
-        do { try reader.finish() } catch {
-            report.problem(
-                Self.place, "\(kind) \(json.label("name") ?? "") skipped: \(error.fieldsAndReasons)",
-                kind: "\(kind) skipped")
-            return nil
-        }
-        return value
+    /// The guild object without its roles and channels.
+    private func settings() -> JSON {
+        let file = found.json.overlaid(with: [
+            "version": JSON(ExportFormat.layoutVersion), "roles": [], "channels": [], "welcome_screen": nil,
+            "icon": format.picture("icons/\(found.id)", found.json["icon"], size: 512),
+            "splash": format.picture("splashes/\(found.id)", found.json["splash"], size: 2_048),
+            "banner": format.picture("banners/\(found.id)", found.json["banner"], size: 2_048),
+        ])
+        let fitted = try? Fitted<Void>(
+            file,
+            by: { json in
+                var trial = guild.layout
+                try trial.apply(json)
+            })
+        report.changed("settings", at: Self.place, fitted?.changes ?? [])
+        return fitted?.json ?? file
     }
 
-    /// Discord's positions have gaps and ties. Of two at one position, the older ranks higher.
-    private func roles() -> [JSON] {
-        let read = found.json.elements("roles").compactMap { json in
-            valid(json, "role") { Role(imported: &$0, guildID: found.id) }.map { (role: $0, json: json) }
-        }
-        let ordered = read.sorted {
-            ($0.role.isEveryone ? -1 : $0.role.position, $1.role.id) < (
-                $1.role.isEveryone ? -1 : $1.role.position, $0.role.id
-            )
-        }
-        return ordered.enumerated().map { position, entry in
-            entry.json.overlaid(with: [
-                "position": JSON(position),
-                "icon": format.picture("role-icons/\(entry.role.id)", entry.json["icon"], size: 128),
-            ])
+    /// Nil if Discord refuses it, which is named.
+    private func get(
+        _ path: String, _ subject: String, at place: String = DiscordLayout.place, remedy: String = "move again later"
+    )
+        async throws -> JSON?
+    {
+        do { return try await client.get(path) } catch DiscordError.refused(let status, let code, let message) {
+            report.problem(place, "\(subject) skipped: Discord refuses them (\(message), \(status)/\(code)); \(remedy)")
+            return .none
         }
     }
 
@@ -105,7 +113,8 @@ final class DiscordSurvey {
                 continue
             }
             let part = JSONObject([.init(key: key, value: (["enabled": true] as JSON).overlaid(with: json))])
-            if valid(.object(part), route, { NewMemberSettings(&$0) }) != nil { settings = settings.merging(part) }
+            let fitted = report.fit(.object(part), route, at: Self.place) { NewMemberSettings(&$0) }
+            settings = settings.merging(fitted?.json.objectValue ?? JSONObject())
         }
         return .object(settings)
     }
@@ -119,9 +128,9 @@ final class DiscordSurvey {
 
     private func readThreads(of parents: [JSON]) async throws {
         let ids = Set(parents.compactMap { $0["id"]?.snowflakeValue })
-        for json in try await client.getIfAllowed("\(path)/threads/active")?.elements("threads") ?? [] {
-            add(thread: json, under: ids)
-        }
+        let active = try await get("\(path)/threads/active", "active threads")
+        if active == .none { partlyListed = ids }
+        for json in active?.elements("threads") ?? [] { add(thread: json, under: ids) }
         for parent in parents {
             guard let id = parent["id"]?.snowflakeValue, let kind = guild.layout.channels[id]?.kind else { continue }
             let seesPrivate = kind == .text && found.permissions(in: parent).contains(.manageThreads)
@@ -129,10 +138,14 @@ final class DiscordSurvey {
                 + (seesPrivate ? ["private"] : [])
             {
                 var query = ""
-                while let page = try await client.getIfAllowed(
-                    "/channels/\(id)/threads/archived/\(list)?limit=100\(query)")
-                {
-                    report.progress("reading: \(threadCount) threads")
+                while true {
+                    let address = "/channels/\(id)/threads/archived/\(list)?limit=100\(query)"
+                    guard let page = try await get(address, "archived threads", at: "#" + (parent.label("name") ?? ""))
+                    else {
+                        partlyListed.insert(id)
+                        break
+                    }
+                    report.progress("reading: \(counts.threads + counts.posts) threads")
                     for json in page.elements("threads") { add(thread: json, under: ids) }
                     let last = page.elements("threads").last?["thread_metadata"]?["archive_timestamp"]?.stringValue
                     guard page["has_more"] == true, let next = last.map({ "&before=\(PercentEncoding.encode($0))" }),
@@ -145,21 +158,28 @@ final class DiscordSurvey {
     }
 
     private func add(thread json: JSON, under parents: Set<ChannelID>) {
-        guard let thread = valid(json, "thread", { Channel(imported: &$0, guildID: found.id) }), thread.kind.isThread,
-            let parent = thread.parentID, parents.contains(parent), guild.layout.channels[thread.id] == nil
+        guard let id = json["id"]?.snowflakeValue, guild.layout.channels[id] == nil,
+            let parent = json["parent_id"]?.snowflakeValue, parents.contains(parent),
+            let kind = guild.layout.channels[parent]?.kind,
+            let fitted = report.fit(
+                json, "thread", at: Self.place, reading: { Channel(imported: &$0, guildID: found.id) })
         else { return }
-        if guild.layout.channels[parent]?.kind.isForum != true {
-            guard threadCount < GuildLayout.limits.threads else {
-                return report.problem(thread.name, "thread skipped: a guild has at most \(threadCount)")
-            }
-            threadCount += 1
+        var thread = fitted.value
+        if kind.isForum, thread.kind == .newsThread { thread.kind = .publicThread }
+        guard kind.isForum ? thread.kind == .publicThread : thread.kind.isThread && (kind == .text || kind == .news)
+        else {
+            return report.problem(thread.name, "thread skipped: its channel cannot hold one of its kind")
         }
+        let (count, limit) =
+            kind.isForum ? (counts.posts, GuildLayout.limits.posts) : (counts.threads, GuildLayout.limits.threads)
+        guard count < limit else { return report.problem(thread.name, "thread skipped: a guild has at most \(limit)") }
+        if kind.isForum { counts.posts += 1 } else { counts.threads += 1 }
         guild.layout.channels[thread.id] = thread
         if let source = source(json) { sources.append(source) }
     }
 
     private func readParts() async throws {
-        for emoji in found.json.elements("emojis") { guild.add(emoji: format.emoji(emoji), in: Self.place) }
+        for emoji in found.json.elements("emojis").map(format.emoji) { add(emoji: emoji) }
         for sticker in found.json.elements("stickers").map(format.sticker) {
             if sticker["format"] == "Lottie" {
                 report.problem(
@@ -171,32 +191,44 @@ final class DiscordSurvey {
             }
         }
         if found.permissions().contains(.manageGuild) {
-            guild.rules = try await client.getIfAllowed("\(path)/auto-moderation/rules")?.arrayValue ?? []
+            guild.rules = try await get("\(path)/auto-moderation/rules", "AutoMod rules")?.arrayValue ?? []
         }
-        guild.events = (try await client.getIfAllowed("\(path)/scheduled-events")?.arrayValue ?? []).map { event in
-            let folder = "guild-events/\(event["id"]?.snowflakeValue ?? Snowflake(0))"
-            return event.overlaid(with: ["image": format.picture(folder, event["image"], size: 1_024)])
+        let events = try await get("\(path)/scheduled-events", "events", remedy: "create them again here")
+        guild.events = (events?.arrayValue ?? []).map(format.event)
+    }
+
+    private func add(emoji json: JSON) {
+        let (name, roles) = (json["name"]?.stringValue ?? "", json.elements("roles").compactMap(\.snowflakeValue))
+        // Without roles it would be everybody's.
+        guard roles.isEmpty || !absentRoles.isSuperset(of: roles) else {
+            return report.problem(Self.place, "emoji \(name) skipped: its roles stay behind", kind: "emoji skipped")
         }
+        if let allowed = Emoji(exported: json)?.name, allowed != name {
+            report.changed("emoji", name, at: Self.place, [FieldChange(path: ["name"], text: "is now \(allowed)")])
+        }
+        guild.add(emoji: json, in: Self.place)
     }
 
     /// Members with their roles and private threads, and the banned.
     func readPeople(withMembers: Bool) async throws {
         if withMembers {
-            guild.knowsMembers = try await pages(of: "\(path)/members", limit: Guild.maximumMembers) { member in
+            let remedy = "switch on Server Members Intent, and move again"
+            guild.knowsMembers = try await pages(of: "members", limit: Guild.maximumMembers, remedy: remedy) { json in
+                let roles = json.elements("roles").filter {
+                    $0.snowflakeValue.map(guild.layout.knowsPermissions) == true
+                }
+                let member = json.overlaid(with: ["roles": .array(roles)])
                 guild.add(member: member, as: format.person(member["user"], member: member))
-            }
-            if !guild.knowsMembers {
-                report.problem(Self.place, "members skipped: switch on Server Members Intent, and move again")
             }
         }
         for thread in guild.layout.channels.values where thread.kind == .privateThread && guild.knowsMembers {
-            let members = try await client.getIfAllowed("/channels/\(thread.id)/thread-members")?.arrayValue ?? []
-            for case let id? in members.map({ $0["user_id"]?.snowflakeValue }) {
+            let members = try await get("/channels/\(thread.id)/thread-members", "members of private threads")
+            for case let id? in (members?.arrayValue ?? []).map({ $0["user_id"]?.snowflakeValue }) {
                 guild.people[id]?.author.rights.threads.append(thread.id)
             }
         }
         guard found.permissions().contains(.banMembers) else { return }
-        _ = try await pages(of: "\(path)/bans", limit: Self.banLimit) { ban in
+        _ = try await pages(of: "bans", limit: Self.banLimit, remedy: "move again later") { ban in
             guard let id = ban["user"]?["id"]?.snowflakeValue else { return }
             // Their avatars would be downloaded for nothing.
             guild.add(person: format.person(ban["user"]).overlaid(with: ["avatarUrl": nil]), in: Self.place)
@@ -205,19 +237,20 @@ final class DiscordSurvey {
         }
     }
 
-    /// Reads a list by the growing ids of its users. Returns false if Discord refuses it.
-    private func pages(of path: String, limit: Int, take: (JSON) -> Void) async throws -> Bool {
+    /// Reads a list by the growing ids of its users. Returns false if Discord refuses a page.
+    private func pages(of list: String, limit: Int, remedy: String, take: (JSON) -> Void) async throws -> Bool {
         func id(_ entry: JSON) -> UserID? { entry["user"]?["id"]?.snowflakeValue }
         var (after, count) = (Snowflake(0), 0)
         while true {
-            guard let page = try await client.getIfAllowed("\(path)?limit=\(Self.page)&after=\(after)")?.arrayValue
-            else { return false }
+            let subject = count == 0 ? list : "\(list) after the first \(count)"
+            let answer = try await get("\(path)/\(list)?limit=\(Self.page)&after=\(after)", subject, remedy: remedy)
+            guard let page = answer?.arrayValue else { return false }
             let new = page.filter { id($0).map { $0 > after } == true }
             new.prefix(limit - count).forEach(take)
             count += new.count
             report.progress("reading: \(guild.people.count) people")
             guard count <= limit else {
-                report.problem(Self.place, "only the first \(limit) of \(path) are read")
+                report.problem(Self.place, "only the first \(limit) \(list) are read")
                 return true
             }
             guard page.count >= Self.page, let last = new.compactMap(id).max() else {

@@ -65,7 +65,7 @@ enum ExportFormat {
         for (key, value) in defaults where result[key] == .none { result[key] = value }
         result["images"] = .array([embed["image"]].compactMap(\.self))
         result["color"] = embed["color"].map { hex($0.intValue) }
-        if previewKind(of: embed) != nil { result["flux"] = .object(embed.keeping("type", "provider")) }
+        if previewKind(of: embed) != nil { result["flux"] = .object(embed.keeping("type", "provider", "video")) }
         return .object(result)
     }
 
@@ -78,14 +78,14 @@ enum ExportFormat {
         if let name = own["provider"]?.label("name", limit: 256), !name.utf8.contains(0) {
             result["provider"] = JSON.present(["name": .string(name)])
         }
-        if var picture = checked["thumbnail"]?.objectValue {
-            for side in ["width", "height"] {
-                guard let pixels = exported["thumbnail"]?[side]?.intValue, (1...0xFFFF).contains(pixels) else {
-                    continue
-                }
-                picture[side] = JSON(pixels)
-            }
-            result["thumbnail"] = .object(picture)
+        func sized(_ media: JSON, like source: JSON?) -> JSON {
+            let sides = ["width", "height"].filter { (1...0xFFFF).contains(source?[$0]?.intValue ?? 0) }
+            return media.overlaid(with: source?.keeping(sides) ?? .null)
+        }
+        result["thumbnail"] = checked["thumbnail"].map { sized($0, like: exported["thumbnail"]) }
+        // Only a link to a video's file has no picture. With one, the address is a player's page.
+        if kind == .video, checked["thumbnail"] == .none, let url = checked["url"], own["video"]?["url"] == url {
+            result["video"] = sized(["url": url], like: own["video"])
         }
         return .object(result)
     }

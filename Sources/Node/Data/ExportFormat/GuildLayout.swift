@@ -4,8 +4,8 @@ import FluxCore
 struct GuildLayout {
     /// The bounds that a guild's actor keeps, and for archived threads and posts those of an import's memory.
     static let limits = (
-        channels: 500, threads: 500_000, activeThreads: 1_000, posts: 500_000, activePosts: 2_750, roles: 250,
-        emojis: 500
+        channels: ImportLimits.channels, threads: 500_000, activeThreads: 1_000, posts: 500_000, activePosts: 2_750,
+        roles: ImportLimits.roles, emojis: 500
     )
 
     var guild: Guild
@@ -100,7 +100,7 @@ struct GuildLayout {
     }
 
     /// Makes the parts fit together, as a guild's actor expects. Returns the reason if they cannot.
-    mutating func settle() -> String? {
+    mutating func settle(_ report: MoveReport) -> String? {
         findForums()
         for channel in channels.values {
             let parent = channel.parentID.flatMap { channels[$0] }?.kind
@@ -115,17 +115,30 @@ struct GuildLayout {
                 channels[channel.id]?.parentID = nil
             }
         }
+        archiveSurplus(report)
         let all = channels.values.compactMap(\.thread)
         let threads = all.filter { $0.post == nil }
         let counts = [
             ("channels", channels.count - all.count, Self.limits.channels),
             ("roles", roles.count, Self.limits.roles),
             ("threads", threads.count, Self.limits.threads),
-            ("active threads", threads.count { !$0.isArchived }, Self.limits.activeThreads),
             ("posts", all.count - threads.count, Self.limits.posts),
-            ("active posts", all.count { $0.post != nil && !$0.isArchived }, Self.limits.activePosts),
         ]
         return counts.first { $1 > $2 }.map { "it has \($1) \($0), and a guild may have \($2); leave some files out" }
+    }
+
+    /// Archives the oldest active threads and posts beyond their limits. Pinned posts go last.
+    private mutating func archiveSurplus(_ report: MoveReport) {
+        let active = channels.values.filter { $0.thread?.isArchived == false }
+            .sorted { ($0.post?.isPinned == true ? 1 : 0, $0.id) < ($1.post?.isPinned == true ? 1 : 0, $1.id) }
+        for (isPost, limit) in [(false, Self.limits.activeThreads), (true, Self.limits.activePosts)] {
+            for thread in active.filter({ ($0.post != nil) == isPost }).dropLast(limit) {
+                channels[thread.id]?.thread?.isArchived = true
+                channels[thread.id]?.post?.isPinned = false
+                report.problem(
+                    thread.name, "archived: a guild has at most \(limit) active \(isPost ? "posts" : "threads")")
+            }
+        }
     }
 }
 

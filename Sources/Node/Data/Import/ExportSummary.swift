@@ -30,7 +30,7 @@ struct ExportSummary {
             if FileManager.default.fileExists(atPath: file) { try readLayout(file) }
         }
         for (id, survey) in guilds {
-            if let reason = survey.layout.settle() { throw CommandFailure(.failure, "guild \(id): \(reason)") }
+            if let reason = survey.layout.settle(report) { throw CommandFailure(.failure, "guild \(id): \(reason)") }
         }
         return guilds.sorted { $0.key < $1.key }.map(\.value)
     }

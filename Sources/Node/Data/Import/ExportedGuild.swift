@@ -1,3 +1,4 @@
+import FluxAPI
 import FluxCore
 import FluxStore
 
@@ -35,6 +36,10 @@ final class ExportedGuild {
     /// AutoMod rules as the API has them.
     var rules: [JSON] = []
     var bans: [Ban] = []
+    /// The overwrites as Discord has them. Those in `layout` may be stricter.
+    var sourceOverwrites: [ChannelID: [Overwrite]] = [:]
+    /// Set if the guild is read from there, where the picture of any emoji can be had.
+    var discord: DiscordAddresses?
     /// Whether every member is among the people, and marked so.
     var knowsMembers = false
     /// The Discord application that has read it.

@@ -14,21 +14,23 @@ struct ExportedMessage {
     let content: String
     let file: String
     let line: Int
+    /// What was too long, and is cut.
+    let changes: [FieldChange]
 
     /// Throws the fields that are wrong.
-    init(_ json: JSON, file: String, line: Int, now: Timestamp) throws(APIError) {
+    init(_ original: JSON, file: String, line: Int, now: Timestamp) throws(APIError) {
+        let fitted = try Fitted<String>(original, reading: Self.readSizes)
+        let json = fitted.json
+        (content, changes) = (fitted.value, fitted.changes)
         var reader = BodyReader(json)
         id = reader.require("id", reader.snowflake("id")) ?? MessageID(0)
         // A channel's next ids have to be greater. Those of a node run up to five minutes ahead.
         if id.timestamp > now.adding(seconds: 600) {
             reader.refuse("id", code: "", message: "Its timestamp is in the future.")
         }
-        content = reader.string("content", length: 0...Self.contentLimit).value ?? ""
         author = json["author"] ?? .null
         authorID = author["id"]?.snowflakeValue ?? UserID(0)
         if authorID == UserID(0) { reader.refuse("author.id", code: "", message: "Value is not a snowflake.") }
-        for key in ["attachments", "embeds", "stickers", "reactions"] { _ = reader.list(key, count: 0...100) }
-        for key in ["mentions", "inlineEmojis"] { _ = reader.list(key, count: 0...4_000) }
         let number = ExportFormat.number(of: json["type"] ?? "Default", in: ExportFormat.importedMessageKinds)
         kind = number.flatMap(MessageKind.init)
         let isBlank = content.isEmpty && json.elements("embeds").isEmpty && json.elements("attachments").isEmpty
@@ -37,6 +39,13 @@ struct ExportedMessage {
         }
         try reader.finish()
         (self.json, self.file, self.line) = (json, file, line)
+    }
+
+    /// Returns the text.
+    private static func readSizes(_ reader: inout BodyReader) -> String? {
+        for key in ["attachments", "embeds", "stickers", "reactions"] { _ = reader.list(key, count: 0...100) }
+        for key in ["mentions", "inlineEmojis"] { _ = reader.list(key, count: 0...4_000) }
+        return reader.string("content", length: 0...contentLimit).value ?? ""
     }
 
     /// The fields that only `flux export` writes.
@@ -56,10 +65,11 @@ struct ExportedMessage {
 }
 
 extension Emoji {
-    /// Reads an emoji of an export.
+    /// Reads an emoji of an export. In a custom one's name, `_` replaces what Flux does not allow.
     init?(exported json: JSON?) {
         guard let json, let name = json["name"]?.stringValue else { return nil }
-        self.init(pathSegment: json["id"]?.snowflakeValue.map { "\(name):\($0)" } ?? name)
+        let allowed = name.unicodeScalars.prefix(32).map { Self.isName(String($0)) ? String($0) : "_" }.joined()
+        self.init(pathSegment: json["id"]?.snowflakeValue.map { "\(allowed.isEmpty ? "_" : allowed):\($0)" } ?? name)
         animated = id != nil && json["isAnimated"] == true
     }
 }

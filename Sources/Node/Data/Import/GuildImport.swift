@@ -96,8 +96,9 @@ final class GuildImport {
             try await reserveMembership()
             rows = try await guildRows()
         }
-        let pictures = try await run.webhookPictures(
-            in: later.map { Array($0.channels) } ?? Array(survey.layout.channels.keys))
+        let channels = later.map { Array($0.channels) } ?? Array(survey.layout.channels.keys)
+        rows += try await parts.foreignEmojis(in: channels, of: database)
+        let pictures = try await run.webhookPictures(in: channels)
         rows += pictures.map { ImportRun.keepWebhookPicture($0.hash, in: $0.channel) }
         let authors = survey.authors
         rows.append(ImportedAuthors.put(authors, in: guildID, knowsMembers: survey.knowsMembers))

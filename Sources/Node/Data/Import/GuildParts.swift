@@ -3,6 +3,11 @@ import FluxStore
 
 /// Stores the pictures of a guild's roles, emoji, stickers and events, and returns those that can be had.
 struct GuildParts {
+    /// The most pictures of other guilds' emoji that one run fetches.
+    private static let foreignEmojiLimit = 50_000
+    /// Pictures that are fetched before they are stored.
+    private static let batchSize = 100
+
     let survey: ExportedGuild
     let media: ImportedMedia
     let run: ImportRun
@@ -28,8 +33,14 @@ struct GuildParts {
     func emojis(without known: Set<Snowflake>, room: Int) async throws -> [GuildEmoji] {
         let taken = try await run.existing(emojis: Array(survey.emojis.keys)).union(known)
         var emojis: [GuildEmoji] = []
-        for (id, entry) in survey.emojis.sorted(by: { ($1.value.uses, $0.key) < ($0.value.uses, $1.key) }) {
-            guard !taken.contains(id), let picture = entry.picture else { continue }
+        let wanted = survey.emojis.filter { !taken.contains($0.key) }
+            .sorted { ($1.value.uses, $0.key) < ($0.value.uses, $1.key) }
+        for (index, (id, entry)) in wanted.enumerated() {
+            if index.isMultiple(of: Self.batchSize), emojis.count < room {
+                try await media.source.prepare(
+                    wanted[index...].prefix(Self.batchSize).compactMap { $0.value.picture?.address })
+            }
+            guard let picture = entry.picture else { continue }
             let name = entry.emoji.name
             if emojis.count >= room {
                 let reason = "skipped: a guild has at most \(GuildLayout.limits.emojis)"
@@ -44,9 +55,38 @@ struct GuildParts {
         return emojis
     }
 
+    /// Stores the pictures of other guilds' emoji that the stored messages show, and returns the rows that keep them.
+    func foreignEmojis(in channels: [ChannelID], of database: Database) async throws -> [Statement] {
+        guard let discord = survey.discord else { return [] }
+        let (store, limit) = (ForeignEmojis(of: guildID, in: database), Self.foreignEmojiLimit)
+        let used = try await store.missing(in: channels, limit: 2 * limit)
+        let own = try await run.existing(emojis: used.compactMap(\.id)).union(survey.emojis.keys)
+        let wanted = used.compactMap { emoji -> (id: EmojiID, name: String, address: String)? in
+            guard let id = emoji.id, !own.contains(id) else { return nil }
+            return (id, emoji.name, discord.picture("emojis/\(id)", isAnimated: emoji.animated))
+        }
+        if wanted.count > limit {
+            media.report.problem(
+                place, "only the \(limit) most used emoji of other guilds get pictures; move again for more")
+        }
+        var kept: [EmojiID] = []
+        for start in stride(from: 0, to: min(limit, wanted.count), by: Self.batchSize) {
+            media.report.progress("writing: \(start) of \(wanted.count) emoji of other guilds")
+            let batch = wanted[start...].prefix(Self.batchSize)
+            try await media.source.prepare(batch.map { $0.address })
+            for (id, name, address) in batch {
+                guard let picture = ExportedGuild.Picture(address, in: survey.layoutFile) else { continue }
+                if try await media.emoji(picture, id: id, name: name) != nil { kept.append(id) }
+            }
+        }
+        return kept.isEmpty ? [] : [store.keep(kept)]
+    }
+
     func stickers(without known: Set<Snowflake>, room: Int) async throws -> [Sticker] {
         var taken = try await run.existing(emojis: survey.stickers.compactMap { $0["id"]?.snowflakeValue })
         taken.formUnion(known.union(survey.emojis.keys))
+        let new = survey.stickers.filter { $0["id"]?.snowflakeValue.map(taken.contains) == false }
+        try await media.source.prepare(new.prefix(Self.batchSize).compactMap { $0["sourceUrl"]?.stringValue })
         var stickers: [Sticker] = []
         for json in survey.stickers {
             guard let id = json["id"]?.snowflakeValue, taken.insert(id).inserted else { continue }
@@ -61,23 +101,51 @@ struct GuildParts {
         return stickers
     }
 
-    func rules(without known: Set<Snowflake>) -> [ModerationRule] {
-        var rules: [ModerationRule] = []
+    /// - Parameter present: the guild's rules, whose patterns count towards the limit of their cost.
+    func rules(without known: Set<Snowflake>, beside present: [ModerationRule] = []) -> [ModerationRule] {
+        var (rules, filters) = ([ModerationRule](), present.map(RuleFilter.init))
         for json in survey.rules {
             guard let id = json["id"]?.snowflakeValue, !known.contains(id) else { continue }
-            var reader = BodyReader(json)
-            let rule = ModerationRule(id: id, guildID: guildID, creatorID: owner, &reader)
-            if rules.count(where: { $0.trigger == rule.trigger }) >= rule.trigger.limit {
-                reader.refuse("trigger_type", code: "", message: "A guild has at most \(rule.trigger.limit) of these.")
-            }
-            do {
-                try reader.finish()
+            // Each rule's changes are a kind of their own, so that the web client names every pattern.
+            let subject = "AutoMod rule \(json.label("name") ?? "\(id)")"
+            do throws(APIError) {
+                let fitted = try Fitted<ModerationRule>(
+                    json, fallbacks: ["actions": [["type": 1]]],
+                    reading: { read(rule: id, &$0, beside: filters) })
+                var (rule, changes) = (fitted.value, fitted.changes)
+                let limit = ImportLimits.rules(of: rule.trigger)
+                guard rules.count(where: { $0.trigger == rule.trigger }) < limit else {
+                    media.report.problem(place, "\(subject) skipped: a guild has at most \(limit) of its kind")
+                    continue
+                }
+                if changes.contains(FieldChange(path: ["actions"], text: FieldRepair.filledIn)) {
+                    rule.isEnabled = false
+                    changes.append(FieldChange(path: [], text: "it is switched off until you choose its actions"))
+                }
+                if json["trigger_metadata"]?["mention_raid_protection_enabled"] == true {
+                    changes.append(FieldChange(path: [], text: "Flux has no protection against mention raids"))
+                }
+                media.report.changed(subject, at: place, changes)
                 rules.append(rule)
+                filters.append(RuleFilter(rule))
             } catch {
-                media.report.problem(place, "AutoMod rule \(rule.name) skipped: \(error.fieldsAndReasons)")
+                media.report.problem(place, "\(subject) skipped: \(error.fieldsAndReasons)")
             }
         }
         return rules
+    }
+
+    /// Patterns above the limit of their cost would block long messages.
+    private func read(rule id: Snowflake, _ reader: inout BodyReader, beside filters: [RuleFilter]) -> ModerationRule {
+        let rule = ModerationRule(id: id, guildID: guildID, creatorID: owner, &reader)
+        if reader.errors.isEmpty, RuleFilter.patternCost(of: filters, saving: rule) ?? 0 > RuleFilter.patternCostLimit,
+            let position = RuleFilter(rule).costliestPattern
+        {
+            reader.errors.add(
+                ["trigger_metadata", "regex_patterns", String(position)], code: "BASE_TYPE_INVALID",
+                message: "The guild's patterns together would take too long.")
+        }
+        return rule
     }
 
     /// Nobody is interested in them yet, because the guild has no members. The node brings their status up to date.
@@ -88,7 +156,7 @@ struct GuildParts {
                 media.report.problem(place, "event \(json.label("name") ?? "") skipped: \(reason)")
             }
             var event: ScheduledEvent
-            do { event = try ScheduledEvent(stored: json, guildID: guildID) } catch {
+            do { event = try fit(event: json) } catch {
                 skip(error.fieldsAndReasons)
                 continue
             }
@@ -104,5 +172,23 @@ struct GuildParts {
             }
         }
         return events
+    }
+
+    private func fit(event json: JSON) throws(APIError) -> ScheduledEvent {
+        let end = json.moment("scheduled_start_time")?.adding(seconds: 3_600).iso8601
+        let fallbacks = JSON.present([
+            "scheduled_end_time": end.map(JSON.string), "duration": JSON(3_600),
+            "entity_metadata": JSON.object(JSONObject()),
+        ])
+        let fitted = try Fitted<ScheduledEvent>(
+            json, fallbacks: fallbacks,
+            by: { json in
+                var event = try ScheduledEvent(stored: json, guildID: guildID)
+                if survey.discord != nil { event.resume(at: .now()) }
+                // A guild with an event that cannot be read back would not load.
+                return try ScheduledEvent(stored: event.stored, guildID: guildID)
+            })
+        media.report.changed("event", fitted.value.name, at: place, fitted.changes)
+        return fitted.value
     }
 }

@@ -1,7 +1,6 @@
 import FluxAPI
 import FluxCore
 import FluxStore
-import Foundation
 
 /// Stores the files of an export with the checks of an upload. A file that cannot be taken is named, and the result is nil.
 final class ImportedMedia {
@@ -25,7 +24,7 @@ final class ImportedMedia {
         let path = source.locate(picture.address, from: picture.file) ?? picture.address
         if let known = hashes[path] { return known }
         let hash = try await attempt("picture of \(owner)", at: source.name(of: picture.file)) {
-            try await images.keep(bytes(of: picture.address, from: picture.file), field: "image")
+            try await keep(picture) { try await images.keep($0, field: "image") }
         }
         hashes[path] = .some(hash)
         return hash
@@ -34,24 +33,40 @@ final class ImportedMedia {
     /// Stores an emoji's picture and returns whether it moves.
     func emoji(_ picture: ExportedGuild.Picture, id: EmojiID, name: String) async throws -> Bool? {
         try await attempt("emoji \(name)", at: source.name(of: picture.file)) {
-            let bytes = try await bytes(of: picture.address, from: picture.file)
-            return try await images.keepEmoji(
-                .string("data:image/png;base64," + Data(bytes).base64EncodedString()), as: id)
+            try await keep(picture) { try await images.keepEmoji(imported: $0, as: id) }
         }
     }
 
-    /// Stores the picture of a layout file's sticker, and checks the rest like an upload.
+    /// Discord refuses GIF and PNG for some pictures that were uploaded in another format.
+    private func keep<Value>(_ picture: ExportedGuild.Picture, by store: ([UInt8]) async throws -> Value) async throws
+        -> Value
+    {
+        do {
+            return try await store(bytes(of: picture.address, from: picture.file))
+        } catch let error where error is ExportFolder.Unusable || (error as? APIError)?.form != nil {
+            // Of Discord's failures only an outage has a kind, and another format does not help there.
+            guard (error as? ExportFolder.Unusable)?.kind == nil, let other = DiscordAddresses.webP(of: picture.address)
+            else { throw error }
+            return try await store(bytes(of: other, from: picture.file))
+        }
+    }
+
+    /// Stores the picture of a layout file's sticker, and fits the rest.
     func sticker(_ json: JSON, id: Snowflake, in file: String, of guild: GuildID, creator: UserID) async throws
         -> Sticker?
     {
         try await attempt("sticker \(json.label("name") ?? "\(id)")", at: source.name(of: file)) {
             let bytes = try await bytes(of: json["sourceUrl"]?.stringValue ?? "", from: file)
-            var sticker = Sticker(
-                id: id, guildID: guild, format: try await images.keepSticker(bytes, as: id), creatorID: creator)
-            var reader = BodyReader(json)
-            sticker.read(from: &reader)
-            try reader.finish()
-            return sticker
+            let format = try await images.keepSticker(bytes, as: id, isImported: true)
+            let fitted = try Fitted<Sticker>(
+                json,
+                reading: { reader in
+                    var sticker = Sticker(id: id, guildID: guild, format: format, creatorID: creator)
+                    sticker.read(from: &reader)
+                    return sticker
+                })
+            report.changed("sticker", fitted.value.name, at: source.name(of: file), fitted.changes)
+            return fitted.value
         }
     }
 

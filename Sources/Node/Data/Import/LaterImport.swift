@@ -32,7 +32,10 @@ struct LaterImport {
     private static func closedAtSource(_ job: GuildImport, _ here: LoadedGuild) async throws -> Set<ChannelID> {
         let layout = job.survey.layout
         // Of single members, only those count who are kept out at the source and are here by a claim.
-        let named = layout.channels.values.flatMap(\.overwrites).filter {
+        func overwrites(of source: Channel) -> [Overwrite] {
+            job.survey.sourceOverwrites[source.id] ?? source.overwrites
+        }
+        let named = layout.channels.values.flatMap(overwrites).filter {
             $0.kind == .member && $0.deny.contains(.viewChannel)
         }
         let members = Set(here.members.map(\.user.id))
@@ -43,11 +46,13 @@ struct LaterImport {
         var closed: Set<ChannelID> = []
         for channel in here.channels where !channel.kind.isThread && channel.kind != .category {
             guard let source = layout.channels[channel.id], layout.knowsPermissions(of: source.id),
-                ChannelViewers(roles: roles, overwrites: source.overwrites, in: job.guildID, account: { claimants[$0] })
-                    .isMorePrivate(
-                        than: ChannelViewers(
-                            roles: here.roles, overwrites: channel.overwrites, in: job.guildID,
-                            account: { compared.contains($0) ? $0 : nil }))
+                ChannelViewers(
+                    roles: roles, overwrites: overwrites(of: source), in: job.guildID, account: { claimants[$0] }
+                )
+                .isMorePrivate(
+                    than: ChannelViewers(
+                        roles: here.roles, overwrites: channel.overwrites, in: job.guildID,
+                        account: { compared.contains($0) ? $0 : nil }))
             else { continue }
             closed.insert(channel.id)
             let text = "new messages skipped: it is private at the source; make it private here, and import again"
@@ -104,7 +109,7 @@ struct LaterImport {
         }
         additions.emojis = try await parts.emojis(without: known, room: GuildLayout.limits.emojis - here.emojis.count)
         additions.stickers = try await parts.stickers(without: known, room: Sticker.limit - here.stickers.count)
-        additions.rules = parts.rules(without: known)
+        additions.rules = parts.rules(without: known, beside: here.rules)
         let banned = try await run.known(.ban)
         for var ban in job.survey.bans where !banned.contains(ban.userID) {
             additions.bans.append(ban)
@@ -131,7 +136,8 @@ struct LaterImport {
         try await run.write(
             gains + [run.review(adding: (Array(open), Array(layout.unknownRoles.subtracting(known))), removing: [])])
         var skipped: Set<Snowflake> = []
-        for piece in additions.pieces {
+        for var piece in additions.pieces {
+            skipped.formUnion(piece.restrict(without: skipped.intersection(newRoles), report: job.report))
             skipped.formUnion(
                 try await actors.add(piece.json, to: job.guildID).elements("skipped").compactMap(\.snowflakeValue))
         }
@@ -154,6 +160,20 @@ struct LaterImport {
 }
 
 extension GuildAdditions {
+    /// Keeps roles that found no room from opening a channel or an emoji to others. Returns the emoji that stay behind with them.
+    fileprivate mutating func restrict(without absent: Set<RoleID>, report: MoveReport) -> [EmojiID] {
+        guard !absent.isEmpty else { return [] }
+        for (index, channel) in channels.enumerated() {
+            guard let guild = channel.guildID else { continue }
+            let fitted = FittedOverwrites(FittedOverwrites.json(of: channel.overwrites), in: guild, without: absent)
+            channels[index].overwrites = fitted.kept
+            fitted.report(channel: channel.name, to: report)
+        }
+        let lost = emojis.filter { !$0.roles.isEmpty && absent.isSuperset(of: $0.roles) }.map(\.id)
+        emojis.removeAll { lost.contains($0.id) }
+        return lost
+    }
+
     /// Of all but the bans and @everyone, whose id an old guild's first channel has too.
     var ids: [Snowflake] {
         roles.filter { !$0.isEveryone }.map(\.id) + channels.map(\.id) + emojis.map(\.id) + stickers.map(\.id)

@@ -65,6 +65,7 @@ final class MessageImport {
 
     func run() async throws -> ImportedMessage {
         let json = source.json
+        note(source.changes)
         readReference()
         message.mentions = mentions
         if let own = source.own { try await read(own) } else { message.content = text() }
@@ -91,6 +92,10 @@ final class MessageImport {
     }
 
     private func note(_ text: String) { media.report.problem(media.place(of: source), text) }
+
+    private func note(_ changes: [FieldChange]) {
+        media.report.changed("message", at: media.place(of: source), changes)
+    }
 
     private func text() -> String {
         // The exporter writes an English sentence in place of a notice's content.
@@ -142,14 +147,20 @@ final class MessageImport {
             \.snowflakeValue)
         message.components = .array(try await checked("components", own.elements("components"), \.components))
         if let poll = own["poll"] { read(poll: poll) }
+        if own["hadLottie"] == true { note("sticker replaced by its name: Flux cannot play Lottie") }
     }
 
     /// A poll comes with its counts but without its voters, so it is closed.
     private func read(poll json: JSON) {
         do {
-            guard let poll = Poll(try MessageDraft(json: ["poll": json]).poll?.json(sentAt: .now())) else { return }
+            let fitted = try Fitted<MessageDraft>(["poll": json], by: { try MessageDraft(json: $0) })
+            note(fitted.changes)
+            guard let poll = Poll(fitted.value.poll?.json(sentAt: .now())) else { return }
             let counted = json["results"]?.elements("answer_counts") ?? []
-            let counts = poll.answerIDs.map { id in counted.first { $0["id"]?.intValue == id }?["count"]?.intValue ?? 0
+            // Discord does not promise that it numbers the answers from 1.
+            let counts = (fitted.json["poll"]?.elements("answers") ?? []).enumerated().map { index, answer -> Int in
+                let id = answer["answer_id"]?.intValue ?? index + 1
+                return counted.first { $0["id"]?.intValue == id }?["count"]?.intValue ?? 0
             }
             message.poll = poll.closed(with: PollTally(counts: counts), at: json.moment("expiry") ?? .now())
         } catch {
@@ -194,9 +205,13 @@ final class MessageImport {
 
     /// The video of a GIF, if the export has it. An embed can play only a video on the web, so it becomes a file.
     private func clip(of embed: JSON) -> JSON? {
-        guard embed.label("title") == nil, let video = embed["video"], has(video["url"]) else { return .none }
+        guard embed.label("title") == nil || Self.isGIF(embed), let video = embed["video"], has(video["url"]) else {
+            return .none
+        }
         return video
     }
+
+    private static func isGIF(_ embed: JSON) -> Bool { embed["flux"]?["type"] == "gifv" }
 
     private func fileEntries(of json: JSON) -> ArraySlice<JSON> {
         let stickers = source.own == .none ? json.elements("stickers") : []
@@ -238,6 +253,7 @@ final class MessageImport {
     private func embeds(of json: JSON) async throws -> JSON {
         var embeds: [JSON] = []
         for embed in json.elements("embeds").prefix(100) where clip(of: embed) == .none {
+            if Self.isGIF(embed), embed["video"] != .none { note("GIF replaced by a still: its video cannot be had") }
             // The exporter folds the embeds of a gallery into one.
             let gallery = embed.elements("images").dropFirst().prefix(MessageLimits.embeds - 1).map {
                 ["image": $0] as JSON
@@ -259,12 +275,15 @@ final class MessageImport {
         guard !parts.isEmpty else { return [] }
         let scheme = "attachment://"
         let numbered = try await JSON.array(parts).changingAddresses { address in
-            ExportFolder.isOnWeb(address) && !has(.string(address))
+            (ExportFolder.isOnWeb(address) || address.hasPrefix("discord://")) && !has(.string(address))
                 ? address : try await number(of: address).map { "\(scheme)\($0)" }
         }
         do {
-            let edit = try MessageEdit(json: [key: numbered], messageFlags: message.flags)
-            let addressed = await (edit[keyPath: field] ?? []).changingAddresses { address in
+            let flags = message.flags
+            let fitted = try Fitted<MessageEdit>(
+                [key: numbered], by: { try MessageEdit(json: $0, messageFlags: flags) })
+            note(fitted.changes)
+            let addressed = await (fitted.value[keyPath: field] ?? []).changingAddresses { address in
                 Int(address.trimmingPrefix(scheme)).map { inner[$0].file.url(base: "", channelID: message.channelID) }
                     ?? address
             }
@@ -298,6 +317,7 @@ final class MessageImport {
             var users = Set(json.elements("users").compactMap { $0["id"]?.snowflakeValue })
             // Old exports have only the count. Small ids keep it, and belong to nobody.
             let count = min(json["count"]?.intValue ?? 0, Self.namelessLimit)
+            if json["count"]?.intValue ?? 0 > max(count, users.count) { note("reaction's count cut to \(count)") }
             for number in 0..<max(0, count) where users.count < count { users.insert(UserID(UInt64(number + 1))) }
             if let same = sets.firstIndex(where: { $0.emoji.key == emoji.key }) {
                 sets[same].userIDs = users.union(sets[same].userIDs).sorted()

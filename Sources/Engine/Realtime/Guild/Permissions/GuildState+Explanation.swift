@@ -41,7 +41,7 @@ extension GuildState {
     mutating func viewAsRoles(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.manageRoles)
         var reader = request.reader
-        let ids = Set(reader.snowflakes("role_ids", count: 0...GuildLimits.roles).value ?? [])
+        let ids = Set(reader.snowflakes("role_ids", count: 0...roleListLimit).value ?? [])
         try reader.finish()
         guard ids.allSatisfy({ roles[$0] != nil }) else { throw .unknownRole }
         let base = basePermissions(of: AccessKey(roles: ids.sorted()))

@@ -38,7 +38,7 @@ extension GuildState {
         read("role", field: "permissions", as: GuildOperation.updateRole)
         read("channel", field: "permission_overwrites", as: GuildOperation.updateChannel)
         if let id = reader.snowflake("deleted_role_id").value { found.append((.deleteRole(id), .null)) }
-        if let moves = reader.list("moves", count: 0...GuildLimits.channels).value {
+        if let moves = reader.list("moves", count: 0...ImportLimits.channels).value {
             found.append((.reorderChannels, .array(moves)))
         }
         try reader.finish()

@@ -53,8 +53,8 @@ extension UserState {
         var reader = BodyReader(body)
         for key in ["suppress_everyone", "suppress_roles", "mobile_push"] { _ = reader.bool(key) }
         checkLevel(&reader)
-        _ = reader.snowflakes("hidden_channel_ids", count: 0...GuildLimits.channels)
-        _ = reader.parts("channel_overrides", count: 0...GuildLimits.channels) { (entry: inout BodyReader) -> Void in
+        _ = reader.snowflakes("hidden_channel_ids", count: 0...ImportLimits.channels)
+        _ = reader.parts("channel_overrides", count: 0...ImportLimits.channels) { (entry: inout BodyReader) -> Void in
             _ = entry.require("channel_id", entry.snowflake("channel_id"))
             checkLevel(&entry)
         }

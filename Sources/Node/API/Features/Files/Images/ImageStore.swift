@@ -11,6 +11,8 @@ public struct ImageStore: Sendable {
     static let emojiLimit = 256 << 10
     /// The most bytes of the picture of a sticker.
     static let stickerLimit = 512 << 10
+    /// The same for an imported emoji or sticker. Discord converts them, which can make them larger than their upload.
+    private static let importedLimit = 2 << 20
     /// The most that a body with images in it may have: two of them in base64, and room for the rest.
     static let bodyLimit = 2 * (limit / 3 * 4) + (1 << 20)
     /// The most pixels in either direction.
@@ -48,9 +50,17 @@ public struct ImageStore: Sendable {
         return picture.header.isAnimated
     }
 
+    /// The same for an emoji that comes by an import.
+    package func keepEmoji(imported bytes: [UInt8], as id: EmojiID) async throws -> Bool {
+        let picture = try Self.check(bytes, atMost: Self.importedLimit, field: "image")
+        try await keep(picture, ofExpression: id)
+        return picture.header.isAnimated
+    }
+
     /// Keeps the picture of a sticker under the sticker's id. Discord's libraries know only PNG and GIF here.
-    public func keepSticker(_ bytes: [UInt8], as id: Snowflake) async throws -> Sticker.Format {
-        let picture = try Self.check(bytes, atMost: Self.stickerLimit, field: "file")
+    public func keepSticker(_ bytes: [UInt8], as id: Snowflake, isImported: Bool = false) async throws -> Sticker.Format
+    {
+        let picture = try Self.check(bytes, atMost: isImported ? Self.importedLimit : Self.stickerLimit, field: "file")
         guard [.png, .gif].contains(picture.header.format) else {
             throw APIError.form(["file"], code: "IMAGE_INVALID", message: "Must be a PNG, APNG or GIF image.")
         }

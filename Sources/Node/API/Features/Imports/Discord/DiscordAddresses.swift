@@ -16,6 +16,17 @@ package struct DiscordAddresses: Sendable {
             + (size.map { "?size=\($0)" } ?? "")
     }
 
+    /// The address of the same picture as WebP, the only format in which Discord gives all of them. Nil unless `picture` has made
+    /// the address, and for a sticker.
+    package static func webP(of picture: String) -> String? {
+        let folders = ["emojis", "avatars", "icons", "banners", "splashes", "role-icons", "guild-events"]
+        let parts = picture.split(separator: "?", maxSplits: 1)
+        guard let address = WebAddress(picture), folders.contains(where: { address.target.hasPrefix("/\($0)/") }),
+            let file = parts.first, file.hasSuffix(".gif") || file.hasSuffix(".png")
+        else { return nil }
+        return "\(file.dropLast(4)).webp?" + (["animated=true"] + parts.dropFirst()).joined(separator: "&")
+    }
+
     /// Whether it is an upload there, whose link expires.
     package func isAttachment(_ url: String) -> Bool {
         guard let address = WebAddress(url), address.target.hasPrefix("/attachments/") else { return false }

@@ -22,13 +22,17 @@ package struct DiscordPreview: Sendable {
             let base = PermissionComputation.base(
                 isOwner: json["owner_id"]?.snowflakeValue == botID, everyone: held(id), roles: botRoles.map(held))
             guard let channel else { return base }
-            let overwrites = channel.elements("permission_overwrites").compactMap { json in
-                var reader = BodyReader(json)
-                return Overwrite(imported: &reader)
-            }
+            let overwrites = Self.overwrites(of: channel)
             return PermissionComputation.inChannel(
                 base: base, guildID: id, memberID: botID, hasRole: botRoles.contains, overwrites: overwrites,
                 isTimedOut: false)
+        }
+
+        package static func overwrites(of channel: JSON) -> [Overwrite] {
+            channel.elements("permission_overwrites").compactMap { json in
+                var reader = BodyReader(json)
+                return Overwrite(imported: &reader)
+            }
         }
 
         /// Discord answers an empty history without these permissions, and no error.
@@ -78,6 +82,9 @@ package struct DiscordPreview: Sendable {
 
     package static let contentRemedy = "Switch on Message Content Intent on the Bot page of the developer portal."
 
+    /// Whether the guild may have channels that the bot does not know of. Discord lists only those that it can view.
+    package var mayMissChannels: Bool { guild?.permissions().contains(.administrator) == false }
+
     /// What will be missing, each with its remedy.
     package var problems: [String] {
         var problems: [String] = []
@@ -94,6 +101,9 @@ package struct DiscordPreview: Sendable {
         ]
         for (needed, what) in needs where !guild.permissions().contains(needed) {
             problems.append("\(what) cannot be read. \(remedy)")
+        }
+        if mayMissChannels {
+            problems.append("Private channels may be missing, because Discord hides them from the bot. \(remedy)")
         }
         let hidden = guild.channels.filter { $0["type"] != JSON(ChannelKind.category.rawValue) && !guild.canRead($0) }
         if !hidden.isEmpty {
