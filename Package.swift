@@ -60,6 +60,10 @@ let package = Package(
         .systemLibrary(name: "CZlib", path: "Sources/C/CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
         .systemLibrary(name: "CPNG", path: "Sources/C/CPNG", pkgConfig: "libpng", providers: [.apt(["libpng-dev"])]),
 
+        // Brotli unpacks the pages that sites send in it.
+        .systemLibrary(
+            name: "CBrotli", path: "Sources/C/CBrotli", pkgConfig: "libbrotlidec", providers: [.apt(["libbrotli-dev"])]),
+
         // libarchive reads the ZIP files of imports.
         .systemLibrary(
             name: "CArchive", path: "Sources/C/CArchive", pkgConfig: "libarchive", providers: [.apt(["libarchive-dev"])]
@@ -151,14 +155,14 @@ let package = Package(
         .target(
             name: "FluxAPI",
             dependencies: [
-                "CHTML", "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore", "FluxCommands", hummingbird, nioCore,
-                concurrencyHelpers, logging, metrics,
+                "CBrotli", "CHTML", "CZlib", "CZstd", "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore",
+                "FluxCommands", hummingbird, nioCore, concurrencyHelpers, logging, metrics,
                 .product(name: "HummingbirdCore", package: "hummingbird"),
                 .product(name: "HTTPTypes", package: "swift-http-types"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),
             ],
-            path: "Sources/Node/API", swiftSettings: strict),
+            path: "Sources/Node/API", resources: [.embedInCode("Features/Previews/Resources")], swiftSettings: strict),
         .target(
             name: "FluxConfiguration",
             dependencies: [

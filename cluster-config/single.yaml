@@ -45,6 +45,9 @@ database:
   # Write-behind lanes; each uses one more connection. Two are enough for most machines. Allowed: a whole number
   # from 1 to 64.
   lanes: 2
+  # Accepts a server with fsync or full_page_writes off. Only for storage that makes commits durable by itself,
+  # such as Neon's. Elsewhere a power failure can then destroy the database. Allowed: on or off.
+  allow_fsync_off: off
 
 # TLS on the client port: by ACME, or from two files that are reloaded when they change.
 tls:
@@ -312,6 +315,14 @@ outgoing:
   # Private networks that URLs from users (links, bot endpoints, push services) may point to. Allowed: a list,
   # each an IP address or a range such as 10.0.0.0/8.
   allowed_networks: []
+  # The proxy for these requests, with an optional username and password. Allowed: an http://, https:// or
+  # socks5:// URL, or unset.
+  proxy:
+  # A file that contains it, instead of proxy. Allowed: a path, or unset.
+  proxy_file:
+  # Hosts that are reached without the proxy. A domain includes its subdomains. Allowed: a list, each a domain,
+  # an IP address or a range.
+  no_proxy: [localhost, 127.0.0.0/8, "::1"]
 
 # Link previews.
 previews:

@@ -8,7 +8,7 @@ say() { printf '%s\n' "$*" >&2; }
 die() { say "$*"; exit 1; }
 
 # The Debian packages that each step needs.
-build_packages=(libpq-dev libssl-dev libargon2-dev libnghttp2-dev libsrtp2-dev libjemalloc-dev zlib1g-dev libzstd-dev libpng-dev libxml2-dev libarchive-dev pkg-config git ca-certificates)
+build_packages=(libpq-dev libssl-dev libargon2-dev libnghttp2-dev libsrtp2-dev libjemalloc-dev zlib1g-dev libzstd-dev libbrotli-dev libpng-dev libxml2-dev libarchive-dev pkg-config git ca-certificates)
 # libvips is loaded at run time, so no build needs it.
 run_packages=(libvips42)
 test_packages=(python3 python3-venv iproute2 libnss-wrapper curl)
@@ -56,8 +56,8 @@ as_root() {
 need_packages() {
     local missing=() name
     if ! command -v apt-get >/dev/null 2>&1; then
-        { has_postgres && pkg-config --exists libpq 'openssl >= 3' libargon2 libnghttp2 libsrtp2 jemalloc libzstd zlib libpng libxml-2.0 libarchive; } 2>/dev/null ||
-            die "Install by hand, this is no Debian or Ubuntu: PostgreSQL, pkg-config, and the headers of libpq, OpenSSL 3, libargon2, libnghttp2, libsrtp2, jemalloc, libzstd, zlib, libpng, libxml2 and libarchive. Resizing pictures needs libvips, without headers."
+        { has_postgres && pkg-config --exists libpq 'openssl >= 3' libargon2 libnghttp2 libsrtp2 jemalloc libzstd libbrotlidec zlib libpng libxml-2.0 libarchive; } 2>/dev/null ||
+            die "Install by hand, this is no Debian or Ubuntu: PostgreSQL, pkg-config, and the headers of libpq, OpenSSL 3, libargon2, libnghttp2, libsrtp2, jemalloc, libzstd, Brotli, zlib, libpng, libxml2 and libarchive. Resizing pictures needs libvips, without headers."
         return 0
     fi
     for name in "$@"; do has_package "$name" || missing+=("$name"); done

@@ -44,7 +44,7 @@ struct BotRunTests {
             #expect(settings.proxy(for: host, port: port) == nil)
         }
         for host in ["a.test", "notcorp.test", "11.0.0.1"] {
-            #expect(settings.proxy(for: host, port: 443) == .init(kind: .http, host: "proxy.test", port: 3_128))
+            #expect(settings.proxy(for: host, port: 443)?.description == "proxy.test:3128")
         }
         #expect(
             settings.environment(original, withProxy: "ours") == [

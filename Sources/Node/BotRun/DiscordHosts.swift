@@ -1,3 +1,4 @@
+import FluxAPI
 import FluxCore
 import FluxSecurity
 
@@ -28,12 +29,5 @@ package enum DiscordHosts {
         request.commonName = "flux bot run"
         request.hostNames = domains.flatMap { [$0, "*." + $0] }
         return (authority.identity.certificateChainPEM, try authority.issue(request))
-    }
-}
-
-extension String {
-    /// Whether this host is the domain or below it. A final dot does not count.
-    func isWithin(domain: some StringProtocol) -> Bool {
-        ("." + self + (hasSuffix(".") ? "" : ".")).hasSuffix(".\(domain).")
     }
 }

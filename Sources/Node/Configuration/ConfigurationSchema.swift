@@ -95,6 +95,10 @@ public enum ConfigurationSchema {
         ConfigurationKey(
             "database.lanes", .number(1...64), \.database.lanes,
             "Write-behind lanes; each uses one more connection. Two are enough for most machines."),
+        ConfigurationKey(
+            "database.allow_fsync_off", .flag, \.database.allowsFsyncOff,
+            "Accepts a server with fsync or full_page_writes off. Only for storage that makes commits durable by "
+                + "itself, such as Neon's. Elsewhere a power failure can then destroy the database."),
     ]
 
     private static let tls: [ConfigurationKey] = [
@@ -249,6 +253,14 @@ public enum ConfigurationSchema {
         ConfigurationKey(
             "outgoing.allowed_networks", list: .addressRange, \.outgoingAllowedNetworks,
             "Private networks that URLs from users (links, bot endpoints, push services) may point to."),
+        ConfigurationKey(
+            "outgoing.proxy", optional: .secret("an http://, https:// or socks5:// URL"), \.outgoingProxyURL,
+            secret: true, "The proxy for these requests, with an optional username and password."),
+        ConfigurationKey(
+            "outgoing.proxy_file", optional: .path, \.outgoingProxyFile, "A file that contains it, instead of proxy."),
+        ConfigurationKey(
+            "outgoing.no_proxy", list: .text("a domain, an IP address or a range"), \.outgoingProxyExceptions,
+            "Hosts that are reached without the proxy. A domain includes its subdomains."),
     ]
 
     private static let previews: [ConfigurationKey] = [

@@ -26,6 +26,11 @@ public struct NodeConfiguration: Sendable, Equatable {
     public var trustedProxies: [String] = []
     /// Private networks that addresses given by users may lead to.
     public var outgoingAllowedNetworks: [String] = []
+    /// The proxy for requests to other servers. It may hold a password.
+    var outgoingProxyURL: Secret?
+    var outgoingProxyFile: String?
+    /// The hosts that are reached without the proxy.
+    var outgoingProxyExceptions = OutgoingProxy.loopback
     /// Whether the node fetches the outside pictures of embeds for their readers.
     public var proxiesImages = true
     /// Whether guilds may publish channels for visitors.
@@ -78,6 +83,8 @@ extension NodeConfiguration {
         public var connections = 4
         /// Write-behind lanes, each with a connection of its own.
         public var lanes = 2
+        /// Whether a server without `fsync` or `full_page_writes` is accepted.
+        public var allowsFsyncOff = false
     }
 
     /// Whether and as whom the node fetches the links in messages.

@@ -11,18 +11,27 @@ public final class ClientConnection: Sendable {
     private let handler: NIOLoopBound<PullHandler>
     private static let stepTimeout = TimeAmount.seconds(30)
 
-    private init(channel: any NIOCore.Channel, handler: NIOLoopBound<PullHandler>) {
+    /// On the channel's loop.
+    private init(on channel: any NIOCore.Channel, tls: TLSContext?, serverName: String) throws {
+        let pipeline = channel.pipeline.syncOperations
+        if let tls { try pipeline.addHandler(tls.makeHandler(serverName: serverName)) }
+        try pipeline.addHTTPClientHandlers()
+        let handler = PullHandler()
+        try pipeline.addHandler(handler)
         self.channel = channel
-        self.handler = handler
+        self.handler = NIOLoopBound(handler, eventLoop: channel.eventLoop)
     }
 
-    deinit { channel.close(promise: nil) }
+    // An idle connection may outlive its loop, which has closed it then.
+    deinit { if channel.isActive { channel.close(promise: nil) } }
 
     /// Opens a connection, with TLS if there is a context for it.
-    /// - Parameter policy: the addresses that the host may resolve to; nil allows all.
+    /// - Parameters:
+    ///   - serverName: the name that the certificate must carry, if that is not `host`.
+    ///   - policy: the addresses that the host may resolve to; nil allows all.
     public static func open(
-        host: String, port: Int, tls: TLSContext?, group: any EventLoopGroup, policy: DestinationPolicy? = nil,
-        timeout: TimeAmount = .seconds(10)
+        host: String, port: Int, tls: TLSContext?, serverName: String? = nil, group: any EventLoopGroup,
+        policy: DestinationPolicy? = nil, timeout: TimeAmount = .seconds(10)
     ) async throws -> ClientConnection {
         let loop = group.next()
         return try await ClientBootstrap(group: loop)
@@ -32,16 +41,24 @@ public final class ClientConnection: Sendable {
             .channelOption(.tcpOption(.tcp_nodelay), value: 1)
             .connect(host: host, port: port) { channel in
                 channel.eventLoop.makeCompletedFuture {
-                    let pipeline = channel.pipeline.syncOperations
-                    if let policy { try pipeline.addHandler(DestinationGuard(policy)) }
-                    if let tls { try pipeline.addHandler(tls.makeHandler(serverName: host)) }
-                    try pipeline.addHTTPClientHandlers()
-                    let handler = PullHandler()
-                    try pipeline.addHandler(handler)
-                    return ClientConnection(
-                        channel: channel, handler: NIOLoopBound(handler, eventLoop: channel.eventLoop))
+                    if let policy { try channel.pipeline.syncOperations.addHandler(DestinationGuard(policy)) }
+                    return try ClientConnection(on: channel, tls: tls, serverName: serverName ?? host)
                 }
             }
+    }
+
+    /// Takes over a proxy's tunnel.
+    static func open(over tunnel: Handshake, tls: TLSContext?, serverName: String) async throws -> ClientConnection {
+        do {
+            return try await tunnel.channel.eventLoop.submit {
+                let connection = try ClientConnection(on: tunnel.channel, tls: tls, serverName: serverName)
+                tunnel.finish()
+                return connection
+            }.get()
+        } catch {
+            tunnel.close()
+            throw error
+        }
     }
 
     /// Whether the connection still stands, as far as is known.
@@ -65,6 +82,9 @@ public final class ClientConnection: Sendable {
             return promise.futureResult
         }.get()
     }
+
+    /// Between two requests: whatever the server sends now closes the connection.
+    func beginIdling() { channel.eventLoop.execute { [handler] in handler.value.beginIdling() } }
 
     /// Closes the connection.
     public func close() { channel.close(promise: nil) }

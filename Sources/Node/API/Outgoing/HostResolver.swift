@@ -35,6 +35,17 @@ package final class HostResolver: Resolver, Sendable {
         }
     }
 
+    /// All addresses of a name; none if it is unknown. Throws `OutgoingError.timedOut`.
+    static func addresses(
+        of host: String, on loop: any EventLoop, until deadline: NIODeadline
+    ) async throws -> [SocketAddress] {
+        let promise = loop.makePromise(of: [SocketAddress].self)
+        let timeout = loop.scheduleTask(deadline: deadline) { promise.fail(OutgoingError.timedOut) }
+        defer { timeout.cancel() }
+        HostResolver(host: host, port: 0, on: loop).addresses.cascade(to: promise)
+        return try await promise.futureResult.get()
+    }
+
     package func initiateAQuery(host: String, port: Int) -> EventLoopFuture<[SocketAddress]> {
         addresses.map { $0.filter { $0.protocol == .inet } }
     }

@@ -5,10 +5,15 @@ struct Download: Sendable {
     /// From `Content-Type`, in lower case and without parameters; empty if there is none.
     var mediaType: String
     var charset: String?
+    /// Unpacked, if it was sent compressed.
     var body: [UInt8]
+    /// Whether the body has reached the limit of a prefix, so that more may follow.
+    var isCut = false
+    /// For a download that continues this one.
+    var redirects = Redirects()
 }
 
-/// How much of a response's body is read.
+/// How much of a response's body is read. In a download it holds both as sent and unpacked.
 enum BodyLimit: Sendable {
     /// All of it. One of more bytes fails with `tooLarge`.
     case whole(atMost: Int)
@@ -17,7 +22,6 @@ enum BodyLimit: Sendable {
 }
 
 extension OutgoingHTTP {
-    private static let redirects = 5
     private static let redirectStatuses: Set = [301, 302, 303, 307, 308]
 
     /// GETs an address that a user gave. Each redirect is a request of its own, so each passes the guard against private addresses.
@@ -25,23 +29,29 @@ extension OutgoingHTTP {
     /// Any final status but 200 fails.
     /// - Parameters:
     ///   - headers: every host on the way gets them, so they hold no secret.
+    ///   - earlier: those that have led to this address.
     ///   - timeLimit: for all requests together.
     ///   - limit: chosen by the media type, before the body is read.
     func download(
-        _ first: WebAddress, headers: [(String, String)] = [], timeLimit: Duration,
-        limit: (_ mediaType: String) -> BodyLimit
+        _ first: WebAddress, headers: [(String, String)] = [], after earlier: Redirects = Redirects(),
+        timeLimit: Duration, limit: (_ mediaType: String) -> BodyLimit
     ) async throws(OutgoingError) -> Download {
         let deadline = ContinuousClock.now + timeLimit
-        var address = first
-        for _ in 0...Self.redirects {
+        var (address, redirects) = (first, earlier)
+        while true {
             guard deadline > .now else { throw .timedOut }
-            let request = OutgoingRequest(
+            var request = OutgoingRequest(
                 .GET, address, headers: headers + [("Accept-Encoding", "identity")], chosenBy: .user,
                 timeLimit: deadline - .now)
+            if let cookies = redirects.cookieField(for: address) { request.headers.append(("Cookie", cookies)) }
             let response = try await send(request) { $0.status == 200 ? limit($0.contentType.value) : .prefix(0) }
+            redirects.store(response.headers["Set-Cookie"], from: address)
             if response.status == 200 {
                 let type = response.contentType
-                return Download(address: address, mediaType: type.value, charset: type["charset"], body: response.body)
+                let (body, isCut) = try response.unpacked(within: limit(type.value))
+                return Download(
+                    address: address, mediaType: type.value, charset: type["charset"], body: body, isCut: isCut,
+                    redirects: redirects)
             }
             guard Self.redirectStatuses.contains(response.status) else {
                 throw .failed("the status is \(response.status)")
@@ -49,14 +59,28 @@ extension OutgoingHTTP {
             guard let next = response.headers.first(name: "Location").flatMap(address.resolving) else {
                 throw .failed("a redirect leads to no web address")
             }
+            try redirects.follow()
             address = next
         }
-        throw .failed("there are more than \(Self.redirects) redirects")
     }
 }
 
 extension OutgoingResponse {
     fileprivate var contentType: HeaderParameters {
         HeaderParameters((headers.first(name: "Content-Type") ?? "")[...].unicodeScalars)
+    }
+
+    /// A bucket sends a file as it was uploaded, whatever `Accept-Encoding` says.
+    fileprivate func unpacked(within limit: BodyLimit) throws(OutgoingError) -> (body: [UInt8], isCut: Bool) {
+        let codings = headers[canonicalForm: "Content-Encoding"]
+        switch limit {
+        case .prefix(let count):
+            let bytes = try ContentCoding.unpack(body, codings: codings, limit: count).bytes
+            return (bytes, max(bytes.count, body.count) == count)
+        case .whole(let most):
+            let (bytes, isWhole) = try ContentCoding.unpack(body, codings: codings, limit: most)
+            if isWhole { return (bytes, false) }
+            throw bytes.count == most ? .tooLarge(most) : .failed("the compressed body is damaged")
+        }
     }
 }

@@ -1,30 +1,43 @@
 import FluxSecurity
-import NIOConcurrencyHelpers
+import Logging
 import NIOCore
 import NIOHTTP1
 import NIOPosix
 
-/// The HTTP client for calls to other servers. Each request has a connection of its own.
+/// The HTTP client for calls to other servers. Its copies share their idle connections.
 ///
-/// Only `download` follows redirects, and nothing is repeated. Callers limit how many requests they run at once.
+/// Only GET and HEAD reuse a connection. If that fails before a response, the request is sent once more on a new one. Any other
+/// request has a connection of its own and is never repeated. Only `download` follows redirects. Callers limit how many requests
+/// they run at once.
 public struct OutgoingHTTP: Sendable {
-    private let group: any EventLoopGroup
-    private let policy: DestinationPolicy
-    private let authoritiesPEM: [UInt8]?
-    /// Made by the first request that needs it, because the system's certificates take time and memory.
-    private let tls = NIOLockedValueBox<TLSContext?>(nil)
+    /// The server has closed an idle connection, or was about to.
+    private struct StaleConnection: Error {}
+
+    private let connector: Connector
+    private let pool = ConnectionPool()
 
     /// - Parameters:
     ///   - allowedNetworks: private networks that users' addresses may lead to.
     ///   - authoritiesPEM: certificates that are trusted instead of the system's.
+    ///   - logger: gets the failures of the proxy, at most one a minute.
     public init(
         group: any EventLoopGroup = MultiThreadedEventLoopGroup.singleton, allowedNetworks: AddressRanges = .none,
-        authoritiesPEM: [UInt8]? = nil
+        authoritiesPEM: [UInt8]? = nil, proxy: OutgoingProxy? = nil, logger: Logger? = nil
     ) {
-        self.group = group
-        self.authoritiesPEM = authoritiesPEM
         let devices = (try? System.enumerateDevices()) ?? []
-        policy = DestinationPolicy(allowed: allowedNetworks, own: Set(devices.map { ClientAddress($0.address) }))
+        let policy = DestinationPolicy(allowed: allowedNetworks, own: Set(devices.map { ClientAddress($0.address) }))
+        connector = Connector(
+            group: group, policy: policy, authoritiesPEM: authoritiesPEM, proxy: proxy, logger: logger)
+    }
+
+    /// An active channel through the proxy, for another protocol than HTTP. Nil if the host is reached directly.
+    /// The host must be the operator's choice, because it passes no guard.
+    package func tunnel(toHost host: String, port: Int) async throws -> (any NIOCore.Channel)? {
+        guard let tunnel = try await connector.tunnel(toHost: host, port: port, until: .now() + Handshake.timeout)
+        else { return nil }
+        try await tunnel.channel.eventLoop.submit { tunnel.finish() }.get()
+        try await tunnel.channel.setOption(.autoRead, value: true).get()
+        return tunnel.channel
     }
 
     /// Sends the request and reads the whole response. Cancelling the task closes the connection.
@@ -63,72 +76,84 @@ public struct OutgoingHTTP: Sendable {
         _ request: OutgoingRequest, bodyLimit: (OutgoingResponse) -> BodyLimit,
         drain: (inout [UInt8]) async throws -> Void = { _ in }
     ) async throws(OutgoingError) -> OutgoingResponse {
-        let limit = TimeAmount(request.timeLimit)
-        let deadline = NIODeadline.now() + limit
-        do {
-            let connection = try await ClientConnection.open(
-                host: request.address.host, port: request.address.port,
-                tls: request.address.isSecure ? try context() : nil, group: group,
-                policy: request.chosenBy == .user ? policy : nil, timeout: limit)
+        let deadline = NIODeadline.now() + TimeAmount(request.timeLimit)
+        let key = ConnectionPool.Key(
+            host: request.address.host, port: request.address.port, isSecure: request.address.isSecure,
+            isGuarded: request.chosenBy == .user)
+        func exchange(over connection: ClientConnection, isReused: Bool) async throws -> OutgoingResponse {
             let timeout = connection.close(at: deadline)
+            var mayKeep = false
             defer {
                 timeout.cancel()
-                connection.close()
+                if mayKeep { pool.keep(connection, for: key) } else { connection.close() }
             }
-            return try await withTaskCancellationHandler {
-                try await connection.send(.head(request.head))
-                if !request.body.isEmpty {
-                    try await connection.send(.body(.byteBuffer(ByteBuffer(bytes: request.body))))
-                }
-                // A quick server has answered and closed by now, and the end of the request has no bytes.
-                try? await connection.send(.end(nil))
-                let response = try await Self.response(from: connection, limit: bodyLimit, drain: drain)
-                // A body without a length ends with its connection, also where this side has closed that.
-                try Task.checkCancellation()
-                guard NIODeadline.now() < deadline else { throw OutgoingError.timedOut }
-                return response
+            let (response, isKeptAlive) = try await withTaskCancellationHandler {
+                let head = try await Self.begin(request, over: connection, isReused: isReused)
+                let (response, isWhole) = try await Self.response(head, connection, limit: bodyLimit, drain: drain)
+                return (response, isWhole && head.isKeepAlive && head.status != .switchingProtocols)
             } onCancel: {
                 connection.close()
             }
+            // A body without a length ends with its connection, also where this side has closed that.
+            try Task.checkCancellation()
+            guard NIODeadline.now() < deadline else { throw OutgoingError.timedOut }
+            mayKeep = isKeptAlive && request.isRepeatable
+            return response
+        }
+        do {
+            if request.isRepeatable, let idle = pool.take(key) {
+                do {
+                    return try await exchange(over: idle, isReused: true)
+                } catch is StaleConnection {
+                    try Task.checkCancellation()
+                    guard NIODeadline.now() < deadline else { throw OutgoingError.timedOut }
+                }
+            }
+            return try await exchange(over: connector.open(key, until: deadline), isReused: false)
         } catch {
             throw NIODeadline.now() >= deadline ? .timedOut : Self.reason(error)
         }
     }
 
-    private func context() throws -> TLSContext {
-        try tls.withLockedValue { kept in
-            let context = try kept ?? TLSContext(TLSConfiguration(role: .client(authoritiesPEM: authoritiesPEM)))
-            kept = context
-            return context
+    /// Sends the request and waits for the response's head.
+    private static func begin(
+        _ request: OutgoingRequest, over connection: ClientConnection, isReused: Bool
+    ) async throws -> HTTPResponseHead {
+        do {
+            try await connection.send(.head(request.head))
+            if !request.body.isEmpty { try await connection.send(.body(.byteBuffer(ByteBuffer(bytes: request.body)))) }
+            // A quick server has answered and closed by now, and the end of the request has no bytes.
+            try? await connection.send(.end(nil))
+            guard case .head(let head) = try await connection.next(hasTimeout: false) else {
+                throw OutgoingError.failed("a body came before its head")
+            }
+            // Some servers send a 408 when they close an idle connection.
+            if isReused, head.status.code == 408 { throw StaleConnection() }
+            return head
+        } catch {
+            throw isReused ? StaleConnection() : error
         }
     }
 
+    /// - Returns: the response, and whether it was read to its end.
     private static func response(
-        from connection: ClientConnection, limit choose: (OutgoingResponse) -> BodyLimit,
+        _ head: HTTPResponseHead, _ connection: ClientConnection, limit choose: (OutgoingResponse) -> BodyLimit,
         drain: (inout [UInt8]) async throws -> Void
-    ) async throws -> OutgoingResponse {
-        var response = OutgoingResponse(status: 0, headers: [:], body: [])
-        var limit = BodyLimit.whole(atMost: 0)
+    ) async throws -> (OutgoingResponse, isWhole: Bool) {
+        var response = OutgoingResponse(status: Int(head.status.code), headers: head.headers, body: [])
+        let limit = choose(response)
         while true {
-            switch try await connection.next(hasTimeout: false) {
-            case .head(let head):
-                response.status = Int(head.status.code)
-                response.headers = head.headers
-                limit = choose(response)
-            case .body(let bytes):
-                response.body += bytes.readableBytesView
-                try await drain(&response.body)
-            case .end:
-                return response
-            }
             switch limit {
             case .whole(let most) where response.body.count > most:
                 throw OutgoingError.tooLarge(most)
             case .prefix(let count) where response.body.count >= count:
                 response.body.removeLast(response.body.count - count)
-                return response
+                return (response, false)
             default: break
             }
+            guard case .body(let bytes) = try await connection.next(hasTimeout: false) else { return (response, true) }
+            response.body += bytes.readableBytesView
+            try await drain(&response.body)
         }
     }
 

@@ -12,7 +12,7 @@ public struct OutgoingRequest: Sendable {
 
     public var method: HTTPMethod
     public var address: WebAddress
-    /// `Host`, `Content-Length` and `Connection` are added.
+    /// `Host` and `Content-Length` are added.
     public var headers: [(String, String)]
     public var body: [UInt8]
     public var chosenBy: Chooser
@@ -34,10 +34,13 @@ public struct OutgoingRequest: Sendable {
         self.sizeLimit = sizeLimit
     }
 
+    /// Whether sending it twice does no harm.
+    var isRepeatable: Bool { method == .GET || method == .HEAD }
+
     var head: HTTPRequestHead {
         var fields = HTTPHeaders(headers)
         fields.replaceOrAdd(name: "Host", value: address.hostField)
-        fields.replaceOrAdd(name: "Connection", value: "close")
+        if !isRepeatable { fields.replaceOrAdd(name: "Connection", value: "close") }
         if !fields.contains(name: "User-Agent") { fields.add(name: "User-Agent", value: "Flux") }
         if !body.isEmpty || method != .GET && method != .HEAD {
             fields.replaceOrAdd(name: "Content-Length", value: String(body.count))

@@ -12,9 +12,18 @@ final class PullHandler: ChannelInboundHandler {
     private var waiter: EventLoopPromise<HTTPClientResponsePart>?
     private var failure: (any Error)?
     private var context: ChannelHandlerContext?
+    private var isIdle = false
+
+    /// Reads until the next part is asked for. So a response that nobody asked for fails the connection, and the next request
+    /// does not take it for its own.
+    func beginIdling() {
+        isIdle = true
+        context?.read()
+    }
 
     /// Fulfils the promise with the next part.
     func next(_ promise: EventLoopPromise<HTTPClientResponsePart>) {
+        isIdle = false
         if let part = parts.popFirst() {
             promise.succeed(part)
         } else if let failure {
@@ -40,7 +49,7 @@ final class PullHandler: ChannelInboundHandler {
     }
 
     func channelReadComplete(context: ChannelHandlerContext) {
-        if waiter != nil { context.read() }
+        if waiter != nil || isIdle { context.read() }
         context.fireChannelReadComplete()
     }
 

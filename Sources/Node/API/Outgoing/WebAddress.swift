@@ -71,3 +71,10 @@ public struct WebAddress: Sendable, Equatable {
         return WebAddress(origin + "/" + kept.joined(separator: "/") + text[path.endIndex...])
     }
 }
+
+extension String {
+    /// Whether this host is the domain or below it. A final dot does not count.
+    package func isWithin(domain: some StringProtocol) -> Bool {
+        ("." + self + (hasSuffix(".") ? "" : ".")).hasSuffix(".\(domain).")
+    }
+}

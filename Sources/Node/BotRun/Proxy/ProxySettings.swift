@@ -1,19 +1,8 @@
-import FluxSecurity
-import Foundation
+import FluxAPI
 
 /// The proxy that the user had set for HTTPS. The program gets ours instead, so ours goes through this one.
 struct ProxySettings: Sendable {
-    struct Proxy: Sendable, Equatable {
-        enum Kind { case http, https, socks5 }
-
-        var kind: Kind
-        var host: String
-        var port: Int
-        var user: String?
-        var password = ""
-    }
-
-    private let proxy: Proxy?
+    private let proxy: OutgoingProxy?
     /// The entries of `NO_PROXY`.
     private let exceptions: [String]
 
@@ -25,28 +14,15 @@ struct ProxySettings: Sendable {
             proxy = nil
             return
         }
-        let kinds: [String: (Proxy.Kind, port: Int)] = [
-            "http": (.http, 80), "https": (.https, 443), "socks5": (.socks5, 1_080), "socks5h": (.socks5, 1_080),
-        ]
-        guard let url = URLComponents(string: text.contains("://") ? text : "http://" + text),
-            let (kind, port) = kinds[url.scheme?.lowercased() ?? ""], let host = url.host, !host.isEmpty,
-            (1...65_535).contains(url.port ?? port)
-        else { throw BotRunError("HTTPS_PROXY or ALL_PROXY is not the address of an http, https or socks5 proxy.") }
-        proxy = Proxy(
-            kind: kind, host: host.filter { $0 != "[" && $0 != "]" }, port: url.port ?? port, user: url.user,
-            password: url.password ?? "")
+        guard let proxy = OutgoingProxy(text, exceptions: exceptions + OutgoingProxy.loopback) else {
+            throw BotRunError("HTTPS_PROXY or ALL_PROXY is not the address of an http, https or socks5 proxy.")
+        }
+        self.proxy = proxy
     }
 
     /// Nil for a host that is reached directly. Loopback always is.
-    func proxy(for host: String, port: Int) -> Proxy? {
-        let address = ClientAddress(host)
-        guard !host.isWithin(domain: "localhost"), address?.isLoopback != true else { return nil }
-        let isExcepted = exceptions.contains { entry in
-            if let address, let ranges = AddressRanges([entry]) { return ranges.contains(address) }
-            let name = entry.hasSuffix(":\(port)") ? entry.dropLast(":\(port)".count) : entry[...]
-            return entry == "*" || host.isWithin(domain: Self.domain(of: name))
-        }
-        return isExcepted ? nil : proxy
+    func proxy(for host: String, port: Int) -> OutgoingProxy? {
+        proxy?.isBypassed(for: host, port: port) == false ? proxy : nil
     }
 
     /// The program's environment: HTTPS goes to `url`, and Discord's hosts are no exception.

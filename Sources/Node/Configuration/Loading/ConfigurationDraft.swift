@@ -129,6 +129,8 @@ struct ConfigurationDraft {
             "voice.turn_secret", given: voice.turnSecret, file: voice.turnSecretFile)
         let gifs = configuration.gifs
         configuration.gifs.key = secret("gifs.api_key", given: gifs.key, file: gifs.keyFile)
+        configuration.outgoingProxyURL = secret(
+            "outgoing.proxy", given: configuration.outgoingProxyURL, file: configuration.outgoingProxyFile)
         let (secrets, backup) = (configuration.secrets, configuration.backup)
         configuration.secrets.key = secret("secrets.key", given: secrets.key, file: secrets.keyFile)
         configuration.secrets.previousKey = secret(
@@ -181,7 +183,9 @@ struct ConfigurationDraft {
             report("cluster_advertise: needs a port", at: "cluster_advertise")
         }
         checkStorage()
-        for (key, message) in configuration.secrets.problems + configuration.backup.problems {
+        for (key, message) in configuration.secrets.problems + configuration.backup.problems
+            + configuration.outgoingProblems
+        {
             report(message, at: key)
         }
         let gifs = configuration.gifs.problems(hasImageProxy: configuration.proxiesImages)

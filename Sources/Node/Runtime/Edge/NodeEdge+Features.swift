@@ -13,7 +13,8 @@ extension NodeEdge {
         importSpool: UploadSpool, group: any EventLoopGroup, logger: Logger
     ) throws(CommandFailure) -> [any Feature] {
         let (database, node, origin) = (store.database, store.identity.node.rawValue, engine.address.origin)
-        let (outgoing, discord) = (configuration.outgoingHTTP(on: group), try configuration.discord.addresses())
+        let outgoing = configuration.outgoingHTTP(on: group, logger: logger)
+        let discord = try configuration.discord.addresses()
         let imports = ImportServices(
             services: services, database: database, discord: discord, http: outgoing, publicOrigin: origin)
         let mover = MoveRunner(

@@ -10,18 +10,14 @@ import NIOPosix
 /// Keeps files in an S3-compatible service.
 ///
 /// Requests that fail to connect, break off or are answered that they may pass are repeated with growing, jittered pauses, for
-/// about seven seconds; every operation here may be repeated. Bodies stream in both directions. At most
-/// `idleConnections` are kept for the next request, and none for longer than `idleSeconds`, because servers close idle
-/// connections and a request on a closed one costs an attempt.
+/// about seven seconds; every operation here may be repeated. Bodies stream in both directions.
 public final class S3Storage: ObjectStorage {
     private let configuration: S3Configuration
     private let signature: SignatureV4
     private let tls: TLSContext?
     private let group: any EventLoopGroup
     private let firstBackoff: Duration
-    private let idle = NIOLockedValueBox<[(connection: ClientConnection, since: NIODeadline)]>([])
-    private static let idleConnections = 16
-    private static let idleSeconds = TimeAmount.seconds(4)
+    private let pool = ConnectionPool()
     private static let attempts = 8
     /// The longest pause, as a multiple of the first one.
     private static let longestBackoff = 30.0
@@ -204,7 +200,7 @@ public final class S3Storage: ObjectStorage {
             }
             if head.status.code < 200 { continue }
             if isSent.withLockedValue({ $0 }) {
-                return S3Response(head: head, connection: connection) { [weak self] in self?.keep($0) }
+                return S3Response(head: head, connection: connection) { [pool, poolKey] in pool.keep($0, for: poolKey) }
             }
             let early = S3Response(head: head, connection: connection) { $0.close() }
             try await early.discard()
@@ -214,19 +210,14 @@ public final class S3Storage: ObjectStorage {
         }
     }
 
-    private func takeConnection() async throws -> ClientConnection {
-        let kept = idle.withLockedValue { idle in
-            let oldest = NIODeadline.now() - Self.idleSeconds
-            idle.removeAll { !$0.connection.isOpen || $0.since < oldest }
-            return idle.popLast()?.connection
-        }
-        if let kept { return kept }
-        return try await ClientConnection.open(
-            host: configuration.serverName, port: configuration.port, tls: tls, group: group)
+    private var poolKey: ConnectionPool.Key {
+        ConnectionPool.Key(host: configuration.serverName, port: configuration.port, isSecure: configuration.isSecure)
     }
 
-    private func keep(_ connection: ClientConnection) {
-        idle.withLockedValue { if $0.count < Self.idleConnections { $0.append((connection, .now())) } }
+    private func takeConnection() async throws -> ClientConnection {
+        if let kept = pool.take(poolKey) { return kept }
+        return try await ClientConnection.open(
+            host: configuration.serverName, port: configuration.port, tls: tls, group: group)
     }
 
     /// Reads `bytes 0-9/100`.

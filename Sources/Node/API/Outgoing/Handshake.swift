@@ -1,28 +1,45 @@
 import FluxSecurity
 import NIOCore
+import NIOPosix
 
-/// A connection before it is relayed: it is read piece by piece. A step that takes too long or reads too much closes it.
-struct Handshake: Sendable {
-    static let timeout = TimeAmount.seconds(30)
+/// A connection before it is relayed or speaks HTTP: it is read piece by piece. A step that takes too long or reads too much closes it.
+package struct Handshake: Sendable {
+    package static let timeout = TimeAmount.seconds(30)
 
-    let channel: any Channel
-    private let reader: NIOLoopBound<Reader>
+    package let channel: any NIOCore.Channel
+    private let reader: NIOLoopBound<StepReader>
 
     /// On the loop of a channel without auto-read.
-    init(on channel: any Channel) throws {
+    package init(on channel: any NIOCore.Channel) throws {
         self.channel = channel
-        reader = NIOLoopBound(Reader(), eventLoop: channel.eventLoop)
+        reader = NIOLoopBound(StepReader(), eventLoop: channel.eventLoop)
         try channel.pipeline.syncOperations.addHandler(reader.value)
     }
 
-    func send(_ bytes: [UInt8]) { channel.writeAndFlush(ByteBuffer(bytes: bytes), promise: nil) }
+    /// Connects to a server.
+    package static func open(
+        host: String, port: Int, on loop: any EventLoop, timeout: TimeAmount = Handshake.timeout
+    ) async throws -> Handshake {
+        try await ClientBootstrap(group: loop)
+            .resolver(HostResolver(host: host, port: port, on: loop))
+            .connectTimeout(timeout)
+            .channelOption(.autoRead, value: false)
+            .channelOption(.tcpOption(.tcp_nodelay), value: 1)
+            .connect(host: host, port: port) { channel in
+                channel.eventLoop.makeCompletedFuture { try Handshake(on: channel) }
+            }
+    }
 
-    func read(_ count: Int) async throws -> [UInt8] {
+    package func close() { channel.close(promise: nil) }
+
+    package func send(_ bytes: [UInt8]) { channel.writeAndFlush(ByteBuffer(bytes: bytes), promise: nil) }
+
+    package func read(_ count: Int) async throws -> [UInt8] {
         Array(buffer: try await wait { $0.buffer.readSlice(length: count) })
     }
 
     /// An HTTP head with its empty line.
-    func readHead() async throws -> ByteBuffer {
+    package func readHead() async throws -> ByteBuffer {
         try await wait { reader in
             let view = reader.buffer.readableBytesView
             return view.firstRange(of: "\r\n\r\n".utf8).flatMap {
@@ -32,7 +49,7 @@ struct Handshake: Sendable {
     }
 
     /// Returns when the peer's certificate has been verified.
-    func startTLS(_ context: TLSContext, serverName: String) async throws {
+    package func startTLS(_ context: TLSContext, serverName: String) async throws {
         try await channel.eventLoop.submit {
             reader.value.isSecure = false
             try channel.pipeline.syncOperations.addHandler(
@@ -42,17 +59,17 @@ struct Handshake: Sendable {
     }
 
     /// Puts bytes back before those that are unread. On the loop.
-    func unread(_ bytes: ByteBuffer) {
+    package func unread(_ bytes: ByteBuffer) {
         var joined = bytes
         joined.writeImmutableBuffer(reader.value.buffer)
         reader.value.buffer = joined
     }
 
     /// Passes what is unread to the handlers that were added meanwhile, and leaves the connection to them. On the loop.
-    func finish() { channel.pipeline.syncOperations.removeHandler(reader.value, promise: nil) }
+    package func finish() { channel.pipeline.syncOperations.removeHandler(reader.value, promise: nil) }
 
-    private func wait(for take: @escaping @Sendable (Reader) -> ByteBuffer?) async throws -> ByteBuffer {
-        let timeout = channel.eventLoop.scheduleTask(in: Self.timeout) { reader.value.fail(BotRunError("timed out")) }
+    private func wait(for take: @escaping @Sendable (StepReader) -> ByteBuffer?) async throws -> ByteBuffer {
+        let timeout = channel.eventLoop.scheduleTask(in: Self.timeout) { reader.value.fail(Interruption("timed out")) }
         defer { timeout.cancel() }
         return try await channel.eventLoop.flatSubmit {
             let promise = channel.eventLoop.makePromise(of: ByteBuffer.self)
@@ -62,7 +79,13 @@ struct Handshake: Sendable {
     }
 }
 
-private final class Reader: ChannelInboundHandler, RemovableChannelHandler {
+private struct Interruption: Error, CustomStringConvertible {
+    let description: String
+
+    init(_ description: String) { self.description = description }
+}
+
+private final class StepReader: ChannelInboundHandler, RemovableChannelHandler {
     typealias InboundIn = ByteBuffer
     typealias InboundOut = ByteBuffer
 
@@ -72,10 +95,10 @@ private final class Reader: ChannelInboundHandler, RemovableChannelHandler {
     var buffer = ByteBuffer()
     var isSecure = false
     private var context: ChannelHandlerContext?
-    private var waiting: (take: (Reader) -> ByteBuffer?, promise: EventLoopPromise<ByteBuffer>)?
+    private var waiting: (take: (StepReader) -> ByteBuffer?, promise: EventLoopPromise<ByteBuffer>)?
     private var failure: (any Error)?
 
-    func wait(for take: @escaping (Reader) -> ByteBuffer?, _ promise: EventLoopPromise<ByteBuffer>) {
+    func wait(for take: @escaping (StepReader) -> ByteBuffer?, _ promise: EventLoopPromise<ByteBuffer>) {
         waiting = (take, promise)
         advance()
     }
@@ -90,7 +113,7 @@ private final class Reader: ChannelInboundHandler, RemovableChannelHandler {
 
     func handlerRemoved(context: ChannelHandlerContext) {
         self.context = nil
-        fail(BotRunError("the connection was closed"))
+        fail(Interruption("the connection was closed"))
     }
 
     func removeHandler(context: ChannelHandlerContext, removalToken: ChannelHandlerContext.RemovalToken) {
@@ -123,7 +146,7 @@ private final class Reader: ChannelInboundHandler, RemovableChannelHandler {
             waiting = nil
             promise.fail(failure)
         } else if buffer.readableBytes > Self.limit {
-            fail(BotRunError("the head is too long"))
+            fail(Interruption("the head is too long"))
         } else {
             context?.read()
         }
