@@ -37,10 +37,37 @@ import Testing
             ("<meta charset=Shift_JIS>", nil, [0x93, 0xFA, 0x96, 0x7B], "日本"),
             ("<meta http-equiv=Content-Type content='text/html; charset=koi8-r'>", nil, [0xE4, 0xC1], "Да"),
             ("<meta charset=utf-8>", "windows-1251", [0xC4, 0x98, 0xE0], "Да"), ("", "nonsense", [0x61], "a"),
+            ("<meta charset=cp1251>", nil, [0xC4, 0xE0], "Да"), ("", "ISO_8859-2", [0xB1], "ą"),
             ("\u{FEFF}", "latin1", Array("é".utf8), "é"), ("", "utf-8", [0x61, 0xFF], "a\u{FFFD}"),
         ] as [(String, String?, [UInt8], String)])
     func charsetsAreDecoded(head: String, charset: String?, bytes: [UInt8], title: String) {
         #expect(HTMLPage(Array("\(head)<title>".utf8) + bytes + "</title>".utf8, charset: charset).title == title)
+    }
+
+    @Test func entitiesOfHTML5AreDecodedOnce() {
+        let found = preview("<title>a&colon;b &amp;colon; &fjlig;&#146; &nothing; &colon</title>&")
+        #expect(found.title == "a:b &colon; fj’ &nothing; &colon")
+        let image = preview("<meta name=twitter:image:src content='https&colon;&sol;&sol;a.test&sol;b'>").picture
+        #expect(image?.address.url == "https://a.test/b")
+    }
+
+    @Test func aRefreshLeadsOnFromAPageWithNothingToShow() {
+        func redirect(_ content: String, _ more: String = "") -> String? {
+            HTMLPage(Array("<meta http-equiv=Refresh content=\"\(content)\">\(more)".utf8), charset: nil).redirect
+        }
+        for content in ["0;url=/a", "1.5, URL = '/a' x", "10 /a"] { #expect(redirect(content) == "/a", "\(content)") }
+        for content in ["0", "300;url=/a", "url=/a", "0;url="] { #expect(redirect(content) == nil, "\(content)") }
+        #expect(redirect("0;url=/a", "<meta property=og:title content=Own>") == nil)
+    }
+
+    @Test func aPageFillsWhatOEmbedLacks() {
+        var card = LinkPreview()
+        card.add(oEmbed: ["type": "rich"], html: HTMLPage(Array("<p>Post".utf8), charset: nil), at: address)
+        #expect(card.lacksPart)
+        card.add(
+            page: preview("<title>Sign in</title><meta name=description content=Ad><meta name=og:image content=/a>"))
+        #expect(card.title == nil && card.description == "Post" && card.picture?.address.target == "/a")
+        #expect(!card.lacksPart)
     }
 
     @Test func tagsAreFoundAcrossTheParsersBuffers() {
@@ -100,7 +127,8 @@ import Testing
                 "<base href=",
                 "<meta name=description content=", "<meta charset=", "gbk", "<svg>", "</svg>", "<!--", "<script>", "\"",
                 ">", " ",
-                "&#0;", "&#xD800;", "&", "//", ":", "..", "\0", "\n", "é", String(repeating: "\u{301}", count: 300),
+                "&colon;", "&#146;", "&#0;", "&#xD800;", "&", "//", ":", "..", "\0", "\n", "é",
+                String(repeating: "\u{301}", count: 300),
             ].map { Array($0.utf8) } + [[0xFF], [0xFE], [0xE3]]
         for _ in 0..<3_000 {
             let bytes = (0..<random.next() % 12).flatMap { _ in pieces.randomElement(using: &random)! }

@@ -1,11 +1,15 @@
 """Link previews (docs/api/previews.md). Every link leads to a server that the test has started on loopback."""
+import gzip
 import itertools
 import json
 import os
 import re
+import struct
 import threading
 import time
+import zlib
 from html import unescape
+from http.server import BaseHTTPRequestHandler
 
 import httpx
 import pytest
@@ -107,6 +111,76 @@ def test_kinds_of_links(club, site, previews):
     assert (own["type"], own["url"], own["thumbnail"]["url"], own["thumbnail"]["height"]) == ("image", upload, upload, 9)
 
 
+def packed(site, path, coding, body, type="text/html"):
+    return site.serve(path, body, type, **{"Content-Encoding": coding})
+
+
+def test_compressed_pages(club, site, previews):
+    page = b"<title>Oars</title>"
+    # A zstd frame and a Brotli stream, each with one block that is stored as it is.
+    zstd = b"\x28\xb5\x2f\xfd\x20" + bytes([len(page)]) + (len(page) << 3 | 1).to_bytes(3, "little") + page
+    brotli = (len(page) - 1 << 4 | 1 << 20).to_bytes(3, "little") + page + b"\3"
+    forms = [("GZIP", gzip.compress(page[:9]) + gzip.compress(page[9:])), ("deflate", zlib.compress(page)),
+             ("deflate", zlib.compress(page)[2:-4]), ("zstd", zstd), ("br, gzip", gzip.compress(brotli))]
+    embeds = previews(" ".join(packed(site, f"/{number}", *form) for number, form in enumerate(forms)))
+    assert [one["title"] for one in embeds] == ["Oars"] * 5
+    picture = packed(site, "/a.png", "gzip", gzip.compress(png(7, 5)), "image/png")
+    [image] = previews(f"{picture} {packed(site, '/lie', 'gzip', page)}")
+    assert httpx.get(image["thumbnail"]["proxy_url"].replace("http://flux.localhost", club.owner.url), trust_env=False).content == png(7, 5)
+
+
+@pytest.mark.long
+def test_late_parts_and_the_limit_on_unpacking(site, previews):
+    def late(mebibytes):
+        return b"<script>" + b"a=1;" * (mebibytes << 18) + b"</script><title>Late</title>"
+
+    profile = (b"\xff\xe2" + struct.pack(">H", 56_002) + bytes(56_000)) * 10
+    photo = site.serve("/a.jpg", b"\xff\xd8" + profile + b"\xff\xc0" + struct.pack(">HBHHB", 11, 8, 30, 40, 1) + b"\1\x11\0", "image/jpeg")
+    embeds = previews(" ".join([site.serve("/plain", late(3)), packed(site, "/packed", "gzip", gzip.compress(late(1))),
+                                packed(site, "/bomb", "gzip", gzip.compress(late(64))), photo, site.page("/card", title="Card", image=photo)]))
+    assert [(one.get("title"), one.get("thumbnail", {}).get("width")) for one in embeds] == [("Late", None), ("Late", None), (None, 40), ("Card", 40)]
+
+
+class Shop(BaseHTTPRequestHandler):
+    """Demands a cookie and keeps its connections. It closes the one on which /door is asked for first."""
+
+    protocol_version = "HTTP/1.1"
+
+    def do_GET(self):
+        seen = self.server.asked
+        seen.append((self.path, self.client_address[1], self.headers["Cookie"]))
+        if self.path == "/door" and [path for path, *_ in seen].count("/door") == 1:
+            self.close_connection = True
+            return
+        if self.path == "/shop" and self.headers["Cookie"] != "seen=1":
+            self.wfile.write(b"HTTP/1.1 302 Found\r\nSet-Cookie: seen=1; Path=/\r\nLocation: /shop\r\nContent-Length: 0\r\n\r\n")
+            return
+        body = b"<meta http-equiv=refresh content='0; url=/door'>" if self.path == "/shop" else b"<title>Shop</title>"
+        self.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Type: text/html\r\nContent-Length: %d\r\n\r\n%s" % (len(body), body))
+        if self.path == "/twice":
+            self.server.release.wait(30)
+            self.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Type: text/html\r\nContent-Length: 20\r\n\r\n<title>Extra</title>")
+            self.server.release.clear()
+
+    def log_message(self, *_):
+        pass
+
+
+def test_cookies_a_refresh_and_kept_connections(site, previews):
+    site.RequestHandlerClass = Shop
+    assert [one["title"] for one in previews(f"{site.url}/shop")] == ["Shop"]
+    assert [one["title"] for one in previews(f"{site.url}/next")] == ["Shop"]
+    paths, ports, cookies = zip(*site.asked, strict=True)
+    assert paths == ("/shop", "/shop", "/door", "/door", "/next") and cookies == (None, "seen=1", "seen=1", "seen=1", None)
+    assert ports[1] == ports[2] != ports[3]
+    # A response that nobody asked for is not taken for the next one.
+    site.release = threading.Event()
+    previews(f"{site.url}/twice")
+    site.release.set()
+    until(lambda: not site.release.is_set())
+    assert [one["title"] for one in previews(f"{site.url}/last")] == ["Shop"]
+
+
 def test_discord_learns_no_link_of_this_server(cluster, club, previews):
     upload = club.owner.post(f"/channels/{club.channel}/messages", files={"files[0]": ("map.png", png(8, 9))})["attachments"][0]["url"]
     link = f"https://cdn.discordapp.com{httpx.URL(upload).path}?ex=1"
@@ -198,9 +272,10 @@ def test_every_request_passes_the_guard(cluster, site, previews):
         embeds = previews(" ".join([
             secret, site.serve("/redirect", status=307, Location=secret),
             site.page("/parts", f'<link type="application/json+oembed" href="{secret}">', title="Parts", image=picture),
-            site.page("/detour", title="Detour", image=site.serve("/a.png", status=301, Location=picture))]))
+            site.page("/detour", title="Detour", image=site.serve("/a.png", status=301, Location=picture)),
+            site.serve("/refresh", f'<title>Moved</title><meta http-equiv=refresh content="0;url={secret}">')]))
         assert [set(one) for one in embeds] == [{"type", "url", "title"}] * 2
-        assert inside.asked == [] and counted(cluster, "links", "private") == before + 2
+        assert inside.asked == [] and counted(cluster, "links", "private") == before + 3
 
 
 @pytest.mark.long
@@ -209,7 +284,8 @@ def test_bad_pages_leave_a_plain_link(site, previews):
         site.serve("/endless", lambda: itertools.repeat(b"<div>" * 10_000)), site.serve("/loop", status=302, Location="/loop"),
         site.serve("/attributes", "<a " + " ".join(f"a{number}" for number in range(130_000)) + "><title>Far</title>"),
         site.serve("/noise", bytes(range(256)) * 4_000), f"{site.url}/missing"])) == []
-    assert site.asked.count("/loop") == 6
+    assert previews(site.serve("/round", "<meta http-equiv=refresh content='0;/back'>") + " " + site.serve("/back", status=302, Location="/round")) == []
+    assert site.asked.count("/loop") == site.asked.count("/round") == 6
     [huge] = previews(" ".join([
         site.serve("/file", status=302, Location="file:///none"), site.serve("/lies.png", "<svg onload=alert(1)>", "image/png"),
         site.serve("/nested", "<b>" * 100_000 + "</i>" * 150_000), site.serve("/big.zip", lambda: itertools.repeat(bytes(65_536)), "application/zip"),

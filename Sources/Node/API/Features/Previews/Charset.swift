@@ -9,18 +9,26 @@ struct Charset: Equatable {
     private static let western = Charset(name: "CP1252")
 
     /// Browsers read several labels as a larger encoding (WHATWG Encoding, 4.2). No other label reaches iconv, whose rare converters
-    /// have had overflows.
+    /// have had overflows. Labels are compared without their punctuation.
     private static let labels: [String: String] = {
         let groups = [
-            "UTF-8": "utf-8 utf8", "CP1252": "iso-8859-1 latin1 us-ascii ascii", "CP1254": "iso-8859-9",
-            "CP874": "windows-874 tis-620 iso-8859-11", "KOI8-R": "koi8-r", "KOI8-U": "koi8-u",
-            "CP932": "shift_jis shift-jis sjis x-sjis windows-31j", "EUC-JP": "euc-jp", "ISO-2022-JP": "iso-2022-jp",
-            "GB18030": "gb18030 gbk gb2312", "BIG5-HKSCS": "big5 big5-hkscs", "CP949": "euc-kr ks_c_5601-1987",
+            "UTF-8": "utf8 unicode11utf8", "CP1252": "iso88591 latin1 l1 cp819 usascii ascii",
+            "CP1254": "iso88599 latin5", "CP874": "windows874 cp874 dos874 tis620 iso885911",
+            "KOI8-R": "koi8r koi8 koi cskoi8r", "KOI8-U": "koi8u koi8ru", "IBM866": "ibm866 cp866 866",
+            "MACINTOSH": "macintosh mac xmacroman", "MAC-CYRILLIC": "xmaccyrillic xmacukrainian",
+            "ISO-8859-2": "latin2 l2", "ISO-8859-3": "latin3", "ISO-8859-4": "latin4", "ISO-8859-5": "cyrillic",
+            "ISO-8859-6": "arabic", "ISO-8859-7": "greek", "ISO-8859-8": "hebrew iso88598i",
+            "ISO-8859-10": "latin6", "ISO-8859-15": "latin9 l9",
+            "CP932": "shiftjis sjis xsjis windows31j ms932 cp932 mskanji", "EUC-JP": "eucjp xeucjp",
+            "ISO-2022-JP": "iso2022jp", "GB18030": "gb18030 gbk xgbk gb2312 gb231280 cp936 chinese",
+            "BIG5-HKSCS": "big5 big5hkscs cnbig5 xxbig5", "CP949": "euckr ksc56011987 ksc5601 windows949 cp949 korean",
         ]
         var labels: [String: String] = [:]
         for (name, group) in groups { for label in group.split(separator: " ") { labels[String(label)] = name } }
-        for number in 1250...1258 { labels["windows-\(number)"] = "CP\(number)" }
-        for number in [2, 3, 4, 5, 6, 7, 8, 10, 13, 14, 15, 16] { labels["iso-8859-\(number)"] = "ISO-8859-\(number)" }
+        for number in 1250...1258 {
+            for prefix in ["windows", "win", "cp", "xcp"] { labels["\(prefix)\(number)"] = "CP\(number)" }
+        }
+        for number in [2, 3, 4, 5, 6, 7, 8, 10, 13, 14, 15, 16] { labels["iso8859\(number)"] = "ISO-8859-\(number)" }
         return labels
     }()
 
@@ -28,7 +36,8 @@ struct Charset: Equatable {
 
     /// Nil for a label that is not known.
     init?(_ label: String) {
-        guard label.utf8.count <= 32, let name = Self.labels[label.lowercased()] else { return nil }
+        guard label.utf8.count <= 32, let name = Self.labels[label.lowercased().filter({ $0.isLetter || $0.isNumber })]
+        else { return nil }
         self.name = name
     }
 

@@ -21,15 +21,18 @@ struct HTMLPage: Sendable, Equatable {
         case twitterTitle = "twitter:title"
         case twitterDescription = "twitter:description"
         case twitterImage = "twitter:image"
+        case twitterImageSource = "twitter:image:src"
         case plainDescription = "description"
         case color = "theme-color"
     }
 
     private static let textLimit = 4_096
-    /// Processor time after which the rest of a page is ignored. An ordinary page of 1 MiB needs a fraction of it.
+    /// Processor time after which the rest of a page is ignored. An ordinary page needs a fraction of it.
     private static let milliseconds = 250
     /// The bytes that are searched for the declaration of a charset.
     private static let declarationLimit = 8_192
+    /// A page that stays for more seconds is meant to be read.
+    private static let refreshDelay = 10
 
     private var meta: [Meta: String] = [:]
     /// The addresses of `base`, of the oEmbed link and of the first `iframe`, as they are written.
@@ -37,6 +40,7 @@ struct HTMLPage: Sendable, Equatable {
     private(set) var oEmbed: String?
     private(set) var frame: String?
     private var charset: String?
+    private var refresh: String?
     /// The text of the first `title` and `p`, by element.
     private var texts: [String: [UInt8]] = [:]
     /// The element whose text is being read.
@@ -47,6 +51,17 @@ struct HTMLPage: Sendable, Equatable {
     var title: String? { texts["title"].map { String(decoding: $0, as: UTF8.self) } }
     var firstParagraph: String? { texts["p"].map { String(decoding: $0, as: UTF8.self) } }
 
+    /// Where `meta refresh` leads, as it is written. Nil for a page that describes itself: that only turns away browsers without scripts.
+    var redirect: String? {
+        guard first(.title, .twitterTitle, .description, .twitterDescription, .plainDescription) == nil,
+            let refresh, let delay = Int(refresh.prefix(while: \.isNumber)), delay <= Self.refreshDelay
+        else { return nil }
+        var rest = refresh.drop { $0.isNumber || $0 == "." }.drop { $0 == ";" || $0 == "," || $0.isWhitespace }
+        if let label = rest.prefixMatch(of: #/(?i)url\s*=\s*/#) { rest = rest[label.range.upperBound...] }
+        if let quote = rest.first, quote == "'" || quote == "\"" { rest = rest.dropFirst().prefix { $0 != quote } }
+        return rest.isEmpty ? nil : String(rest)
+    }
+
     /// The first of these that the page has.
     func first(_ names: Meta...) -> String? { names.lazy.compactMap { meta[$0] }.first }
 
@@ -56,12 +71,12 @@ struct HTMLPage: Sendable, Equatable {
         let declared =
             charset.flatMap(Charset.init)
             ?? HTMLPage(utf8: bytes.prefix(Self.declarationLimit).filter { $0 < 0x80 }).charset.flatMap(Charset.init)
-        self.init(utf8: Charset.utf8(of: bytes, declared: declared))
+        self.init(utf8: HTMLEntities.numbered(in: Charset.utf8(of: bytes, declared: declared)))
     }
 
     private init(utf8: [UInt8]) {
         // libxml2 takes a NUL for the end.
-        let utf8 = utf8.contains(0) ? utf8.filter { $0 != 0 } : utf8
+        let utf8 = utf8.position(of: 0) == nil ? utf8 : utf8.filter { $0 != 0 }
         // Safe: the callbacks run within `flux_html_parse`, one at a time, and `context` is this page. They copy what they keep, and
         // read as many elements as `html.h` promises.
         withUnsafeMutablePointer(to: &self) { page in
@@ -102,7 +117,9 @@ struct HTMLPage: Sendable, Equatable {
                 meta[key] = meta[key] ?? attribute("content")
             }
             charset = charset ?? attribute("charset")
-            if charset == nil, attribute("http-equiv")?.lowercased() == "content-type" {
+            let field = attribute("http-equiv")?.lowercased()
+            if field == "refresh" { refresh = refresh ?? attribute("content") }
+            if charset == nil, field == "content-type" {
                 charset = attribute("content").flatMap { HeaderParameters($0[...].unicodeScalars)["charset"] }
             }
         case "link" where oEmbed == nil && attribute("type")?.lowercased() == "application/json+oembed":

@@ -4,12 +4,22 @@ import NIOPosix
 
 /// Fetches what a link leads to. Every request passes the guard against private addresses, and all of them share one deadline.
 final class LinkFetcher: Sendable {
+    private enum Content {
+        /// With the address that answered.
+        case page(HTMLPage, WebAddress)
+        case file(Download)
+    }
+
     private static let timeLimit = Duration.seconds(10)
     private static let pageLimit = 1 << 20
     private static let oEmbedLimit = 64 << 10
     /// A picture's size stands near its start, behind whatever its camera wrote.
     private static let pictureLimit = 256 << 10
+    /// For the second request, if the start of a page or picture was not enough.
+    private static let longLimit = 4 << 20
     private static let pageTypes: Set = ["text/html", "application/xhtml+xml"]
+    private static let anyType = "text/html,*/*;q=0.8"
+    private static let pictureTypes = "image/webp,image/png,image/jpeg,image/gif"
     /// Those that browsers play.
     private static let videoTypes: Set = ["video/mp4", "video/webm", "video/quicktime"]
 
@@ -18,6 +28,8 @@ final class LinkFetcher: Sendable {
     private let services: Services
     /// Pages are parsed one at a time, and not on Swift's shared threads.
     private let parser = NIOThreadPool(numberOfThreads: 1)
+    /// Few of the long downloads run at once, because each holds its bytes until they are parsed.
+    private let longDownloads = FairQueue<String>(.init(running: 8, runningPerOwner: 2, wait: LinkFetcher.timeLimit))
 
     init(outgoing: OutgoingHTTP, userAgent: String, services: Services) {
         self.outgoing = outgoing
@@ -32,7 +44,10 @@ final class LinkFetcher: Sendable {
     /// leaves its part out.
     func preview(of link: WebAddress) async throws -> LinkPreview? {
         if let own = try await OwnFile(link, services) {
-            let start = try await own.start(beyond: Self.pictureLimit)
+            var start = try await own.start(beyond: Self.pictureLimit)
+            if PictureInfo.contentType(of: start) != nil, PictureInfo(start) == nil {
+                start = try await own.start(beyond: Self.longLimit)
+            }
             let file = Download(address: own.address, mediaType: MediaType.of(own.name) ?? "", body: start)
             return Self.preview(ofFile: file, at: own.address)
         }
@@ -45,23 +60,79 @@ final class LinkFetcher: Sendable {
             try? await addOEmbed(at: endpoint, to: &preview, until: deadline)
         }
         if preview.hasNoText {
-            let download = try await get(link, accept: "text/html,*/*;q=0.8", until: deadline) { type in
-                .prefix(Self.pageTypes.contains(type) ? Self.pageLimit : Self.pictureLimit)
+            switch try await content(of: link, until: deadline) {
+            case nil: return nil
+            case .file(let file): return Self.preview(ofFile: await withSize(file, until: deadline), at: link)
+            case .page(let page, let address):
+                preview = LinkPreview(page, at: address)
+                if let endpoint = page.oEmbed.flatMap(address.resolving) {
+                    try? await addOEmbed(at: endpoint, to: &preview, until: deadline)
+                }
             }
-            guard Self.pageTypes.contains(download.mediaType) else { return Self.preview(ofFile: download, at: link) }
-            let page = try await parse(download.body, charset: download.charset)
-            preview = LinkPreview(page, at: download.address)
-            if let endpoint = page.oEmbed.flatMap(download.address.resolving) {
-                try? await addOEmbed(at: endpoint, to: &preview, until: deadline)
+        } else if preview.lacksPart {
+            // The other half of the time is left for the picture.
+            let halfway = ContinuousClock.now + (deadline - .now) / 2
+            if case .page(let page, let address)? = try? await content(of: link, until: halfway) {
+                preview.add(page: LinkPreview(page, at: address))
             }
         }
         if let address = preview.picture?.address {
-            let download = try? await get(address, accept: "image/webp,image/png,image/jpeg,image/gif", until: deadline)
-            { _ in .prefix(Self.pictureLimit) }
-            preview.picture = download.flatMap { Self.picture($0.body, at: address) }
-            if preview.isClip, download.flatMap({ ImageHeader($0.body) })?.format == .gif { preview.kind = .gifv }
+            let download = try? await get(address, accept: Self.pictureTypes, until: deadline) { _ in
+                .prefix(Self.pictureLimit)
+            }
+            preview.picture = nil
+            if let download {
+                preview.picture = Self.picture(await withSize(download, until: deadline).body, at: address)
+                if preview.isClip, ImageHeader(download.body)?.format == .gif { preview.kind = .gifv }
+            }
         }
         return preview.hasNoText && preview.picture == nil ? nil : preview
+    }
+
+    /// Follows redirects and `meta refresh`. Nil for a page that asks for consent to cookies, since it says nothing about the link.
+    private func content(of link: WebAddress, until deadline: ContinuousClock.Instant) async throws -> Content? {
+        var (address, redirects) = (link, Redirects())
+        while true {
+            let download = try await get(address, accept: Self.anyType, after: redirects, until: deadline) { type in
+                .prefix(Self.pageTypes.contains(type) ? Self.pageLimit : Self.pictureLimit)
+            }
+            (address, redirects) = (download.address, download.redirects)
+            guard Self.pageTypes.contains(download.mediaType) else { return .file(download) }
+            if address.host.hasPrefix("consent.") { return nil }
+            var page = try await parse(download.body, charset: download.charset)
+            if download.isCut, LinkPreview(page, at: address).lacksPart {
+                let longer = await again(download, accept: Self.anyType, until: deadline) {
+                    try await parse($0.body, charset: $0.charset)
+                }
+                page = longer ?? page
+            }
+            guard let next = page.redirect.flatMap(address.resolving), next != address else {
+                return .page(page, address)
+            }
+            try redirects.follow()
+            address = next
+        }
+    }
+
+    /// The same file, with more of it if it is a picture whose size has not come yet.
+    private func withSize(_ file: Download, until deadline: ContinuousClock.Instant) async -> Download {
+        guard file.isCut, PictureInfo.contentType(of: file.body) != nil, PictureInfo(file.body) == nil else {
+            return file
+        }
+        return await again(file, accept: Self.pictureTypes, until: deadline) { $0 } ?? file
+    }
+
+    /// Downloads more of what was cut. Nil if that fails, or leads elsewhere.
+    private func again<Value>(
+        _ start: Download, accept: String, until deadline: ContinuousClock.Instant,
+        read: (Download) async throws -> Value
+    ) async -> Value? {
+        try? await longDownloads.run(for: start.address.host) { () async throws -> Value? in
+            let longer = try await get(start.address, accept: accept, after: start.redirects, until: deadline) { _ in
+                .prefix(Self.longLimit)
+            }
+            return longer.address == start.address ? try await read(longer) : nil
+        }
     }
 
     /// Whether fetching a link would tell Discord an id, a webhook's token or an invite's code of this server.
@@ -108,9 +179,11 @@ final class LinkFetcher: Sendable {
     }
 
     private func get(
-        _ address: WebAddress, accept: String, until deadline: ContinuousClock.Instant, limit: (String) -> BodyLimit
+        _ address: WebAddress, accept: String, after redirects: Redirects = Redirects(),
+        until deadline: ContinuousClock.Instant, limit: (String) -> BodyLimit
     ) async throws -> Download {
         try await outgoing.download(
-            address, headers: [("User-Agent", userAgent), ("Accept", accept)], timeLimit: deadline - .now, limit: limit)
+            address, headers: [("User-Agent", userAgent), ("Accept", accept)], after: redirects,
+            timeLimit: deadline - .now, limit: limit)
     }
 }

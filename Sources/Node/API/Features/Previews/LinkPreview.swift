@@ -27,6 +27,9 @@ struct LinkPreview: Sendable, Equatable {
     /// Whether a card would have nothing to read.
     var hasNoText: Bool { title == nil && description == nil }
 
+    /// Whether more of its page could add to a card.
+    var lacksPart: Bool { description == nil || picture == nil }
+
     /// Discord's embed object.
     func embed(of link: String) -> JSON {
         func name(_ name: Name) -> JSON {
@@ -55,9 +58,8 @@ extension LinkPreview {
         description = Self.line(page.first(.description, .twitterDescription, .plainDescription), 350)
         color = page.first(.color).flatMap(Self.color)
         provider = Self.line(page.first(.site), 256).map { Name(text: $0) }
-        picture = Self.resolve(page.first(.secureImage, .image, .imageURL, .twitterImage), base).map {
-            Media(address: $0)
-        }
+        let image = page.first(.secureImage, .image, .imageURL, .twitterImage, .twitterImageSource)
+        picture = Self.resolve(image, base).map { Media(address: $0) }
         video = Self.resolve(page.first(.secureVideo, .videoURL, .video), base).map {
             Media(
                 address: $0, width: Self.pixels(page.first(.videoWidth).flatMap { Int($0) }),
@@ -65,6 +67,14 @@ extension LinkPreview {
         }
         kind = video != nil ? .video : page.first(.twitterCard) == "summary_large_image" ? .article : .link
         isClip = page.first(.kind) == "video.other"
+    }
+
+    /// Takes the description and the picture that an oEmbed response lacks from its page. The title may be that of a sign-in page.
+    mutating func add(page: LinkPreview) {
+        description = description ?? page.description
+        guard picture == nil else { return }
+        picture = page.picture
+        if kind == .link, page.kind == .article { kind = .article }
     }
 
     /// Fills what is missing from an oEmbed response. Its `html` is never passed on.
