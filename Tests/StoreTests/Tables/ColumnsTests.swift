@@ -28,6 +28,7 @@ struct ColumnsTests {
         (JoinRequests.withGuild.fields, JoinRequests.Queries.ofUser),
         (MemberSearch.columns.fields, MemberSearch(in: GuildID(1)).query),
         (MessageColumns.columns.fields, HistoryReader.messages),
+        (MoveManifest.columns.fields, MoveManifest.Queries.channels),
         (Moves.columns.fields, Moves.Queries.list),
         (OAuthGrants.columns.fields, OAuthGrants.Queries.code),
         (Outbox.columns.fields, Outbox.Queries.pendingForKeys),

@@ -1,6 +1,6 @@
 /// Maps elements concurrently, at most `concurrency` at a time, and returns the results in the elements' order. The first error
 /// cancels the rest and is thrown.
-func boundedMap<Element: Sendable, Result: Sendable>(
+package func boundedMap<Element: Sendable, Result: Sendable>(
     _ elements: [Element], concurrency: Int, _ transform: @escaping @Sendable (Element) async throws -> Result
 ) async throws -> [Result] {
     if elements.count == 1 { return [try await transform(elements[0])] }

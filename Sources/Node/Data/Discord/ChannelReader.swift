@@ -2,23 +2,31 @@ import FluxAPI
 import FluxCore
 import FluxStore
 
-/// Reads one channel's messages on Discord, oldest first, with their files.
+/// Reads one channel's messages on Discord, oldest first, with their files. In a guild that is here it begins with those that the check misses.
 struct ChannelReader: Sendable {
     /// Messages in the exporter's format.
     struct Piece: Sendable {
         var messages: [JSON] = []
         var files: DiscordDownloads.Files = [:]
-        var last = MessageID(0)
+        var share: FileBudget.Share?
+        /// The channel's new cursor; nil for messages that are read again.
+        var last: MessageID?
+        /// For each message, how many of its files could not be fetched.
+        var unfetched: [MessageID: Int] = [:]
+        var damaged: [MessageID: ChannelCheck.Damage] = [:]
+        /// Damaged messages that Discord no longer has.
+        var gone: [MessageID] = []
+        /// Why Discord's file server has not given all files. Without messages, the reader is still retrying.
+        var outage: String?
     }
 
-    /// A piece ends with the message that reaches this many files, which bounds the open files and the disk.
-    private static let pieceFiles = 8
     private static let page = 100
 
     let channel: ChannelID
     /// Why the rest cannot be read.
     private(set) var problem: String?
     private let downloads: DiscordDownloads
+    private let budget: FileBudget
     private let newest: MessageID?
     private let readsReactors: Bool
     /// Set if the guild is here already, so that no file is fetched for a message that has it.
@@ -28,15 +36,22 @@ struct ChannelReader: Sendable {
     private var known: HistoryAdditions.Known?
     private var pins: [MessageID: JSON]?
     private var isOver: Bool
+    /// Nil once its messages have been read again.
+    private var check: ChannelCheck?
+    /// Of the check's current page.
+    private var damaged: [MessageID: ChannelCheck.Damage] = [:]
+    private var unrepaired: ArraySlice<MessageID> = []
+    /// Attempts at the next piece that an outage has ended.
+    private var failures = 0
 
     /// - Parameter newest: the channel's `last_message_id`.
     init(
         _ channel: ChannelID, after cursor: MessageID, newest: MessageID?, downloads: DiscordDownloads,
-        readsReactors: Bool,
-        stored: (database: Database, guild: GuildID)?
+        budget: FileBudget, readsReactors: Bool, stored: (database: Database, guild: GuildID)?, check: ChannelCheck?
     ) {
         (self.channel, self.cursor, self.newest) = (channel, cursor, newest)
         (self.downloads, self.readsReactors, self.stored) = (downloads, readsReactors, stored)
+        (self.budget, self.check) = (budget, check)
         isOver = newest.map { $0 <= cursor } ?? false
     }
 
@@ -46,26 +61,99 @@ struct ChannelReader: Sendable {
     /// Nil at the end.
     mutating func next() async throws -> Piece? {
         do {
+            if waiting.isEmpty, check != nil, let gone = try await readDamaged() { return Piece(gone: [gone]) }
             if waiting.isEmpty, !isOver { try await readPage() }
         } catch let refusal as DiscordError where refusal.status != nil {
             problem = "messages skipped: \(refusal) Give the bot's role the Administrator permission, and move again."
         }
         guard !waiting.isEmpty else { return nil }
-        var piece = Piece()
-        while piece.files.count < Self.pieceFiles, let (id, json) = waiting.popFirst() {
-            piece.last = id
-            guard known?.excluded.contains(id) != true else { continue }
-            let pinnedAt = json["pinned"] == true ? try await pinTime(of: id) : .none
-            var message = downloads.format.message(json, pinnedAt: pinnedAt)
-            if downloads.format.downloads(of: message).count > known?.stored[id]?.attachments.count ?? 0 {
-                let fetched = try await downloads.withFiles(json, in: channel, pinnedAt: pinnedAt)
-                message = fetched.message
-                piece.files.merge(fetched.files) { first, _ in first }
-            }
-            piece.messages.append(
-                readsReactors && known?.stored[id] == nil ? try await withReactors(message, id) : message)
+        if failures > 0 { try await Task.sleep(for: DiscordDownloads.pauses[failures - 1]) }
+        let (piece, count) = try await makePiece()
+        if let outage = piece.outage, failures < DiscordDownloads.pauses.count {
+            failures += 1
+            return Piece(outage: outage)
         }
+        (waiting, failures) = (waiting.dropFirst(count), 0)
         return piece
+    }
+
+    /// Of the first `count` waiting messages, whose files are fetched side by side.
+    private mutating func makePiece() async throws -> (piece: Piece, count: Int) {
+        var (piece, load, count) = (Piece(), FileBudget.Load(), 0)
+        var (ids, wanted) = ([MessageID](), [(index: Int, json: JSON, pinnedAt: JSON?)]())
+        for (id, json) in waiting {
+            if known?.excluded.contains(id) != true {
+                let pinnedAt = json["pinned"] == true ? try await pinTime(of: id) : .none
+                let message = downloads.format.message(json, pinnedAt: pinnedAt)
+                let files = downloads.format.downloads(of: message).count
+                if damaged[id]?.lacksFiles == true || files > known?.stored[id]?.attachments.count ?? 0 {
+                    let own = FileBudget.Load(files: files, bytes: Self.bytes(of: json))
+                    guard load.hasRoom(for: own, within: FileBudget.ofPiece) else { break }
+                    load = load.adding(own)
+                    wanted.append((ids.count, json, pinnedAt))
+                }
+                ids.append(id)
+                piece.messages.append(message)
+                piece.damaged[id] = damaged[id]
+            }
+            (piece.last, count) = (check == nil ? id : nil, count + 1)
+        }
+        piece.share = try await budget.take(load)
+        let fetched = try await boundedMap(wanted, concurrency: FileBudget.ofPiece.files) { [downloads, channel] one in
+            try await downloads.withFiles(one.json, in: channel, pinnedAt: one.pinnedAt)
+        }
+        for (one, result) in zip(wanted, fetched) {
+            piece.messages[one.index] = result.message
+            piece.files.merge(result.files) { first, second in first.failure == nil ? first : second }
+        }
+        piece.outage = piece.files.values.compactMap(\.outage).first
+        for (index, _, _) in wanted {
+            // A picture of another site is no file of the message.
+            let failed = downloads.format.downloads(of: piece.messages[index]).count { address in
+                piece.files[address]?.failure != nil
+                    && (client.isOfDiscord(address)
+                        || piece.messages[index].elements("attachments").contains { $0["url"] == .string(address) })
+            }
+            if failed > 0 { piece.unfetched[ids[index]] = failed }
+        }
+        for (index, id) in ids.enumerated() where readsReactors && known?.stored[id] == nil {
+            piece.messages[index] = try await withReactors(piece.messages[index], id)
+        }
+        return (piece, count)
+    }
+
+    /// The stated size of a message's attachments.
+    private static func bytes(of json: JSON) -> Int {
+        let parts = [json] + json.elements("message_snapshots").compactMap { $0["message"] }
+        return parts.flatMap { $0.elements("attachments") }.reduce(0) { sum, file in
+            sum + min(max(0, file["size"]?.intValue ?? 0), ExportFolder.fileLimit)
+        }
+    }
+
+    /// Reads the next messages that the check misses, as many as one page has. Returns the first if Discord no longer has it.
+    private mutating func readDamaged() async throws -> MessageID? {
+        while unrepaired.isEmpty, let found = try await check?.next() {
+            (damaged, unrepaired) = (found, found.keys.sorted()[...])
+        }
+        guard let first = unrepaired.first else {
+            (check, damaged) = (nil, [:])
+            return nil
+        }
+        var page = try await client.messages(in: channel, after: MessageID(first.rawValue - 1))
+        if page.first?.id != first {
+            do {
+                page = [(first, try await client.get("\(path)/\(first)"))]
+            } catch let refusal as DiscordError where refusal.code == APIError.unknownMessage.code {
+                return unrepaired.popFirst()
+            }
+        }
+        var taken: [(id: MessageID, json: JSON)] = []
+        for message in page where message.id == unrepaired.first {
+            taken.append(message)
+            unrepaired.removeFirst()
+        }
+        try await enqueue(taken)
+        return nil
     }
 
     private mutating func readPage() async throws {
@@ -83,6 +171,10 @@ struct ChannelReader: Sendable {
         }
         cursor = page.last?.id ?? cursor
         isOver = page.isEmpty || page.count < Self.page && cursor >= newest ?? cursor
+        try await enqueue(page)
+    }
+
+    private mutating func enqueue(_ page: [(id: MessageID, json: JSON)]) async throws {
         if let stored {
             known = try await HistoryAdditions(in: channel, stored.database).known(page.map(\.id), guild: stored.guild)
         }

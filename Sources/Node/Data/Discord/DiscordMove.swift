@@ -13,6 +13,8 @@ struct DiscordMove {
         var messages = 0
         var share = 0.0
         var secondsLeft: Int?
+        /// Why files are being retried.
+        var outage: String?
     }
 
     /// Discord allows a bot 50 requests a second, and one a second in each channel.
@@ -31,7 +33,8 @@ struct DiscordMove {
     var earlierCount = 0
 
     /// - Parameter show: is called at each step, and about once a second.
-    func run(_ preview: DiscordPreview, show: (Progress) async throws -> Void) async throws {
+    /// - Returns: the check, unless only some channels were wanted.
+    func run(_ preview: DiscordPreview, show: (Progress) async throws -> Void) async throws -> MoveCheck? {
         guard let found = preview.guild else {
             throw CommandFailure(.failure, "The bot is not in this guild. Invite it: \(preview.inviteURL)")
         }
@@ -49,13 +52,20 @@ struct DiscordMove {
         if channels == nil { try await survey.readPeople(withMembers: preview.readsMembers) }
         survey.guild.clientID = preview.applicationID
         let downloads = DiscordDownloads(client: client, format: survey.format, spool: spool)
-        let source = DiscordMedia(downloads)
+        let source = DiscordMedia(downloads, waitsOutOutages: true)
         let media = ImportedMedia(source, report: report, server: server)
         let job = GuildImport(
             survey.guild, owner: owner, database: server.database, media: media, actors: actors, now: .now())
-        try await job.begin(addsParts: channels == nil)
         // Without the intent they would come empty, and no later run would read them again.
         let sources = preview.readsContent ? survey.sources : []
+        if channels == nil {
+            try await begin(job, reading: sources, mayMissChannels: preview.mayMissChannels)
+            if !survey.partlyListed.isEmpty {
+                try await job.run.write(survey.partlyListed.map(MoveManifest.markUnread))
+            }
+        } else {
+            try await job.begin(addsParts: false)
+        }
         progress.messages = try await copy(sources, job, downloads, source, show)
         // An interrupted run may have written to a channel that the bot no longer reads.
         for id in Set(survey.guild.layout.channels.keys).subtracting(sources.map(\.id)) {
@@ -65,6 +75,28 @@ struct DiscordMove {
         if !job.isAdding || earlierCount == 0 { progress.messages = job.counts.messages }
         try await show(progress)
         try await job.finish()
+        return channels == nil ? try await MoveCheck(of: job.guildID, in: server) : nil
+    }
+
+    /// Begins the import, and lists its channels in the manifest. Those that a guild which is here does not take are left out.
+    private func begin(_ job: GuildImport, reading sources: [DiscordSurvey.Source], mayMissChannels: Bool) async throws
+    {
+        let manifest = MoveManifest(of: job.guildID, in: server.database)
+        try await manifest.releaseMissingChannels()
+        let here = try await job.run.existing(channels: Array(job.survey.layout.channels.keys)).own
+        let earlier = try await job.run.known(.part).union(here)
+        try await job.begin()
+        let (added, readable) = (try await job.run.known(.part).subtracting(earlier), Set(sources.map(\.id)))
+        func isNew(_ id: ChannelID) -> Bool { !job.isAdding || added.contains(id) }
+        let ids = job.survey.layout.channels.keys.filter { isNew($0) || here.contains($0) }
+        try await job.run.write([manifest.begin(mayMissChannels: mayMissChannels)])
+        for start in stride(from: 0, to: ids.count, by: MoveManifest.pageSize) {
+            try await job.run.write(
+                manifest.add(
+                    ids[start...].prefix(MoveManifest.pageSize).compactMap { job.survey.layout.channels[$0] },
+                    areStored: job.isAdding,
+                    isUnread: { $0.kind.holdsMessages && !readable.contains($0.id) }, isNew: { isNew($0.id) }))
+        }
     }
 
     /// Channels are read side by side, and written one piece at a time. Returns the number of messages.
@@ -75,6 +107,8 @@ struct DiscordMove {
         let (cursors, began) = (try await job.run.cursors(), ContinuousClock.now)
         var estimate = MoveEstimate(counts: sources.map(\.count), earlier: earlierCount)
         var (waiting, histories, shownAt) = (sources[...], [ChannelID: any HistoryImport](), -1.0)
+        let budget = FileBudget()
+        var (outage, hasLeftFilesOut) = (String?.none, false)
         var now: Double { (.now - began) / .seconds(1) }
         try await withThrowingTaskGroup(of: (ChannelReader, ChannelReader.Piece?).self) { group in
             func read(_ reader: ChannelReader) {
@@ -87,46 +121,80 @@ struct DiscordMove {
             while true {
                 while histories.count < Self.concurrency, let source = waiting.popFirst() {
                     estimate.begin(source.id, count: source.count, newest: source.newest, at: now)
-                    guard let history = try await job.history(of: source.id, upTo: source.newest ?? MessageID(0)) else {
+                    let (newest, cursor) = (source.newest ?? MessageID(0), cursors[source.id] ?? MessageID(0))
+                    let found = try await job.history(of: source.id, upTo: newest)
+                    // It has become private at the source, or an older node has written messages without listing them.
+                    let isUnread = found.map { $0.resumesAfter > cursor && cursor == MessageID(0) } ?? (newest > cursor)
+                    if isUnread { try await job.run.write([MoveManifest.markUnread(source.id)]) }
+                    guard let history = found else {
                         estimate.end(source.id)
                         continue
                     }
                     histories[source.id] = history
                     read(
                         ChannelReader(
-                            source.id, after: max(history.resumesAfter, cursors[source.id] ?? MessageID(0)),
-                            newest: source.newest,
-                            downloads: downloads, readsReactors: readsReactors,
-                            stored: job.isAdding ? (job.database, job.guildID) : nil))
+                            source.id, after: max(history.resumesAfter, cursor),
+                            newest: source.newest, downloads: downloads, budget: budget, readsReactors: readsReactors,
+                            stored: job.isAdding ? (job.database, job.guildID) : nil,
+                            check: job.isAdding && channels == nil
+                                ? ChannelCheck(source.id, of: job.guildID, in: server) : nil))
                 }
                 if now - shownAt >= 1 {
                     shownAt = now
                     try await show(
                         Progress(
                             step: .messages, messages: estimate.read, share: estimate.share,
-                            secondsLeft: estimate.secondsLeft(at: now)))
+                            secondsLeft: estimate.secondsLeft(at: now), outage: outage))
                 }
                 guard let (reader, piece) = try await group.next(), let history = histories[reader.channel] else {
                     return
                 }
                 let name = "#" + (job.survey.layout.channels[reader.channel]?.name ?? "")
                 guard let piece else {
-                    if let problem = reader.problem { report.problem(name, problem) }
+                    if let problem = reader.problem {
+                        report.problem(name, problem)
+                        try await job.run.write([MoveManifest.markUnread(reader.channel)])
+                    }
                     try await history.finish()
                     histories[reader.channel] = nil
                     estimate.end(reader.channel)
                     continue
                 }
+                if !piece.files.isEmpty {
+                    // One piece may go without its files, so that a file which always fails stops no move. A second in a row is an
+                    // outage. Messages that are read again have nothing to lose.
+                    if let reason = piece.outage, hasLeftFilesOut, piece.last != nil {
+                        throw DiscordError.unreachable(reason)
+                    }
+                    (outage, hasLeftFilesOut) = (nil, piece.outage != nil && piece.last != nil)
+                } else if let reason = piece.outage {
+                    outage = "\(reason) The move tries again."
+                }
                 read(reader)
-                let messages = job.survey.meet(piece.messages, in: name, report: report)
-                try await job.placeholders.write()
-                media.files = piece.files
-                try await history.write(messages, cursor: job.run.advance(reader.channel, to: piece.last))
-                media.files = [:]
-                estimate.note(messages.map(\.id), in: reader.channel)
+                let ids = try await write(piece, of: reader.channel, named: name, to: history, job, media)
+                if piece.last != nil { estimate.note(ids, in: reader.channel) }
             }
         }
         return estimate.read
+    }
+
+    /// Returns the ids of the messages that Flux can take.
+    private func write(
+        _ piece: ChannelReader.Piece, of channel: ChannelID, named name: String, to history: any HistoryImport,
+        _ job: GuildImport, _ media: DiscordMedia
+    ) async throws -> [MessageID] {
+        for id in piece.gone {
+            report.problem("\(name), message \(id)", "not restored: it has been deleted on Discord")
+        }
+        let messages = job.survey.meet(piece.messages, in: name, report: report)
+        try await job.placeholders.write()
+        media.files = piece.files
+        defer { media.files = [:] }
+        var statements = MoveManifest.remove(piece.gone, in: channel)
+        if let last = piece.last { statements.append(job.run.advance(channel, to: last)) }
+        try await history.write(
+            messages, as: MoveCheckpoint(statements: statements, unfetched: piece.unfetched, damaged: piece.damaged))
+        return messages.map(\.id)
     }
 }
 

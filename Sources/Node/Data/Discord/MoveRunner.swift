@@ -73,12 +73,13 @@ package struct MoveRunner: Sendable {
             }
             return try await moves.delete(work)
         }
+        if move.isChecking { return try await check(move, work) }
         guard let token = move.token else { return }
         let report = MoveReport(isSilent: true)
         var progress = DiscordMove.Progress(messages: move.progress["messages"]?.intValue ?? 0)
-        func store(_ state: Moves.State, error: String? = nil) async throws {
-            let isWanted = try await moves.report(
-                progress.json(report, earlier: move.progress.elements("problems"), error: error), as: state, of: work)
+        func store(_ state: Moves.State, error: String? = nil, check: MoveCheck? = nil) async throws {
+            let json = progress.json(report, earlier: move.progress.elements("problems"), error: error, check: check)
+            let isWanted = try await moves.report(json, as: state, of: work)
             // `run` notices a stop only after a second, in which a move could finish.
             if state == .running, !isWanted { throw CancellationError() }
         }
@@ -92,11 +93,11 @@ package struct MoveRunner: Sendable {
                 report: report,
                 owner: owner, readsReactors: move.readsReactors, channels: move.channels,
                 earlierCount: progress.messages)
-            try await job.run(DiscordPreview(client, guild: work.guild)) {
+            let check = try await job.run(DiscordPreview(client, guild: work.guild)) {
                 progress = $0
                 try await store(.running)
             }
-            try await move.channels == nil ? store(.done) : moves.delete(work)
+            try await move.channels == nil ? store(.done, check: check) : moves.delete(work)
         } catch {
             try Task.checkCancellation()
             let reason = (error as? APIError)?.message ?? "\(error)"
@@ -104,6 +105,19 @@ package struct MoveRunner: Sendable {
             try? await store(.running, error: reason)
             throw error
         }
+    }
+
+    /// A check that fails is not repeated by itself, since the owner is waiting for it.
+    private func check(_ move: Moves.Move, _ work: Moves.Work) async throws {
+        var result: JSON
+        do {
+            let check = try await MoveCheck(of: move.guild, in: ServerData(database: bulk, storage: storage))
+            result = ["check": check.json, "error": nil]
+        } catch {
+            try Task.checkCancellation()
+            result = ["check": nil, "error": .string("The check has failed: \(error). Check again.")]
+        }
+        try await Moves(database).finishCheck(move.progress.overlaid(with: result), of: work)
     }
 
     /// Whether a later try may work without anybody's help.
@@ -121,12 +135,13 @@ package struct MoveRunner: Sendable {
 
 extension DiscordMove.Progress {
     /// - Parameter earlier: the problems of interrupted runs, which this one does not meet again.
-    fileprivate func json(_ report: MoveReport, earlier: [JSON], error: String?) -> JSON {
+    fileprivate func json(_ report: MoveReport, earlier: [JSON], error: String?, check: MoveCheck?) -> JSON {
         let problems = report.kinds.map { kind -> JSON in ["text": .string(kind.example), "count": JSON(kind.count)] }
         let others = earlier.filter { old in !problems.contains { $0["text"] == old["text"] } }
         return [
             "step": .string(step.rawValue), "messages": JSON(messages), "share": .number(.double(share)),
-            "seconds_left": secondsLeft.map { JSON($0) } ?? .null, "error": error.map(JSON.string) ?? .null,
+            "seconds_left": secondsLeft.map { JSON($0) } ?? .null, "check": check?.json ?? .null,
+            "error": (error ?? outage).map(JSON.string) ?? .null,
             "problems": .array(Array((problems + others).prefix(ProblemTally.kindLimit))),
         ]
     }

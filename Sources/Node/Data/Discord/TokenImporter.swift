@@ -48,14 +48,16 @@ package struct TokenImporter {
                 client: client, server: server, spool: try .forImports(in: scratch.path), actors: actors,
                 report: report, owner: account,
                 readsReactors: readsReactors)
-            try await Self.explaining {
+            let check = try await Self.explaining {
                 try await move.run(preview) { progress in
                     guard progress.step == .messages else { return }
+                    if let outage = progress.outage { return report.progress(outage) }
                     let left =
                         progress.secondsLeft.map { ", about \($0 < 120 ? "\($0) s" : "\($0 / 60) min") left" } ?? ""
                     report.progress("writing: \(progress.messages) messages, \(Int(progress.share * 100)) %\(left)")
                 }
             }
+            check?.lines.forEach(report.say)
         }
     }
 
@@ -68,7 +70,7 @@ package struct TokenImporter {
 }
 
 extension UploadSpool {
-    /// Room for the files of 50 channels' pieces, of which few bytes stay in memory.
+    /// Room for the files of all moves and bridges, of which few bytes stay in memory.
     package static func forImports(in directory: String, reserve: DiskReserve = DiskReserve()) throws -> UploadSpool {
         try UploadSpool(directory: directory, memoryBytes: 64 << 10, uploads: 8_192, reserve: reserve)
     }

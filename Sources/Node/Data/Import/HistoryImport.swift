@@ -6,8 +6,8 @@ import FluxStore
 protocol HistoryImport: AnyObject {
     /// An interrupted run has written the messages up to this one.
     var resumesAfter: MessageID { get }
-    /// - Parameter cursor: goes into the last transaction.
-    func write(_ messages: [ExportedMessage], cursor: Statement?) async throws
+    /// - Parameter checkpoint: with one, the messages are also listed in the manifest.
+    func write(_ messages: [ExportedMessage], as checkpoint: MoveCheckpoint?) async throws
     func finish() async throws
 }
 
@@ -27,18 +27,21 @@ final class FirstHistory: HistoryImport {
         (resumesAfter, writer) = (stored?.id ?? MessageID(0), HistoryWriter(of: channel, after: stored))
     }
 
-    func write(_ messages: [ExportedMessage], cursor: Statement?) async throws {
+    func write(_ messages: [ExportedMessage], as checkpoint: MoveCheckpoint?) async throws {
         var rest = messages[...]
         while !rest.isEmpty {
             var (batch, statements, rows) = ([ImportedMessage](), [Statement](), 0)
+            var entries: [MoveManifest.Entry] = []
             while rows < Self.batchRows, let source = rest.popFirst() {
                 let conversion = job.conversion(of: source, in: channel)
                 let message = try await conversion.run()
                 batch.append(message)
                 statements += conversion.statements
+                if let checkpoint { entries.append(checkpoint.entry(of: source, as: message)) }
                 rows += message.reactions.reduce(1) { $0 + $1.userIDs.count }
             }
-            if rest.isEmpty, let cursor { statements.append(cursor) }
+            statements += MoveManifest.add(entries, in: channel, replacing: true)
+            if rest.isEmpty { statements += checkpoint?.statements ?? [] }
             try await job.run.write(writer.write(batch) + statements)
         }
     }
@@ -80,34 +83,65 @@ final class LaterHistory: HistoryImport {
         if later.wasInterrupted, reserved > MessageID(0) { newestChange = reserved }
     }
 
-    func write(_ messages: [ExportedMessage], cursor: Statement?) async throws {
+    func write(_ messages: [ExportedMessage], as checkpoint: MoveCheckpoint?) async throws {
         let wanted = messages.filter { !later.bridgeWebhooks.contains($0.authorID) }
         for start in stride(from: 0, to: wanted.count, by: Messages.pageLimit) {
-            try await write(page: wanted[start...].prefix(Messages.pageLimit))
+            try await write(page: wanted[start...].prefix(Messages.pageLimit), checkpoint)
         }
-        if let cursor { try await job.run.write([cursor]) }
+        if let last = checkpoint?.statements, !last.isEmpty { try await job.run.write(last) }
     }
 
-    private func write(page: ArraySlice<ExportedMessage>) async throws {
+    private func write(page: ArraySlice<ExportedMessage>, _ checkpoint: MoveCheckpoint?) async throws {
         let known = try await store.known(page.map(\.id), guild: job.guildID)
         let given = try await MessageReactions(job.database).counts(
             of: Array(known.stored.keys), in: channel, viewer: UserID(0))
         let retention = try await Retentions(job.database).inForce(in: channel, of: job.guildID) ?? Retention()
         var (new, reacted, statements) = ([ImportedMessage](), [ImportedMessage](), [Statement]())
         var changed: [(message: Message, editedAt: Timestamp?)] = []
+        // Of the messages that this page writes, and of those that it finds here.
+        var (written, found) = ([MoveManifest.Entry](), [MoveManifest.Entry]())
+        var (pinned, expired) = ([MessageID](), [MessageID]())
         for source in page where !known.excluded.contains(source.id) {
             let conversion = job.conversion(of: source, in: channel)
-            if let stored = known.stored[source.id] {
-                if let message = try await conversion.refresh(stored) { changed.append((message, stored.editedAt)) }
+            if let stored = known.stored[source.id], let checkpoint, let damage = checkpoint.damaged[source.id] {
+                if damage.lacksPin {
+                    let moment = source.own?.moment("pinnedAt") ?? stored.createdAt
+                    statements.append(.pin(source.id, channelID: channel, at: moment))
+                    pinned.append(source.id)
+                }
+                guard damage.lacksFiles else { continue }
+                let (repair, isWhole) = (damage.repair(of: stored, by: source), checkpoint.unfetched[source.id] == nil)
+                let message = repair.applying(try await conversion.run().message, isWhole: isWhole)
+                if let message { changed.append((message, stored.editedAt)) }
+                guard message != nil || repair.isChanged else { continue }
+                written.append(
+                    checkpoint.entry(
+                        of: source, as: message ?? stored, isPinned: damage.isPinned, isChanged: repair.isChanged))
+                if repair.isChanged { continue }
+            } else if let stored = known.stored[source.id] {
+                var refreshed = try await conversion.refresh(stored)
+                let repair = FileRepair(stored: stored, isChanged: true)
+                if checkpoint != nil, let fresh = refreshed, repair.mayRestoreRemoved(fresh) {
+                    refreshed = repair.applying(fresh, isWhole: false)
+                }
+                if let refreshed { changed.append((refreshed, stored.editedAt)) }
+                if let checkpoint { found.append(checkpoint.entry(of: source, found: refreshed ?? stored)) }
                 let missing = conversion.reactions().filter { set in
                     given[source.id]?.contains { $0.emoji.key == set.emoji.key } != true
                 }
                 if !missing.isEmpty { reacted.append(ImportedMessage(stored, reactions: missing)) }
-            } else if !hasExpired(source, under: retention) {
-                new.append(try await conversion.run())
+            } else if hasExpired(source, under: retention) {
+                if checkpoint?.damaged[source.id] != nil { expired.append(source.id) }
+            } else {
+                let message = try await conversion.run()
+                new.append(message)
+                if let checkpoint { written.append(checkpoint.entry(of: source, as: message)) }
             }
             statements += conversion.statements
         }
+        let manifest =
+            MoveManifest.add(written, in: channel, replacing: true)
+            + MoveManifest.add(found, in: channel, replacing: false) + MoveManifest.remove(expired, in: channel)
         let bridged = try await BridgedMessages(in: channel, job.database).find(
             remote: new.compactMap(\.message.reference?.messageID))
         for index in new.indices {
@@ -115,14 +149,18 @@ final class LaterHistory: HistoryImport {
                 new[index].message.reference?.messageID = target.local
             }
         }
-        guard let newest = ((new + reacted).map(\.message.id) + changed.map(\.message.id)).max() else { return }
+        let touched: [MessageID] = (new + reacted).map(\.message.id) + changed.map(\.message.id)
+        guard let newest = (touched + pinned).max() else {
+            if !manifest.isEmpty { try await job.run.write(manifest) }
+            return
+        }
         if newest > reserved {
             reserved = max(newest, expected)
             try await later.actors.announceHistory(upTo: reserved, in: channel)
         }
         newestChange = max(newest, newestChange ?? newest)
         try await job.run.write(
-            store.write(new: new, changed: changed, reactions: reacted, guild: job.guildID) + statements)
+            store.write(new: new, changed: changed, reactions: reacted, guild: job.guildID) + statements + manifest)
         job.counts.messages += new.count
         job.counts.changed += Set(changed.map(\.message.id) + reacted.map(\.message.id)).count
     }

@@ -90,7 +90,7 @@ package struct Importer {
             var merge = ChannelMerge(stretches, after: max(history.resumesAfter, skipped), in: folder, now: now)
             while let (messages, count) = try merge.next() {
                 job.report.progress("writing: \(read) of \(job.survey.messageCount) messages")
-                try await history.write(messages, cursor: nil)
+                try await history.write(messages, as: nil)
                 read += count
             }
             try await history.finish()

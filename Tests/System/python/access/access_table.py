@@ -383,8 +383,8 @@ EXEMPT = {
         /webhooks/{webhook}/{token}/messages/{message} /interactions/{interaction}/{token}/callback
         /guilds/templates /guilds/templates/{code}""",
     "It is for those who are not members yet; test_proofs.py tries it after a kick and a ban.": "/guilds/{guild}/proof /proofs/{code}",
-    "It needs Discord and the server's administrator; test_move_by_token.py and test_bridge.py try it without that right.":
-        "/moves /moves/preview /moves/{guild} PUT:/guilds/{guild}/bridge",
+    "It needs Discord and the server's administrator; test_move_by_token.py, test_move_check.py and test_bridge.py try it without that right.":
+        "/moves /moves/preview /moves/{guild} /moves/{guild}/check PUT:/guilds/{guild}/bridge",
     "It is for the server's administrators; test_access.py tries every such route without that right.": "/admin/*",
     "Flux lacks the feature, so the response is always empty.": """
         /sticker-packs/{pack} /applications/{application}/entitlements /applications/{application}/skus

@@ -504,7 +504,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /auth/verify/resend /channels/{channel}/polls/{message}/expire /channels/{channel}/thread-members/{user} /channels/{channel}/typing
         /guilds/{guild}/delete /guilds/{guild}/imported-authors/{author}/claims/{user}/confirm /invites/{code} /users/@me/push/test
         /applications/{application}/secret /users/@me/scheduled-messages/{scheduled}/send /channels/{channel}/messages/{message}/crosspost
-        /users/@me/calendar /proofs/{code}
+        /users/@me/calendar /proofs/{code} /moves/{guild}/check
     """,
     "DELETE": """
         /admin/registrations /admin/registrations/{registration}

@@ -18,7 +18,7 @@ EXEMPT = {
     "It needs mail, an identity provider or an authenticator, which the driver lacks. It changes only the caller's own account.":
         "/auth/verify /auth/reset /auth/oidc/finish /users/@me/passkeys*",
     "It needs Discord, which the driver lacks. test_move_by_token.py, test_bridge.py and test_proofs.py try it.":
-        "/moves /moves/{guild} /guilds/{guild}/bridge /guilds/{guild}/proof /proofs/{code}",
+        "/moves /moves/{guild} /moves/{guild}/check /guilds/{guild}/bridge /guilds/{guild}/proof /proofs/{code}",
 }
 
 # The GET routes whose answers are not compared across a restart.

@@ -46,7 +46,7 @@ def test_a_guild_comes_whole_and_a_second_run_adds_what_is_new(target, discord):
     # An expired link, a low rate, a 429 without warning, a fault and an empty page.
     discord.expired_links, discord.rate = 1, (2, 0.1)
     faults = [(429, {"message": "You are being rate limited.", "retry_after": 0.1, "global": True}), (502, b"Bad Gateway"), (200, [])]
-    discord.interfere = lambda method, path: faults.pop() if faults and f"/{talk}/messages?limit=100&after=1" in path else None
+    discord.instead = lambda request: faults.pop() if faults and f"/{talk}/messages?limit=100&after=1" in request.target else None
 
     preview = owner.post("/moves/preview", {"token": f" Bot {discord.token}\n"})
     assert (preview["guild"]["counts"], preview["problems"]) == ({"channels": 2, "roles": 2, "members": 2, "emojis": 1, "stickers": 1}, [])
@@ -80,7 +80,8 @@ def test_a_guild_comes_whole_and_a_second_run_adds_what_is_new(target, discord):
     later = discord.add_thread("Roof rack", forum)
     discord.add_message(later, ada, "It rattles", id=later)
     owner.delete(f"{place}/bans/{troll['id']}")
-    assert move(owner, discord)["messages"] == 3
+    result = move(owner, discord)
+    assert (result["messages"], result["check"]["state"]) == (3, "complete")
     assert texts(member, talk)[-3:] == ["249", "there", "here"] and texts(member, secret) == ["for Ada"]
     assert len(owner.get(f"/channels/{forum}/threads/search")["threads"]) == 2 and owner.get(f"{place}/bans") == []
     assert set(member.get(f"{place}/members/{member.id}")["roles"]) == {wardens, guides}
@@ -105,17 +106,19 @@ def test_what_is_missing_is_named_and_the_rest_comes_in(target, discord, tmp_pat
     words = ["import", "discord", "--token-file", tmp_path / "token", "--owner", owner.name]
     assert "Reset it" in flux(target, *words[:3], "-", *words[4:], status=64, input="wrong\n")
 
-    discord.flags, discord.guild["roles"][1]["permissions"] = 0, "0"
+    discord.flags, discord.guild["roles"][1]["permissions"], discord.lists_hidden_channels = 0, "0", True
     for remedy in "Message Content Intent", "Server Members Intent", "Bans cannot", "#hidden":
         assert remedy in flux(target, *words, "--dry-run")
     assert owner.get("/users/@me/guilds") == []
     assert "Message Content Intent" in details(flux(target, *words))
     assert until(lambda: owner.request("GET", f"/channels/{hidden}").is_success) and texts(owner, talk) == []
     discord.flags = CONTENT_INTENT | MEMBERS_INTENT
-    assert "#hidden" in details(flux(target, *words))
+    assert "#hidden" in details(said := flux(target, *words))
+    assert "#hidden: not all messages could be read" in said and "may not see every channel" in said
     assert (texts(owner, talk), texts(owner, hidden)) == (["hello"], [])
     discord.guild["roles"][1]["permissions"] = "8"
     assert "Skipped" not in (said := flux(target, *words)) and discord.token not in said
+    assert "Check: complete (2 messages" in said and "every channel" not in said
     assert texts(owner, talk) == texts(owner, hidden) == ["hello"]
     assert administrator(target).refusal("POST", "/moves", {"token": discord.token, "guild_id": discord.id}) == (403, 50013)
 
@@ -124,7 +127,7 @@ def test_what_is_missing_is_named_and_the_rest_comes_in(target, discord, tmp_pat
 def test_a_cancelled_move_leaves_no_messages_and_no_token(target, discord):
     owner, ada, talk, released = administrator(target), discord.add_member("ada"), discord.add_channel("talk"), threading.Event()
     held = [discord.add_message(talk, ada, "hello") for _ in range(150)][99]["id"]
-    discord.interfere = lambda method, path: path.endswith(f"after={held}") and released.wait(30) and None
+    discord.instead = lambda request: request.target.endswith(f"after={held}") and released.wait(30) and None
     owner.post("/moves", {"token": discord.token, "guild_id": discord.id})
     rows = f"SELECT count(*) FROM messages WHERE channel_id = {talk}"
     until(lambda: sql(target, rows) == "100")
@@ -133,7 +136,7 @@ def test_a_cancelled_move_leaves_no_messages_and_no_token(target, discord):
     owner.delete(f"/moves/{discord.id}")
     until(lambda: sql(target, f"SELECT count(*) FROM moves WHERE guild_id = {discord.id}") == "0")
     released.set()
-    assert sql(target, rows) == "0" and owner.get("/moves") == owner.get("/users/@me/guilds") == []
+    assert sql(target, rows) == sql(target, rows.replace("FROM messages", "FROM moved_messages")) == "0" and owner.get("/moves") == owner.get("/users/@me/guilds") == []
 
 
 def effective(client, guild, channel):
@@ -205,7 +208,8 @@ def test_a_move_that_is_killed_twice_keeps_permissions_and_messages(cluster, own
         fresh.nodes[0].end(signal.SIGKILL)
     fresh.nodes[0].start()
     result = finished(heir, guild)
-    assert (result["state"], result["problems"]) == ("done", [])
+    assert (result["state"], result["problems"], result["check"]["state"]) == ("done", [], "complete")
+    assert result["check"]["counts"]["messages"]["read"] == sum(len(history(founder, one)) for one in (talk, private, post))
     until(lambda: heir.request("GET", place).is_success)
     for one in talk, private, post:
         assert [(m["id"], m["content"]) for m in history(heir, one)] == [(m["id"], m["content"]) for m in history(founder, one)]

@@ -92,6 +92,8 @@ extension Statement {
         static let putOverwrite = PreparedQuery(
             "overwrites.put",
             """
+            WITH manifest AS (
+                DELETE FROM moved_overwrites WHERE channel_id = $2 AND target_id = $3 AND (allow_bits, deny_bits) <> ($4, $5))
             INSERT INTO overwrites (guild_id, channel_id, target_id, allow_bits, deny_bits, target_kind)
             VALUES ($1, $2, $3, $4, $5, $6)
             ON CONFLICT (guild_id, channel_id, target_id) DO UPDATE SET allow_bits = excluded.allow_bits,
@@ -100,6 +102,9 @@ extension Statement {
 
         static let deleteOverwrite = PreparedQuery(
             "overwrites.delete",
-            "DELETE FROM overwrites WHERE guild_id = $1 AND channel_id = $2 AND target_id = $3", [.int8, .int8, .int8])
+            """
+            WITH manifest AS (DELETE FROM moved_overwrites WHERE channel_id = $2 AND target_id = $3)
+            DELETE FROM overwrites WHERE guild_id = $1 AND channel_id = $2 AND target_id = $3
+            """, [.int8, .int8, .int8])
     }
 }

@@ -212,6 +212,8 @@ public struct ImportRun: Sendable {
                 floors AS (DELETE FROM channel_floors WHERE channel_id = ANY ($2)),
                 entries AS (DELETE FROM search_entries WHERE channel_id = ANY ($2)),
                 cursors AS (DELETE FROM search_cursors WHERE channel_id = ANY ($2)),
+                moved AS (DELETE FROM moved_messages WHERE channel_id = ANY ($2)),
+                listed AS (DELETE FROM moved_channels WHERE channel_id = ANY ($2)),
                 read AS (DELETE FROM import_cursors WHERE guild_id = $1 AND channel_id = ANY ($2))
             DELETE FROM messages WHERE channel_id = ANY ($2)
             """, [.int8, .int8Array])

@@ -19,6 +19,8 @@ package struct Moves: Sendable {
         /// Nil for the whole guild.
         package let channels: [ChannelID]?
         package let progress: JSON
+        /// It is done, and its check is to run again.
+        package let isChecking: Bool
     }
 
     /// A move or a bridge that needs a node.
@@ -62,6 +64,18 @@ package struct Moves: Sendable {
         return try await database.run(Statement(Queries.start, values)).affectedCount > 0
     }
 
+    /// Asks for the check of a guild that has a manifest. Returns false without one, and while a move of it is unfinished.
+    package func startCheck(of guild: GuildID, named name: String, by user: UserID) async throws(StoreError) -> Bool {
+        let values: [SQLValue] = [.id(guild), .id(user), .int(Int64.random(in: 1 ... .max)), .text(name)]
+        return try await database.run(Statement(Queries.startCheck, values)).affectedCount > 0
+    }
+
+    /// Does nothing if the move has been dismissed or started again.
+    package func finishCheck(_ progress: JSON, of work: Work) async throws(StoreError) {
+        try await database.run(
+            Statement(Queries.finishCheck, [.id(work.guild), .int(work.revision), .json(progress.encoded())]))
+    }
+
     /// Forgets the token at once. Returns false if the person has no such move.
     package func cancel(_ guild: GuildID, of user: UserID) async throws(StoreError) -> Bool {
         try await database.run(Statement(Queries.cancel, [.id(guild), .id(user)])).affectedCount > 0
@@ -84,14 +98,14 @@ package struct Moves: Sendable {
         Move(
             guild: row["guild_id"], user: row["user_id"], state: row["state"], name: row["name"],
             token: row.secret("token", .moveToken), readsReactors: row["reads_reactors"], channels: row["channels"],
-            progress: row["progress"])
+            progress: row["progress"], isChecking: row["(is_checking AND state = 'done')"])
     }
 
     enum Queries {
         static let work = PreparedQuery(
             "moves.work",
             """
-            SELECT * FROM (SELECT guild_id, false, revision FROM moves WHERE state IN ('running', 'cancelled')
+            SELECT * FROM (SELECT guild_id, false, revision FROM moves WHERE state IN ('running', 'cancelled') OR is_checking
                 UNION ALL SELECT guild_id, true, revision FROM bridges b
                 WHERE (SELECT deleted_at IS NULL FROM guilds WHERE id = b.guild_id)) work
             WHERE EXISTS (SELECT FROM leases WHERE slot = 0 AND node = $1)
@@ -106,12 +120,27 @@ package struct Moves: Sendable {
             "moves.start",
             """
             INSERT INTO moves AS m VALUES ($1, $2, $3, $4, 'running', $5, $6, $7, '{}')
-            ON CONFLICT (guild_id) DO UPDATE SET user_id = $2, revision = $3, state = 'running', name = $5, token = $6,
+            ON CONFLICT (guild_id) DO UPDATE SET user_id = $2, revision = $3, state = 'running', name = $5, token = $6, is_checking = false,
                 reads_reactors = $4 OR m.state = 'running' AND m.reads_reactors,
                 channels = CASE WHEN m.state <> 'running' OR m.channels IS NOT NULL THEN $7 END,
                 progress = CASE WHEN m.state IN ('running', 'failed') THEN m.progress ELSE '{}' END
             WHERE m.state <> 'running' OR m.user_id = $2
             """, [.int8, .int8, .int8, .bool, .text, .text, .int8Array])
+
+        static let startCheck = PreparedQuery(
+            "moves.startCheck",
+            """
+            INSERT INTO moves AS m SELECT $1, $2, $3, false, 'done', $4, NULL, NULL, '{"step": "finishing", "share": 1}', true
+            WHERE EXISTS (SELECT FROM moved_channels WHERE guild_id = $1) AND NOT (SELECT is_adding FROM imports WHERE guild_id = $1)
+            ON CONFLICT (guild_id) DO UPDATE SET user_id = $2, revision = $3, state = 'done', channels = NULL, is_checking = true,
+                progress = CASE m.state WHEN 'done' THEN m.progress ELSE excluded.progress END
+            WHERE m.state IN ('done', 'cancelled')
+            """, [.int8, .int8, .int8, .text])
+
+        static let finishCheck = PreparedQuery(
+            "moves.finishCheck",
+            "UPDATE moves SET is_checking = false, progress = $3 WHERE guild_id = $1 AND revision = $2 AND state = 'done'",
+            [.int8, .int8, .json], repeatable: true)
 
         static let cancel = PreparedQuery(
             "moves.cancel",

@@ -21,6 +21,10 @@ extension Statement {
             """, [.int8, .int8, .timestamptz])
 
         static let unpin = PreparedQuery(
-            "pins.unpin", "UPDATE messages SET pinned_at = NULL WHERE channel_id = $1 AND id = $2", [.int8, .int8])
+            "pins.unpin",
+            """
+            WITH manifest AS (UPDATE moved_messages SET is_pinned = false WHERE channel_id = $1 AND id = $2)
+            UPDATE messages SET pinned_at = NULL WHERE channel_id = $1 AND id = $2
+            """, [.int8, .int8])
     }
 }

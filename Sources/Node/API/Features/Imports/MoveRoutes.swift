@@ -36,6 +36,10 @@ struct MoveRoutes: Sendable {
         Route(.get, "/moves", "List the own moves", access: .person, response: .list(.move)) { request in
             .json(.array(try await moves.list(of: request.caller.userID).map(\.json)))
         }
+        Route(
+            .post, "/moves/{guild}/check", "Check a move again", access: .person, limit: .guildChange,
+            responses: [202: .move]
+        ) { try await check($0) }
         Route(.delete, "/moves/{guild}", "Cancel or dismiss a move", access: .person) { request in
             guard try await moves.cancel(request.id("guild"), of: request.caller.userID) else {
                 throw APIError.notFound
@@ -77,6 +81,18 @@ struct MoveRoutes: Sendable {
         return .json(move.json, status: 201)
     }
 
+    /// The result names private channels, so it is for the guild's owner.
+    private func check(_ request: APIRequest) async throws -> APIResponse {
+        try await imports.requireServerAdministrator(request)
+        let (id, user) = (try request.id("guild"), try request.caller.userID)
+        guard let guild = try await GuildLoading(imports.database).preview(id)?.guild, guild.ownerID == user else {
+            throw APIError.unknownGuild
+        }
+        let isStarted = try await moves.startCheck(of: id, named: guild.name, by: user)
+        guard isStarted, let move = try await moves.find(id) else { throw APIError.nothingToCheck }
+        return .json(move.json, status: 202)
+    }
+
     /// Discord shows a token once, so people reset it for a later move. That ends the bridge's token.
     private func renewBridge(of guild: GuildID, token: String) async throws {
         let bridges = Bridges(of: guild, in: imports.database)
@@ -89,15 +105,19 @@ struct MoveRoutes: Sendable {
 
 extension APIError {
     static let moveIsRunning = APIError(status: 409, code: 910_044, message: "Somebody else is moving this guild.")
+    fileprivate static let nothingToCheck = APIError(
+        status: 409, code: 910_044, message: "This guild has no finished move by token. Move it, and it is checked.")
 }
 
 extension Moves.Move {
     fileprivate var json: JSON {
         let start: JSON = [
             "step": "structure", "messages": 0, "share": 0, "seconds_left": nil, "problems": [], "error": nil,
+            "check": nil,
         ]
         return start.overlaid(with: progress).overlaid(with: [
             "guild_id": JSON(guild), "name": .string(name), "state": .string(state.rawValue),
+            "checking": .bool(isChecking),
         ])
     }
 }

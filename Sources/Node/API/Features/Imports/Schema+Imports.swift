@@ -24,13 +24,34 @@ extension Schema {
             "guild_id": .id, "name": .text, "state": .choice("running", "done", "failed"),
             "step": .choice("structure", "members", "messages", "finishing"), "messages": .integer, "share": .number,
             "seconds_left": .nullable(.integer), "problems": .list(["text": .text, "count": .integer]),
-            "error": .nullable(.text),
+            "error": .nullable(.text), "check": .nullable(.moveCheck), "checking": .bool,
+        ])
+
+    private static let moveCount = named("MoveCount", ["read": .integer, "stored": .integer])
+
+    private static let moveCounts = named(
+        "MoveCounts",
+        [
+            "messages": .moveCount, "files": .moveCount, "pins": .moveCount, "channels": .moveCount,
+            "threads": .moveCount, "overwrites": .moveCount,
+        ])
+
+    private static let moveCheck = named(
+        "MoveCheck",
+        [
+            "state": .choice("complete", "incomplete"), "counts": .moveCounts,
+            "differences": .list(["id": .id, "name": .text, "unread": .bool, "counts": .moveCounts]),
+            "more_differences": .integer, "may_miss_channels": .bool,
         ])
 
     static let bridge = named(
         "Bridge",
         [
-            "enabled": .bool, "error": .nullable(.text), "channels": .list(["id": .id, "error": .nullable(.text)]),
+            "enabled": .bool, "error": .nullable(.text),
+            "channels": .list([
+                "id": .id, "error": .nullable(.text), "interrupted": .bool, "lag_seconds": .integer,
+                "skipped_at": .nullable(.time),
+            ]),
             "available_channel_ids": .list(.id),
         ])
 }

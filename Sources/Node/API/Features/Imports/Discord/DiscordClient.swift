@@ -98,7 +98,7 @@ package final class DiscordClient: Sendable {
                 let (status, content) = try await http.fetch(request, into: spool)
                 if let content { return content }
                 reason = "Its status is \(status)."
-                if status < 500, status != 429 {
+                if status < 500, status != 408, status != 429 {
                     throw DiscordError.refused(status: status, code: 0, message: "its status is \(status)")
                 }
             } catch OutgoingError.tooLarge, OutgoingError.privateAddress {
@@ -106,11 +106,18 @@ package final class DiscordClient: Sendable {
             } catch let error as OutgoingError {
                 try Task.checkCancellation()
                 reason = error.description
+                // Another site may be gone for good, and thousands of messages may name it.
+                if failures > 0, !isOfDiscord(url) { throw DiscordError.unreachable(reason) }
             }
             failures += 1
             guard failures <= Self.retries / 2 else { throw DiscordError.unreachable(reason) }
             try await Task.sleep(for: .milliseconds(500 << failures))
         }
+    }
+
+    /// Whether a file is on Discord's own servers.
+    package func isOfDiscord(_ url: String) -> Bool {
+        addresses.isAttachment(url) || WebAddress(url).map(addresses.isOwn) == true
     }
 
     private var now: Int64 { Int64((.now - began) / .milliseconds(1)) }

@@ -1,0 +1,125 @@
+"""The files of a move by token, the check that ends it, and the second run that brings what is missing."""
+import math
+
+import pytest
+from harness.client import until
+from harness.database import sql
+from harness.moving import administrator, download, finished, history, move, newcomer, texts
+from mocks.discord_api import PNG
+
+pytestmark = pytest.mark.standalone
+
+
+def check_again(owner, guild):
+    assert owner.post(f"/moves/{guild}/check")["checking"]
+    return until(lambda: next((one for one in owner.get("/moves") if not one["checking"]), None))["check"]
+
+
+def missing(check):
+    """By channel and kind."""
+    found = {one["name"]: {kind: count["read"] - count["stored"] for kind, count in one["counts"].items() if count["read"] != count["stored"]}
+             for one in check["differences"]}
+    assert check["state"] == ("incomplete" if found else "complete")
+    return found
+
+
+def stored_object(cluster, attachment):
+    [path] = (cluster.home / "files").glob(f"**/{attachment['id']}/*")
+    return path
+
+
+def moved(owner, discord):
+    result = move(owner, discord)
+    until(lambda: owner.request("GET", f"/guilds/{discord.id}").is_success)
+    return result
+
+
+def test_what_is_removed_by_hand_is_found_and_brought_back(target, discord):
+    owner, ada = administrator(target), discord.add_member("ada")
+    talk = discord.add_channel("talk", permission_overwrites=[{"id": discord.id, "type": 0, "allow": "0", "deny": "2048"}])
+    discord.add_message(discord.add_thread("side", talk), ada, "aside")
+    discord.add_message(talk, ada, "two", {"a.png": PNG, "b.txt": b"b"})
+    discord.add_message(talk, ada, "row", {"c.txt": b"c"})
+    forward = {"message": {"content": "passed on", "attachments": [discord.add_file(talk, "d e.txt", b"d")]}}
+    discord.add_message(talk, ada, "", message_reference={"type": 1, "message_id": "5"}, message_snapshots=[forward])
+    pin = discord.add_message(talk, ada, "pinned", pinned=True, pinned_at="2026-01-02T03:04:05+00:00")
+    last = [discord.add_message(talk, ada, str(number)) for number in range(1_100)][-1]
+    check = moved(owner, discord)["check"]
+    assert {kind: count["stored"] for kind, count in check["counts"].items()} == {
+        "messages": 1_105, "files": 4, "pins": 1, "channels": 1, "threads": 1, "overwrites": 1}
+    assert (missing(check), check["may_miss_channels"]) == ({}, False)
+    assert newcomer(target).refusal("POST", f"/moves/{discord.id}/check") == (403, 50013)
+    assert administrator(target).refusal("POST", f"/moves/{discord.id}/check")[0] == 404
+
+    before = history(owner, talk)
+    stored_object(target, before[0]["attachments"][0]).unlink()
+    stored_object(target, before[2]["message_snapshots"][0]["message"]["attachments"][0]).unlink()
+    sql(target, f"""DELETE FROM uploads WHERE channel_id = {talk} AND message_id = {before[1]['id']};
+        DELETE FROM messages WHERE channel_id = {talk} AND id IN ({before[50]['id']}, {last['id']});
+        UPDATE messages SET pinned_at = NULL WHERE channel_id = {talk}; DELETE FROM overwrites WHERE channel_id = {talk}""")
+    owner.delete(f"/moves/{discord.id}")
+    assert missing(check_again(owner, discord.id)) == {"talk": {"messages": 2, "files": 3, "pins": 1, "overwrites": 1}}
+
+    owner.put(f"/channels/{talk}/permissions/{discord.id}", {"type": 0, "deny": "64"})
+    assert missing(move(owner, discord)["check"]) == {}
+    after = history(owner, talk)
+    assert [(one["id"], one["content"]) for one in after] == [(one["id"], one["content"]) for one in before]
+    assert [download(one["url"]) for one in after[0]["attachments"]] == [PNG, b"b"]
+    assert after[0]["attachments"][1]["id"] == before[0]["attachments"][1]["id"]
+    assert download(after[2]["message_snapshots"][0]["message"]["attachments"][0]["url"]) == b"d"
+    assert [one["message"]["id"] for one in owner.get(f"/channels/{talk}/messages/pins")["items"]] == [pin["id"]]
+
+
+def test_what_people_change_here_is_no_difference_and_stays(target, discord):
+    owner, ada, role = administrator(target), discord.add_member("ada"), discord.add_role("Wardens")
+    overwrites = [{"id": one, "type": int(one == ada["id"]), "allow": "64", "deny": "0"} for one in (discord.id, role, ada["id"])]
+    talk, old = discord.add_channel("talk", permission_overwrites=overwrites), discord.add_channel("old")
+    thread = discord.add_thread("side", talk)
+    for place in old, thread:
+        discord.add_message(place, ada, "hello", {"a.txt": b"a"})
+    discord.add_message(talk, ada, "files", {"bad.txt": b"bad", "good.txt": b"good"})
+    spam = discord.add_message(talk, ada, "spam", {"b.txt": b"b"})
+    pin = discord.add_message(talk, ada, "pinned", pinned=True, pinned_at="2026-01-02T03:04:05+00:00")
+    discord.add_message(talk, ada, "", type=8)
+    moved(owner, discord)
+    bad, good = history(owner, talk)[0]["attachments"]
+    assert owner.delete(f"/admin/files?file_id={bad['id']}")["removed"] == 1
+    for path in (f"/channels/{talk}/messages/{spam['id']}", f"/channels/{talk}/messages/pins/{pin['id']}", f"/channels/{old}", f"/channels/{thread}",
+                 f"/guilds/{discord.id}/roles/{role}", f"/channels/{talk}/permissions/{ada['id']}"):
+        owner.delete(path)
+    owner.put(f"/channels/{talk}/permissions/{discord.id}", {"type": 0, "deny": "64"})
+    assert missing(check_again(owner, discord.id)) == {}
+
+    stored_object(target, good).unlink()
+    assert missing(check_again(owner, discord.id)) == {"talk": {"files": 1}}
+    assert missing(move(owner, discord)["check"]) == {}
+    first, second = history(owner, talk)
+    assert ([download(one["url"]) for one in first["attachments"]], second["pinned"]) == ([b"good"], False)
+
+
+def test_files_come_side_by_side_and_a_second_run_fetches_the_missing_one(target, discord):
+    owner, ada = administrator(target), discord.add_member("ada")
+    talk, *others = [discord.add_channel(f"c{number}") for number in range(4)]
+    url = discord.add_message(talk, ada, "the crew", {"here.txt": b"a", "late.txt": b"late"})["attachments"][1]["url"]
+    for place in others:
+        for _ in range(16):
+            discord.add_message(place, ada, "", {"a.txt": b"a"})
+    late, discord.cdn.latency = discord.files.pop(url), 0.2
+    assert missing(moved(owner, discord)["check"]) == {"c0": {"files": 1}}
+    assert 4 <= discord.cdn.peak <= 32 and "late.txt" in texts(owner, talk)[0]
+    discord.files[url] = late
+    assert missing(move(owner, discord)["check"]) == {}
+    [message] = history(owner, talk)
+    assert (message["content"], [download(one["url"]) for one in message["attachments"]]) == ("the crew", [b"a", b"late"])
+
+
+@pytest.mark.long
+def test_an_outage_of_the_file_server_is_shown_and_loses_nothing(target, discord):
+    owner, talk = administrator(target), discord.add_channel("talk")
+    discord.add_message(talk, discord.add_member("ada"), "the crew", {"crew.png": PNG})
+    discord.cdn.outage = math.inf
+    owner.post("/moves", {"token": discord.token, "guild_id": discord.id})
+    assert "file server fails" in until(lambda: owner.get("/moves")[0]["error"])
+    discord.cdn.outage = 0
+    result = finished(owner, discord.id)
+    assert (result["error"], result["problems"], result["check"]["counts"]["files"]) == (None, [], {"read": 1, "stored": 1})
