@@ -26,7 +26,7 @@ class Club(Discord):
         self.add_message(self.talk, self.robert, "The footbridge is closed")
         self.readable = threading.Event()
         self.readable.set()
-        self.interfere = lambda method, path: "/messages?" in path and self.readable.wait() and None
+        self.instead = lambda request: "/messages?" in request.target and self.readable.wait() and None
 
 
 @pytest.fixture
@@ -84,7 +84,7 @@ def test_an_owner_moves_a_guild_in_the_browser(club, ada):
     press(page, "Show details")
     page.get_by_role("progressbar", name="Progress").wait_for()
     club.readable.set()
-    expect(page.get_by_role("dialog")).to_contain_text("Old Club has moved1 message")
+    expect(page.get_by_role("dialog")).to_contain_text("Old Club has movedComplete. Everything that was read on Discord is here.1 message")
     press(page, "Go to community")
     expect(page.get_by_role("article")).to_contain_text("The footbridge is closed")
     stored = page.evaluate("JSON.stringify([localStorage, sessionStorage])") + str(ada.context.storage_state(indexed_db=True))
@@ -107,11 +107,11 @@ def test_problems_a_cancelled_move_and_a_second_run(club, node, ada, people):
     enter_token(page, "x" * 70)
     expect(page.get_by_role("dialog").get_by_role("alert")).to_contain_text("token")
     look(ada, "move-token")
-    usual, club.interfere = club.interfere, lambda method, path: (200, []) if path.startswith("/users/@me/guilds") else None
+    usual, club.instead = club.instead, lambda request: (200, []) if request.path.startswith("/users/@me/guilds") else None
     enter_token(page, club.token)
     expect(page.get_by_role("link", name="Invite the bot")).to_have_attribute("href", re.compile(f"client_id={club.bot['id']}"))
     look(ada, "move-invite")
-    club.interfere, club.flags = usual, CONTENT_INTENT
+    club.instead, club.flags = usual, CONTENT_INTENT
     press(page, "Check again")
     page.get_by_role("list", name="Found on Discord").wait_for()
     expect(page.get_by_role("region", name="Problems")).to_contain_text("Server Members")
@@ -142,6 +142,24 @@ def test_problems_a_cancelled_move_and_a_second_run(club, node, ada, people):
     page.get_by_text("This community is here already").wait_for()
     press(page, "Start the move", "Go to community")
     expect(page.get_by_role("article").locator(".text")).to_have_text(["The footbridge is closed", "It is open again"])
+
+
+def test_a_missing_file_is_shown_and_comes_at_the_next_try(club, ada):
+    url = club.add_message(club.talk, club.robert, "The map", {"map.txt": b"north"})["attachments"][0]["url"]
+    file, page = club.files.pop(url), ada.go()
+    page.get_by_role("button", name="Move from Discord").click()
+    enter_token(page, club.token)
+    press(page, "Start the move")
+    expect(page.get_by_role("region", name="Result of the check")).to_have_text("#talk1 file is missing")
+    look(ada, "move-incomplete")
+    press(page, "Check again")
+    expect(page.get_by_role("dialog")).to_contain_text("Checking…")
+    expect(page.get_by_role("dialog")).to_contain_text("Some things are missing.")
+    club.files[url] = file
+    press(page, "Try again")
+    enter_token(page, club.token)
+    press(page, "Start the move")
+    expect(page.get_by_role("dialog")).to_contain_text("Complete.")
 
 
 def test_a_visitor_signs_in_with_discord_and_gets_what_was_theirs(club, node, ada, people):

@@ -49,7 +49,7 @@ subscribe({
 });
 
 mount("new-guild", MoveCard, canCreateGuilds);
-mount("over", MovePolling, () => ownMoves().data?.some(({ state }) => state === "running"));
+mount("over", MovePolling, () => ownMoves().data?.some(({ state, checking }) => state === "running" || checking));
 mount("strip", MoveNotices, () => ownMoves().data?.length);
 mount("strip", ImportNotice, dueNotice);
 mount("composer", BridgeNote, ({ guild, channel }) => importOf(guild)?.bridged_channel_ids.includes(channel));

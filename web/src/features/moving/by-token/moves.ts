@@ -1,6 +1,20 @@
 import type { Id } from "../../../core/model/types";
 import { client } from "../../../core/start";
 
+export const checkedKinds = ["messages", "files", "pins", "channels", "threads", "overwrites"] as const;
+
+export type CheckCounts = Record<(typeof checkedKinds)[number], { read: number; stored: number }>;
+
+/** How much of what was read on Discord is stored. */
+export interface MoveCheck {
+  state: "complete" | "incomplete";
+  counts: CheckCounts;
+  differences: { id: Id; name: string; unread: boolean; counts: CheckCounts }[];
+  /** Channels with differences that are not listed. */
+  more_differences: number;
+  may_miss_channels: boolean;
+}
+
 /** A move by bot token, which the server runs. */
 export interface Move {
   guild_id: Id;
@@ -13,6 +27,9 @@ export interface Move {
   seconds_left: number | null;
   problems: { text: string; count: number }[];
   error: string | null;
+  /** Older nodes send neither. */
+  check?: MoveCheck | null;
+  checking?: boolean;
 }
 
 /** What a bot can see on Discord. */
@@ -43,6 +60,10 @@ function replaceMove(guild: Id, ...next: Move[]): void {
 
 export async function startMove(token: string, guild: Id, reactions: boolean): Promise<void> {
   replaceMove(guild, await client.api.post("/moves", { token, guild_id: guild, reactions }));
+}
+
+export async function checkMove(guild: Id): Promise<void> {
+  replaceMove(guild, await client.api.post(`/moves/${guild}/check`));
 }
 
 /** Cancels a running move, or dismisses one that is over. */

@@ -9,7 +9,7 @@ import { usePolling } from "../polling";
 import { MoveDialog } from "./dialog";
 import { movesKey, ownMoves } from "./moves";
 
-/** Mounted while a move runs: no event tells of its progress. */
+/** Mounted while a move or its check runs: no event tells of its progress. */
 export function MovePolling() {
   usePolling(movesKey, useValue(ownMoves, []), 2000);
   // A second run may bring authors to a guild that is here already.
@@ -20,9 +20,10 @@ export function MovePolling() {
 /** The way back to each move. It has no changing numbers, because screen readers announce these lines. */
 export function MoveNotices() {
   const t = useStrings(moveStrings);
-  const lines = useValue(() => ownMoves().data, [])?.map(({ guild_id: guild, name, state, share }) => (
+  const lines = useValue(() => ownMoves().data, [])?.map(({ guild_id: guild, name, state, share, check }) => (
     <div className="strip" key={guild}>
       <b dir="auto">{t.states[state](name)}</b>
+      {check?.state === "incomplete" && <span>{t.result.incomplete}</span>}
       {state === "running" && <progress className="moving-bar" aria-hidden="true" tabIndex={-1} value={share} />}
       <Button
         kind="quiet"

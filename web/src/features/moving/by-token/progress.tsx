@@ -12,14 +12,16 @@ import { navigate } from "../../../ui/router";
 import { useStrings } from "../../../ui/strings";
 import { tryOrToast } from "../../../ui/toast";
 import { useValue } from "../../../ui/value";
-import { type Move, removeMove } from "./moves";
+import { CheckResult } from "./check";
+import { checkMove, type Move, removeMove } from "./moves";
 import { roundTimeLeft } from "./time-left";
 
 /** A move while it runs, and its result. */
 export function MoveProgress({ move, onRetry, onClose }: { move: Move; onRetry(): void; onClose(): void }) {
   const t = useStrings(moveStrings);
   const title = useStrings(movingEntryStrings).move;
-  const { guild_id: guild, state, seconds_left: left, problems } = move;
+  const { guild_id: guild, state, seconds_left: left, problems, check, checking } = move;
+  const isIncomplete = state === "done" && check?.state === "incomplete";
   const isHere = useValue(() => Boolean(client.store.guilds.get(guild)), [guild]);
   const remove = () => {
     onClose();
@@ -34,6 +36,8 @@ export function MoveProgress({ move, onRetry, onClose }: { move: Move; onRetry()
       <LiveRegion className="moving-state">
         <b dir="auto">{t.states[state](move.name)}</b>
         {state === "running" && <p>{t.steps[move.step]}</p>}
+        {state === "done" && checking && <p>{t.result.running}</p>}
+        {state === "done" && !checking && check && <p>{t.result[check.state]}</p>}
       </LiveRegion>
       <div className="moving-progress">
         {state === "running" && <progress aria-label={t.progress} value={move.share} />}
@@ -42,6 +46,7 @@ export function MoveProgress({ move, onRetry, onClose }: { move: Move; onRetry()
       </div>
       {state === "running" && <p>{t.goesOn}</p>}
       <ErrorText text={move.error} />
+      {state === "done" && check && <CheckResult check={check} />}
       {problems.length > 0 && (
         <section className="moving-problems" aria-label={t.problems}>
           <p>{t.problemsAfter}</p>
@@ -62,8 +67,17 @@ export function MoveProgress({ move, onRetry, onClose }: { move: Move; onRetry()
             {t.dismiss}
           </Button>
         )}
-        {state === "failed" && <Button onClick={onRetry}>{t.retry}</Button>}
-        {state === "done" && isHere && <Button onClick={open}>{t.open}</Button>}
+        {state === "done" && (
+          <Button kind="plain" busy={checking ?? false} onClick={() => tryOrToast(t.failed, () => checkMove(guild))}>
+            {t.check}
+          </Button>
+        )}
+        {(state === "failed" || isIncomplete) && <Button onClick={onRetry}>{t.retry}</Button>}
+        {state === "done" && isHere && (
+          <Button kind={isIncomplete ? "plain" : "main"} onClick={open}>
+            {t.open}
+          </Button>
+        )}
       </div>
     </Dialog>
   );

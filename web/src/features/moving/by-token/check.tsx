@@ -1,0 +1,31 @@
+import { moveStrings } from "strings/move";
+import { useStrings } from "../../../ui/strings";
+import { checkedKinds, type MoveCheck } from "./moves";
+
+/** The differences that a move's check has found, and its warning. */
+export function CheckResult({ check }: { check: MoveCheck }) {
+  const t = useStrings(moveStrings).result;
+  if (check.state === "complete" && !check.may_miss_channels) return null;
+  return (
+    <section className="moving-problems moving-differences" aria-label={t.title}>
+      {check.differences.map(({ id, name, unread, counts }) => (
+        <div key={id}>
+          <b dir="auto">#{name}</b>
+          <ul>
+            {checkedKinds
+              .filter((kind) => counts[kind].stored < counts[kind].read)
+              .map((kind) => (
+                <li key={kind}>{t.missing[kind](counts[kind].read - counts[kind].stored)}</li>
+              ))}
+            {unread && <li>{t.unread}</li>}
+          </ul>
+        </div>
+      ))}
+      {check.more_differences > 0 && <p>{t.more(check.more_differences)}</p>}
+      {check.differences.some(({ counts }) => counts.overwrites.stored < counts.overwrites.read) && (
+        <p>{t.setOverwrites}</p>
+      )}
+      {check.may_miss_channels && <p>{t.mayMissChannels}</p>}
+    </section>
+  );
+}
