@@ -188,8 +188,8 @@ struct DiscordMove {
         }
         let messages = job.survey.meet(piece.messages, in: name, report: report)
         try await job.placeholders.write()
-        media.files = piece.files
-        defer { media.files = [:] }
+        media.take(piece.files, of: messages)
+        defer { media.take([:], of: []) }
         var statements = MoveManifest.remove(piece.gone, in: channel)
         if let last = piece.last { statements.append(job.run.advance(channel, to: last)) }
         try await history.write(

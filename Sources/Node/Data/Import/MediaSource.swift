@@ -1,5 +1,13 @@
 import FluxAPI
+import FluxCore
 import NIOCore
+
+/// A file of a message, as it is to be stored.
+struct NamedFile: Hashable, Sendable {
+    let address: String
+    let name: String
+    let description: String?
+}
 
 /// Where the files that messages name come from: an export's folder, or the web.
 ///
@@ -13,6 +21,8 @@ protocol MediaSource {
     func content(_ address: String, from file: String, limit: Int) async throws -> UploadedContent
     /// Says that these pictures are asked for next.
     func prepare(_ addresses: [String]) async throws
+    /// Stores a file together with those that are asked for next. Nil if the caller has to store it.
+    func keep(_ file: NamedFile, in channel: ChannelID, by store: AttachmentStore) async throws -> Attachment?
     /// What stands in the text for a file that is missing; nil for its name.
     func link(to address: String) -> String?
 }
@@ -21,6 +31,8 @@ extension MediaSource {
     func has(_ address: String?, from file: String) -> Bool { address.flatMap { locate($0, from: file) } != nil }
 
     func prepare(_ addresses: [String]) async throws {}
+
+    func keep(_ file: NamedFile, in channel: ChannelID, by store: AttachmentStore) async throws -> Attachment? { nil }
 
     func link(to address: String) -> String? { ExportFolder.isOnWeb(address) ? address : nil }
 }
