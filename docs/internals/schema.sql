@@ -130,6 +130,7 @@ CREATE TABLE applications (
     secret_hash bytea,
     redirect_uris text[] NOT NULL DEFAULT '{}'::text[],
     public_client boolean NOT NULL DEFAULT false,
+    tags text[] NOT NULL DEFAULT '{}'::text[],
     CONSTRAINT applications_pkey PRIMARY KEY (id)
 );
 CREATE INDEX applications_icon ON applications USING btree (icon) WHERE icon IS NOT NULL;
@@ -209,6 +210,9 @@ CREATE TABLE bridged_channels (
     webhook_id bigint,
     webhook_token text,
     error text,
+    waiting_since timestamp with time zone,
+    skipped text,
+    skipped_at timestamp with time zone,
     CONSTRAINT bridged_channels_channel_id_fkey FOREIGN KEY (channel_id) REFERENCES channels(id) ON DELETE CASCADE,
     CONSTRAINT bridged_channels_guild_id_fkey FOREIGN KEY (guild_id) REFERENCES bridges(guild_id) ON DELETE CASCADE,
     CONSTRAINT bridged_channels_pkey PRIMARY KEY (channel_id)
@@ -317,6 +321,7 @@ CREATE TRIGGER first_forum BEFORE INSERT ON channels FOR EACH ROW WHEN (new.kind
 CREATE TRIGGER first_stage BEFORE INSERT ON channels FOR EACH ROW WHEN (new.kind = 13) EXECUTE FUNCTION require_stage_readers();
 CREATE TRIGGER first_unloaded_thread AFTER UPDATE OF is_unloaded ON channels FOR EACH ROW WHEN (new.is_unloaded) EXECUTE FUNCTION require_unloaded_thread_readers();
 CREATE TRIGGER icon_of_group AFTER UPDATE OF icon ON channels FOR EACH ROW WHEN (old.icon IS DISTINCT FROM new.icon) EXECUTE FUNCTION follow_pictures('icon');
+CREATE TRIGGER manifest AFTER DELETE ON channels FOR EACH ROW WHEN (old.guild_id IS NOT NULL) EXECUTE FUNCTION forget_moved_channel();
 CREATE TRIGGER orphaned_entries AFTER DELETE ON channels FOR EACH ROW EXECUTE FUNCTION orphan_entries();
 CREATE TRIGGER public_pages AFTER UPDATE ON channels FOR EACH ROW WHEN (old.name IS DISTINCT FROM new.name OR old.topic IS DISTINCT FROM new.topic OR old.kind IS DISTINCT FROM new.kind OR old.nsfw IS DISTINCT FROM new.nsfw OR old.forum::text IS DISTINCT FROM new.forum::text OR old.deleted_at IS DISTINCT FROM new.deleted_at) EXECUTE FUNCTION outdate_pages_of_channel();
 CREATE TRIGGER remaining_threads AFTER DELETE ON channels FOR EACH ROW WHEN (old.deleted_at IS NOT NULL AND (old.kind = ANY (ARRAY[0, 5, 15, 16]))) EXECUTE FUNCTION delete_remaining_threads();
@@ -439,6 +444,7 @@ CREATE TABLE emojis (
     CONSTRAINT emojis_pkey PRIMARY KEY (guild_id, id)
 );
 CREATE INDEX emojis_restricted ON emojis USING btree (id) WHERE roles <> '{}'::bigint[];
+CREATE TRIGGER foreign_copies AFTER DELETE ON emojis FOR EACH ROW EXECUTE FUNCTION forget_foreign_emoji();
 CREATE TRIGGER pictures AFTER INSERT OR DELETE ON emojis FOR EACH ROW EXECUTE FUNCTION follow_emojis();
 
 -- guild deletion: expire
@@ -500,6 +506,18 @@ CREATE TABLE files (
 CREATE INDEX files_being_removed ON files USING btree (key) WHERE removal > 0;
 CREATE INDEX files_due ON files USING btree (due) WHERE due IS NOT NULL;
 CREATE TRIGGER quarantine_of_removed AFTER DELETE ON files FOR EACH ROW WHEN (old.removal = 2 AND old.key ~~ 'attachments/%'::text AND old.name ~ '^[0-9]+$'::text) EXECUTE FUNCTION forget_quarantine();
+
+-- guild deletion: purge("guild_id")
+-- files: keys("SELECT DISTINCT format('emojis/%s', id) FROM foreign_emojis")
+-- export: omitted
+CREATE TABLE foreign_emojis (
+    guild_id bigint NOT NULL,
+    id bigint NOT NULL,
+    CONSTRAINT foreign_emojis_guild_id_fkey FOREIGN KEY (guild_id) REFERENCES guilds(id) ON DELETE CASCADE,
+    CONSTRAINT foreign_emojis_pkey PRIMARY KEY (guild_id, id)
+);
+CREATE INDEX foreign_emojis_id ON foreign_emojis USING btree (id);
+CREATE TRIGGER pictures AFTER INSERT OR DELETE ON foreign_emojis FOR EACH ROW EXECUTE FUNCTION follow_foreign_emojis();
 
 -- account deletion: trigger("forget_origin")
 -- export: omitted
@@ -686,6 +704,7 @@ CREATE TABLE imports (
     closed_channels bigint[] NOT NULL DEFAULT '{}'::bigint[],
     blank_roles bigint[] NOT NULL DEFAULT '{}'::bigint[],
     client_id bigint,
+    may_miss_channels boolean NOT NULL DEFAULT false,
     CONSTRAINT imports_pkey PRIMARY KEY (guild_id)
 );
 
@@ -977,6 +996,43 @@ CREATE TABLE moderation_rules (
     CONSTRAINT moderation_rules_pkey PRIMARY KEY (guild_id, id)
 );
 
+-- guild deletion: purge("channel_id")
+-- export: omitted
+CREATE TABLE moved_channels (
+    guild_id bigint NOT NULL,
+    channel_id bigint NOT NULL,
+    is_thread boolean NOT NULL,
+    is_unread boolean NOT NULL,
+    name text NOT NULL,
+    CONSTRAINT moved_channels_guild_id_fkey FOREIGN KEY (guild_id) REFERENCES imports(guild_id) ON DELETE CASCADE,
+    CONSTRAINT moved_channels_pkey PRIMARY KEY (channel_id)
+);
+CREATE INDEX moved_channels_guild ON moved_channels USING btree (guild_id, channel_id);
+
+-- guild deletion: purge("channel_id")
+-- export: omitted
+CREATE TABLE moved_messages (
+    channel_id bigint NOT NULL,
+    id bigint NOT NULL,
+    files_read smallint NOT NULL,
+    files_stored smallint NOT NULL,
+    is_pinned boolean NOT NULL,
+    is_changed boolean NOT NULL,
+    CONSTRAINT moved_messages_pkey PRIMARY KEY (channel_id, id)
+);
+
+-- guild deletion: cascade
+-- export: omitted
+CREATE TABLE moved_overwrites (
+    channel_id bigint NOT NULL,
+    target_id bigint NOT NULL,
+    allow_bits bigint NOT NULL,
+    deny_bits bigint NOT NULL,
+    is_role boolean NOT NULL,
+    CONSTRAINT moved_overwrites_channel_id_fkey FOREIGN KEY (channel_id) REFERENCES moved_channels(channel_id) ON DELETE CASCADE,
+    CONSTRAINT moved_overwrites_pkey PRIMARY KEY (channel_id, target_id)
+);
+
 -- guild deletion: trigger("forget_moves")
 -- account deletion: keep("they belong to a guild or a conversation")
 -- export: omitted
@@ -990,6 +1046,7 @@ CREATE TABLE moves (
     token text,
     channels bigint[],
     progress json NOT NULL,
+    is_checking boolean NOT NULL DEFAULT false,
     CONSTRAINT moves_check CHECK ((token IS NOT NULL) = (state = 'running'::text)),
     CONSTRAINT moves_pkey PRIMARY KEY (guild_id),
     CONSTRAINT moves_state_check CHECK (state = ANY (ARRAY['running'::text, 'done'::text, 'failed'::text, 'cancelled'::text]))
@@ -2293,6 +2350,19 @@ BEGIN
     RETURN NULL;
 END $function$;
 
+CREATE OR REPLACE FUNCTION follow_foreign_emojis()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    IF TG_OP = 'INSERT' THEN
+        PERFORM take_up_file(NEW.id::text);
+    ELSIF NOT EXISTS (SELECT FROM foreign_emojis WHERE id = OLD.id) AND NOT EXISTS (SELECT FROM emojis WHERE id = OLD.id) THEN
+        PERFORM leave_file(OLD.id::text, format('emojis/%s', OLD.id));
+    END IF;
+    RETURN NULL;
+END $function$;
+
 CREATE OR REPLACE FUNCTION follow_logins()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -2424,6 +2494,15 @@ BEGIN
 END
 $function$;
 
+CREATE OR REPLACE FUNCTION forget_foreign_emoji()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    DELETE FROM foreign_emojis WHERE id = OLD.id;
+    RETURN NULL;
+END $function$;
+
 CREATE OR REPLACE FUNCTION forget_join_requests()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -2440,6 +2519,18 @@ CREATE OR REPLACE FUNCTION forget_message_span()
 AS $function$
 BEGIN
     DELETE FROM message_spans WHERE channel_id = OLD.id;
+    RETURN NULL;
+END $function$;
+
+CREATE OR REPLACE FUNCTION forget_moved_channel()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    IF OLD.deleted_at IS NOT NULL OR NOT EXISTS (SELECT FROM guilds WHERE id = OLD.guild_id AND deleted_at IS NULL) THEN
+        DELETE FROM moved_channels WHERE channel_id = OLD.id;
+        DELETE FROM moved_messages WHERE channel_id = OLD.id;
+    END IF;
     RETURN NULL;
 END $function$;
 

@@ -83,5 +83,8 @@ public struct Migration: Sendable {
         Migration(59, "role_periods", PackageResources._059_role_periods_sql, oldestReader: 11),
         Migration(60, "pairs_by_user", PackageResources._060_pairs_by_user_sql, oldestReader: 11),
         Migration(61, "voice_statuses", PackageResources._061_voice_statuses_sql, oldestReader: 11),
+        Migration(62, "bridge_status", PackageResources._062_bridge_status_sql, oldestReader: 11),
+        Migration(63, "move_checks", PackageResources._063_move_checks_sql, oldestReader: 11),
+        Migration(64, "application_tags", PackageResources._064_application_tags_sql, oldestReader: 11),
     ]
 }
