@@ -74,8 +74,10 @@ final class ImportedMedia {
         _ address: String, named name: String, description: String? = nil, of message: ExportedMessage,
         in channel: ChannelID
     ) async throws -> Attachment? {
+        let file = NamedFile(address: address, name: name, description: description)
+        if let kept = try await source.keep(file, in: channel, by: attachments) { return kept }
         // Slack's hidden and deleted files have no address, and a description for a name.
-        try await attempt(address.isEmpty ? name : "file \(name)", at: place(of: message)) {
+        return try await attempt(address.isEmpty ? name : "file \(name)", at: place(of: message)) {
             try await attachments.keep(
                 source.content(address, from: message.file, limit: ExportFolder.fileLimit), named: name,
                 description: description, in: channel)
