@@ -70,6 +70,15 @@ def test_what_is_removed_by_hand_is_found_and_brought_back(target, discord):
     assert [one["message"]["id"] for one in owner.get(f"/channels/{talk}/messages/pins")["items"]] == [pin["id"]]
 
 
+def test_a_former_owner_no_longer_gets_the_result(target, discord):
+    owner, heir, talk = administrator(target), newcomer(target), discord.add_channel("talk")
+    moved(owner, discord)
+    heir.post("/invites/" + owner.post(f"/channels/{talk}/invites", {})["code"], {})
+    assert [one["guild_id"] for one in owner.get("/moves")] == [discord.id]
+    owner.patch(f"/guilds/{discord.id}", {"owner_id": heir.id})
+    assert owner.get("/moves") == []
+
+
 def test_what_people_change_here_is_no_difference_and_stays(target, discord):
     owner, ada, role = administrator(target), discord.add_member("ada"), discord.add_role("Wardens")
     overwrites = [{"id": one, "type": int(one == ada["id"]), "allow": "64", "deny": "0"} for one in (discord.id, role, ada["id"])]

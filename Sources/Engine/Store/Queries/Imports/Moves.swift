@@ -113,8 +113,14 @@ package struct Moves: Sendable {
 
         private static let select = "SELECT \(columns) FROM moves"
         static let find = PreparedQuery("moves.find", "\(select) WHERE guild_id = $1", [.int8])
+        /// Problems and differences name private channels, so a former owner no longer gets them.
         static let list = PreparedQuery(
-            "moves.list", "\(select) WHERE user_id = $1 AND state <> 'cancelled' ORDER BY guild_id LIMIT 200", [.int8])
+            "moves.list",
+            """
+            \(select) WHERE user_id = $1 AND state <> 'cancelled'
+                AND NOT EXISTS (SELECT FROM guilds g WHERE g.id = moves.guild_id AND g.owner_id <> $1)
+            ORDER BY guild_id LIMIT 200
+            """, [.int8])
 
         static let start = PreparedQuery(
             "moves.start",
