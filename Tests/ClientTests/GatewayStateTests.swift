@@ -49,6 +49,17 @@ struct GatewayStateTests {
         #expect(state.hasBegunToFail)
     }
 
+    @Test func aSessionOutlastsRefusalsThatAllowAResume() throws {
+        var state = opened(followsResumeURL: false)
+        for _ in 1...5 {
+            _ = try state.disconnected(code: nil)
+            state.connecting(token: "")
+            _ = state.received(hello)
+            _ = state.received(["op": 9, "d": true])
+        }
+        #expect(resumes(state))
+    }
+
     @Test(arguments: [4_000, 4_007, 4_009]) func twoCloseCodesEndTheSession(code: Int) throws {
         var state = opened(followsResumeURL: true)
         _ = try state.disconnected(code: code)

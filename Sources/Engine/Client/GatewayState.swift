@@ -14,7 +14,7 @@ struct GatewayState {
         case reconnect
     }
 
-    /// After so many failed resumes in a row, a new session is started at the first address.
+    /// After so many failed resumes in a row at `resumeURL`, a new session is started at the first address.
     private static let resumeLimit = 3
     /// Failed connections in a row that make a lasting failure. By then the first address has failed too.
     private static let lastingFailures = 6
@@ -28,7 +28,7 @@ struct GatewayState {
     private var isBeatAnswered = true
     private var failures = 0
     private var failedResumes = 0
-    /// Whether a failure of this connection speaks against the session. That of a server which is down does not.
+    /// Whether this connection goes to `resumeURL`.
     private var isResuming = false
     private(set) var isOpen = false
     /// Where the next connection goes, if not to the first address.
@@ -60,7 +60,6 @@ struct GatewayState {
             return [.reconnect]
         case 10:
             wasGreeted = true
-            isResuming = session != nil
             let interval = min(max(data["heartbeat_interval"]?.intValue ?? 0, 1_000), 55_000)
             return [.beat(every: .milliseconds(interval)), .write(greeting)]
         case 11:
