@@ -68,7 +68,7 @@ final class Connector: Sendable {
             var reason = "the proxy did not connect to \(host), port \(port) (\(error))"
             switch error.cause {
             case .destination: throw OutgoingError.failed(reason)
-            case .proxy: reason += "; check outgoing.proxy, and that the proxy is running"
+            case .proxy: reason = "the proxy cannot be used (\(error)); check outgoing.proxy, and that it is running"
             case .login: reason += "; check the username and password in outgoing.proxy"
             case .rule: reason += "; allow CONNECT to it in the proxy's rules, or list it in outgoing.no_proxy"
             }

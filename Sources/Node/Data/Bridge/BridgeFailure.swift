@@ -84,7 +84,7 @@ struct BridgeFailure: Equatable {
         case 30_007, 30_058: "Delete a webhook on Discord, so that the bridge can make its own."
         case 50_001, 50_013: "Give the bot's role the Administrator permission on Discord."
         case 200_000, 200_001, 240_000: "Discord's filters block it. Check the guild's AutoMod rules there."
-        case 400_001: "Discord has limited this guild's uploads. Its support can lift that."
+        case 400_001: "Discord's support can lift that limit."
         case _ where status == 413 || code == 40_005 || code == 50_045: "Send smaller files."
         case _ where status == 400: "Discord does not accept this content. Send it in another form."
         default: "If it lasts, check the bot's permissions on Discord, and discordstatus.com."
