@@ -159,6 +159,8 @@ def test_a_missing_file_is_shown_and_comes_at_the_next_try(club, ada):
     press(page, "Try again")
     enter_token(page, club.token)
     press(page, "Start the move")
+    expect(page.get_by_role("dialog")).to_contain_text("Complete. Everything that was read on Discord is here.2 messages")
+    press(page, "Go to community", "Community menu", "Add what is new on Discord", "Check again")
     expect(page.get_by_role("dialog")).to_contain_text("Complete.")
 
 

@@ -29,7 +29,8 @@ export function MoveProgress({ move, onRetry, onClose }: { move: Move; onRetry()
   };
   const open = () => {
     navigate(routePath({ at: "channel", guild }));
-    return remove();
+    // Differences stay until they are dismissed.
+    return isIncomplete ? onClose() : remove();
   };
   return (
     <Dialog title={title} className="moving-dialog" onClose={onClose}>
@@ -41,7 +42,7 @@ export function MoveProgress({ move, onRetry, onClose }: { move: Move; onRetry()
       </LiveRegion>
       <div className="moving-progress">
         {state === "running" && <progress aria-label={t.progress} value={move.share} />}
-        <p>{t.messages(move.messages)}</p>
+        <p>{t.messages(state === "done" && check ? check.counts.messages.stored : move.messages)}</p>
         {state === "running" && left !== null && <p>{t.left(formatDuration(roundTimeLeft(left)))}</p>}
       </div>
       {state === "running" && <p>{t.goesOn}</p>}

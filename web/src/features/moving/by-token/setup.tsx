@@ -10,7 +10,7 @@ import { Dialog } from "../../../ui/dialog";
 import { Select, Switch } from "../../../ui/field";
 import { useStrings } from "../../../ui/strings";
 import { TokenField } from "../parts";
-import { type Preview, startMove } from "./moves";
+import { checkMove, type Preview, startMove } from "./moves";
 
 const developerPortal = "https://discord.com/developers/applications";
 
@@ -39,6 +39,11 @@ export function MoveSetup({ guild: fixed, onStarted, onClose }: MoveSetupProps) 
   const [reactions, setReactions] = useState(false);
   const { busy, error, setError, attempt } = useAttempt(t.failed);
   const look = (guild: Id | undefined) => attempt(async () => setPreview(await fetchPreview(token.trim(), guild)));
+  const check = (guild: Id) =>
+    attempt(async () => {
+      await checkMove(guild);
+      onStarted(guild);
+    });
 
   // Discord shows a token once, so a stray click must not lose it.
   const frame = { title, onClose, className: "moving-dialog", ignoreBackdrop: true };
@@ -58,6 +63,11 @@ export function MoveSetup({ guild: fixed, onStarted, onClose }: MoveSetupProps) 
         </ol>
         <TokenField value={token} error={error} onChange={setToken} />
         <div className="answers">
+          {fixed && (
+            <Button kind="plain" onClick={() => check(fixed)}>
+              {t.check}
+            </Button>
+          )}
           <Button submit busy={busy}>
             {t.next}
           </Button>
