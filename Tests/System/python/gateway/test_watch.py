@@ -227,7 +227,7 @@ def test_a_large_guild_tells_of_other_members_only_while_it_is_watched(cluster):
     people[2].patch(f"/guilds/{guild}/members/@me", {"nick": "seen"})
     session.expect("GUILD_MEMBER_UPDATE", nick="seen")
     assert not {event["t"] for event in session.passed} & {"PRESENCE_UPDATE", "GUILD_MEMBER_UPDATE"}
-    until(lambda: "\nflux_sessions_watching 0" not in cluster.nodes[0].get("/metrics"))
+    until(lambda: (metrics := cluster.nodes[0].get("/metrics")) and "\nflux_sessions_watching 0" not in metrics)
 
 
 def test_a_bot_gets_everything(club):
