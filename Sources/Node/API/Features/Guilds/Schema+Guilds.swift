@@ -1,3 +1,5 @@
+import FluxCore
+
 extension Schema {
     static let guildBrief = named(
         "GuildBrief",
@@ -42,6 +44,8 @@ extension Schema {
     static let guildEmoji = named(
         "GuildEmoji",
         ["id": .id, "name": .text, "animated": .bool, "available": .bool, "roles": .list(.id), "user?": .user])
+    /// An imported guild may have more roles than can be created.
+    static let roleIDs: Schema = .list(.id, 0, ImportLimits.roles)
     static let emojiRoles: Schema = .nullable(.list(.id, 0, 250))
     static let emojiName: Schema = .matching("^[A-Za-z0-9_]{2,32}$")
     static let invite = named(

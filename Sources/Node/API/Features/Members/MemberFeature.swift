@@ -37,7 +37,7 @@ public struct MemberFeature: Feature {
             .patch, "/guilds/{guild}/members/{user}", "Change a member", access: .user, limit: .guildChange,
             segments: ["user": .idOrMe],
             body: [
-                "nick?": .nullable(.string(0, 32)), "roles?": .list(.id, 0, 250), "mute?": .bool, "deaf?": .bool,
+                "nick?": .nullable(.string(0, 32)), "roles?": .roleIDs, "mute?": .bool, "deaf?": .bool,
                 "channel_id?": .nullable(.id),
                 "flags?": .integer, "communication_disabled_until?": .nullable(.time), "avatar?": .imageData,
                 "banner?": .imageData, "bio?": .nullable(.string(0, 190)),

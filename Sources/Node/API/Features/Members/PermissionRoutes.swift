@@ -12,7 +12,8 @@ struct PermissionRoutes {
     private static let change: Schema = [
         "role?": ["id": .id, "permissions": .permissions], "deleted_role_id?": .id,
         "channel?": ["id": .id, "permission_overwrites": .list(.overwrite, 0, 1_000)],
-        "moves?": .list(["id": .id, "parent_id?": .nullable(.id), "lock_permissions?": .bool], 0, 500),
+        "moves?": .list(
+            ["id": .id, "parent_id?": .nullable(.id), "lock_permissions?": .bool], 0, ImportLimits.channels),
     ]
 
     @RouteBuilder var routes: [Route] {
@@ -29,7 +30,7 @@ struct PermissionRoutes {
         }
         Route(
             .post, "/guilds/{guild}/permissions/view-as", "Get the permissions of a set of roles", access: .user,
-            body: ["role_ids?": .list(.id, 0, 250)],
+            body: ["role_ids?": .roleIDs],
             response: [
                 "permissions": .permissions,
                 "channels": .list(["id": .id, "permissions": .permissions, "thread_permissions": .permissions]),

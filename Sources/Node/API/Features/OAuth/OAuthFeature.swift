@@ -38,7 +38,7 @@ public struct OAuthFeature: Feature {
         Route(
             .put, "/guilds/{guild}/members/{user}", "Add a member", access: .bot, limit: .guildChange,
             body: [
-                "access_token": .text, "nick?": .nullable(.string(0, 32)), "roles?": .list(.id, 0, 250), "mute?": .bool,
+                "access_token": .text, "nick?": .nullable(.string(0, 32)), "roles?": .roleIDs, "mute?": .bool,
                 "deaf?": .bool, "flags?": .integer,
             ], responses: [201: .member, 204: nil]
         ) { try await addMember($0) }

@@ -1,3 +1,5 @@
+import FluxCore
+
 extension Schema {
     static let idOrMe: Schema = .either(.id, .choice("@me"))
     static let user = named(
@@ -52,7 +54,8 @@ extension Schema {
             .notifications,
             [
                 "suppress_everyone?": .nullable(.bool),
-                "channel_overrides?": .nullable(.list(.all(.notifications, ["channel_id": .id]), 0, 500)),
+                "channel_overrides?": .nullable(
+                    .list(.all(.notifications, ["channel_id": .id]), 0, ImportLimits.channels)),
             ]))
     static let relationship = named(
         "Relationship", ["id": .id, "type": .range(1, 4), "nickname": .nullable(.text), "since": .time, "user": .user])
