@@ -6,16 +6,18 @@ import FluxStore
 struct ServerData {
     let database: Database
     let storage: any ObjectStorage
+    /// Set if `storage` is only the node's own, which lacks the files that it has yet to copy from its peers.
+    var copies: FileCopies?
 
     /// Opens them for the time of `work`.
     static func use(_ installation: Installation, _ work: (ServerData) async throws -> Void) async throws {
         try await CommandFailure.explaining {
             let identity = try installation.requireIdentity()
             try await installation.withDatabase(of: identity) { database, _, _ in
-                let storage = OfferingStorage(
-                    own: try installation.storage(), copies: FileCopies(database, node: identity.node.rawValue))
+                let copies = FileCopies(database, node: identity.node.rawValue)
+                let storage = OfferingStorage(own: try installation.storage(), copies: copies)
                 do {
-                    try await work(ServerData(database: database, storage: storage))
+                    try await work(ServerData(database: database, storage: storage, copies: copies))
                 } catch StoreError.refused("42P01", _) {
                     throw CommandFailure(
                         .versionMismatch, "the database schema is outdated; start the node with this version first")

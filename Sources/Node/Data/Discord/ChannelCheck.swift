@@ -87,13 +87,14 @@ struct ChannelCheck: Sendable {
         return damaged
     }
 
-    /// Those whose object is not in the storage, or has another size.
+    /// Those whose object has another size, or is neither in the storage nor on its way from another node.
     private func absent(of files: [StoredFile]) async throws -> Set<AttachmentID> {
-        let (storage, channel) = (server.storage, channel)
+        let (storage, copies, channel) = (server.storage, server.copies, channel)
         let areStored = try await boundedMap(files, concurrency: Self.concurrency) { file -> Bool in
-            guard let key = ObjectKey.ofAttachment(file.id, named: file.name, in: channel),
-                let size = try await Self.size(of: key, in: storage)
-            else { return false }
+            guard let key = ObjectKey.ofAttachment(file.id, named: file.name, in: channel) else { return false }
+            // In this order, because the copy may arrive in between.
+            if try await copies?.isAwaited(key.description) == true { return true }
+            guard let size = try await Self.size(of: key, in: storage) else { return false }
             return size == file.size ?? size
         }
         return Set(zip(files, areStored).filter { !$0.1 }.map(\.0.id))
