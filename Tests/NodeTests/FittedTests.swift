@@ -85,9 +85,9 @@ struct FittedTests {
             "last_message_id": "5000", "permission_overwrites": [["id": "8", "type": 0, "allow": "0", "deny": "1024"]],
         ])
         let report = MoveReport(isSilent: true)
-        let layout = DiscordLayout(of: Self.guild, roles: roles, channels: channels, report: report)
+        var layout = DiscordLayout(of: Self.guild, roles: roles, channels: channels, report: report)
         #expect(layout.absentRoles == [RoleID(9), RoleID(10), RoleID(11)])
-        let ids = Set(layout.channels { _ in true }.compactMap { $0["id"]?.intValue })
+        let ids = Set(layout.channels(after: .init()) { _ in true }.compactMap { $0["id"]?.intValue })
         #expect(ids.count == 1_000 && ids.contains(1_000) && !ids.contains(1_001) && report.kinds.count == 2)
     }
 

@@ -2,12 +2,20 @@ import FluxCore
 
 /// Fits the roles and channels that Discord lists to what a guild can hold here, and names each difference.
 struct DiscordLayout {
+    /// The channels that earlier imports have brought. At the limit, those that are here keep their place, and deleted ones make room.
+    struct Earlier {
+        var here: Set<ChannelID> = []
+        var deleted: Set<ChannelID> = []
+    }
+
     static let place = "Discord"
 
     /// Lowest first, with their positions.
     private(set) var roles: [JSON] = []
     /// The roles that stay behind.
     private(set) var absentRoles: Set<RoleID> = []
+    /// The channels that stay behind because of the limit.
+    private(set) var surplusChannels: [Channel] = []
     private let guild: GuildID
     private let listed: [JSON]
     private let report: MoveReport
@@ -33,20 +41,25 @@ struct DiscordLayout {
         let others = roles.filter { !$0.isEveryone }
         let ranked = others.filter { !named.contains($0.id) } + others.filter { named.contains($0.id) }
         let surplus = ranked.prefix(roles.count - ImportLimits.roles)
-        name(surplus.map(\.name), "role", limit: ImportLimits.roles)
+        name(surplus.map(\.name), "role", limit: ImportLimits.roles, remedy: "")
         return Set(surplus.map(\.id))
     }
 
     /// Beyond the limits, the channels that have been silent for longest stay behind, or lose their overwrites.
-    func channels(where isWanted: (ChannelID) -> Bool) -> [JSON] {
+    mutating func channels(after earlier: Earlier, where isWanted: (ChannelID) -> Bool) -> [JSON] {
+        func id(_ json: JSON) -> ChannelID { json["id"]?.snowflakeValue ?? ChannelID(0) }
         func rank(_ json: JSON) -> (Int, Snowflake) {
-            let newest = json["last_message_id"]?.snowflakeValue ?? json["id"]?.snowflakeValue
-            return (json["type"] == JSON(ChannelKind.category.rawValue) ? 1 : 0, newest ?? Snowflake(0))
+            var group = json["type"] == JSON(ChannelKind.category.rawValue) ? 1 : 0
+            if earlier.here.contains(id(json)) { group = 2 } else if earlier.deleted.contains(id(json)) { group = -1 }
+            return (group, json["last_message_id"]?.snowflakeValue ?? id(json))
         }
-        let ranked = listed.enumerated().filter { isWanted($0.element["id"]?.snowflakeValue ?? ChannelID(0)) }
+        let ranked = listed.enumerated().filter { isWanted(id($0.element)) }
             .sorted { rank($0.element) > rank($1.element) }
-        let surplus = ranked.dropFirst(ImportLimits.channels)
-        name(surplus.map { "#" + ($0.element.label("name") ?? "") }, "channel", limit: ImportLimits.channels)
+        for (_, json) in ranked.dropFirst(ImportLimits.channels) where !earlier.deleted.contains(id(json)) {
+            surplusChannels.append(Channel(id: id(json), kind: .text, guildID: guild, name: json.label("name") ?? ""))
+        }
+        let remedy = "; delete as many others here, and move again"
+        name(surplusChannels.map { "#\($0.name)" }, "channel", limit: ImportLimits.channels, remedy: remedy)
         var room = ImportLimits.overwritesOfGuild
         var fitted: [Int: JSON] = [:]
         for (position, json) in ranked.prefix(ImportLimits.channels) {
@@ -56,11 +69,11 @@ struct DiscordLayout {
     }
 
     /// In groups, because the web client shows only the first problem of a kind.
-    private func name(_ names: [String], _ noun: String, limit: Int) {
+    private func name(_ names: [String], _ noun: String, limit: Int, remedy: String) {
         for start in stride(from: 0, to: names.count, by: 15) {
             let group = names[start...].prefix(15).joined(separator: ", ")
             let subject = "\(counted(names.count, noun)) skipped, since a guild has at most \(limit)"
-            report.problem(Self.place, "\(subject): \(group)", kind: subject)
+            report.problem(Self.place, "\(subject): \(group)\(remedy)", kind: subject)
         }
     }
 

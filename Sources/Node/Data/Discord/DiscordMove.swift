@@ -46,7 +46,7 @@ struct DiscordMove {
         var progress = Progress(messages: earlierCount)
         try await show(progress)
         let survey = DiscordSurvey(found, client: client, report: report)
-        try await survey.readStructure(only: channels)
+        try await survey.readStructure(only: channels, after: channels == nil ? earlierChannels(of: found) : .init())
         progress.step = .members
         try await show(progress)
         if channels == nil { try await survey.readPeople(withMembers: preview.readsMembers) }
@@ -75,14 +75,37 @@ struct DiscordMove {
         if !job.isAdding || earlierCount == 0 { progress.messages = job.counts.messages }
         try await show(progress)
         try await job.finish()
-        return channels == nil ? try await MoveCheck(of: job.guildID, in: server) : nil
+        guard channels == nil else { return nil }
+        try await list(skipped: survey.surplusChannels + job.skippedChannels, job)
+        return try await MoveCheck(of: job.guildID, in: server)
+    }
+
+    /// Channels that are gone without having been deleted are released first, so that they come again.
+    private func earlierChannels(of found: DiscordPreview.Found) async throws -> DiscordLayout.Earlier {
+        try await MoveManifest(of: found.id, in: server.database).releaseMissingChannels()
+        let run = ImportRun(of: found.id, in: server.database)
+        let ids = found.channels.compactMap { $0["id"]?.snowflakeValue }
+        let here = try await run.existing(channels: ids).own
+        let brought = try await run.known(.part).intersection(ids)
+        return DiscordLayout.Earlier(here: here, deleted: brought.subtracting(here))
+    }
+
+    /// Lists the channels that found no room in the manifest, so that every later check misses them.
+    private func list(skipped: [Channel], _ job: GuildImport) async throws {
+        let manifest = MoveManifest(of: job.guildID, in: server.database)
+        for start in stride(from: 0, to: skipped.count, by: MoveManifest.pageSize) {
+            let page = skipped[start...].prefix(MoveManifest.pageSize)
+            let (own, taken) = try await job.run.existing(channels: page.map(\.id))
+            let missing = page.filter { !own.contains($0.id) && !taken.contains($0.id) }
+            try await job.run.write(
+                manifest.add(missing, areStored: false, isUnread: { _ in false }, isNew: { _ in false }))
+        }
     }
 
     /// Begins the import, and lists its channels in the manifest. Those that a guild which is here does not take are left out.
     private func begin(_ job: GuildImport, reading sources: [DiscordSurvey.Source], mayMissChannels: Bool) async throws
     {
         let manifest = MoveManifest(of: job.guildID, in: server.database)
-        try await manifest.releaseMissingChannels()
         let here = try await job.run.existing(channels: Array(job.survey.layout.channels.keys)).own
         let earlier = try await job.run.known(.part).union(here)
         try await job.begin()

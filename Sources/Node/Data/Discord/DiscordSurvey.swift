@@ -21,8 +21,10 @@ final class DiscordSurvey {
     let format: DiscordFormat
     /// Channels before threads, because the largest take longest.
     private(set) var sources: [Source] = []
-    /// Channels whose threads Discord has not listed to the end.
+    /// Channels whose threads Discord has not listed to the end, or for whose threads the guild has no room.
     private(set) var partlyListed: Set<ChannelID> = []
+    /// Channels for which the guild has no room. Only their ids and names are read.
+    private(set) var surplusChannels: [Channel] = []
     private let found: DiscordPreview.Found
     private let client: DiscordClient
     private let report: MoveReport
@@ -41,11 +43,12 @@ final class DiscordSurvey {
     private var path: String { "/guilds/\(found.id)" }
 
     /// - Parameter only: these channels, without threads and the guild's other parts.
-    func readStructure(only: [ChannelID]?) async throws {
-        let layout = DiscordLayout(
+    func readStructure(only: [ChannelID]?, after earlier: DiscordLayout.Earlier) async throws {
+        var layout = DiscordLayout(
             of: found.id, roles: found.json.elements("roles"), channels: found.channels, report: report)
         absentRoles = layout.absentRoles
-        let channels = layout.channels { only?.contains($0) ?? true }
+        let channels = layout.channels(after: earlier) { only?.contains($0) ?? true }
+        surplusChannels = layout.surplusChannels
         let roles = layout.roles.map { role in
             let folder = "role-icons/\(role["id"]?.snowflakeValue ?? Snowflake(0))"
             return role.overlaid(with: ["icon": format.picture(folder, role["icon"], size: 128)])
@@ -172,7 +175,10 @@ final class DiscordSurvey {
         }
         let (count, limit) =
             kind.isForum ? (counts.posts, GuildLayout.limits.posts) : (counts.threads, GuildLayout.limits.threads)
-        guard count < limit else { return report.problem(thread.name, "thread skipped: a guild has at most \(limit)") }
+        guard count < limit else {
+            partlyListed.insert(parent)
+            return report.problem(thread.name, "thread skipped: a guild has at most \(limit)")
+        }
         if kind.isForum { counts.posts += 1 } else { counts.threads += 1 }
         guild.layout.channels[thread.id] = thread
         if let source = source(json) { sources.append(source) }

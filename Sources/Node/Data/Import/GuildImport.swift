@@ -38,6 +38,7 @@ final class GuildImport {
     var report: MoveReport { media.report }
     var guildID: GuildID { survey.layout.guild.id }
     var isAdding: Bool { later != nil }
+    var skippedChannels: [Channel] { later?.skippedChannels ?? [] }
     var parts: GuildParts { GuildParts(survey: survey, media: media, run: run, owner: owner.id) }
     var placeholders: Placeholders { Placeholders(survey: survey, media: media, database: database) }
     private var title: String { "\(survey.layout.guild.name) (\(guildID))" }
@@ -141,10 +142,10 @@ final class GuildImport {
         guild.ownerID = owner.id
         guild.features.append(Guild.importedFeature)
         var bare = guild
-        for picture in [\Guild.icon, \.splash, \.banner] {
-            bare[keyPath: picture] = nil
-            guild[keyPath: picture] = try await parts.picture(guild[keyPath: picture], of: guild.name)
-        }
+        (bare.icon, bare.splash, bare.banner) = (nil, nil, nil)
+        guild.icon = try await parts.picture(guild.icon, of: guild.name)
+        guild.splash = try await parts.picture(guild.splash, of: guild.name, byHand: "set `splash` through the API")
+        guild.banner = try await parts.picture(guild.banner, of: guild.name, byHand: "set `banner` through the API")
         var rows: [Statement] = [
             .insertGuild(bare), .updateGuild(guild),
             .insertMember(Member(userID: owner.id, guildID: guildID, roles: [], joinedAt: .now())),

@@ -16,14 +16,16 @@ struct GuildParts {
     private var guildID: GuildID { survey.layout.guild.id }
     private var place: String { media.source.name(of: survey.layoutFile) }
 
-    func picture(_ address: String?, of name: String) async throws -> String? {
-        try await media.image(.init(address, in: survey.layoutFile), of: name)
+    /// - Parameter byHand: how to add a picture that no later import brings, because it may have been removed here on purpose.
+    func picture(_ address: String?, of name: String, byHand: String? = nil) async throws -> String? {
+        let remedy = byHand.map { "; \($0), since importing again does not bring it" }
+        return try await media.image(.init(address, in: survey.layoutFile), of: name, remedy: remedy ?? "")
     }
 
     func roles(where isWanted: (RoleID) -> Bool) async throws -> [Role] {
         var roles: [Role] = []
         for var role in survey.layout.roles.values.sorted(by: { $0.id < $1.id }) where isWanted(role.id) {
-            role.icon = try await picture(role.icon, of: role.name)
+            role.icon = try await picture(role.icon, of: role.name, byHand: "upload it in the role's settings")
             roles.append(role)
         }
         return roles
@@ -167,7 +169,7 @@ struct GuildParts {
             } else {
                 counts[event.isFinished, default: 0] += 1
                 event.stageID = nil
-                event.image = try await picture(event.image, of: event.name)
+                event.image = try await picture(event.image, of: event.name, byHand: "edit the event to upload it")
                 events.append(event)
             }
         }

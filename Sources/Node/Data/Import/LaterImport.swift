@@ -10,6 +10,8 @@ struct LaterImport {
     private(set) var bridgeWebhooks: Set<WebhookID> = []
     /// Those of the import that are here and take messages.
     private(set) var channels: Set<ChannelID> = []
+    /// Channels and threads for which the guild has no room.
+    private(set) var skippedChannels: [Channel] = []
 
     init(actors: any ImportActors, wasInterrupted: Bool) {
         (self.actors, self.wasInterrupted) = (actors, wasInterrupted)
@@ -72,7 +74,9 @@ struct LaterImport {
         }
     }
 
-    private func addParts(_ job: GuildImport, to here: LoadedGuild, without closed: Set<ChannelID>) async throws {
+    private mutating func addParts(_ job: GuildImport, to here: LoadedGuild, without closed: Set<ChannelID>)
+        async throws
+    {
         let (layout, run, parts) = (job.survey.layout, job.run, job.parts)
         let existing = try await run.existing(channels: Array(layout.channels.keys))
         let present = existing.own.union(here.roles.map(\.id) + here.rules.map(\.id))
@@ -144,7 +148,9 @@ struct LaterImport {
         for id in skipped.sorted()
         where layout.channels[id]?.parentID.map({ known.contains($0) && !present.contains($0) }) != true {
             let name = layout.channels[id]?.name ?? layout.roles[id]?.name ?? "\(id)"
-            job.report.problem(name, "skipped: the guild has reached a limit for its kind, or its parent is missing")
+            let reason = "the guild has reached a limit for its kind, or its parent is missing"
+            job.report.problem(name, "skipped: \(reason); make room here, and import again")
+            if let channel = layout.channels[id] { skippedChannels.append(channel) }
         }
         let added = Set(additions.ids).subtracting(skipped)
         try await run.write([
