@@ -9,6 +9,7 @@ import pytest
 from mocks.discord_api import CONTENT_INTENT, MEMBERS_INTENT, Discord
 from mocks.discord_export import author, channel, message, snowflake, write
 from playwright.sync_api import Page, expect
+from support.database import sql
 from support.menus import press
 from support.moving import import_export, look, promote
 from support.nodes import ORIGIN, Node, serve
@@ -162,6 +163,19 @@ def test_a_missing_file_is_shown_and_comes_at_the_next_try(club, ada):
     expect(page.get_by_role("dialog")).to_contain_text("Complete. Everything that was read on Discord is here.2 messages")
     press(page, "Go to community", "Community menu", "Add what is new on Discord", "Check again")
     expect(page.get_by_role("dialog")).to_contain_text("Complete.")
+
+
+def test_a_lost_override_is_left_to_the_owner(club, node, ada):
+    club.channels[club.talk]["permission_overwrites"] = [{"id": club.wardens, "type": 0, "allow": "64", "deny": "0"}]
+    page = ada.go()
+    page.get_by_role("button", name="Move from Discord").click()
+    enter_token(page, club.token)
+    press(page, "Start the move")
+    expect(page.get_by_role("dialog")).to_contain_text("Complete.")
+    sql(node.cluster, f"DELETE FROM overwrites WHERE channel_id = {club.talk}")
+    press(page, "Check again")
+    expect(page.get_by_role("dialog")).to_contain_text("Set missing overrides")
+    expect(page.get_by_role("button", name="Try again")).to_have_count(0)
 
 
 def test_a_visitor_signs_in_with_discord_and_gets_what_was_theirs(club, node, ada, people):

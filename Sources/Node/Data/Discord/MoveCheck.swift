@@ -10,6 +10,9 @@ struct MoveCheck {
         private var missing: [Kind: Int] = [:]
 
         var isComplete: Bool { missing.values.allSatisfy { $0 == 0 } }
+        fileprivate var lacksOverwrites: Bool { missing[.overwrites, default: 0] > 0 }
+        /// Whether a later move could bring some of what is missing.
+        fileprivate var isWorthRetrying: Bool { missing.contains { $0.key != .overwrites && $0.value > 0 } }
 
         mutating func add(_ kind: Kind, read: Int, missing: Int) {
             self.read[kind, default: 0] += read
@@ -92,16 +95,21 @@ struct MoveCheck {
 
     /// As `flux import` prints it.
     var lines: [String] {
+        let isWorthRetrying = totals.isWorthRetrying || unlisted > 0 || listed.contains(where: \.channel.isUnread)
+        let retry = isWorthRetrying ? " Run the same command to try again." : ""
         var lines = [
             listed.isEmpty
                 ? "Check: complete (\(totals.totals))"
-                : "Check: incomplete in \(counted(listed.count + unlisted, "channel")). Run the same command to try again."
+                : "Check: incomplete in \(counted(listed.count + unlisted, "channel")).\(retry)"
         ]
         for (channel, counts) in listed {
             let unread = channel.isUnread ? ["not all messages could be read"] : []
             lines.append("  #\(channel.name): " + (counts.differences + unread).joined(separator: ", "))
         }
         if unlisted > 0 { lines.append("  and \(unlisted) more") }
+        if totals.lacksOverwrites {
+            lines.append("Set missing overwrites in the channel's permissions. Moving again does not restore them.")
+        }
         if mayMissChannels {
             lines.append(
                 "The bot may not see every channel. Give its role the Administrator permission, and move again.")

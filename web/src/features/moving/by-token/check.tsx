@@ -2,6 +2,13 @@ import { moveStrings } from "strings/move";
 import { useStrings } from "../../../ui/strings";
 import { checkedKinds, type MoveCheck } from "./moves";
 
+/** Whether moving again could bring something. It does not restore overwrites. */
+export function isWorthRetrying({ differences, more_differences: more }: MoveCheck): boolean {
+  const lacks = ({ counts }: MoveCheck["differences"][number]) =>
+    checkedKinds.some((kind) => kind !== "overwrites" && counts[kind].stored < counts[kind].read);
+  return more > 0 || differences.some((channel) => channel.unread || lacks(channel));
+}
+
 /** The differences that a move's check has found, and its warning. */
 export function CheckResult({ check }: { check: MoveCheck }) {
   const t = useStrings(moveStrings).result;

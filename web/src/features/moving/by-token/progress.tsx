@@ -12,7 +12,7 @@ import { navigate } from "../../../ui/router";
 import { useStrings } from "../../../ui/strings";
 import { tryOrToast } from "../../../ui/toast";
 import { useValue } from "../../../ui/value";
-import { CheckResult } from "./check";
+import { CheckResult, isWorthRetrying } from "./check";
 import { checkMove, type Move, removeMove } from "./moves";
 import { roundTimeLeft } from "./time-left";
 
@@ -22,6 +22,7 @@ export function MoveProgress({ move, onRetry, onClose }: { move: Move; onRetry()
   const title = useStrings(movingEntryStrings).move;
   const { guild_id: guild, state, seconds_left: left, problems, check, checking } = move;
   const isIncomplete = state === "done" && check?.state === "incomplete";
+  const canRetry = state === "failed" || (isIncomplete && isWorthRetrying(check));
   const isHere = useValue(() => Boolean(client.store.guilds.get(guild)), [guild]);
   const remove = () => {
     onClose();
@@ -73,9 +74,9 @@ export function MoveProgress({ move, onRetry, onClose }: { move: Move; onRetry()
             {t.check}
           </Button>
         )}
-        {(state === "failed" || isIncomplete) && <Button onClick={onRetry}>{t.retry}</Button>}
+        {canRetry && <Button onClick={onRetry}>{t.retry}</Button>}
         {state === "done" && isHere && (
-          <Button kind={isIncomplete ? "plain" : "main"} onClick={open}>
+          <Button kind={canRetry ? "plain" : "main"} onClick={open}>
             {t.open}
           </Button>
         )}
