@@ -1,10 +1,12 @@
 """The files of a move by token, the check that ends it, and the second run that brings what is missing."""
 import math
+import signal
+from datetime import datetime, timedelta, timezone
 
 import pytest
 from harness.client import until
 from harness.database import sql
-from harness.moving import administrator, download, finished, history, move, newcomer, texts
+from harness.moving import administrator, download, finished, flux, history, move, newcomer, texts
 from mocks.discord_api import PNG
 
 pytestmark = pytest.mark.standalone
@@ -32,6 +34,11 @@ def moved(owner, discord):
     result = move(owner, discord)
     until(lambda: owner.request("GET", f"/guilds/{discord.id}").is_success)
     return result
+
+
+def moved_by_command(cluster, owner, discord, folder):
+    (folder / "token").write_text(discord.token)
+    return flux(cluster, "import", "discord", "--token-file", folder / "token", "--owner", owner.name)
 
 
 def test_what_is_removed_by_hand_is_found_and_brought_back(target, discord):
@@ -68,6 +75,65 @@ def test_what_is_removed_by_hand_is_found_and_brought_back(target, discord):
     assert after[0]["attachments"][1]["id"] == before[0]["attachments"][1]["id"]
     assert download(after[2]["message_snapshots"][0]["message"]["attachments"][0]["url"]) == b"d"
     assert [one["message"]["id"] for one in owner.get(f"/channels/{talk}/messages/pins")["items"]] == [pin["id"]]
+
+
+def test_a_lost_overwrite_and_pictures_that_fail_are_left_to_the_owner(target, discord, tmp_path):
+    owner, role = administrator(target), discord.add_role("Wardens", icon="c" * 32)
+    talk = discord.add_channel("talk", permission_overwrites=[{"id": role, "type": 0, "allow": "64", "deny": "0"}])
+    discord.guild["banner"] = "b" * 32
+    discord.add_event("Training", datetime.now(timezone.utc) + timedelta(days=2), image="d" * 32)
+    discord.instead = lambda request: None if request.is_api else (404, None)
+    report = "\n".join(one["text"] for one in moved(owner, discord)["problems"])
+    assert all(words in report for words in ("set `banner`", "in the role's settings", "edit the event"))
+    sql(target, f"DELETE FROM overwrites WHERE channel_id = {talk}")
+    said = moved_by_command(target, owner, discord, tmp_path)
+    assert "incomplete in 1 channel" in said and "Set missing overwrites" in said and "try again" not in said
+
+
+def test_a_small_thread_costs_one_request(target, discord):
+    owner, ada, forum = administrator(target), discord.add_member("ada"), discord.add_channel("help", type=15)
+    for number in range(5):
+        discord.add_message(discord.add_thread(f"post {number}", forum), ada, "It leaks")
+    for _ in "first", "second":
+        moved(owner, discord)
+        assert sum(count for route, count in discord.counts.items() if "/channels/" in route and "archived" not in route) == 5
+
+
+@pytest.mark.long
+def test_a_channel_that_a_limit_keeps_out_is_missing_until_there_is_room(target, discord):
+    owner, ada = administrator(target), discord.add_member("ada")
+    # Categories cost no requests.
+    groups = [discord.add_channel(f"group-{number}", type=4) for number in range(999)]
+    quiet, talk = discord.add_channel("quiet"), discord.add_channel("talk")
+    assert missing(moved(owner, discord)["check"]) == {"quiet": {"channels": 1}}
+    owner.delete(f"/moves/{discord.id}")
+    assert missing(check_again(owner, discord.id)) == {"quiet": {"channels": 1}}
+    discord.add_message(quiet, ada, "now the busiest")
+    assert missing(move(owner, discord)["check"]) == {"quiet": {"channels": 1}}
+    owner.delete(f"/channels/{groups[0]}")
+    assert missing(move(owner, discord)["check"]) == {} and texts(owner, quiet) == ["now the busiest"]
+
+    # Discord's list fits now, but the guild here is full.
+    for one in *groups[:2], talk:
+        del discord.channels[one]
+    discord.add_thread("side", discord.add_channel("late"))
+    assert missing(move(owner, discord)["check"]) == {"late": {"channels": 1}, "side": {"threads": 1}}
+    owner.delete(f"/guilds/{discord.id}")
+    until(lambda: sql(target, f"SELECT count(*) FROM moved_channels WHERE guild_id = {discord.id}") == "0")
+
+
+@pytest.mark.long
+def test_the_command_misses_no_file_that_its_node_has_yet_to_copy(own_cluster, discord, tmp_path):
+    cluster = own_cluster(2, "--set", "storage.directory=", *discord.options)
+    (first, second), owner = cluster.nodes, administrator(cluster)
+    url = discord.add_message(discord.add_channel("talk"), discord.add_member("ada"), "", {"a.txt": b"a"})["attachments"][0]["url"]
+    first.end(signal.SIGTERM)
+    owner.url = second.url
+    moved(owner, discord)
+    second.end(signal.SIGKILL)
+    first.start()
+    del discord.files[url]
+    assert "Check: complete (1 message, 1 file" in moved_by_command(cluster, owner, discord, tmp_path)
 
 
 def test_a_former_owner_no_longer_gets_the_result(target, discord):
