@@ -7,6 +7,8 @@ package struct BridgedMessages: Sendable {
         package let local: MessageID
         /// Whether it was written here.
         package let isOutgoing: Bool
+        /// This copy on Discord is replaced by another, so its deletion means nothing here. `local_id` is then stored negated.
+        package let isWithdrawn: Bool
     }
 
     private let channel: SQLValue
@@ -23,8 +25,18 @@ package struct BridgedMessages: Sendable {
         return Dictionary(try await pairs(Self.byRemote, .ids(ids)).map { ($0.remote, $0) }) { first, _ in first }
     }
 
+    /// Never a withdrawn one.
     package func find(local id: MessageID) async throws(StoreError) -> Pair? {
         try await pairs(Self.byLocal, .id(id)).first
+    }
+
+    /// Withdraws the copies of later messages that have reached Discord before this one. They count as not sent again.
+    package func withdraw(aheadOf id: MessageID) async throws(StoreError) {
+        try await database.run(Statement(Self.withdrawAhead, [channel, .id(id)]))
+    }
+
+    package func withdrawn(local id: MessageID) async throws(StoreError) -> [Pair] {
+        try await pairs(Self.withdrawnByLocal, .id(id))
     }
 
     /// The newest whose messages still stand here, oldest first.
@@ -39,21 +51,33 @@ package struct BridgedMessages: Sendable {
 
     private func pairs(_ query: PreparedQuery, _ value: SQLValue) async throws(StoreError) -> [Pair] {
         try await database.run(Statement(query, [channel, value])).map { row throws(StoreError) in
-            Pair(remote: try row.id(0), local: try row.id(1), isOutgoing: try row.bool(2))
+            Pair(
+                remote: try row.id(0), local: try row.id(1), isOutgoing: try row.bool(2), isWithdrawn: try row.bool(3))
         }
     }
 
-    private static let select = "SELECT remote_id, local_id, is_outgoing FROM bridged_messages b WHERE channel_id = $1"
+    private static let select =
+        "SELECT remote_id, abs(local_id) AS local, is_outgoing, local_id < 0 AS is_withdrawn FROM bridged_messages WHERE channel_id = $1"
     private static let byRemote = PreparedQuery(
         "bridgedMessages.byRemote", "\(select) AND remote_id = ANY ($2)", [.int8, .int8Array])
     private static let byLocal = PreparedQuery(
         "bridgedMessages.byLocal", "\(select) AND local_id = $2", [.int8, .int8])
+    private static let withdrawnByLocal = PreparedQuery(
+        "bridgedMessages.withdrawn", "\(select) AND local_id = -$2", [.int8, .int8])
+
+    // `+ 0` keeps the planner from reading all earlier pairs by the primary key.
+    private static let withdrawAhead = PreparedQuery(
+        "bridgedMessages.withdraw",
+        """
+        UPDATE bridged_messages SET local_id = -local_id WHERE channel_id = $1 AND local_id > $2 AND is_outgoing
+            AND remote_id + 0 < (SELECT remote_id FROM bridged_messages WHERE channel_id = $1 AND local_id = $2 LIMIT 1)
+        """, [.int8, .int8], repeatable: true)
 
     private static let newest = PreparedQuery(
         "bridgedMessages.newest",
         """
-        SELECT * FROM (\(select) ORDER BY remote_id DESC LIMIT $2) b
-        WHERE (SELECT deleted_seq IS NULL FROM messages WHERE channel_id = $1 AND id = b.local_id) ORDER BY remote_id DESC
+        SELECT * FROM (\(select) AND local_id > 0 ORDER BY remote_id DESC LIMIT $2) b
+        WHERE (SELECT deleted_seq IS NULL FROM messages WHERE channel_id = $1 AND id = b.local) ORDER BY remote_id DESC
         """, [.int8, .int4])
 
     private static let noteClaims = PreparedQuery(
