@@ -200,6 +200,18 @@ CREATE TABLE bot_tokens (
 
 -- guild deletion: cascade
 -- export: omitted
+CREATE TABLE bridge_retries (
+    channel_id bigint NOT NULL,
+    remote_id bigint NOT NULL,
+    due timestamp with time zone NOT NULL,
+    backoff interval NOT NULL,
+    CONSTRAINT bridge_retries_channel_id_fkey FOREIGN KEY (channel_id) REFERENCES bridged_channels(channel_id) ON DELETE CASCADE,
+    CONSTRAINT bridge_retries_pkey PRIMARY KEY (channel_id, remote_id)
+);
+CREATE INDEX bridge_retries_due ON bridge_retries USING btree (channel_id, due);
+
+-- guild deletion: cascade
+-- export: omitted
 CREATE TABLE bridged_channels (
     channel_id bigint NOT NULL,
     guild_id bigint NOT NULL,
@@ -2816,6 +2828,9 @@ AS $function$
 BEGIN
     INSERT INTO imported_ids SELECT g.id, 3, NEW.id FROM channels c JOIN imports i USING (guild_id) JOIN guilds g ON g.id = i.guild_id
     WHERE c.id = NEW.channel_id ON CONFLICT DO NOTHING;
+    -- A message that came over the bridge has its id on Discord as its key, and an imported one has kept that id.
+    DELETE FROM bridge_retries WHERE channel_id = NEW.channel_id
+        AND remote_id = CASE WHEN NEW.flags & 268435456 <> 0 THEN NEW.idempotency_key ELSE NEW.id END;
     RETURN NULL;
 END $function$;
 

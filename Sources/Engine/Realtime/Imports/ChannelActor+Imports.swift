@@ -88,7 +88,7 @@ extension ChannelActor {
                     source.content, source.embeds, source.components
                 )
                 (message.attachments, message.mentions) = (source.attachments, source.mentions)
-                message.editedAt = source.editedAt
+                (message.editedAt, message.snapshots) = (source.editedAt, source.snapshots)
                 // Either side may suppress the previews.
                 message.flags |= source.flags & MessageLimits.suppressEmbedsFlag
                 if message.flags & MessageLimits.suppressEmbedsFlag != 0 { message = message.withoutPreviews }

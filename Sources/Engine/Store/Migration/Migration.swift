@@ -86,5 +86,6 @@ public struct Migration: Sendable {
         Migration(62, "bridge_status", PackageResources._062_bridge_status_sql, oldestReader: 11),
         Migration(63, "move_checks", PackageResources._063_move_checks_sql, oldestReader: 11),
         Migration(64, "application_tags", PackageResources._064_application_tags_sql, oldestReader: 11),
+        Migration(65, "bridge_retries", PackageResources._065_bridge_retries_sql, oldestReader: 11),
     ]
 }

@@ -25,6 +25,7 @@ extension Table {
         Table("posts", guild: .cascade, export: .guild),
         Table("publications", guild: .cascade, export: .omitted),
         Table("bridged_channels", guild: .cascade, export: .omitted),
+        Table("bridge_retries", guild: .cascade, export: .omitted),
         Table("webhooks", guild: .cascade, account: .shared, export: .omitted, files: .pictures(["avatar"])),
         Table("webhook_pictures", guild: .cascade, export: .guild, files: .pictures(["picture"])),
         Table("uploads", guild: .trigger("follow_uploads"), account: .shared, export: .both),

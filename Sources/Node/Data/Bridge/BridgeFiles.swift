@@ -1,73 +1,78 @@
 import FluxAPI
 import FluxCore
+import FluxStore
 import NIOConcurrencyHelpers
 
 /// Downloads the files of one channel's messages from Discord. One that fails or is slow stays a link for now, so that it holds up
-/// no other message, and is downloaded again in the background.
+/// no other message. Its message is stored among the retries, whose downloads run in the background, one message at a time.
 final class BridgeFiles: MediaSource {
     private typealias Files = DiscordDownloads.Files
 
-    private struct Retry {
-        let addresses: [String]
-        let count: Int
-        let due: ContinuousClock.Instant
-    }
-
     private static let timeLimit = Duration.seconds(10)
-    /// For files that get no second attempt.
-    private static let longTimeLimit = Duration.seconds(60)
-    private static let pauses: [Duration] = [.seconds(10), .seconds(120), .seconds(900)]
-    /// Messages that wait for files. Further ones keep their links.
-    private static let retryLimit = 1_000
+    private static let backgroundTimeLimit = Duration.seconds(3_600)
 
+    /// Of the last `fetch`. One that may pass has a `kind`.
+    private(set) var failures: [ExportFolder.Unusable] = []
     private let downloads: DiscordDownloads
+    private let retries: BridgeRetries
     /// Of the message that is being stored.
     private var files: Files = [:]
-    private var retries: [MessageID: Retry] = [:]
-    private var running: (id: MessageID, count: Int, task: Task<Void, Never>, result: NIOLockedValueBox<Files?>)?
+    private var running: (id: MessageID, task: Task<Void, Never>, result: NIOLockedValueBox<Files?>)?
+    private var nextPoll = ContinuousClock.now
 
-    init(_ downloads: DiscordDownloads) { self.downloads = downloads }
+    init(_ downloads: DiscordDownloads, retries: BridgeRetries) {
+        (self.downloads, self.retries) = (downloads, retries)
+    }
 
     deinit { running?.task.cancel() }
 
-    /// Makes a message's files the ones at hand, and returns whether all are.
-    /// - Parameter mayRetry: false for a forward, which no edit changes.
-    func fetch(_ addresses: [String], of id: MessageID, mayRetry: Bool) async throws -> Bool {
+    /// Makes a message's files the ones at hand. If one fails, the retry is stored before the message is, so no crash loses it.
+    func fetch(_ addresses: [String], of id: MessageID) async throws {
         let retried = running.flatMap { $0.id == id ? $0.result.withLockedValue { $0 } : nil } ?? [:]
         files = [:]
         // Each read of a message signs its links anew.
         for address in addresses { files[address] = retried.first { Self.path($0.key) == Self.path(address) }?.value }
         let rest = addresses.filter { files[$0] == nil }
-        let limit = mayRetry ? Self.timeLimit : Self.longTimeLimit
-        files.merge(try await fetch(rest, limit: ExportFolder.fileLimit, within: limit)) { $1 }
-        guard files.values.contains(where: { $0.failure != nil }) else { return true }
-        let count = retries[id]?.count ?? 0
-        let isRetried = mayRetry && count < Self.pauses.count && retries.count < Self.retryLimit
-        retries[id] = isRetried ? Retry(addresses: addresses, count: count + 1, due: .now + Self.pauses[count]) : nil
-        return false
+        files.merge(try await downloads.fetch(rest, limit: ExportFolder.fileLimit, within: Self.timeLimit)) { $1 }
+        failures = files.values.compactMap(\.failure)
+        guard !failures.isEmpty else { return }
+        try await retries.add(id)
+        nextPoll = .now
     }
 
     /// Frees the disk.
-    func forget() { files = [:] }
+    func forget() { (files, failures) = ([:], []) }
 
-    func willRetry(_ id: MessageID) -> Bool { retries[id] != nil }
-
-    /// Starts a retry that is due, one at a time. Returns its message once it has ended, until `endRetry`.
-    func retry() -> MessageID? {
-        if let running { return running.result.withLockedValue { $0 == nil } ? nil : running.id }
-        guard let (id, retry) = retries.first(where: { $0.value.due <= .now }) else { return nil }
-        let result = NIOLockedValueBox<Files?>(nil)
-        let task = Task { [downloads, addresses = retry.addresses] in
-            let files = (try? await downloads.fetch(addresses)) ?? [:]
-            result.withLockedValue { $0 = files }
+    /// A message that is due. It is returned again, until `endRetry`, once its download has brought a file or a final answer.
+    func nextRetry() async throws -> MessageID? {
+        if let running {
+            guard let found = running.result.withLockedValue({ $0 }) else { return nil }
+            if found.values.contains(where: { $0.failure?.kind == nil }) { return running.id }
         }
-        running = (id, retry.count, task, result)
-        return nil
+        running = nil
+        guard nextPoll <= .now else { return nil }
+        let (id, isEmpty) = try await retries.takeDue()
+        // A node that has lost the bridge may still add one.
+        if id == nil { nextPoll = .now + .seconds(isEmpty ? 60 : 1) }
+        return id
     }
 
-    func endRetry() {
-        if let running, retries[running.id]?.count == running.count { retries[running.id] = nil }
+    /// Starts the download of a retry. False if that has ended, or there is nothing to download.
+    func startRetry(_ addresses: [String], of id: MessageID) -> Bool {
+        guard running == nil, !addresses.isEmpty else { return false }
+        let (result, time) = (NIOLockedValueBox<Files?>(nil), Self.backgroundTimeLimit)
+        let task = Task { [downloads] in
+            let files = (try? await downloads.fetch(addresses, limit: ExportFolder.fileLimit, within: time)) ?? [:]
+            result.withLockedValue { $0 = files }
+        }
+        running = (id, task, result)
+        return true
+    }
+
+    /// - Parameter isDone: if not, the message is due again later.
+    func endRetry(of id: MessageID, isDone: Bool) async throws {
         running = nil
+        if isDone { try await retries.remove(id) }
     }
 
     func name(of file: String) -> String { file }
@@ -76,7 +81,7 @@ final class BridgeFiles: MediaSource {
 
     func content(_ address: String, from file: String, limit: Int) async throws -> UploadedContent {
         var found = files[address]
-        if found == nil { found = try await fetch([address], limit: limit, within: Self.timeLimit)[address] }
+        if found == nil { found = try await downloads.fetch([address], limit: limit, within: Self.timeLimit)[address] }
         guard let content = try found?.get(), content.size <= limit else {
             throw ExportFolder.Unusable(reason: "it is too large")
         }
@@ -84,15 +89,21 @@ final class BridgeFiles: MediaSource {
     }
 
     func prepare(_ addresses: [String]) async throws {
-        files.merge(try await fetch(addresses, limit: ImageStore.limit, within: Self.timeLimit)) { old, _ in old }
+        let pictures = try await downloads.fetch(addresses, limit: ImageStore.limit, within: Self.timeLimit)
+        files.merge(pictures) { old, _ in old }
     }
 
-    private func fetch(_ addresses: [String], limit: Int, within time: Duration) async throws -> Files {
+    static func path(_ address: String) -> Substring { address.prefix { $0 != "?" } }
+}
+
+extension DiscordDownloads {
+    private static let mayPass = "it cannot be had now"
+
+    fileprivate func fetch(_ addresses: [String], limit: Int, within time: Duration) async throws -> Files {
         guard !addresses.isEmpty else { return [:] }
-        let downloads = downloads
         var found: Files = [:]
         try await withThrowingTaskGroup(of: Files?.self) { group in
-            for address in addresses { group.addTask { try await downloads.fetch([address], limit: limit) } }
+            for address in addresses { group.addTask { [address: try await download(address, limit: limit)] } }
             group.addTask {
                 try await Task.sleep(for: time)
                 return nil
@@ -104,10 +115,18 @@ final class BridgeFiles: MediaSource {
             group.cancelAll()
         }
         for address in addresses where found[address] == nil {
-            found[address] = .failure(ExportFolder.Unusable(reason: "it takes too long"))
+            found[address] = .failure(ExportFolder.Unusable(reason: "it takes too long", kind: Self.mayPass))
         }
         return found
     }
 
-    private static func path(_ address: String) -> Substring { address.prefix { $0 != "?" } }
+    /// A refusal is final, but for Discord's 403, which may be a block of this server's address.
+    private func download(_ address: String, limit: Int) async throws -> Files.Value {
+        do { return .success(try await client.download(address, limit: limit, into: spool)) } catch let error
+            as DiscordError
+        {
+            let isFinal = error.status != nil && (error.status != 403 || !client.isOfDiscord(address))
+            return .failure(ExportFolder.Unusable(reason: "\(error)", kind: isFinal ? nil : Self.mayPass))
+        }
+    }
 }

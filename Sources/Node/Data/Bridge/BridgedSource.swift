@@ -2,10 +2,14 @@ import FluxCore
 
 /// A message of Discord's, and what the bridge takes of it. It does no I/O.
 struct BridgedSource {
-    private let json: JSON
+    let json: JSON
+    /// It is read again only for the files that its copy lacks.
+    let isRetry: Bool
     private let format: DiscordFormat
 
-    init(_ json: JSON, format: DiscordFormat) { (self.json, self.format) = (json, format) }
+    init(_ json: JSON, format: DiscordFormat, isRetry: Bool = false) {
+        (self.json, self.format, self.isRetry) = (json, format, isRetry)
+    }
 
     var editedAt: Timestamp? { json.moment("edited_timestamp") }
     var suppressesEmbeds: Bool { (json["flags"]?.intValue ?? 0) & MessageLimits.suppressEmbedsFlag != 0 }
@@ -42,10 +46,16 @@ struct BridgedSource {
             ]))
     }
 
+    /// A missing one is known by the link in its place, because names repeat. So a retry brings back none that was removed here.
     private func newAttachments(keeping stored: Message?) -> [JSON] {
-        json.elements("attachments").filter { file in
+        guard let stored else { return json.elements("attachments") }
+        guard !stored.hasExpiredFiles else { return [] }
+        let text = json["content"]?.stringValue ?? ""
+        return json.elements("attachments").filter { file in
+            let link = BridgeFiles.path(file["url"]?.stringValue ?? "")
+            if !link.isEmpty, stored.content.ranges(of: link).count > text.ranges(of: link).count { return true }
             let name = FileName.clean(file["filename"]?.stringValue ?? "")
-            return stored?.hasExpiredFiles != true && stored?.attachments.contains { $0.isCopy(of: name) } != true
+            return !isRetry && !stored.attachments.contains { $0.isCopy(of: name) }
         }
     }
 
@@ -63,8 +73,8 @@ struct BridgedSource {
         json.elements("attachments").compactMap { $0["filename"]?.stringValue.map(FileName.clean) }
     }
 
-    /// Completes the import of `exported`.
-    func finished(_ imported: Message, keeping stored: Message?) -> Message {
+    /// Completes the import of `exported`. Nil if a retry gains no file.
+    func finished(_ imported: Message, keeping stored: Message?) -> Message? {
         var message = imported
         // Every preview has become a file, so one that is made here would show it twice.
         if hasPreviews, message.embeds == [], message.attachments.count > newAttachments(keeping: stored).count {
@@ -76,7 +86,16 @@ struct BridgedSource {
         message.attachments += stored.attachments.filter { file in
             !inside.contains(file.id) && names.contains(where: file.isCopy)
         }
-        return message
+        guard isRetry else {
+            // Nobody can edit a forward.
+            message.snapshots = stored.snapshots
+            return message
+        }
+        // An edit made here stays, and one made there comes by itself.
+        guard stored.editedAt == editedAt else {
+            return FileRepair(stored: stored, isChanged: true).applying(message, isWhole: false)
+        }
+        return message.storedFiles.count > stored.storedFiles.count ? message : nil
     }
 }
 

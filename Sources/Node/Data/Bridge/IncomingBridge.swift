@@ -23,7 +23,8 @@ final class IncomingBridge {
 
     init(_ state: Bridges.BridgedChannel, _ channel: ChannelBridge, downloads: DiscordDownloads) {
         (start, cursor, self.channel) = (state.start, state.remoteCursor, channel)
-        (format, files) = (downloads.format, BridgeFiles(downloads))
+        format = downloads.format
+        files = BridgeFiles(downloads, retries: BridgeRetries(in: channel.id, channel.database))
     }
 
     private var pairs: BridgedMessages { channel.pairs }
@@ -32,6 +33,7 @@ final class IncomingBridge {
     func run() async throws { try await channel.run(step) }
 
     private func step() async throws -> Bool {
+        defer { files.forget() }
         work.merge(channel.inbox.take())
         guard !work.isEmpty else { return try await retryFiles() }
         channel.noteWaiting()
@@ -52,11 +54,44 @@ final class IncomingBridge {
         return true
     }
 
+    /// A retry has two steps, and each reads the message: the first for fresh links, the second for what changed during the download.
     private func retryFiles() async throws -> Bool {
-        guard let id = files.retry() else { return false }
-        try await synchronize(id)
-        files.endRetry()
+        guard let id = try await files.nextRetry() else { return false }
+        let local = try await pairs.find(remote: [id])[id]?.local ?? id
+        var isDone = true
+        do {
+            if let json = try await read(id) {
+                if let stored = try await find(local), !stored.hasExpiredFiles {
+                    let source = BridgedSource(json, format: format, isRetry: true)
+                    if files.startRetry(format.downloads(of: source.exported(keeping: stored)), of: id) { return true }
+                    isDone = try await addFiles(of: source, id: id, to: stored)
+                }
+            } else {
+                work.changed.insert(id)
+            }
+        } catch is Unreadable { isDone = false }
+        failedReads = 0
+        try await files.endRetry(of: id, isDone: isDone)
         return true
+    }
+
+    /// Returns whether a further retry could bring nothing more.
+    private func addFiles(of source: BridgedSource, id: MessageID, to stored: Message) async throws -> Bool {
+        // A timeout of its author keeps the edit out, and an older node leaves a forward as it is.
+        if let sent = try await carry(source, id: id, replacing: stored), let now = try await find(stored.id),
+            now.storedFiles.count < sent.storedFiles.count
+        {
+            return false
+        }
+        guard files.failures.allSatisfy({ $0.kind == nil }) else { return false }
+        if !files.failures.isEmpty {
+            channel.noteSkipped("A file of message \(id) is gone on Discord or too large. Upload it here to keep it.")
+        }
+        return true
+    }
+
+    private func find(_ local: MessageID) async throws -> Message? {
+        try await Messages(channel.database).find(local, in: channel.id, guildID: guild)
     }
 
     /// A response can overtake the event of the change that made it private, so the overwrites are read again after it.
@@ -80,7 +115,7 @@ final class IncomingBridge {
     private func take(_ json: JSON, id: MessageID) async throws {
         guard !channel.inbox.isOwn(json) else { return }
         channel.noteWaiting(since: id.timestamp)
-        try await carry(json, id: id, replacing: nil)
+        try await carry(BridgedSource(json, format: format), id: id, replacing: nil)
     }
 
     /// Nil if it is deleted. Throws `Unreadable` if only this message cannot be read.
@@ -112,6 +147,7 @@ final class IncomingBridge {
         }
         failedReads = 0
         let pair = try await pairs.find(remote: [id])[id]
+        guard pair?.isWithdrawn != true else { return }
         guard pair != nil || id <= start else {
             if let json { try await take(json, id: id) }
             return
@@ -124,16 +160,15 @@ final class IncomingBridge {
         if pair?.isOutgoing != true { try await update(pair?.local ?? id, from: json, id: id, isAnnounced: true) }
     }
 
-    /// - Parameter isAnnounced: Discord has named the message in an event, or it lacks files.
+    /// - Parameter isAnnounced: Discord has named the message in an event.
     private func update(_ local: MessageID, from json: JSON, id: MessageID, isAnnounced: Bool) async throws {
         let source = BridgedSource(json, format: format)
         let isNew = id > start && local.timestamp.adding(seconds: Self.previewSeconds) > .now()
-        let mayGrow = isAnnounced && (isNew || files.willRetry(id))
+        let mayGrow = isAnnounced && isNew
         guard mayGrow || source.editedAt != nil || source.suppressesEmbeds,
-            let stored = try await Messages(channel.database).find(local, in: channel.id, guildID: guild),
-            source.changes(stored, mayGrow: mayGrow)
+            let stored = try await find(local), source.changes(stored, mayGrow: mayGrow)
         else { return }
-        try await carry(json, id: id, replacing: stored)
+        try await carry(source, id: id, replacing: stored)
     }
 
     /// Discord does not repeat the edits and deletions of an outage. A missing message is asked for again before it is deleted.
@@ -164,31 +199,36 @@ final class IncomingBridge {
         }
     }
 
-    private func carry(_ original: JSON, id: MessageID, replacing stored: Message?) async throws {
-        guard original["type"]?.intValue.flatMap(MessageKind.init)?.isSentByPeople == true else { return }
-        if let author = original["author"]?["id"]?.snowflakeValue, try await channel.authors.isBanned(author) { return }
+    /// Returns what was given to the channel's actor.
+    @discardableResult
+    private func carry(_ source: BridgedSource, id: MessageID, replacing stored: Message?) async throws -> Message? {
+        guard source.json["type"]?.intValue.flatMap(MessageKind.init)?.isSentByPeople == true else { return nil }
+        let author = source.json["author"]?["id"]?.snowflakeValue
+        if let author, try await channel.authors.isBanned(author) { return nil }
         try await channel.requireSameViewers()
+        var sent: Message?
         try await attempt("\(stored == nil ? "Message" : "The edit of message") \(id)") {
-            try await store(BridgedSource(original, format: format), id: id, replacing: stored)
+            sent = try await store(source, id: id, replacing: stored)
         }
+        return sent
     }
 
-    private func store(_ original: BridgedSource, id: MessageID, replacing stored: Message?) async throws {
+    private func store(_ original: BridgedSource, id: MessageID, replacing stored: Message?) async throws -> Message? {
         let (database, authors) = (channel.database, channel.authors)
         let (media, survey) = (channel.bridge.media(files), ExportedGuild(GuildLayout(id: guild, name: "")))
         let json = original.exported(keeping: stored)
         let exported = try ExportedMessage(json, file: "", line: 0, now: .now())
         survey.addPeople(of: exported)
-        defer { files.forget() }
-        if try await !files.fetch(format.downloads(of: json), of: id, mayRetry: json["forwardedMessage"] == .none) {
+        try await files.fetch(format.downloads(of: json), of: id)
+        if !files.failures.isEmpty, !original.isRetry {
             channel.noteSkipped(
-                "Discord did not give a file of message \(id) in time, so it came as a link. "
-                    + (files.willRetry(id) ? "The bridge asks for it again." : "Upload it here to keep it."))
+                "Discord did not give a file of message \(id) in time, so it came as a link. The bridge asks for it again."
+            )
         }
         let people = try await Placeholders(survey: survey, media: media, database: database).write()
         if !people.isEmpty { try await database.run(ImportedAuthors.put(people, in: guild, knowsMembers: false)) }
         let conversion = MessageImport(exported, in: channel.id, of: survey, media: media, names: ExportedText())
-        var message = original.finished(try await conversion.run().message, keeping: stored)
+        guard var message = original.finished(try await conversion.run().message, keeping: stored) else { return nil }
         if let target = message.reference?.messageID, let pair = try await pairs.find(remote: [target])[target] {
             message.reference?.messageID = pair.local
         }
@@ -197,7 +237,7 @@ final class IncomingBridge {
             claimants[message.authorID].map { _ in message.authorID }, message.mentions.filter { claimants[$0] != nil }
         )
         message.replacePeople(claimants)
-        guard !message.isEmpty else { return }
+        guard !message.isEmpty else { return nil }
         try await perform(.imports(stored == nil ? .send : .edit, stored?.id ?? message.id), body: message.stored)
         var statements = conversion.statements
         if let avatar = message.face?.avatar { statements.append(ImportRun.keepWebhookPicture(avatar, in: channel.id)) }
@@ -205,6 +245,7 @@ final class IncomingBridge {
         if author != nil || !mentioned.isEmpty {
             try await pairs.noteClaims(in: exported.id, author: author, mentions: mentioned)
         }
+        return message
     }
 
     /// A message that is gone is no error.

@@ -8,6 +8,10 @@ from harness.moving import administrator, move, texts
 
 @pytest.fixture
 def bridged(target, discord):
+    return start_bridge(target, discord)
+
+
+def start_bridge(target, discord):
     owner, ada, talk = administrator(target), discord.add_member("ada"), discord.add_channel("talk")
     old = discord.add_message(talk, ada, "old")
     move(owner, discord)
