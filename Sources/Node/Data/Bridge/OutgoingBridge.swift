@@ -38,6 +38,7 @@ final class OutgoingBridge {
         if let change = waiting.first?.change {
             if change.kind == .send { channel.noteWaiting(since: change.id.timestamp) }
             try await carryWithinRateLimits(change)
+            if change.kind == .send { try await pairs.withdraw(aheadOf: change.id) }
             waiting.removeFirst()
             (attempts, later) = (BridgeAttempts(), nil)
         }
@@ -99,7 +100,8 @@ final class OutgoingBridge {
     }
 
     /// Carries the changes behind the first one until a message arrives, and returns whether one has. All may be repeated in their turn.
-    /// The next call goes on behind one that fails, since that may be the same text again.
+    /// The next call goes on behind one that fails, since that may be the same text again. If the first one arrives after all,
+    /// those that went ahead are withdrawn, and sent again in their turn.
     private func sendLaterMessage() async throws -> Bool {
         var rest = later ?? (waiting.dropFirst(), pageEnd, false)
         defer { later = rest }
@@ -183,7 +185,13 @@ final class OutgoingBridge {
     // MARK: Writes
 
     private func send(_ id: MessageID, withFiles: Bool) async throws {
-        guard try await pairs.find(local: id) == nil, var copy = try await channel.copy(of: id) else { return }
+        guard try await pairs.find(local: id) == nil else { return }
+        for early in try await pairs.withdrawn(local: id) {
+            try await attempt(.delete, id) {
+                _ = try await client.send(.DELETE, "\(webhookPath())/messages/\(early.remote)", patience: .nothing)
+            }
+        }
+        guard var copy = try await channel.copy(of: id) else { return }
         let path = try await webhookPath()
         let wanted = copy.uploads.count
         var bytes: [[UInt8]] = []

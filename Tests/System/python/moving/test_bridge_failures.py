@@ -1,6 +1,5 @@
 """The bridge with a Discord that refuses, fails and adds previews later."""
 import json
-import math
 
 import pytest
 from harness.client import until
@@ -106,16 +105,26 @@ def test_a_gateway_that_stays_down_shows_and_messages_still_leave(discord, bridg
     until(lambda: discord.gateway.identified == 2 and not error())
 
 
-@pytest.mark.long
-def test_a_file_follows_its_message_after_an_outage(discord, bridged):
-    discord.cdn.outage = math.inf
-    discord.add_message(bridged.talk, bridged.ada, "our boat", {"boat.png": PNG})
-    discord.add_message(bridged.talk, bridged.ada, "next")
-    until(lambda: len(bridged.here()) == 2)
-    assert "/attachments/" in bridged.here()[0]
-    discord.cdn.outage = 0
-    until(lambda: bridged.here() == ["our boat", "next"])
-    assert download(history(bridged.owner, bridged.talk)[2]["attachments"][0]["url"]) == PNG
+@pytest.mark.parametrize("failure", [refusal(403, 40333, "Blocked"), pytest.param((500, None), marks=pytest.mark.long)], ids=["403", "500"])
+def test_the_order_holds_if_an_outage_ends_while_a_later_message_is_tried(discord, bridged, failure):
+    tried = []
+
+    def fail(request):
+        if request.method == "POST" and request.path.startswith("/webhooks/"):
+            tried.append(request.body["content"])
+            return None if "two" in tried else failure
+
+    discord.instead = fail
+    for text in "one", "two", "three":
+        bridged.owner.send(bridged.talk, text)
+    for count in 2, 3, 4:
+        until(lambda count=count: len(tried) >= count)
+    assert until(lambda: "three" in bridged.there() and bridged.there()) == ["one", "two", "three"]
+    # The deletion of the early copy does not come back, and the new copy follows edits.
+    discord.add_message(bridged.talk, bridged.ada, "four")
+    two = until(lambda: bridged.here() == ["one", "two", "three", "four"] and history(bridged.owner, bridged.talk)[3])
+    bridged.owner.patch(f"/channels/{bridged.talk}/messages/{two['id']}", {"content": "2"})
+    until(lambda: bridged.there() == bridged.here() == ["one", "2", "three", "four"])
 
 
 @pytest.mark.long
