@@ -44,7 +44,9 @@ SERIES = [
 ]
 
 
-def test_every_metric_that_is_used_exists(cluster):
+def test_every_metric_that_is_used_exists(cluster, person):
+    # The metrics of HTTP appear with the first request.
+    person()
     served = set(re.findall(r"^\w+", "".join(node.get("/metrics") for node in cluster.nodes), re.M))
     used = set(re.findall(r"\b(?:flux|process)_\w+", " ".join(QUERIES + [rule["expr"] for rule in RULES])))
     assert used - served == set()
