@@ -148,15 +148,18 @@ def test_problems_a_cancelled_move_and_a_second_run(club, node, ada, people):
 def test_a_missing_file_is_shown_and_comes_at_the_next_try(club, ada):
     url = club.add_message(club.talk, club.robert, "The map", {"map.txt": b"north"})["attachments"][0]["url"]
     file, page = club.files.pop(url), ada.go()
+    club.guild["banner"] = "b" * 32
+    club.instead = lambda request: (404, None) if request.path.startswith("/banners/") else None
     page.get_by_role("button", name="Move from Discord").click()
     enter_token(page, club.token)
     press(page, "Start the move")
-    expect(page.get_by_role("region", name="Result of the check")).to_have_text("#talk1 file is missing")
+    result = "1 image of the community, its roles or its events is missing.#talk1 file is missing"
+    expect(page.get_by_role("region", name="Result of the check")).to_have_text(result)
     look(ada, "move-incomplete")
     press(page, "Check again")
     expect(page.get_by_role("dialog")).to_contain_text("Checking…")
     expect(page.get_by_role("dialog")).to_contain_text("Some things are missing.")
-    club.files[url] = file
+    club.files[url], club.instead = file, lambda request: None
     press(page, "Try again")
     enter_token(page, club.token)
     press(page, "Start the move")

@@ -9,8 +9,8 @@ package struct GuildAdditions: Sendable, Equatable {
     package var bans: [Ban] = []
     /// New roles of members who have claimed an author.
     package var memberRoles: [UserID: [RoleID]] = [:]
-    /// For a guild that has none.
-    package var icon: String?
+    /// Hashes, for the places that are empty. An older node ignores them.
+    package var pictures: [GuildPicture: String] = [:]
 
     package init() {}
 
@@ -55,13 +55,26 @@ package struct GuildAdditions: Sendable, Equatable {
             return part.require("user_id", part.snowflake("user_id")).map { ($0, roles) }
         }
         memberRoles = Dictionary(given) { first, _ in first }
-        icon = reader.string("icon", length: 32...34).value
+        let hashes: [(GuildPicture, String)] = list("pictures") { part in
+            let kinds = GuildPicture.Kind.allCases.map(\.rawValue)
+            guard let number = part.require("kind", part.choice("kind", of: kinds)),
+                let kind = GuildPicture.Kind(rawValue: number), let id = part.require("id", part.snowflake("id")),
+                let hash = part.require("hash", part.string("hash", length: 32...34))
+            else { return nil }
+            return (GuildPicture(kind, of: id), hash)
+        }
+        pictures = Dictionary(hashes) { first, _ in first }
+        // An older importer sends the icon so.
+        if let icon = reader.string("icon", length: 32...34).value { pictures[GuildPicture(.icon, of: guildID)] = icon }
         try reader.finish()
     }
 
     package var json: JSON {
         let members = memberRoles.sorted { $0.key < $1.key }.map { id, roles -> JSON in
             ["user_id": JSON(id), "roles": .array(roles.map { JSON($0) })]
+        }
+        let hashes = pictures.map { place, hash -> JSON in
+            ["kind": JSON(place.kind.rawValue), "id": JSON(place.id), "hash": .string(hash)]
         }
         return [
             "roles": .array(roles.map { role in .written { role.write(to: &$0) } }),
@@ -70,7 +83,7 @@ package struct GuildAdditions: Sendable, Equatable {
             "stickers": .array(stickers.map { sticker in .written { sticker.write(to: &$0) } }),
             "rules": .array(rules.map(\.json)),
             "bans": .array(bans.map { ["user_id": JSON($0.userID), "reason": $0.reason.map(JSON.string) ?? .null] }),
-            "members": .array(members), "icon": icon.map(JSON.string) ?? .null,
+            "members": .array(members), "pictures": .array(hashes),
         ]
     }
 
@@ -90,7 +103,9 @@ package struct GuildAdditions: Sendable, Equatable {
         }
         var pieces = split(roles.sorted { $0.position < $1.position }, Self.pieceLimit) { $0.roles = $1 }
         if pieces.isEmpty { pieces = [Self()] }
-        pieces[0].icon = icon
+        pieces += split(Array(pictures), 100) { piece, given in
+            for (place, hash) in given { piece.pictures[place] = hash }
+        }
         let most = channels.map(\.overwrites.count).max() ?? 0
         pieces += split(channels, max(1, min(20, Self.pieceOverwrites / max(1, most)))) { $0.channels = $1 }
         pieces += split(emojis, 100) { $0.emojis = $1 } + split(stickers, 100) { $0.stickers = $1 }

@@ -54,12 +54,30 @@ extension GuildState {
             member.roles += gained
             if !gained.isEmpty { changes.append(.memberUpdated(member)) }
         }
-        if guild.icon == nil, let icon = additions.icon {
-            var changed = guild
-            changed.icon = icon
-            changes.append(.guildUpdated(changed))
-        }
+        changes += pictureChanges(additions.pictures, at: request.now)
         return GuildPlan(changes: changes, reply: .ok { $0.json(["skipped": .array(skipped.map { JSON($0) })]) })
+    }
+
+    /// Fills only the places that are empty.
+    private func pictureChanges(_ pictures: [GuildPicture: String], at now: Timestamp) -> [GuildChange] {
+        var (changes, changed) = ([GuildChange](), guild)
+        for (place, hash) in pictures.sorted(by: { $0.key.id < $1.key.id }) {
+            switch place.kind {
+            case .icon: changed.icon = guild.icon ?? hash
+            case .splash: changed.splash = guild.splash ?? hash
+            case .banner: changed.banner = guild.banner ?? hash
+            case .role:
+                guard var role = roles[place.id], role.icon == nil, role.unicodeEmoji?.isEmpty != false else { break }
+                role.icon = hash
+                changes.append(.roleUpdated(role))
+            case .event:
+                guard var event = schedule.all[place.id], event.image == nil else { break }
+                event.image = hash
+                event.revise(at: now)
+                changes.append(.subject(ScheduleChange.saved(event)))
+            }
+        }
+        return changed == guild ? changes : changes + [.guildUpdated(changed)]
     }
 
     /// A new role takes its former position, and those from there on move up.

@@ -201,6 +201,7 @@ final class DiscordSurvey {
         }
         let events = try await get("\(path)/scheduled-events", "events", remedy: "create them again here")
         guild.events = (events?.arrayValue ?? []).map(format.event)
+        guild.knowsPictures = events?.arrayValue != nil
     }
 
     private func add(emoji json: JSON) {

@@ -52,10 +52,16 @@ struct MoveCheck {
     private var listed: [(channel: MoveManifest.MovedChannel, counts: Counts)] = []
     private var unlisted = 0
     private let mayMissChannels: Bool
+    /// Of the guild, its roles and its events. They count as files.
+    private let missingPictures: Int
+
+    private var isComplete: Bool { listed.isEmpty && missingPictures == 0 }
 
     init(of guild: GuildID, in server: ServerData) async throws {
         let manifest = MoveManifest(of: guild, in: server.database)
         mayMissChannels = try await manifest.mayMissChannels()
+        missingPictures = try await MissingPictures(of: guild, in: server.database).all().count
+        totals.add(.files, read: missingPictures, missing: missingPictures)
         var page = try await manifest.channels(after: ChannelID(0))
         while let last = page.last?.id {
             for channel in page {
@@ -87,9 +93,9 @@ struct MoveCheck {
             ]
         }
         return [
-            "state": .string(listed.isEmpty ? "complete" : "incomplete"), "counts": totals.json,
+            "state": .string(isComplete ? "complete" : "incomplete"), "counts": totals.json,
             "differences": .array(channels), "more_differences": JSON(unlisted),
-            "may_miss_channels": .bool(mayMissChannels),
+            "missing_pictures": JSON(missingPictures), "may_miss_channels": .bool(mayMissChannels),
         ]
     }
 
@@ -97,11 +103,11 @@ struct MoveCheck {
     var lines: [String] {
         let isWorthRetrying = totals.isWorthRetrying || unlisted > 0 || listed.contains(where: \.channel.isUnread)
         let retry = isWorthRetrying ? " Run the same command to try again." : ""
-        var lines = [
-            listed.isEmpty
-                ? "Check: complete (\(totals.totals))"
-                : "Check: incomplete in \(counted(listed.count + unlisted, "channel")).\(retry)"
-        ]
+        let places = listed.isEmpty ? "" : " in \(counted(listed.count + unlisted, "channel"))"
+        var lines = [isComplete ? "Check: complete (\(totals.totals))" : "Check: incomplete\(places).\(retry)"]
+        if missingPictures > 0 {
+            lines.append("  The guild, its roles and its events: \(counted(missingPictures, "picture")) missing")
+        }
         for (channel, counts) in listed {
             let unread = channel.isUnread ? ["not all messages could be read"] : []
             lines.append("  #\(channel.name): " + (counts.differences + unread).joined(separator: ", "))

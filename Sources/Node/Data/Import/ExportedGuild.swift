@@ -42,6 +42,8 @@ final class ExportedGuild {
     var discord: DiscordAddresses?
     /// Whether every member is among the people, and marked so.
     var knowsMembers = false
+    /// Whether a picture of the guild, a role or an event that it does not name is gone at the source.
+    var knowsPictures = false
     /// The Discord application that has read it.
     var clientID: ApplicationID?
     var people: [UserID: (author: ImportedAuthor, avatar: Picture?)] = [:]

@@ -143,9 +143,10 @@ final class GuildImport {
         guild.features.append(Guild.importedFeature)
         var bare = guild
         (bare.icon, bare.splash, bare.banner) = (nil, nil, nil)
-        guild.icon = try await parts.picture(guild.icon, of: guild.name)
-        guild.splash = try await parts.picture(guild.splash, of: guild.name, byHand: "set `splash` through the API")
-        guild.banner = try await parts.picture(guild.banner, of: guild.name, byHand: "set `banner` through the API")
+        let pictures = try await parts.pictures { _ in true }
+        guild.icon = pictures[GuildPicture(.icon, of: guildID)]
+        guild.splash = pictures[GuildPicture(.splash, of: guildID)]
+        guild.banner = pictures[GuildPicture(.banner, of: guildID)]
         var rows: [Statement] = [
             .insertGuild(bare), .updateGuild(guild),
             .insertMember(Member(userID: owner.id, guildID: guildID, roles: [], joinedAt: .now())),
@@ -154,7 +155,7 @@ final class GuildImport {
             rows.append(.putNewMemberSettings(layout.newMembers, of: guildID))
         }
         var all = GuildAdditions()
-        all.roles = try await parts.roles { _ in true }
+        all.roles = parts.roles(with: pictures)
         all.channels = layout.channels.values.sorted { $0.id < $1.id }
         all.emojis = try await parts.emojis(without: [], room: GuildLayout.limits.emojis)
         all.stickers = try await parts.stickers(without: [], room: Sticker.limit)
@@ -173,7 +174,9 @@ final class GuildImport {
         rows +=
             all.emojis.map(Statement.putEmoji) + all.stickers.map(Statement.putSticker)
             + all.rules.map(Statement.putRule)
-        rows += try await parts.events().map(Statement.putEvent)
+        rows += parts.events(with: pictures).map(Statement.putEvent)
+        let missing = MissingPictures(of: guildID, in: database)
+        rows += [missing.expect(parts.namedPictures.map { $0.place }), missing.settle()]
         rows += survey.bans.filter { $0.userID != owner.id }.map { .insertBan($0, by: owner.id) }
         (counts.channels, counts.closed) = (
             all.channels.count { $0.kind != .category }, layout.unknownPermissions.count

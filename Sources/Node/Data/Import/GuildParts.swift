@@ -16,19 +16,44 @@ struct GuildParts {
     private var guildID: GuildID { survey.layout.guild.id }
     private var place: String { media.source.name(of: survey.layoutFile) }
 
-    /// - Parameter byHand: how to add a picture that no later import brings, because it may have been removed here on purpose.
-    func picture(_ address: String?, of name: String, byHand: String? = nil) async throws -> String? {
-        let remedy = byHand.map { "; \($0), since importing again does not bring it" }
-        return try await media.image(.init(address, in: survey.layoutFile), of: name, remedy: remedy ?? "")
+    /// The pictures that the guild, its roles and its events have at the source.
+    var namedPictures: [(place: GuildPicture, picture: ExportedGuild.Picture, owner: String)] {
+        var named: [(place: GuildPicture, picture: ExportedGuild.Picture, owner: String)] = []
+        func add(_ kind: GuildPicture.Kind, _ id: Snowflake?, _ address: String?, of owner: String) {
+            guard let id, let picture = ExportedGuild.Picture(address, in: survey.layoutFile) else { return }
+            named.append((GuildPicture(kind, of: id), picture, owner))
+        }
+        let guild = survey.layout.guild
+        add(.icon, guild.id, guild.icon, of: guild.name)
+        add(.splash, guild.id, guild.splash, of: guild.name)
+        add(.banner, guild.id, guild.banner, of: guild.name)
+        for role in survey.layout.roles.values.sorted(by: { $0.id < $1.id }) {
+            add(.role, role.id, role.icon, of: role.name)
+        }
+        for event in survey.events {
+            add(.event, event["id"]?.snowflakeValue, event["image"]?.stringValue, of: event.label("name") ?? "")
+        }
+        return named
     }
 
-    func roles(where isWanted: (RoleID) -> Bool) async throws -> [Role] {
-        var roles: [Role] = []
-        for var role in survey.layout.roles.values.sorted(by: { $0.id < $1.id }) where isWanted(role.id) {
-            role.icon = try await picture(role.icon, of: role.name, byHand: "upload it in the role's settings")
-            roles.append(role)
+    /// Stores those of `namedPictures` that can be had, and returns their hashes.
+    func pictures(where isWanted: (GuildPicture) -> Bool) async throws -> [GuildPicture: String] {
+        let wanted = namedPictures.filter { isWanted($0.place) }
+        var hashes: [GuildPicture: String] = [:]
+        for start in stride(from: 0, to: wanted.count, by: Self.batchSize) {
+            let batch = wanted[start...].prefix(Self.batchSize)
+            try await media.source.prepare(batch.map { $0.picture.address })
+            for one in batch { hashes[one.place] = try await media.image(one.picture, of: one.owner) }
         }
-        return roles
+        return hashes
+    }
+
+    func roles(with pictures: [GuildPicture: String]) -> [Role] {
+        survey.layout.roles.values.sorted { $0.id < $1.id }.map { source in
+            var role = source
+            role.icon = pictures[GuildPicture(.role, of: role.id)]
+            return role
+        }
     }
 
     /// An export of Discord does not say which emoji were the guild's own, so it gets the most used ones.
@@ -151,7 +176,7 @@ struct GuildParts {
     }
 
     /// Nobody is interested in them yet, because the guild has no members. The node brings their status up to date.
-    func events() async throws -> [ScheduledEvent] {
+    func events(with pictures: [GuildPicture: String]) -> [ScheduledEvent] {
         var (events, counts) = ([ScheduledEvent](), [Bool: Int]())
         for json in survey.events {
             func skip(_ reason: String) {
@@ -169,7 +194,7 @@ struct GuildParts {
             } else {
                 counts[event.isFinished, default: 0] += 1
                 event.stageID = nil
-                event.image = try await picture(event.image, of: event.name, byHand: "edit the event to upload it")
+                event.image = pictures[GuildPicture(.event, of: event.id)]
                 events.append(event)
             }
         }

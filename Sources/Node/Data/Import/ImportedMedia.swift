@@ -19,11 +19,11 @@ final class ImportedMedia {
     }
 
     /// Stores an avatar or an icon and returns its hash.
-    func image(_ picture: ExportedGuild.Picture?, of owner: String, remedy: String = "") async throws -> String? {
+    func image(_ picture: ExportedGuild.Picture?, of owner: String) async throws -> String? {
         guard let picture else { return nil }
         let path = source.locate(picture.address, from: picture.file) ?? picture.address
         if let known = hashes[path] { return known }
-        let hash = try await attempt("picture of \(owner)", at: source.name(of: picture.file), remedy: remedy) {
+        let hash = try await attempt("picture of \(owner)", at: source.name(of: picture.file)) {
             try await keep(picture) { try await images.keep($0, field: "image") }
         }
         hashes[path] = .some(hash)
@@ -94,19 +94,18 @@ final class ImportedMedia {
     }
 
     /// A failure of the server, such as a full disk, is thrown on: the next run then takes the file.
-    private func attempt<Value>(
-        _ subject: String, at place: String, remedy: String = "", _ store: () async throws -> Value
-    ) async throws -> Value? {
+    private func attempt<Value>(_ subject: String, at place: String, _ store: () async throws -> Value) async throws
+        -> Value?
+    {
         do {
             return try await store()
         } catch let unusable as ExportFolder.Unusable {
             report.problem(
-                place, "\(subject) skipped: \(unusable.reason)\(remedy)",
-                kind: "file skipped: \(unusable.kind ?? unusable.reason)\(remedy)")
+                place, "\(subject) skipped: \(unusable.reason)",
+                kind: "file skipped: \(unusable.kind ?? unusable.reason)")
         } catch let error as APIError where error.form != nil {
             report.problem(
-                place, "\(subject) skipped: \(error.fieldsAndReasons)\(remedy)",
-                kind: "file skipped: \(error.fieldsAndReasons)\(remedy)")
+                place, "\(subject) skipped: \(error.fieldsAndReasons)", kind: "file skipped: \(error.fieldsAndReasons)")
         }
         return nil
     }

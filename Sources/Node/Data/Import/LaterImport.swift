@@ -93,8 +93,14 @@ struct LaterImport {
         var granted = claims.compactMapValues(\.granted)
         let members = Set(here.members.map(\.user.id))
 
+        let missing = MissingPictures(of: job.guildID, in: job.database)
+        let (failed, named) = (try await missing.all(), Set(parts.namedPictures.map { $0.place }))
+        let newIcons = named.filter { $0.kind == .role && !known.contains($0.id) }
+        let pictures = try await parts.pictures { failed.contains($0) || newIcons.contains($0) }
+
         var additions = GuildAdditions()
-        additions.roles = try await parts.roles { !known.contains($0) || settled.contains($0) }
+        additions.pictures = pictures.filter { failed.contains($0.key) }
+        additions.roles = parts.roles(with: pictures).filter { !known.contains($0.id) || settled.contains($0.id) }
         additions.channels = layout.orderedChannels.filter { !known.contains($0.id) || settled.contains($0.id) }.map {
             source in
             var channel = source
@@ -128,7 +134,6 @@ struct LaterImport {
             if !gained.isEmpty { additions.memberRoles[claim.user, default: []] += gained }
             granted[author]?.roles += gained
         }
-        if here.guild.icon == nil { additions.icon = try await parts.picture(layout.guild.icon, of: layout.guild.name) }
 
         // Listed before they exist, so that an interruption leaves none without its review, or beyond a claim's undo.
         let open = layout.unknownPermissions.subtracting(known)
@@ -137,8 +142,8 @@ struct LaterImport {
                 $0.granted == rights ? nil : ImportedAuthors.setGranted(rights, to: $0.user, in: job.guildID)
             }
         }
-        try await run.write(
-            gains + [run.review(adding: (Array(open), Array(layout.unknownRoles.subtracting(known))), removing: [])])
+        let review = run.review(adding: (Array(open), Array(layout.unknownRoles.subtracting(known))), removing: [])
+        try await run.write(gains + [review, missing.expect(Array(newIcons))])
         var skipped: Set<Snowflake> = []
         for var piece in additions.pieces {
             skipped.formUnion(piece.restrict(without: skipped.intersection(newRoles), report: job.report))
@@ -157,6 +162,7 @@ struct LaterImport {
             run.remember(Array(added.union(existing.own)), as: .part),
             run.review(adding: ([], []), removing: Array(settled)),
             run.remember(job.survey.bans.map(\.userID).filter { !skipped.contains($0) }, as: .ban),
+            missing.settle(gone: job.survey.knowsPictures ? Array(failed.subtracting(named)) : []),
         ])
         job.counts.channels = additions.channels.count {
             $0.kind != .category && added.contains($0.id) && !known.contains($0.id)

@@ -11,9 +11,9 @@ TIMEOUT = 30
 TRANSPORT = httpx.HTTPTransport()
 
 
-def until(condition):
+def until(condition, seconds=TIMEOUT):
     """Waits until `condition()` gives something true, and returns that."""
-    end = time.monotonic() + TIMEOUT
+    end = time.monotonic() + seconds
     while not (result := condition()):
         assert time.monotonic() < end, "the condition did not come true"
         time.sleep(0.05)

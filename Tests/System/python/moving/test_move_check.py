@@ -1,4 +1,5 @@
 """The files of a move by token, the check that ends it, and the second run that brings what is missing."""
+import base64
 import math
 import signal
 from datetime import datetime, timedelta, timezone
@@ -7,7 +8,7 @@ import pytest
 from harness.client import until
 from harness.database import sql
 from harness.moving import administrator, download, finished, flux, history, move, newcomer, texts
-from mocks.discord_api import PNG
+from mocks.discord_api import GIF, PNG
 
 pytestmark = pytest.mark.standalone
 
@@ -77,17 +78,66 @@ def test_what_is_removed_by_hand_is_found_and_brought_back(target, discord):
     assert [one["message"]["id"] for one in owner.get(f"/channels/{talk}/messages/pins")["items"]] == [pin["id"]]
 
 
-def test_a_lost_overwrite_and_pictures_that_fail_are_left_to_the_owner(target, discord, tmp_path):
-    owner, role = administrator(target), discord.add_role("Wardens", icon="c" * 32)
+def test_a_lost_overwrite_is_left_to_the_owner(target, discord, tmp_path):
+    owner, role = administrator(target), discord.add_role("Wardens")
     talk = discord.add_channel("talk", permission_overwrites=[{"id": role, "type": 0, "allow": "64", "deny": "0"}])
-    discord.guild["banner"] = "b" * 32
-    discord.add_event("Training", datetime.now(timezone.utc) + timedelta(days=2), image="d" * 32)
-    discord.instead = lambda request: None if request.is_api else (404, None)
-    report = "\n".join(one["text"] for one in moved(owner, discord)["problems"])
-    assert all(words in report for words in ("set `banner`", "in the role's settings", "edit the event"))
+    moved(owner, discord)
     sql(target, f"DELETE FROM overwrites WHERE channel_id = {talk}")
     said = moved_by_command(target, owner, discord, tmp_path)
     assert "incomplete in 1 channel" in said and "Set missing overwrites" in said and "try again" not in said
+
+
+@pytest.mark.parametrize("failure", ["refusal", pytest.param("outage", marks=pytest.mark.long)])
+def test_pictures_that_fail_are_missing_until_a_second_run_sets_them(target, discord, tmp_path, failure):
+    owner, place, talk = administrator(target), f"/guilds/{discord.id}", discord.add_channel("talk")
+    late, replaced, deleted, dropped = [discord.add_role(f"role {digit}", icon=str(digit) * 32) for digit in range(4)]
+    event = discord.add_event("Training", datetime.now(timezone.utc) + timedelta(days=2), image="d" * 32)["id"]
+    emoji, sticker = discord.add_emoji("dot"), {"id": discord.new_id(), "name": "Wave", "tags": "wave", "format_type": 1}
+    discord.guild |= {"icon": "a" * 32, "banner": "b" * 32, "splash": "c" * 32, "stickers": [sticker]}
+    discord.add_message(talk, discord.add_member("ada", avatar="e" * 32), "hello")
+
+    def fail(request):
+        if request.is_api:
+            return None
+        if failure == "refusal" or request.path.startswith(("/avatars/", "/emojis/", "/stickers/")):
+            return 404, None
+        # The outage ends as the move gives these pictures up, and asks for the default avatar. A longer one would interrupt the move.
+        discord.cdn.outage = 0 if request.path.startswith("/embed/") else math.inf
+        return None
+
+    discord.instead = fail
+    owner.post("/moves", {"token": discord.token, "guild_id": discord.id})
+    check = until(lambda: owner.get("/moves")[0]["check"], seconds=300)
+    assert (check["state"], check["missing_pictures"], check["counts"]["files"]) == ("incomplete", 8, {"read": 8, "stored": 0})
+    until(lambda: owner.request("GET", place).is_success)
+    own = owner.patch(f"{place}/roles/{replaced}", {"icon": f"data:image/gif;base64,{base64.b64encode(GIF).decode()}"})["icon"]
+    owner.delete(f"{place}/roles/{deleted}")
+    next(one for one in discord.guild["roles"] if one["id"] == dropped)["icon"] = None
+    added = discord.add_role("added", icon="f" * 32)
+    discord.instead = lambda request: None if request.is_api else (404, None)
+    said = moved_by_command(target, owner, discord, tmp_path)
+    assert "Check: incomplete. Run the same command" in said and "6 pictures missing" in said
+
+    discord.instead, session = lambda request: None, owner.connect()
+    assert missing(move(owner, discord)["check"]) == {}
+    guild = owner.get(place)
+    icons = {one["id"]: one["icon"] for one in guild["roles"]}
+    assert (icons[replaced], icons[dropped], icons[added]) == (own, None, icons[late])
+    session.expect("GUILD_UPDATE", icon=guild["icon"], banner=guild["banner"], splash=guild["splash"])
+    assert {session.expect("GUILD_ROLE_UPDATE")["role"]["icon"] for _ in (late, added)} == {icons[late]}
+    image, author = session.expect("GUILD_SCHEDULED_EVENT_UPDATE", id=event)["image"], history(owner, talk)[0]["author"]
+    assert [one["id"] for one in guild["emojis"] + guild["stickers"]] == [emoji, sticker["id"]]
+    for path in (f"icons/{discord.id}/{guild['icon']}", f"banners/{discord.id}/{guild['banner']}", f"banners/{discord.id}/{guild['splash']}",
+                 f"role-icons/{late}/{icons[late]}", f"guild-events/{event}/{image}", f"avatars/{author['id']}/{author['avatar']}",
+                 f"emojis/{emoji}", f"stickers/{sticker['id']}"):
+        assert download(f"{owner.url}/{path}.png") == PNG
+
+    owner.patch(place, {"icon": None, "banner": None})
+    for role in late, replaced:
+        owner.patch(f"{place}/roles/{role}", {"icon": None})
+    assert missing(move(owner, discord)["check"]) == {}
+    guild = owner.get(place)
+    assert (guild["icon"], guild["banner"], [one["id"] for one in guild["roles"] if one["icon"]]) == (None, None, [added])
 
 
 def test_a_small_thread_costs_one_request(target, discord):

@@ -13,7 +13,7 @@ public struct ImportRun: Sendable {
         case taken
     }
 
-    /// The kinds of ids that no import brings a second time.
+    /// The kinds of ids that no import brings a second time. `GuildPicture.Kind` has the numbers 5 to 9.
     package enum Known: Int, Sendable {
         /// A channel, role, emoji, sticker or filter.
         case part = 1

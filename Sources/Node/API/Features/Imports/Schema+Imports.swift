@@ -41,7 +41,7 @@ extension Schema {
         [
             "state": .choice("complete", "incomplete"), "counts": .moveCounts,
             "differences": .list(["id": .id, "name": .text, "unread": .bool, "counts": .moveCounts]),
-            "more_differences": .integer, "may_miss_channels": .bool,
+            "more_differences": .integer, "missing_pictures?": .integer, "may_miss_channels": .bool,
         ])
 
     static let bridge = named(

@@ -12,6 +12,8 @@ export interface MoveCheck {
   differences: { id: Id; name: string; unread: boolean; counts: CheckCounts }[];
   /** Channels with differences that are not listed. */
   more_differences: number;
+  /** Of the guild, its roles and its events. Older nodes do not count them. */
+  missing_pictures?: number;
   may_miss_channels: boolean;
 }
 
