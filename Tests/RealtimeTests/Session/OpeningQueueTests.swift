@@ -24,16 +24,27 @@ struct OpeningQueueTests {
         #expect(begin(at: 30_000) == [])
     }
 
-    @Test func roomIsReservedForTwoRoundsAndFreedIfNobodyComes() {
-        var queue = OpeningQueue<Int>(concurrent: 2, waiting: 100)
-        func reservations() -> Int { (0..<10).count { _ in queue.reserve() } }
+    @Test func thereIsRoomOnlyForThoseThatWouldBeginAtOnce() {
+        var queue = OpeningQueue<Int>(concurrent: 4, waiting: 100)
+        func reservations() -> Int {
+            (0..<10).count { _ in
+                guard queue.hasRoom else { return false }
+                queue.expect()
+                return true
+            }
+        }
         #expect(reservations() == 4)
-        _ = queue.enqueue(0, at: 0)
+        for session in 0..<4 { _ = queue.enqueue(session, at: 0) }
         #expect(reservations() == 0)
-        _ = queue.next(at: 0)
-        #expect(reservations() == 1)
-        for _ in 0..<4 { queue.expireReservations() }
-        #expect(reservations() == 4)
+        while queue.next(at: 0) != nil {}
+        // The next round begins when three quarters are free.
+        for _ in 0..<2 { queue.finished() }
+        #expect(reservations() == 0)
+        queue.finished()
+        #expect(reservations() == 3)
+        // Nobody has come.
+        for _ in 0..<3 { queue.expireReservations() }
+        #expect(reservations() == 3)
     }
 
     @Test func aGuildTakesNeitherAllTurnsNorAllRoom() {

@@ -64,7 +64,7 @@ import Testing
         #expect(queue.gatheringTime(after: .milliseconds(1)) == nil)
         _ = queue.add(1, 1)
         #expect(queue.gatheringTime(after: .milliseconds(1)) == .milliseconds(4))
-        #expect(queue.gatheringTime(after: .seconds(5)) == .milliseconds(40))
+        #expect(queue.gatheringTime(after: .seconds(5)) == .milliseconds(100))
         _ = queue.add(2, 2)
         #expect(queue.gatheringTime(after: .milliseconds(1)) == nil)
         // After a batch of several, more are expected, though none waits yet.

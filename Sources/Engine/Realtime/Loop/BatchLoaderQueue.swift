@@ -47,7 +47,7 @@ struct BatchLoaderQueue<Key: Hashable, Waiter> {
     /// nearly as much as a long one, so the slower Postgres answers, the less often it is asked.
     func gatheringTime(after took: Duration) -> Duration? {
         let isBusy = !waiting.isEmpty || lastBatchSize > 1
-        return isBusy && waiting.count < batchSize / 4 ? min(took * 4, .milliseconds(40)) : nil
+        return isBusy && waiting.count < batchSize / 4 ? min(took * 4, .milliseconds(100)) : nil
     }
 
     mutating func finished() {

@@ -14,12 +14,13 @@ final class LoopGuildOpenings {
 
     private unowned let loop: RealtimeLoop
     /// The first ones of each guild are in flight.
-    private var waiting: [GuildID: [(request: GuildOpeningRequest, completion: Completion)]] = [:]
+    private var waiting: [GuildID: [(request: GuildOpeningRequest, deadline: UInt64, completion: Completion)]] = [:]
 
     init(loop: RealtimeLoop) { self.loop = loop }
 
-    func open(_ id: GuildID, _ request: GuildOpeningRequest, completion: @escaping Completion) {
-        waiting[id, default: []].append((request, completion))
+    /// - Parameter deadline: after this time, the request fails instead of waiting for another call.
+    func open(_ id: GuildID, _ request: GuildOpeningRequest, until deadline: UInt64, completion: @escaping Completion) {
+        waiting[id, default: []].append((request, deadline, completion))
         if waiting[id]?.count == 1 { ask(id) }
     }
 
@@ -35,10 +36,12 @@ final class LoopGuildOpenings {
         guard let all = waiting.removeValue(forKey: id) else { return }
         // After a failure, those behind the batch would only wait for the same owner again.
         let count = (try? result.get().entries.count) ?? all.count
-        if count < all.count {
-            waiting[id] = Array(all[count...])
+        let (rest, now) = (all.dropFirst(count), loop.now)
+        if rest.contains(where: { $0.deadline > now }) {
+            waiting[id] = rest.filter { $0.deadline > now }
             ask(id)
         }
+        for waiter in rest where waiter.deadline <= now { waiter.completion(.failure(.timedOut)) }
         for (index, waiter) in all.prefix(count).enumerated() { waiter.completion(result.map { $0[index] }) }
     }
 }

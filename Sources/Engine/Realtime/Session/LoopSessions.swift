@@ -65,7 +65,9 @@ final class LoopSessions {
         beginOpenings()
     }
 
-    func reserveOpening() -> Bool { openings.reserve() }
+    var hasRoomToOpen: Bool { openings.hasRoom }
+
+    func expectOpening() { openings.expect() }
 
     private func beginOpenings() {
         openings.yields = loop.load.sendsNeedRoom
@@ -85,6 +87,7 @@ final class LoopSessions {
         }
         if isOpeningMany { services.noteManyOpenings() }
         sortOpenings()
+        loop.arrivals.beginStranded()
     }
 
     /// Asks Postgres for the guilds of a long queue's new sessions, at most five times a second. If that fails, they keep their order.
@@ -130,7 +133,6 @@ final class LoopSessions {
         guard places.removeValue(forKey: key) != nil else { return }
         openings.finished()
         beginOpenings()
-        loop.arrivals.beginStranded()
     }
 
     private func sweepOpenings(at now: UInt64) {

@@ -46,12 +46,13 @@ package struct OpeningQueue<Element> {
         return true
     }
 
-    /// Keeps room for one that is about to come. - Returns: false, without effect, if two rounds are waiting or expected already.
-    package mutating func reserve() -> Bool {
-        guard waitingCount + expected < 2 * concurrent else { return false }
-        expected += 1
-        return true
-    }
+    private var places: Int { yields ? max(1, concurrent / 2) : concurrent }
+
+    /// Whether one more would begin at once, even after those that are expected.
+    package var hasRoom: Bool { (isFilling || running <= places / 4) && running + waitingCount + expected < places }
+
+    /// Reserves room for one that is about to come.
+    package mutating func expect() { expected += 1 }
 
     /// Frees a quarter of the reserved room, because some clients never come. Called once a second.
     package mutating func expireReservations() { expected = expected * 3 / 4 }
@@ -59,12 +60,11 @@ package struct OpeningQueue<Element> {
     /// The next one to begin now, if there is one and a place for it. Each is followed by one `finished`.
     package mutating func next(at now: UInt64) -> Element? {
         let isOverdue = !isLong && running < 4 * concurrent && wait(at: now) > Self.overdue
-        let concurrent = yields ? max(1, concurrent / 2) : concurrent
-        if running <= concurrent / 4 { isFilling = true }
-        guard isOverdue || isFilling && running < concurrent, let element = takeTurn() else { return nil }
+        if running <= places / 4 { isFilling = true }
+        guard isOverdue || isFilling && running < places, let element = takeTurn() else { return nil }
         waitingCount -= 1
         running += 1
-        if running >= concurrent { isFilling = false }
+        if running >= places { isFilling = false }
         return element
     }
 

@@ -24,7 +24,7 @@ distributed actor SessionActor: KeyedActor {
 
     /// How long an owner is waited for, in milliseconds.
     private static let timeout: UInt64 = 30_000
-    /// For how many milliseconds after IDENTIFY a READY waits for a guild's stream. The time in `OpeningQueue` counts, because the web
+    /// For how many milliseconds after IDENTIFY a READY waits for a guild. The time in `OpeningQueue` counts, because the web
     /// client gives up after 30 s, and its new connection would add to the load.
     private static let readyTimeout: UInt64 = 15_000
     /// How long a guild is left alone that could not be had, in milliseconds: at first, and after many times at most.
@@ -242,7 +242,7 @@ distributed actor SessionActor: KeyedActor {
     private func ask(_ id: GuildID, request: GuildOpeningRequest, until deadline: UInt64 = .max) async -> Answer {
         guard await loop.isFollowed(.guild(id), until: deadline) else { return .notNow }
         let result = await withCheckedContinuation { continuation in
-            loop.guildOpenings.open(id, request) { continuation.resume(returning: $0) }
+            loop.guildOpenings.open(id, request, until: deadline) { continuation.resume(returning: $0) }
         }
         switch result {
         case .success(let opening): return opening.map(Answer.opened) ?? .refused

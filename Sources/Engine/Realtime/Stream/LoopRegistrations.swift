@@ -80,7 +80,10 @@ final class LoopRegistrations {
             listeners: listeners.users)
         request.hearsPresences = listeners.hearPresences
         let (services, asked) = (services, loop.now)
+        let isGuildReturning = key.kind == .guild && position != nil
+        if isGuildReturning { services.addReturningGuilds(1) }
         let finished: @Sendable (Result<RelayWelcome, CallError>) -> Void = { result in
+            if isGuildReturning { services.addReturningGuilds(-1) }
             guard let loop = RealtimeLoop.current else { return }
             defer { if position != nil { loop.registrations.finished(key) } }
             switch result {

@@ -42,7 +42,9 @@ extension ChatNode: SessionMoveHost {
     func reaches(_ node: NodeID) -> Bool { world.nodes[node]?.isRunning == true }
     func isOver(_ node: NodeID) -> Bool { world.cluster.isOver(node, at: id) }
     func hasDied(_ node: NodeID) -> Bool { isOver(node) }
-    func reserveOpening() -> Bool { true }
+    /// Openings cost nothing here, so the room follows the clock.
+    var openingRoom: OpeningRoom { [.full, .guildIsLoading, .free, .free, .free][Int(now / 1_000 % 5)] }
+    func expectOpening() {}
 
     func send(_ message: SessionMoveMessage, to peer: NodeID) -> Bool {
         world.send(from: self, to: peer) { [id] in $0.receive(message, from: id) }

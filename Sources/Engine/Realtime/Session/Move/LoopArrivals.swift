@@ -18,15 +18,8 @@ package final class LoopArrivals<Host: SessionMoveHost> {
 
     /// How many sessions may be on their way to one loop; beyond, clients are told to try again.
     static var maximum: Int { 4_096 }
-    /// How many users' actors are asked for sessions at a time. Each may have to be read from Postgres, and this fills one batch.
-    static var concurrentSearches: Int { 128 }
     /// How long an owner is waited for that cannot be asked now, before it is asked again, in milliseconds.
     private static var backoff: Int64 { 100 }
-
-    /// How long a client waits for its search to begin, in milliseconds. After that its session is taken to have died with its node.
-    private static var searchWait: UInt64 { 5_000 }
-    /// How long it waits in all, if the loop has no room for its new session. Its timeout for READY begins only when it is refused.
-    private static var longestWait: UInt64 { 15_000 }
 
     /// A session on its way.
     private struct Arriving {
@@ -77,14 +70,23 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     }
 
     func beginStranded() {
-        while let first = stranded.first, host.now > first.since + Self.searchWait {
-            let isGone = holder(of: first.key).map(host.hasDied) == true
-            // Searches wait too, because nearly all of them would end in another opening.
-            if isGone, host.now <= first.since + Self.longestWait, !host.reserveOpening() { return }
+        while let first = stranded.first {
+            let step = StrandedStep(
+                waited: host.now - first.since, hasHolderDied: holder(of: first.key).map(host.hasDied) == true,
+                queued: stranded.count, searches: searches, room: host.openingRoom)
+            guard step != .wait else { return }
             stranded.removeFirst()
-            first.client.refuse(resumable: !isGone)
+            if step == .search {
+                begin(first.key, for: first.client)
+            } else {
+                refuse(first.client, resumable: step == .retryLater)
+            }
         }
-        while searches < Self.concurrentSearches, let next = stranded.popFirst() { begin(next.key, for: next.client) }
+    }
+
+    private func refuse(_ client: Host.Client, resumable: Bool) {
+        if !resumable { host.expectOpening() }
+        client.refuse(resumable: resumable)
     }
 
     private func begin(_ key: SessionKey, for client: Host.Client) {
@@ -301,7 +303,7 @@ package final class LoopArrivals<Host: SessionMoveHost> {
         arrivals[way.ticket] = nil
         arriving.session?.end()
         for key in way.heads.keys.sorted(by: { $0.id < $1.id }) { host.stopWatching(key, as: way.userID) }
-        arriving.client?.refuse(resumable: resumable)
+        if let client = arriving.client { refuse(client, resumable: resumable) }
     }
 
     package func linkLost(to peer: NodeID) {

@@ -9,7 +9,11 @@ extension RealtimeLoop: SessionMoveHost {
     var directory: SessionDirectory { services.sessions }
     var isDraining: Bool { services.isDraining }
 
-    func reserveOpening() -> Bool { sessions.reserveOpening() }
+    var openingRoom: OpeningRoom {
+        sessions.hasRoomToOpen ? services.isGuildReturning ? .guildIsLoading : .free : .full
+    }
+
+    func expectOpening() { sessions.expectOpening() }
 
     func makeTicket() -> UInt64 { SessionMoves.ticket(onLoop: index) }
 

@@ -44,8 +44,9 @@ package protocol SessionMoveHost: AnyObject {
     // MARK: Sessions
 
     func session(_ key: SessionKey) -> HostedSession?
-    /// Keeps room for a client that is about to be told to open a new session. - Returns: false if too many wait for that already.
-    func reserveOpening() -> Bool
+    var openingRoom: OpeningRoom { get }
+    /// Keeps room for a client that is told to open a new session.
+    func expectOpening()
     /// Makes a session that buffers events. Nobody finds it until `takeIn`.
     func makeSession(_ key: SessionKey, _ description: SessionDescription) -> HostedSession
     /// Gives a session the state from its former holder. It then waits for its client.
