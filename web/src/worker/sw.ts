@@ -17,7 +17,7 @@ const maxPictureBytes = 3 << 20;
 const hashed = "/assets/";
 /** Files that people have uploaded; their addresses change with their content. */
 const uploads =
-  /^\/(attachments|external|avatars|banners|icons|emojis|stickers|guilds|guild-events|embed|role-icons|app-icons|channel-icons)\//;
+  /^\/(attachments|external|avatars|banners|splashes|icons|emojis|stickers|guilds|guild-events|embed|role-icons|app-icons|channel-icons)\//;
 const servers = /^\/(api|gateway|soundboard-sounds|metrics|livez|readyz|public|robots\.txt|sitemap\.xml)(\/|$)/;
 
 self.addEventListener("install", (event) => event.waitUntil(install()));

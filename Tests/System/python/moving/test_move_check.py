@@ -127,7 +127,7 @@ def test_pictures_that_fail_are_missing_until_a_second_run_sets_them(target, dis
     assert {session.expect("GUILD_ROLE_UPDATE")["role"]["icon"] for _ in (late, added)} == {icons[late]}
     image, author = session.expect("GUILD_SCHEDULED_EVENT_UPDATE", id=event)["image"], history(owner, talk)[0]["author"]
     assert [one["id"] for one in guild["emojis"] + guild["stickers"]] == [emoji, sticker["id"]]
-    for path in (f"icons/{discord.id}/{guild['icon']}", f"banners/{discord.id}/{guild['banner']}", f"banners/{discord.id}/{guild['splash']}",
+    for path in (f"icons/{discord.id}/{guild['icon']}", f"banners/{discord.id}/{guild['banner']}", f"splashes/{discord.id}/{guild['splash']}",
                  f"role-icons/{late}/{icons[late]}", f"guild-events/{event}/{image}", f"avatars/{author['id']}/{author['avatar']}",
                  f"emojis/{emoji}", f"stickers/{sticker['id']}"):
         assert download(f"{owner.url}/{path}.png") == PNG

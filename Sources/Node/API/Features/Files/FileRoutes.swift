@@ -21,7 +21,9 @@ public struct FileRoutes: Sendable {
         for method in [HTTPRequest.Method.get, .head] {
             Route(method, atRoot: "/attachments/{channel}/{attachment}/{file}") { try await attachment($0) }
             Route(method, atRoot: "/embed/avatars/{file}") { try await defaultAvatar($0) }
-            for kind in ["avatars", "icons", "banners", "role-icons", "app-icons", "channel-icons", "guild-events"] {
+            for kind in [
+                "avatars", "icons", "banners", "splashes", "role-icons", "app-icons", "channel-icons", "guild-events",
+            ] {
                 Route(method, atRoot: "/\(kind)/{owner}/{file}") { try await image($0) }
             }
             for kind in ["emojis", "stickers"] {
