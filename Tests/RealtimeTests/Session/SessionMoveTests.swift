@@ -139,7 +139,7 @@ import Testing
             cluster.network.cut(first.id, second.id)
             first.realtime.services.setMembers([first.id: .alive, second.id: .dead])
             await withTaskGroup { group in
-                for _ in 0..<LoopArrivals<RealtimeLoop>.concurrentSearches * 5 {
+                for _ in 0..<StrandedStep.concurrentSearches * 5 {
                     group.addTask {
                         let client = TestClient(node: first, caller: member, loop: 0)
                         do {

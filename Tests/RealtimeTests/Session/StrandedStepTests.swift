@@ -2,33 +2,31 @@ import FluxRealtime
 import Testing
 
 @Suite struct StrandedStepTests {
-    private func step(
-        after waited: UInt64, hasDied: Bool = true, queued: Int = 1, searches: Int = 0, room: OpeningRoom = .free
-    ) -> StrandedStep {
-        StrandedStep(waited: waited, hasHolderDied: hasDied, queued: queued, searches: searches, room: room)
+    private func step(after waited: UInt64, hasDied: Bool = true, searches: Int = 0, lost: Int = 0) -> StrandedStep {
+        StrandedStep(waited: waited, hasHolderDied: hasDied, searches: searches, lost: lost)
     }
 
-    @Test func aSessionIsSearchedForUnlessThousandsHaveDiedWithItsNode() {
-        #expect(step(after: 0) == .search)
-        #expect(step(after: 0, searches: 128) == .wait)
-        #expect(step(after: 0, queued: 129) == .identify)
-        #expect(step(after: 5_001, searches: 128) == .identify)
+    @Test func aSessionIsSearchedForUntilManyAreKnownToBeLost() {
+        #expect(step(after: 0, lost: 127) == .search)
+        #expect(step(after: 5_000, searches: 128) == .wait)
+        #expect(step(after: 0, lost: 128) == .giveUp)
+        #expect(step(after: 5_001, searches: 128) == .giveUp)
     }
 
     @Test func aSessionWhoseNodeMayLiveIsNeverGivenUp() {
-        #expect(step(after: 14_000, hasDied: false, queued: 10_000) == .search)
-        #expect(step(after: 14_000, hasDied: false, searches: 128) == .wait)
+        #expect(step(after: 14_000, hasDied: false, lost: 10_000) == .search)
+        #expect(step(after: 15_000, hasDied: false, searches: 128) == .wait)
         #expect(step(after: 15_001, hasDied: false, searches: 128) == .retryLater)
-        #expect(step(after: 0, hasDied: false, room: .guildIsLoading) == .search)
     }
 
-    @Test(arguments: [true, false]) func nobodyIdentifiesOnAFullLoopOrWaitsUntilTheTimeout(hasDied: Bool) {
-        #expect(step(after: 15_000, hasDied: hasDied, queued: 10_000, room: .full) == .wait)
-        #expect(step(after: 15_001, hasDied: hasDied, queued: 10_000, room: .full) == .retryLater)
+    @Test func nobodyIdentifiesOnAFullLoopOrWaitsUntilTheTimeout() {
+        #expect(StrandedStep.refusal(waited: 0, room: .free) == false)
+        #expect(StrandedStep.refusal(waited: 15_000, room: .full) == nil)
+        #expect(StrandedStep.refusal(waited: 15_001, room: .full) == true)
     }
 
     @Test func aGuildThatNeverLoadsDelaysOthersForTenSeconds() {
-        #expect(step(after: 10_000, room: .guildIsLoading) == .wait)
-        #expect(step(after: 10_001, room: .guildIsLoading) == .identify)
+        #expect(StrandedStep.refusal(waited: 10_000, room: .guildIsLoading) == nil)
+        #expect(StrandedStep.refusal(waited: 10_001, room: .guildIsLoading) == false)
     }
 }

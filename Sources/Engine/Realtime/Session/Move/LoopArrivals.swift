@@ -26,6 +26,7 @@ package final class LoopArrivals<Host: SessionMoveHost> {
         var way: SessionArrival
         /// Who waits for it; nil for a session whose node ends and whose client has not come back yet.
         let client: Host.Client?
+        let strandedSince: UInt64?
         /// The local session to be. It buffers events until the holder has sent the session's state.
         var session: Session?
         var state: SessionState?
@@ -44,6 +45,8 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     private var claims: [UInt64: Claimed] = [:]
     /// Clients whose node cannot be reached, in order of arrival. After a node's death they come by the thousand.
     private var stranded: Deque<(key: SessionKey, client: Host.Client, since: UInt64)> = []
+    /// Those of them whose session is gone. They wait for room to open a new one.
+    private var lost: Deque<(client: Host.Client, since: UInt64)> = []
     /// Questions to users' actors that have no answer yet.
     private var searches = 0
 
@@ -58,9 +61,7 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     /// A client wants a session that is not on this node.
     package func bring(_ key: SessionKey, for client: Host.Client) {
         guard let holder = holder(of: key), !host.reaches(holder) else { return begin(key, for: client) }
-        guard stranded.count < host.limits.waitingOpenings else {
-            return client.refuse(resumable: !host.hasDied(holder))
-        }
+        guard stranded.count + lost.count < host.limits.waitingOpenings else { return client.refuse(resumable: true) }
         stranded.append((key, client, host.now))
         beginStranded()
     }
@@ -70,28 +71,37 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     }
 
     func beginStranded() {
+        beginSearches()
+        while let first = lost.first {
+            guard let isResumable = StrandedStep.refusal(waited: host.now - first.since, room: host.openingRoom) else {
+                return
+            }
+            lost.removeFirst()
+            if !isResumable { host.expectOpening() }
+            first.client.refuse(resumable: isResumable)
+        }
+    }
+
+    private func beginSearches() {
         while let first = stranded.first {
             let step = StrandedStep(
                 waited: host.now - first.since, hasHolderDied: holder(of: first.key).map(host.hasDied) == true,
-                queued: stranded.count, searches: searches, room: host.openingRoom)
-            guard step != .wait else { return }
-            stranded.removeFirst()
-            if step == .search {
-                begin(first.key, for: first.client)
-            } else {
-                refuse(first.client, resumable: step == .retryLater)
+                searches: searches, lost: lost.count)
+            if step != .wait { stranded.removeFirst() }
+            switch step {
+            case .wait: return
+            case .search: begin(first.key, for: first.client, strandedSince: first.since)
+            case .giveUp: lost.append((first.client, first.since))
+            case .retryLater: first.client.refuse(resumable: true)
             }
         }
     }
 
-    private func refuse(_ client: Host.Client, resumable: Bool) {
-        if !resumable { host.expectOpening() }
-        client.refuse(resumable: resumable)
-    }
-
-    private func begin(_ key: SessionKey, for client: Host.Client) {
+    private func begin(_ key: SessionKey, for client: Host.Client, strandedSince: UInt64? = nil) {
         guard count < Self.maximum, !host.isDraining else { return client.refuse(resumable: true) }
-        begin(key, of: client.userID, after: client.sequence, at: holder(of: key), for: client)
+        begin(
+            key, of: client.userID, after: client.sequence, at: holder(of: key), for: client,
+            strandedSince: strandedSince)
     }
 
     /// A node that ends offers a session whose client is away.
@@ -101,12 +111,13 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     }
 
     private func begin(
-        _ key: SessionKey, of userID: UserID, after sequence: UInt64, at holder: NodeID?, for client: Host.Client?
+        _ key: SessionKey, of userID: UserID, after sequence: UInt64, at holder: NodeID?, for client: Host.Client?,
+        strandedSince: UInt64? = nil
     ) {
         var way = SessionArrival(
             key, of: userID, after: sequence, to: host.nodeID, ticket: host.makeTicket(), at: host.now)
         let first = way.begin(at: holder)
-        arrivals[way.ticket] = Arriving(way: way, client: client)
+        arrivals[way.ticket] = Arriving(way: way, client: client, strandedSince: strandedSince)
         perform(first, way.ticket)
     }
 
@@ -134,7 +145,7 @@ package final class LoopArrivals<Host: SessionMoveHost> {
         case .install: install(arriving)
         case .fail(let isResumable):
             // Nearly all of a dead node's sessions are gone. While searches queue, another try would only add to the overload.
-            let isGone = !stranded.isEmpty && way.holder.map(host.hasDied) == true
+            let isGone = stranded.count + lost.count > 0 && way.holder.map(host.hasDied) == true
             fail(arriving, resumable: isResumable && !isGone)
         }
     }
@@ -303,7 +314,9 @@ package final class LoopArrivals<Host: SessionMoveHost> {
         arrivals[way.ticket] = nil
         arriving.session?.end()
         for key in way.heads.keys.sorted(by: { $0.id < $1.id }) { host.stopWatching(key, as: way.userID) }
-        if let client = arriving.client { refuse(client, resumable: resumable) }
+        guard let client = arriving.client else { return }
+        guard !resumable, let since = arriving.strandedSince else { return client.refuse(resumable: resumable) }
+        lost.append((client, since))
     }
 
     package func linkLost(to peer: NodeID) {

@@ -7,36 +7,38 @@ package enum OpeningRoom {
 }
 
 /// What happens next to the oldest RESUME whose node cannot be reached. A value without I/O. Times are in milliseconds.
-///
-/// After a node's death nearly all of these end in an IDENTIFY, and a client gives up 30 s after that. So they wait here until the loop
-/// has room, however long the recovery takes.
 package enum StrandedStep {
     case wait
     /// Ask the user's actor whether the session has moved to a node that lives.
     case search
-    /// INVALID_SESSION: the client opens a new session.
-    case identify
-    /// A resumable INVALID_SESSION: the client connects again, perhaps to a node with more room.
+    /// Take the session to have died with its node.
+    case giveUp
+    /// Tell the client to connect again, perhaps to a node that is less busy.
     case retryLater
 
     /// Each user may have to be read from Postgres, and this fills one batch.
-    private static let concurrentSearches = 128
-    /// After this wait, the session is taken to have died with its node.
+    package static let concurrentSearches = 128
     private static let searchWait: UInt64 = 5_000
     /// Openings would take the processor from a guild's loading, and then wait for it.
     private static let guildWait: UInt64 = 10_000
     /// Half of a client's timeout, because a busy node is also slow to accept the connection and to answer.
     private static let longestWait: UInt64 = 15_000
 
-    package init(waited: UInt64, hasHolderDied: Bool, queued: Int, searches: Int, room: OpeningRoom) {
-        if room == .full || room == .guildIsLoading && hasHolderDied && waited <= Self.guildWait {
-            self = waited > Self.longestWait ? .retryLater : .wait
-        } else if hasHolderDied, waited > Self.searchWait || queued > Self.concurrentSearches {
-            self = .identify
+    /// - Parameter lost: how many clients have lost their session and wait for room. If many do, further searches would find little.
+    package init(waited: UInt64, hasHolderDied: Bool, searches: Int, lost: Int) {
+        if hasHolderDied, waited > Self.searchWait || lost >= Self.concurrentSearches {
+            self = .giveUp
         } else if searches < Self.concurrentSearches {
             self = .search
         } else {
             self = waited > Self.longestWait ? .retryLater : .wait
         }
+    }
+
+    /// The `resumable` of INVALID_SESSION for a client whose session is gone, or nil while it waits. A client gives up 30 s after its
+    /// IDENTIFY, so it is told to identify only when there is room, however long the recovery takes.
+    package static func refusal(waited: UInt64, room: OpeningRoom) -> Bool? {
+        if room == .free || room == .guildIsLoading && waited > guildWait { return false }
+        return waited > longestWait ? true : nil
     }
 }
