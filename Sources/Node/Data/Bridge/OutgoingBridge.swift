@@ -261,9 +261,13 @@ final class OutgoingBridge {
 
     /// The bot deletes, so that it also works for people's messages. What came by an import stays on Discord.
     private func delete(_ id: MessageID) async throws {
-        guard let pair = try await pairs.find(local: id) else { return }
-        try await attempt(.delete, id) {
-            _ = try await client.send(.DELETE, "/channels/\(state.id)/messages/\(pair.remote)")
+        // A withdrawn copy is still there if its webhook could not delete it.
+        var copies = try await pairs.withdrawn(local: id)
+        if let pair = try await pairs.find(local: id) { copies.append(pair) }
+        for copy in copies {
+            try await attempt(.delete, id) {
+                _ = try await client.send(.DELETE, "/channels/\(state.id)/messages/\(copy.remote)")
+            }
         }
     }
 
