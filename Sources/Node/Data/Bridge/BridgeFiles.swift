@@ -34,10 +34,19 @@ final class BridgeFiles: MediaSource {
         for address in addresses { files[address] = retried.first { Self.path($0.key) == Self.path(address) }?.value }
         let rest = addresses.filter { files[$0] == nil }
         files.merge(try await downloads.fetch(rest, limit: ExportFolder.fileLimit, within: Self.timeLimit)) { $1 }
-        failures = files.values.compactMap(\.failure)
+        failures = classifyFailures(among: files, of: id)
         guard !failures.isEmpty else { return }
         try await retries.add(id)
         nextPoll = .now
+    }
+
+    /// Another site may be gone for good, so its failure is final once the message is a day old.
+    private func classifyFailures(among files: Files, of id: MessageID) -> [ExportFolder.Unusable] {
+        let isOld = id.timestamp.adding(seconds: 86_400) < .now()
+        return files.compactMap { address, file in
+            guard let failure = file.failure else { return nil }
+            return isOld && !downloads.client.isOfDiscord(address) ? .init(reason: failure.reason) : failure
+        }
     }
 
     /// Frees the disk.
@@ -47,7 +56,9 @@ final class BridgeFiles: MediaSource {
     func nextRetry() async throws -> MessageID? {
         if let running {
             guard let found = running.result.withLockedValue({ $0 }) else { return nil }
-            if found.values.contains(where: { $0.failure?.kind == nil }) { return running.id }
+            if classifyFailures(among: found, of: running.id).count(where: { $0.kind != nil }) < found.count {
+                return running.id
+            }
         }
         running = nil
         guard nextPoll <= .now else { return nil }
