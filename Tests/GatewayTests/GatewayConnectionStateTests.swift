@@ -36,6 +36,16 @@ import Testing
         #expect(state.admit(opcode: opcode, at: start) == .perform(known))
     }
 
+    @Test func theOpeningTimeCountsFromHelloAndAgainFromInvalidSession() {
+        var state = opened()
+        _ = state.admit(opcode: 6, at: start + .seconds(2))
+        _ = state.admit(opcode: 3, at: start + .seconds(3))
+        #expect(state.openingTime(at: start + .seconds(7)) == .seconds(7))
+        state.sessionInvalidated(at: start + .seconds(8))
+        _ = state.admit(opcode: 2, at: start + .seconds(9))
+        #expect(state.openingTime(at: start + .seconds(10)) == .seconds(2))
+    }
+
     @Test func whatIsHeldBackIsBounded() {
         var state = opened()
         _ = state.admit(opcode: 6, at: start)

@@ -24,7 +24,7 @@ struct OpeningQueueTests {
         #expect(begin(at: 30_000) == [])
     }
 
-    @Test func thereIsRoomOnlyForThoseThatWouldBeginAtOnce() {
+    @Test func withoutARateThereIsRoomOnlyForThoseThatWouldBeginAtOnce() {
         var queue = OpeningQueue<Int>(concurrent: 4, waiting: 100)
         func reservations() -> Int {
             (0..<10).count { _ in
@@ -43,8 +43,20 @@ struct OpeningQueueTests {
         queue.finished()
         #expect(reservations() == 3)
         // Nobody has come.
-        for _ in 0..<3 { queue.expireReservations() }
+        for second: UInt64 in 1...3 { queue.tick(at: second * 1_000) }
         #expect(reservations() == 3)
+    }
+
+    @Test(arguments: [(30, 1_000, 280), (30, 3_000, 100), (900, 1_000, 400)] as [(Int, UInt64, Int)])
+    func thereIsRoomForTenSecondsOfOpeningsButNotForALongQueue(opened: Int, between: UInt64, room: Int) {
+        var queue = OpeningQueue<Int>(concurrent: 100, waiting: 1_000)
+        for tick: UInt64 in 1...20 {
+            for _ in 0..<opened { queue.noteOpened() }
+            queue.tick(at: tick * between)
+        }
+        var count = 0
+        while queue.hasRoom, queue.enqueue(count, at: 0) { count += 1 }
+        #expect(count == room)
     }
 
     @Test func aGuildTakesNeitherAllTurnsNorAllRoom() {

@@ -29,6 +29,15 @@ import Testing
         #expect(!queue.hasWaiting)
     }
 
+    @Test func heldUsersKeepTheirOrderWhileGuildsGoOn() {
+        var queue = RegistrationQueue(places: 8, timeout: 100)
+        queue.holdsUsers = true
+        for key in users[..<3] + guilds[..<1] { queue.enqueue(key) }
+        #expect(begin(&queue) == [guilds[0]] && queue.hasWaiting)
+        queue.holdsUsers = false
+        #expect(begin(&queue) == Array(users[..<3]))
+    }
+
     @Test func anUnreachableOwnerTakesNoPlaceAndIsTriedAgain() {
         var queue = RegistrationQueue(places: 2, timeout: 100)
         for key in users[..<4] { queue.enqueue(key) }

@@ -130,6 +130,11 @@ final class LoopSessions {
 
     /// READY has left, or the session could not be opened.
     func openingFinished(_ key: SessionKey) {
+        if sessions[key]?.phase == .ready { openings.noteOpened() }
+        freePlace(of: key)
+    }
+
+    private func freePlace(of key: SessionKey) {
         guard places.removeValue(forKey: key) != nil else { return }
         openings.finished()
         beginOpenings()
@@ -144,9 +149,9 @@ final class LoopSessions {
         }
         // Those that only wait for a slow guild must not keep the people of other guilds out.
         for (key, since) in places where now > since + 2 * interval && sessions[key]?.isAnnounced == true {
-            openingFinished(key)
+            freePlace(of: key)
         }
-        openings.expireReservations()
+        openings.tick(at: now)
         beginOpenings()
     }
 

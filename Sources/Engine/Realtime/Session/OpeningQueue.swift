@@ -21,6 +21,10 @@ package struct OpeningQueue<Element> {
     private var waitingCount = 0
     /// Clients that were told to identify and have not done so yet.
     private var expected = 0
+    /// A moving average of the sessions that open in a second.
+    private var perSecond = 0
+    private var openedSinceTick = 0
+    private var lastTick: UInt64 = 0
     private(set) var running = 0
     private var isFilling = true
     let concurrent: Int
@@ -48,14 +52,25 @@ package struct OpeningQueue<Element> {
 
     private var places: Int { yields ? max(1, concurrent / 2) : concurrent }
 
-    /// Whether one more would begin at once, even after those that are expected.
-    package var hasRoom: Bool { (isFilling || running <= places / 4) && running + waitingCount + expected < places }
+    /// Whether one more would begin at once, or be open within `overdue` at the recent rate, even after those that are expected.
+    package var hasRoom: Bool {
+        let ahead = running + waitingCount + expected
+        return (isFilling || running <= places / 4) && ahead < places
+            || ahead < min(4 * concurrent, perSecond * Int(Self.overdue / 1_000))
+    }
 
     /// Reserves room for one that is about to come.
     package mutating func expect() { expected += 1 }
 
-    /// Frees a quarter of the reserved room, because some clients never come. Called once a second.
-    package mutating func expireReservations() { expected = expected * 3 / 4 }
+    /// Counts an opening for the rate. It may have given up its place before.
+    package mutating func noteOpened() { openedSinceTick += 1 }
+
+    /// Updates the rate, and frees a quarter of the reserved room, because some clients never come. Called once a second.
+    package mutating func tick(at now: UInt64) {
+        expected = expected * 3 / 4
+        perSecond = (perSecond * 2 + openedSinceTick * 1_000 / Int(max(1_000, now - lastTick))) / 3
+        (openedSinceTick, lastTick) = (0, now)
+    }
 
     /// The next one to begin now, if there is one and a place for it. Each is followed by one `finished`.
     package mutating func next(at now: UInt64) -> Element? {

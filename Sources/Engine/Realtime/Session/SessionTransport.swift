@@ -4,6 +4,8 @@
 public protocol SessionTransport: AnyObject {
     /// Whether the client connected through `flux bot run`.
     var isFromBotRun: Bool { get }
+    /// The time since HELLO or INVALID_SESSION, while IDENTIFY or RESUME has no answer.
+    var openingMilliseconds: UInt64 { get }
 
     /// Puts one dispatch into the connection's buffer: `{"op":0,"s":sequence,"t":event.kind,"d":event.body}`.
     /// It leaves with the connection's next write, as its `Urgency` says. Runs once per subscriber: it must not hop or wait.
@@ -30,6 +32,7 @@ public protocol SessionTransport: AnyObject {
 
 extension SessionTransport {
     public var isFromBotRun: Bool { false }
+    public var openingMilliseconds: UInt64 { 0 }
 
     public func deliver(_ run: EventRun, first: UInt64) {
         for (sequence, event) in zip(first..., run.events) { deliver(event, sequence: sequence) }

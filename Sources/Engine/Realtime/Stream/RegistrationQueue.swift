@@ -20,6 +20,9 @@ struct RegistrationQueue {
     /// How long an unanswered question keeps its place, in milliseconds. An owner that hangs must not hold up the others.
     let timeout: UInt64
 
+    /// While it is set, only guilds get their turn.
+    var holdsUsers = false
+
     private var guilds: Deque<StreamKey> = []
     private var users: Deque<StreamKey> = []
     private var queued: Set<StreamKey> = []
@@ -47,7 +50,7 @@ struct RegistrationQueue {
 
     /// Returns the stream to ask for, if there is one and a place for it. Guilds go first, because they carry the messages.
     mutating func next(at now: UInt64, _ prospect: (StreamKey) -> Prospect) -> StreamKey? {
-        while takenPlaces < places, let key = guilds.popFirst() ?? users.popFirst() {
+        while takenPlaces < places, let key = guilds.popFirst() ?? (holdsUsers ? nil : users.popFirst()) {
             queued.remove(key)
             switch prospect(key) {
             case .settled: break

@@ -11,6 +11,7 @@ extension ChatNode: SessionMoveHost {
         let sequence: UInt64
 
         var userID: UserID { client.userID }
+        var waited: UInt64 { 0 }
 
         func refuse(resumable: Bool) { client.hear(connection) { $0.refused(resumable: resumable) } }
     }

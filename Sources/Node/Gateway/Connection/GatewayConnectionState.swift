@@ -36,7 +36,7 @@ struct GatewayConnectionState: Sendable {
 
     private enum Phase: Equatable {
         case opened(identifyBy: NIODeadline)
-        case establishing(held: Int)
+        case establishing(held: Int, since: NIODeadline)
         case attached
         case closed
     }
@@ -67,8 +67,8 @@ struct GatewayConnectionState: Sendable {
             lastHeartbeat = now
             return .perform(.heartbeat)
         case .identify, .resume:
-            guard case .opened = phase else { return .close(.alreadyIdentified) }
-            phase = .establishing(held: 0)
+            guard case .opened(let identifyBy) = phase else { return .close(.alreadyIdentified) }
+            phase = .establishing(held: 0, since: identifyBy - limits.identifyTimeout)
             return .perform(opcode)
         case .presenceUpdate, .voiceStateUpdate, .requestGuildMembers, .soundboardRequest, .channelInfoRequest,
             .messageSend, .watch, .request:
@@ -95,15 +95,20 @@ struct GatewayConnectionState: Sendable {
         switch phase {
         case .attached:
             return .perform(opcode)
-        case .establishing(let held):
+        case .establishing(let held, let since):
             guard held < limits.deferredPayloads else { return .close(.rateLimited) }
-            phase = .establishing(held: held + 1)
+            phase = .establishing(held: held + 1, since: since)
             return .holdBack(opcode)
         case .opened:
             return .close(.notIdentified)
         case .closed:
             return .ignore
         }
+    }
+
+    /// The time since HELLO or INVALID_SESSION, while IDENTIFY or RESUME has no answer.
+    func openingTime(at now: NIODeadline) -> TimeAmount {
+        if case .establishing(_, let since) = phase { now - since } else { .zero }
     }
 
     /// READY or RESUMED is on its way: what was held back may be performed.

@@ -10,6 +10,7 @@ struct ArrivingClient: ResumingClient {
     let completion: LoopSessions.Completion
 
     var userID: UserID { identity.userID }
+    var waited: UInt64 { transport.openingMilliseconds }
 
     func refuse(resumable: Bool) { completion(.failure(.invalidSession(resumable: resumable))) }
 }

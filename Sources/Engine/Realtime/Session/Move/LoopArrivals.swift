@@ -21,6 +21,23 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     /// How long an owner is waited for that cannot be asked now, before it is asked again, in milliseconds.
     private static var backoff: Int64 { 100 }
 
+    private struct Stranded {
+        let key: SessionKey
+        let client: Host.Client
+        /// When the client began to wait for an answer.
+        let since: UInt64
+
+        /// Only the first of a queue is checked for its deadline, so the queue must stay sorted.
+        func insert(into queue: inout Deque<Stranded>) {
+            var (low, high) = (0, queue.count)
+            while low < high {
+                let middle = (low + high) / 2
+                if queue[middle].since <= since { low = middle + 1 } else { high = middle }
+            }
+            queue.insert(self, at: low)
+        }
+    }
+
     /// A session on its way.
     private struct Arriving {
         var way: SessionArrival
@@ -43,16 +60,17 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     private unowned let host: Host
     private var arrivals: [UInt64: Arriving] = [:]
     private var claims: [UInt64: Claimed] = [:]
-    /// Clients whose node cannot be reached, in order of arrival. After a node's death they come by the thousand.
-    private var stranded: Deque<(key: SessionKey, client: Host.Client, since: UInt64)> = []
+    /// Clients whose node cannot be reached, oldest first. After a node's death they come by the thousand.
+    private var stranded: Deque<Stranded> = []
     /// Those of them whose session is gone. They wait for room to open a new one.
-    private var lost: Deque<(client: Host.Client, since: UInt64)> = []
+    private var lost: Deque<Stranded> = []
     /// Questions to users' actors that have no answer yet.
     private var searches = 0
 
     package init(host: Host) { self.host = host }
 
     package var count: Int { arrivals.count + claims.count }
+    var strandedCount: Int { stranded.count + lost.count }
     /// The sessions that buffer events until their state arrives, by ticket.
     package var buffering: [Session] { arrivals.keys.sorted().compactMap { arrivals[$0]?.session } }
 
@@ -61,8 +79,8 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     /// A client wants a session that is not on this node.
     package func bring(_ key: SessionKey, for client: Host.Client) {
         guard let holder = holder(of: key), !host.reaches(holder) else { return begin(key, for: client) }
-        guard stranded.count + lost.count < host.limits.waitingOpenings else { return client.refuse(resumable: true) }
-        stranded.append((key, client, host.now))
+        guard strandedCount < host.limits.waitingOpenings else { return client.refuse(resumable: true) }
+        Stranded(key: key, client: client, since: host.now - min(host.now, client.waited)).insert(into: &stranded)
         beginStranded()
     }
 
@@ -91,7 +109,7 @@ package final class LoopArrivals<Host: SessionMoveHost> {
             switch step {
             case .wait: return
             case .search: begin(first.key, for: first.client, strandedSince: first.since)
-            case .giveUp: lost.append((first.client, first.since))
+            case .giveUp: first.insert(into: &lost)
             case .retryLater: first.client.refuse(resumable: true)
             }
         }
@@ -145,7 +163,7 @@ package final class LoopArrivals<Host: SessionMoveHost> {
         case .install: install(arriving)
         case .fail(let isResumable):
             // Nearly all of a dead node's sessions are gone. While searches queue, another try would only add to the overload.
-            let isGone = stranded.count + lost.count > 0 && way.holder.map(host.hasDied) == true
+            let isGone = strandedCount > 0 && way.holder.map(host.hasDied) == true
             fail(arriving, resumable: isResumable && !isGone)
         }
     }
@@ -316,7 +334,7 @@ package final class LoopArrivals<Host: SessionMoveHost> {
         for key in way.heads.keys.sorted(by: { $0.id < $1.id }) { host.stopWatching(key, as: way.userID) }
         guard let client = arriving.client else { return }
         guard !resumable, let since = arriving.strandedSince else { return client.refuse(resumable: resumable) }
-        lost.append((client, since))
+        Stranded(key: way.key, client: client, since: since).insert(into: &lost)
     }
 
     package func linkLost(to peer: NodeID) {

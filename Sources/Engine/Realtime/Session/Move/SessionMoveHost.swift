@@ -93,6 +93,8 @@ package protocol ResumingClient {
     var userID: UserID { get }
     /// The last dispatch that the client has.
     var sequence: UInt64 { get }
+    /// How long it has waited for an answer already, in milliseconds.
+    var waited: UInt64 { get }
 
     /// Tells the client that its session cannot be had. - Parameter resumable: whether it may try again.
     func refuse(resumable: Bool)

@@ -1,4 +1,4 @@
-/// Whether a loop can open another session at once.
+/// Whether a loop can open another session soon.
 package enum OpeningRoom {
     case free
     case full
@@ -6,7 +6,7 @@ package enum OpeningRoom {
     case guildIsLoading
 }
 
-/// What happens next to the oldest RESUME whose node cannot be reached. A value without I/O. Times are in milliseconds.
+/// What happens next to the oldest RESUME whose node cannot be reached. A value without I/O. Times are in milliseconds since HELLO.
 package enum StrandedStep {
     case wait
     /// Ask the user's actor whether the session has moved to a node that lives.
