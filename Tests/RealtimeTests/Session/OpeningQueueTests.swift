@@ -59,6 +59,18 @@ struct OpeningQueueTests {
         #expect(count == room)
     }
 
+    @Test func aLoopThatLagsHasRoomForAFewUntilItRecovers() {
+        var queue = OpeningQueue<Int>(concurrent: 32, waiting: 100)
+        queue.observe(lag: 1_500)
+        var count = 0
+        while queue.hasRoom, queue.enqueue(count, at: 0) { count += 1 }
+        #expect(count == 3)
+        queue.observe(lag: 0)
+        #expect(!queue.hasRoom)
+        queue.observe(lag: 0)
+        #expect(queue.hasRoom)
+    }
+
     @Test func aGuildTakesNeitherAllTurnsNorAllRoom() {
         var queue = OpeningQueue<Int>(concurrent: 1, waiting: 20)
         for session in 0..<20 { _ = queue.enqueue(session, at: 0) }

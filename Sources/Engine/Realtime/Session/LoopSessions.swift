@@ -152,6 +152,9 @@ final class LoopSessions {
             freePlace(of: key)
         }
         openings.tick(at: now)
+        services.mesh.post(to: loop.index) {
+            if let loop = RealtimeLoop.current { loop.sessions.openings.observe(lag: loop.now - min(now, loop.now)) }
+        }
         beginOpenings()
     }
 

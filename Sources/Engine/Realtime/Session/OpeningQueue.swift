@@ -13,6 +13,9 @@ package struct OpeningQueue<Element> {
     /// nodes would keep them until their clients give up.
     private static var overdue: UInt64 { 10_000 }
 
+    /// An opening waits for its loop about twenty times. A loop that lags by more takes only a few, so that other nodes get the rest.
+    private static var longestLag: UInt64 { 500 }
+
     /// Not sorted yet, and so younger than all in `lines`.
     private var arrivals: Line = []
     private var lines: [GuildID: Line] = [:]
@@ -25,6 +28,7 @@ package struct OpeningQueue<Element> {
     private var perSecond = 0
     private var openedSinceTick = 0
     private var lastTick: UInt64 = 0
+    private var lag: UInt64 = 0
     private(set) var running = 0
     private var isFilling = true
     let concurrent: Int
@@ -55,6 +59,7 @@ package struct OpeningQueue<Element> {
     /// Whether one more would begin at once, or be open within `overdue` at the recent rate, even after those that are expected.
     package var hasRoom: Bool {
         let ahead = running + waitingCount + expected
+        guard lag <= Self.longestLag else { return ahead <= concurrent / 16 }
         return (isFilling || running <= places / 4) && ahead < places
             || ahead < min(4 * concurrent, perSecond * Int(Self.overdue / 1_000))
     }
@@ -64,6 +69,9 @@ package struct OpeningQueue<Element> {
 
     /// Counts an opening for the rate. It may have given up its place before.
     package mutating func noteOpened() { openedSinceTick += 1 }
+
+    /// Takes a measurement of how long work waits on the loop. A high one fades by half with each later one.
+    package mutating func observe(lag measured: UInt64) { lag = max(measured, lag / 2) }
 
     /// Updates the rate, and frees a quarter of the reserved room, because some clients never come. Called once a second.
     package mutating func tick(at now: UInt64) {
