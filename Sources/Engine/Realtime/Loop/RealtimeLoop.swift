@@ -344,6 +344,7 @@ final class RealtimeLoop: @unchecked Sendable {
     /// Once a second.
     func tick() {
         sessions.sweep(at: now)
+        guildOpenings.expire(at: now)
         arrivals.sweep(at: now)
         relays.sweep(at: now, mayDeliver: services.links.mayDeliver)
         rollCall.sweep()

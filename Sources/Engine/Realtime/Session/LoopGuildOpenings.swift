@@ -11,10 +11,12 @@ final class LoopGuildOpenings {
     /// A session that gives up on a slow owner lists the guild as unavailable, and retries after READY.
     static let timeout: TimeAmount = .seconds(10)
     private static let batchSize = 128
+    /// How long after its deadline a request still waits for a call in flight, in milliseconds.
+    private static let grace: UInt64 = 4_000
 
     private unowned let loop: RealtimeLoop
-    /// The first ones of each guild are in flight.
-    private var waiting: [GuildID: [(request: GuildOpeningRequest, deadline: UInt64, completion: Completion)]] = [:]
+    /// The first ones of each guild are in flight. One that has expired has no completion.
+    private var waiting: [GuildID: [(request: GuildOpeningRequest, deadline: UInt64, completion: Completion?)]] = [:]
 
     init(loop: RealtimeLoop) { self.loop = loop }
 
@@ -41,7 +43,24 @@ final class LoopGuildOpenings {
             waiting[id] = rest.filter { $0.deadline > now }
             ask(id)
         }
-        for waiter in rest where waiter.deadline <= now { waiter.completion(.failure(.timedOut)) }
-        for (index, waiter) in all.prefix(count).enumerated() { waiter.completion(result.map { $0[index] }) }
+        for waiter in rest where waiter.deadline <= now { waiter.completion?(.failure(.timedOut)) }
+        for (index, waiter) in all.prefix(count).enumerated() {
+            let answer = result.map { $0[index] }
+            waiter.completion?(answer)
+            if waiter.completion == nil, case .success(_?) = answer {
+                loop.users.stopWatching(id, as: waiter.request.userID)
+            }
+        }
+    }
+
+    /// Once a second. A call's whole timeout on top of READY's deadline would exceed the client's timeout.
+    func expire(at now: UInt64) {
+        guard now > Self.grace else { return }
+        for (id, all) in waiting {
+            for index in all.indices where all[index].deadline < now - Self.grace {
+                waiting[id]?[index].completion = nil
+                all[index].completion?(.failure(.timedOut))
+            }
+        }
     }
 }
