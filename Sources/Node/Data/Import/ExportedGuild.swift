@@ -27,6 +27,14 @@ final class ExportedGuild {
         }
     }
 
+    /// A class, because an author is large and over half of a dictionary's slots may be empty.
+    final class Person {
+        var author: ImportedAuthor
+        let avatar: Picture?
+
+        init(_ author: ImportedAuthor, avatar: Picture?) { (self.author, self.avatar) = (author, avatar) }
+    }
+
     var layout: GuildLayout
     /// The file that the layout's pictures are relative to.
     var layoutFile = ""
@@ -46,7 +54,7 @@ final class ExportedGuild {
     var knowsPictures = false
     /// The Discord application that has read it.
     var clientID: ApplicationID?
-    var people: [UserID: (author: ImportedAuthor, avatar: Picture?)] = [:]
+    var people: [UserID: Person] = [:]
     /// Those of the people who are accounts of this server.
     var ownAccounts: Set<UserID> = []
     private var newPeople: [UserID] = []
@@ -103,9 +111,7 @@ final class ExportedGuild {
     }
 
     /// The people who can be claimed, and the bots.
-    var authors: [ImportedAuthor] {
-        people.filter { $0.key != ExportFormat.deletedUser && !ownAccounts.contains($0.key) }.map(\.value.author)
-    }
+    var authorIDs: [UserID] { people.keys.filter { $0 != ExportFormat.deletedUser && !ownAccounts.contains($0) } }
 
     /// - Parameter member: a member object of the API.
     func add(member: JSON, as person: JSON) {
@@ -138,7 +144,7 @@ final class ExportedGuild {
         if hasRoles, user.globalName?.lowercased() != name.lowercased() { author.rights.nick = user.globalName }
         if people[id] == nil { newPeople.append(id) }
         let picture = Picture(json["avatarUrl"]?.stringValue, in: file)
-        people[id] = (author, picture ?? people[id]?.avatar)
+        people[id] = Person(author, avatar: picture ?? people[id]?.avatar)
     }
 
     func add(emoji json: JSON, in file: String) {

@@ -101,9 +101,15 @@ final class GuildImport {
         rows += try await parts.foreignEmojis(in: channels, of: database)
         let pictures = try await run.webhookPictures(in: channels)
         rows += pictures.map { ImportRun.keepWebhookPicture($0.hash, in: $0.channel) }
-        let authors = survey.authors
-        rows.append(ImportedAuthors.put(authors, in: guildID, knowsMembers: survey.knowsMembers))
-        if survey.knowsMembers { rows.append(run.keepMembers(authors.filter(\.rights.isMember).map(\.user.id))) }
+        let authors = survey.authorIDs
+        // In batches, because a copy of a large guild's people takes tens of megabytes.
+        for start in stride(from: 0, to: authors.count, by: 2_000) {
+            let batch = authors[start...].prefix(2_000).compactMap { survey.people[$0]?.author }
+            rows.append(ImportedAuthors.put(batch, in: guildID, knowsMembers: survey.knowsMembers))
+        }
+        if survey.knowsMembers {
+            rows.append(run.keepMembers(authors.filter { survey.people[$0]?.author.rights.isMember == true }))
+        }
         if let client = survey.clientID, try await ImportedGuild.find(guildID, in: database)?.clientID == nil {
             rows.append(ImportedGuild.setClient(client, of: guildID))
         }

@@ -22,7 +22,8 @@ struct Placeholders {
             try await media.source.prepare(
                 people.filter { known[$0.author.user.id]?.avatar == nil }.compactMap(\.avatar?.address))
             var statements: [Statement] = []
-            for (author, picture) in people {
+            for person in people {
+                let (author, picture) = (person.author, person.avatar)
                 let user = known[author.user.id]
                 if let user, !user.isBot, !user.isPlaceholder {
                     media.report.problem(
