@@ -21,10 +21,10 @@ final class MoveReport {
 
     /// Names something that was left out or changed.
     /// - Parameter kind: what it has in common with others, if its text names a file or a line.
-    func problem(_ place: String, _ text: String, kind: String? = nil) {
+    func problem(_ place: String, _ text: String, kind: String? = nil, isFinal: Bool = false) {
         problemCount += 1
         let line = "\(place): \(text)"
-        tally.add(kind ?? text, example: line)
+        tally.add(kind ?? text, example: line, isFinal: isFinal)
         if let details { Self.write(line, to: details) } else { say(line) }
     }
 

@@ -134,9 +134,11 @@ package struct MoveRunner: Sendable {
 }
 
 extension DiscordMove.Progress {
-    /// - Parameter earlier: the problems of interrupted runs, which this one does not meet again.
+    /// - Parameter earlier: the problems of earlier runs, which this one does not meet again.
     fileprivate func json(_ report: MoveReport, earlier: [JSON], error: String?, check: MoveCheck?) -> JSON {
-        let problems = report.kinds.map { kind -> JSON in ["text": .string(kind.example), "count": JSON(kind.count)] }
+        let problems = report.kinds.map { kind -> JSON in
+            ["text": .string(kind.example), "count": JSON(kind.count), "final": .bool(kind.isFinal)]
+        }
         let others = earlier.filter { old in !problems.contains { $0["text"] == old["text"] } }
         return [
             "step": .string(step.rawValue), "messages": JSON(messages), "share": .number(.double(share)),

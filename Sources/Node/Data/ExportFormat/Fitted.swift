@@ -71,13 +71,15 @@ struct FieldChange: Equatable {
 extension MoveReport {
     /// Names the changes to one object, if there are any.
     /// - Parameter noun: changes to the same fields of such objects count as one kind.
-    func changed(_ noun: String, _ name: String? = nil, at place: String, _ changes: [FieldChange]) {
+    func changed(
+        _ noun: String, _ name: String? = nil, at place: String, _ changes: [FieldChange], isFinal: Bool = false
+    ) {
         guard !changes.isEmpty else { return }
         let fields = Set(changes.map { FieldChange.shape(of: $0.path).joined(separator: ".") }).sorted()
         let subject = name.map { "\(noun) \($0)" } ?? noun
         problem(
             place, "\(subject) changed: \(changes.map(\.sentence).joined(separator: "; "))",
-            kind: "\(noun) changed: \(fields.joined(separator: ", "))")
+            kind: "\(noun) changed: \(fields.joined(separator: ", "))", isFinal: isFinal)
     }
 
     /// Fits an object and names what that has changed. Nil, and named as skipped, if it cannot be kept.

@@ -91,10 +91,10 @@ final class MessageImport {
         return ImportedMessage(message, reactions: reactions(), pinnedAt: pinnedAt)
     }
 
-    private func note(_ text: String) { media.report.problem(media.place(of: source), text) }
+    private func note(_ text: String) { media.report.problem(media.place(of: source), text, isFinal: true) }
 
     private func note(_ changes: [FieldChange]) {
-        media.report.changed("message", at: media.place(of: source), changes)
+        media.report.changed("message", at: media.place(of: source), changes, isFinal: true)
     }
 
     private func text() -> String {

@@ -18,6 +18,13 @@ def moved(owner, discord):
     return "\n".join(one["text"] for one in problems)
 
 
+def test_a_later_move_still_names_a_changed_message(target, discord):
+    owner = administrator(target)
+    discord.add_message(discord.add_channel("talk"), discord.add_member("ada"), "news", reactions=[{"emoji": {"id": None, "name": "👍"}, "count": 25_000}])
+    for _ in range(2):
+        assert "reaction's count cut to 10000" in moved(owner, discord)
+
+
 def test_odd_values_are_changed_and_named(target, discord):
     owner, place, ada = administrator(target), f"/guilds/{discord.id}", discord.add_member("ada")
     talk = discord.add_channel("talk", topic="t" * 1500, position=-1)

@@ -52,14 +52,16 @@ package struct Moves: Sendable {
     }
 
     /// Starts a move, or starts the person's own again. Returns false while somebody else's runs.
+    /// - Parameter problems: those of the finished move that this one replaces, and will not meet again.
     package func start(
         _ guild: GuildID, named name: String, by user: UserID, token: String, readsReactors: Bool,
-        channels: [ChannelID]?
+        channels: [ChannelID]?, keeping problems: [JSON] = []
     ) async throws(StoreError) -> Bool {
+        let progress: JSON = ["problems": .array(problems)]
         let values: [SQLValue] = [
             .id(guild), .id(user), .int(Int64.random(in: 1 ... .max)), .bool(readsReactors), .text(name),
             .secret(token, in: .moveToken),
-            channels.map { .ids($0) } ?? .null,
+            channels.map { .ids($0) } ?? .null, .json(progress.encoded()),
         ]
         return try await database.run(Statement(Queries.start, values)).affectedCount > 0
     }
@@ -129,9 +131,9 @@ package struct Moves: Sendable {
             ON CONFLICT (guild_id) DO UPDATE SET user_id = $2, revision = $3, state = 'running', name = $5, token = $6, is_checking = false,
                 reads_reactors = $4 OR m.state = 'running' AND m.reads_reactors,
                 channels = CASE WHEN m.state <> 'running' OR m.channels IS NOT NULL THEN $7 END,
-                progress = CASE WHEN m.state IN ('running', 'failed') THEN m.progress ELSE '{}' END
+                progress = CASE WHEN m.state IN ('running', 'failed') THEN m.progress ELSE $8 END
             WHERE m.state <> 'running' OR m.user_id = $2
-            """, [.int8, .int8, .int8, .bool, .text, .text, .int8Array])
+            """, [.int8, .int8, .int8, .bool, .text, .text, .int8Array, .json])
 
         static let startCheck = PreparedQuery(
             "moves.startCheck",

@@ -68,14 +68,16 @@ struct MoveRoutes: Sendable {
             throw APIError.form(
                 ["guild_id"], code: "GUILD_INVALID", message: "The bot is not in this guild. Invite it first.")
         }
+        var earlier: [JSON] = []
         if try await GuildLoading(imports.database).preview(guild.id) != nil {
             try await imports.requireOwner(of: guild.id, request)
             try await renewBridge(of: guild.id, token: token)
+            earlier = try await moves.find(guild.id)?.progress.elements("problems") ?? []
         }
         guard
             try await moves.start(
                 guild.id, named: guild.name, by: request.caller.userID, token: token, readsReactors: readsReactors,
-                channels: nil),
+                channels: nil, keeping: earlier.filter { $0["final"] == true }),
             let move = try await moves.find(guild.id)
         else { throw APIError.moveIsRunning }
         return .json(move.json, status: 201)

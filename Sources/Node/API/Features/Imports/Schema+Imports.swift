@@ -23,7 +23,8 @@ extension Schema {
         [
             "guild_id": .id, "name": .text, "state": .choice("running", "done", "failed"),
             "step": .choice("structure", "members", "messages", "finishing"), "messages": .integer, "share": .number,
-            "seconds_left": .nullable(.integer), "problems": .list(["text": .text, "count": .integer]),
+            "seconds_left": .nullable(.integer),
+            "problems": .list(["text": .text, "count": .integer, "final?": .bool]),
             "error": .nullable(.text), "check": .nullable(.moveCheck), "checking": .bool,
         ])
 
