@@ -2,59 +2,85 @@ import type { Bits, Guild, Id, Member, Overwrite, Role } from "./types";
 
 const bit = (index: number) => 1n << BigInt(index);
 
-/** The members' permissions (docs/api/protocol.md, "Permissions"). */
-export const Permission = {
-  createInvites: bit(0),
-  kickMembers: bit(1),
-  banMembers: bit(2),
-  administrator: bit(3),
-  manageChannels: bit(4),
-  manageGuild: bit(5),
-  addReactions: bit(6),
-  viewAuditLog: bit(7),
-  stream: bit(9),
-  viewChannel: bit(10),
-  sendMessages: bit(11),
-  sendSpoken: bit(12),
-  manageMessages: bit(13),
-  embedLinks: bit(14),
-  attachFiles: bit(15),
-  readHistory: bit(16),
-  mentionEveryone: bit(17),
-  useOtherEmoji: bit(18),
-  connect: bit(20),
-  speak: bit(21),
-  muteMembers: bit(22),
-  deafenMembers: bit(23),
-  moveMembers: bit(24),
-  changeNickname: bit(26),
-  manageNicknames: bit(27),
-  manageRoles: bit(28),
-  manageWebhooks: bit(29),
-  manageEmoji: bit(30),
-  useCommands: bit(31),
-  requestToSpeak: bit(32),
-  manageEvents: bit(33),
-  manageThreads: bit(34),
-  createThreads: bit(35),
-  createPrivateThreads: bit(36),
-  useOtherStickers: bit(37),
-  sendInThreads: bit(38),
-  timeOutMembers: bit(40),
-  useSoundboard: bit(42),
-  createEmoji: bit(43),
-  createEvents: bit(44),
-  useOtherSounds: bit(45),
-  sendVoiceMessages: bit(46),
-  setVoiceStatus: bit(48),
-  sendPolls: bit(49),
-  pinMessages: bit(51),
-  bypassSlowMode: bit(52),
-  publishChannels: bit(60),
+/** Each permission's bit, in the groups and the order of the role editor. */
+export const permissionBits = {
+  chat: {
+    viewChannel: bit(10),
+    readHistory: bit(16),
+    sendMessages: bit(11),
+    attachFiles: bit(15),
+    embedLinks: bit(14),
+    addReactions: bit(6),
+    useOtherEmoji: bit(18),
+    useOtherStickers: bit(37),
+    useCommands: bit(31),
+    sendPolls: bit(49),
+    sendVoiceMessages: bit(46),
+    createThreads: bit(35),
+    createPrivateThreads: bit(36),
+    sendInThreads: bit(38),
+  },
+  membership: {
+    createInvites: bit(0),
+    changeNickname: bit(26),
+  },
+  voice: {
+    connect: bit(20),
+    speak: bit(21),
+    stream: bit(9),
+    useSoundboard: bit(42),
+    useOtherSounds: bit(45),
+    setVoiceStatus: bit(48),
+    requestToSpeak: bit(32),
+  },
+  chatModeration: {
+    mentionEveryone: bit(17),
+    pinMessages: bit(51),
+    bypassSlowMode: bit(52),
+    manageThreads: bit(34),
+    manageMessages: bit(13),
+  },
+  memberModeration: {
+    manageNicknames: bit(27),
+    timeOutMembers: bit(40),
+    kickMembers: bit(1),
+    banMembers: bit(2),
+  },
+  voiceModeration: {
+    muteMembers: bit(22),
+    deafenMembers: bit(23),
+    moveMembers: bit(24),
+  },
+  management: {
+    viewAuditLog: bit(7),
+    createEmoji: bit(43),
+    manageEmoji: bit(30),
+    createEvents: bit(44),
+    manageEvents: bit(33),
+    manageWebhooks: bit(29),
+    publishChannels: bit(60),
+    manageChannels: bit(4),
+    manageRoles: bit(28),
+    manageGuild: bit(5),
+    administrator: bit(3),
+  },
 } as const;
 
-const named = [...Array(39).keys(), 40, 42, 43, 44, 45, 46, 48, 49, 50, 51, 52, 60];
-export const allPermissions = named.reduce((all, index) => all | bit(index), 0n);
+/** The members' permissions (docs/api/protocol.md, "Permissions"). */
+export const Permission = {
+  ...permissionBits.chat,
+  ...permissionBits.membership,
+  ...permissionBits.voice,
+  ...permissionBits.chatModeration,
+  ...permissionBits.memberModeration,
+  ...permissionBits.voiceModeration,
+  ...permissionBits.management,
+  sendSpoken: bit(12),
+} as const;
+
+/** Discord's permissions that the server keeps, and that the client has no use for. */
+const unused = [8, 19, 25, 50].map(bit);
+export const allPermissions = [...Object.values(Permission), ...unused].reduce((a, b) => a | b);
 export const defaultPermissions = [
   0, 6, 9, 10, 11, 14, 15, 16, 18, 20, 21, 25, 26, 31, 35, 36, 37, 38, 42, 45, 46, 48, 49,
 ].reduce((a, b) => a | bit(b), 0n);
