@@ -13,16 +13,35 @@ struct MovingTests {
             seq: 1, epoch: 1)
     }
 
+    private func id(_ second: Int) -> MessageID { MessageID(UInt64(second) * 1_000 << 22) }
+
     @Test func theTimeLeftFollowsTheSlowestChannel() throws {
-        func id(_ second: Int) -> MessageID { MessageID(UInt64(second) * 1_000 << 22) }
         var estimate = MoveEstimate(counts: [nil], earlier: 0)
         estimate.begin(ChannelID(1), count: nil, newest: id(4_000), at: 0)
         estimate.note((1...1_000).map(id), in: ChannelID(1))
-        #expect(estimate.secondsLeft(at: 1) == nil)
+        #expect(estimate.secondsLeft(at: 1, secondsPerPage: 0) == nil)
         #expect(abs(estimate.share - 0.25) < 0.01)
-        #expect((30...31).contains(try #require(estimate.secondsLeft(at: 10))))
+        #expect((30...31).contains(try #require(estimate.secondsLeft(at: 10, secondsPerPage: 0))))
         estimate.end(ChannelID(1))
         #expect(estimate.share == 1)
+    }
+
+    /// Each second brings 49 threads and one of the channel's 1,000 pages. After 10 s, 1,480 requests are left.
+    @Test func threadsDoNotMakeALargeChannelSeemSlow() throws {
+        var estimate = MoveEstimate(counts: [Int?](repeating: nil, count: 981), earlier: 0)
+        estimate.begin(ChannelID(1), count: nil, newest: id(100_000), at: 0)
+        for second in 0..<10 {
+            for _ in 0..<49 {
+                estimate.begin(ChannelID(2), count: 1, newest: id(1), at: Double(second))
+                estimate.note([id(1)], in: ChannelID(2))
+                estimate.end(ChannelID(2))
+            }
+            estimate.note((1...100).map { id(second * 100 + $0) }, in: ChannelID(1))
+        }
+        let unlimited = try #require(estimate.secondsLeft(at: 10, secondsPerPage: 0))
+        let limited = try #require(estimate.secondsLeft(at: 10, secondsPerPage: 1))
+        #expect((29...31).contains(unlimited))
+        #expect((985...995).contains(limited))
     }
 
     @Test func aLaterImportKeepsAnEditMadeHere() {

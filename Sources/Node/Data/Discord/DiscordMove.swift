@@ -167,7 +167,8 @@ struct DiscordMove {
                     try await show(
                         Progress(
                             step: .messages, messages: estimate.read, share: estimate.share,
-                            secondsLeft: estimate.secondsLeft(at: now), outage: outage))
+                            secondsLeft: estimate.secondsLeft(at: now, secondsPerPage: client.secondsPerPage),
+                            outage: outage))
                 }
                 guard let (reader, piece) = try await group.next(), let history = histories[reader.channel] else {
                     return

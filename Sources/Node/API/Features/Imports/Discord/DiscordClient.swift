@@ -115,6 +115,12 @@ package final class DiscordClient: Sendable {
         }
     }
 
+    /// The seconds that a page of one channel's messages takes at least, by its rate limit.
+    package var secondsPerPage: Double {
+        let key = DiscordRates.Key(method: "GET", path: "/channels/0/messages")
+        return Double(rates.withLockedValue { $0.interval(of: key) }) / 1_000
+    }
+
     /// Whether a file is on Discord's own servers.
     package func isOfDiscord(_ url: String) -> Bool {
         addresses.isAttachment(url) || WebAddress(url).map(addresses.isOwn) == true
@@ -211,7 +217,8 @@ package final class DiscordClient: Sendable {
         var reading = DiscordRates.Reading(
             bucket: response.headers.first(name: "X-RateLimit-Bucket").map { String($0.prefix(64)) },
             remaining: response.headers.first(name: "X-RateLimit-Remaining").flatMap { Int($0) },
-            resetAfter: milliseconds(number("X-RateLimit-Reset-After")))
+            resetAfter: milliseconds(number("X-RateLimit-Reset-After")),
+            limit: response.headers.first(name: "X-RateLimit-Limit").flatMap { Int($0) })
         guard response.status == 429 else { return reading }
         reading.retryAfter = max(50, milliseconds(body["retry_after"]?.doubleValue ?? number("Retry-After")) ?? 60_000)
         // Without a body it is the ban of the address.

@@ -10,6 +10,8 @@ struct DiscordRates {
         /// Of a 429.
         var retryAfter: Int64?
         var isGlobal = false
+        /// The requests of one window.
+        var limit: Int?
     }
 
     /// A route, and the channel, guild or webhook for which it is counted.
@@ -50,6 +52,8 @@ struct DiscordRates {
     private var buckets: [Key: (remaining: Int, resetAt: Int64)] = [:]
     /// A channel, guild or webhook has one request at a time. Otherwise a late response would give back what a later request has used.
     private var busy: Set<String> = []
+    /// By route, of which the code has few.
+    private var intervals: [String: Int64] = [:]
     private var turns = 0
     /// When the requests of the last second ended, and how many ended before.
     private var ended: (recent: [Int64], earlier: Int) = ([], 0)
@@ -60,6 +64,9 @@ struct DiscordRates {
         if let bucket = buckets[resolved(key)], bucket.resetAt > now, bucket.remaining <= 0 { return bucket.resetAt }
         return busy.contains(key.major) ? now + Self.spacing : nil
     }
+
+    /// The least average time between two requests that the route allows one channel, guild or webhook. 0 until a response tells it.
+    func interval(of key: Key) -> Int64 { intervals[key.route] ?? 0 }
 
     /// Takes one request of a route without a delay. `end` must follow.
     mutating func take(_ key: Key, at now: Int64) -> Turn {
@@ -95,6 +102,10 @@ struct DiscordRates {
             }
         } else if let remaining = reading.remaining, let reset = reading.resetAfter {
             buckets[resolved(key)] = (remaining, now + reset)
+            // The longest time until a reset is the whole window.
+            if let limit = reading.limit, limit > 0 {
+                intervals[key.route] = max(interval(of: key), reset / Int64(limit))
+            }
         }
     }
 
