@@ -20,9 +20,11 @@ struct ChannelCheck: Sendable {
         func repair(of stored: Message, by source: ExportedMessage) -> FileRepair {
             let never = Timestamp(microseconds: .min)
             let isEditedHere = stored.editedAt ?? never > source.json.moment("timestampEdited") ?? never
+            // The manifest does not know how many files the bridge has stored.
+            let isModerated = stored.flags & MessageLimits.bridgedFlag != 0 && stored.hasRemovedFile(of: source)
             return FileRepair(
                 stored: stored, lost: lost,
-                isChanged: isChanged || isEditedHere || stored.storedFiles.map(\.id) != files)
+                isChanged: isChanged || isEditedHere || isModerated || stored.storedFiles.map(\.id) != files)
         }
     }
 
@@ -59,17 +61,16 @@ struct ChannelCheck: Sendable {
     }
 
     private mutating func compare(_ entries: [MoveManifest.Entry]) async throws -> [MessageID: Damage] {
-        let ids = entries.map(\.id)
-        let messages = try await Messages(server.database).batch(ids, in: channel, guildID: manifest.guild)
-        let rows = try await manifest.uploads(of: ids, in: channel)
-        let files = messages.flatMap(\.storedFiles)
+        let messages = try await BridgedMessages(in: channel, server.database)
+            .messages(remote: entries.map(\.id), guild: manifest.guild)
+        let rows = try await manifest.uploads(of: messages.values.map(\.id), in: channel)
+        let files = messages.values.flatMap(\.storedFiles)
         let absent = try await absent(of: files)
         // A new copy would not be in quarantine.
         let quarantined = try await manifest.quarantined(among: files.map(\.id))
-        let byID = Dictionary(messages.map { ($0.id, $0) }) { $1 }
         var damaged: [MessageID: Damage] = [:]
         for entry in entries {
-            guard let message = byID[entry.id] else { continue }
+            guard let message = messages[entry.id] else { continue }
             let shown = message.storedFiles.map(\.id)
             let rowless = message.isCrosspostCopy ? [] : message.attachments.map(\.id).filter { !rows.contains($0) }
             var damage = Damage(lacksPin: entry.isPinned && !message.pinned, isPinned: entry.isPinned, files: shown)

@@ -82,8 +82,8 @@ struct ChannelReader: Sendable {
         var (piece, load, count) = (Piece(), FileBudget.Load(), 0)
         var (ids, wanted) = ([MessageID](), [(index: Int, json: JSON, pinnedAt: JSON?)]())
         for (id, json) in waiting {
-            if known?.excluded.contains(id) != true {
-                let pinnedAt = json["pinned"] == true ? try await pinTime(of: id) : .none
+            if known?.excludes(id, isDamaged: damaged[id] != nil) != true {
+                let pinnedAt = try await pinTime(of: json["pinned"] == true ? id : noticedPin(json))
                 let message = downloads.format.message(json, pinnedAt: pinnedAt)
                 let files = downloads.format.downloads(of: message).count
                 if damaged[id]?.lacksFiles == true || files > known?.stored[id]?.attachments.count ?? 0 {
@@ -185,7 +185,14 @@ struct ChannelReader: Sendable {
         try await client.messages(in: channel, after: cursor)
     }
 
-    private mutating func pinTime(of id: MessageID) async throws -> JSON? {
+    /// What a notice of a pin names. A later move does not read that message again, so the notice carries the time of its pin.
+    private func noticedPin(_ json: JSON) -> MessageID? {
+        guard stored != nil, json["type"]?.intValue == MessageKind.pinned.rawValue else { return nil }
+        return json["message_reference"]?["message_id"]?.snowflakeValue
+    }
+
+    private mutating func pinTime(of id: MessageID?) async throws -> JSON? {
+        guard let id else { return .none }
         if pins == nil {
             var (times, query) = ([MessageID: JSON](), "")
             for _ in 0..<10 {

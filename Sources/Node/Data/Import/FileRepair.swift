@@ -11,7 +11,22 @@ struct StoredFile: Sendable {
 
 extension Message {
     /// Its own files, and those of the message that it forwards.
-    var storedFiles: [StoredFile] {
+    var storedFiles: [StoredFile] { files(alsoIn: snapshots) }
+
+    /// Whether an embed shows a file that is gone, or an attachment of the source has neither a copy nor a link here.
+    func hasRemovedFile(of source: ExportedMessage) -> Bool {
+        if files(alsoIn: .array([embeds, components])).count > attachments.count { return true }
+        let names = source.json.elements("attachments").compactMap { entry -> String? in
+            let address = entry["url"]?.stringValue ?? ""
+            guard !content.contains(BridgeFiles.path(address)) else { return nil }
+            return entry["fileName"]?.stringValue.map(FileName.clean) ?? Self.fileName(in: address)
+        }
+        return names.contains { name in
+            names.count(where: { $0 == name }) > attachments.count(where: { $0.filename == name })
+        }
+    }
+
+    private func files(alsoIn part: JSON) -> [StoredFile] {
         var files = attachments.map { StoredFile(id: $0.id, name: $0.filename, size: Int($0.size)) }
         func search(_ json: JSON) {
             for element in json.arrayValue ?? [] { search(element) }
@@ -28,7 +43,7 @@ extension Message {
                 files.append(StoredFile(id: id, name: name))
             }
         }
-        search(snapshots)
+        search(part)
         return files
     }
 

@@ -101,7 +101,9 @@ final class LaterHistory: HistoryImport {
         // Of the messages that this page writes, and of those that it finds here.
         var (written, found) = ([MoveManifest.Entry](), [MoveManifest.Entry]())
         var (pinned, expired) = ([MessageID](), [MessageID]())
-        for source in page where !known.excluded.contains(source.id) {
+        // By the ids of their notices. A notice is new only once, so what is unpinned here stays so.
+        var noticedPins: [MessageID: Timestamp] = [:]
+        for source in page where !known.excludes(source.id, isDamaged: checkpoint?.damaged[source.id] != nil) {
             let conversion = job.conversion(of: source, in: channel)
             if let stored = known.stored[source.id], let checkpoint, let damage = checkpoint.damaged[source.id] {
                 if damage.lacksPin {
@@ -135,6 +137,7 @@ final class LaterHistory: HistoryImport {
             } else {
                 let message = try await conversion.run()
                 new.append(message)
+                if source.kind == .pinned { noticedPins[source.id] = source.own?.moment("pinnedAt") }
                 if let checkpoint { written.append(checkpoint.entry(of: source, as: message)) }
             }
             statements += conversion.statements
@@ -147,6 +150,10 @@ final class LaterHistory: HistoryImport {
         for index in new.indices {
             if let target = new[index].message.reference.flatMap({ bridged[$0.messageID] }) {
                 new[index].message.reference?.messageID = target.local
+            }
+            if let moment = noticedPins[new[index].message.id], let target = new[index].message.reference?.messageID {
+                statements.append(.pin(target, channelID: channel, at: moment))
+                pinned.append(target)
             }
         }
         let touched: [MessageID] = (new + reacted).map(\.message.id) + changed.map(\.message.id)

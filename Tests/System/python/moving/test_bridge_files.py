@@ -6,7 +6,7 @@ import pytest
 from harness.bridge import start_bridge
 from harness.client import until
 from harness.database import sql
-from harness.moving import download, history, newcomer, prove
+from harness.moving import download, history, move, newcomer, prove
 from harness.operating import admin
 from mocks.discord_api import PNG, Discord
 
@@ -76,6 +76,41 @@ def test_a_retry_ends_with_its_file_its_message_or_the_bridge(target, discord, b
     until(lambda: f"{gone['id']} is gone" in owner.get(f"{bridged.place}/bridge")["channels"][0]["error"])
     owner.delete(f"{bridged.place}/bridge")
     assert waiting(target, bridged) == []
+
+
+@pytest.mark.parametrize("ending", ["bridge", "channel"])
+def test_a_later_move_fetches_what_the_bridge_still_lacked(target, discord, bridged, ending):
+    owner, talk, ada = bridged.owner, bridged.talk, bridged.ada
+    claimant = prove(newcomer(target), discord, ada)
+    refuse(discord, b"late")
+    discord.add_message(talk, ada, "one name", attachments=[discord.add_file(talk, "image.txt", data) for data in (b"early", b"late")])
+    discord.add_message(talk, ada, "moderated", {"removed.txt": b"removed", "late.txt": b"late"})
+    discord.add_message(talk, ada, "edited", {"late.txt": b"late"})
+    add_forward(discord, bridged, early=b"early", late=b"late")
+    pictures = {key: {"url": discord.add_file(talk, f"{key}.png", data)["url"]} for key, data in (("image", b"late"), ("thumbnail", b"early"))}
+    discord.add_message(talk, ada, "embed", embeds=[{"type": "rich", "title": "Boat", **pictures}])
+    discord.add_message(talk, ada, "deleted", {"late.txt": b"late"})
+    *before, deleted = arrived(bridged, 6)
+    admin(target.nodes[0], "file", "clean", "--id", before[1]["attachments"][0]["id"], "--yes")
+    claimant.patch(f"/channels/{talk}/messages/{before[2]['id']}", {"content": "I " + before[2]["content"]})
+    if ending == "bridge":
+        owner.delete(f"{bridged.place}/bridge")
+    else:
+        other = discord.add_channel("other")
+        move(owner, discord)
+        owner.put(f"{bridged.place}/bridge", {"channel_ids": [other]})
+    owner.delete(f"/channels/{talk}/messages/{deleted['id']}")
+
+    check = move(owner, discord)["check"]
+    files = check["counts"]["files"]
+    assert (check["state"], files["read"] - files["stored"], check["counts"]["messages"]) == ("incomplete", 5, {"read": 7, "stored": 7})
+    refuse(discord)
+    assert move(owner, discord)["check"]["state"] == "complete"
+    after = arrived(bridged, 5)
+    assert [shown(message) for message in after] == [
+        ("one name", [b"early", b"late"]), ("moderated", [b"late"]), ("I edited", [b"late"]), ("look", [b"early", b"late"]), ("embed", [])]
+    assert [download(after[4]["embeds"][0][key]["url"]) for key in pictures] == [b"late", b"early"]
+    assert [(one["id"], one["author"]["id"]) for one in after] == [(one["id"], claimant.id) for one in before]
 
 
 @pytest.mark.parametrize("kind", ["channel", "guild"])

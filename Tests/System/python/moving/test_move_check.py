@@ -222,6 +222,32 @@ def test_what_people_change_here_is_no_difference_and_stays(target, discord):
     assert ([download(one["url"]) for one in first["attachments"]], second["pinned"]) == ([b"good"], False)
 
 
+def test_a_later_move_brings_a_new_pin_of_an_old_message_once(target, discord):
+    owner, ada, talk = administrator(target), discord.add_member("ada"), discord.add_channel("talk")
+    kept, dropped = [discord.add_message(talk, ada, text) for text in ("still pinned", "unpinned again")]
+    moved(owner, discord)
+    assert [one["pinned"] for one in history(owner, talk)] == [False, False]
+    kept |= {"pinned": True, "pinned_at": "2026-01-02T03:04:05+00:00"}
+    for one in kept, dropped:
+        discord.add_message(talk, ada, "", type=6, message_reference={"channel_id": talk, "message_id": one["id"]})
+    assert missing(move(owner, discord)["check"]) == {}
+    [pin] = owner.get(f"/channels/{talk}/messages/pins")["items"]
+    assert (pin["message"]["id"], pin["pinned_at"][:19], history(owner, talk)[0]["pinned"]) == (kept["id"], "2026-01-02T03:04:05", True)
+    owner.delete(f"/channels/{talk}/messages/pins/{kept['id']}")
+    assert missing(move(owner, discord)["check"]) == {} and owner.get(f"/channels/{talk}/messages/pins")["items"] == []
+
+
+def test_a_later_move_pins_the_copy_of_a_bridged_message(discord, bridged):
+    owner, talk = bridged.owner, bridged.talk
+    message = discord.add_message(talk, bridged.ada, "our boat")
+    [copy] = until(lambda: history(owner, talk)[2:])
+    message["pinned"] = True
+    discord.add_message(talk, bridged.ada, "", type=6, message_reference={"channel_id": talk, "message_id": message["id"]})
+    owner.delete(f"{bridged.place}/bridge")
+    move(owner, discord)
+    assert [one["message"]["id"] for one in owner.get(f"/channels/{talk}/messages/pins")["items"]] == [copy["id"]]
+
+
 def test_files_come_side_by_side_and_a_second_run_fetches_the_missing_one(target, discord):
     owner, ada = administrator(target), discord.add_member("ada")
     talk, *others = [discord.add_channel(f"c{number}") for number in range(4)]

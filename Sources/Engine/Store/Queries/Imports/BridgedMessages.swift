@@ -11,11 +11,12 @@ package struct BridgedMessages: Sendable {
         package let isWithdrawn: Bool
     }
 
-    private let channel: SQLValue
+    private let channelID: ChannelID
     private let database: Database
+    private var channel: SQLValue { .id(channelID) }
 
     package init(in channel: ChannelID, _ database: Database) {
-        self.channel = .id(channel)
+        channelID = channel
         self.database = database
     }
 
@@ -23,6 +24,15 @@ package struct BridgedMessages: Sendable {
     package func find(remote ids: [MessageID]) async throws(StoreError) -> [MessageID: Pair] {
         guard !ids.isEmpty else { return [:] }
         return Dictionary(try await pairs(Self.byRemote, .ids(ids)).map { ($0.remote, $0) }) { first, _ in first }
+    }
+
+    /// Discord's messages that stand here, by their ids there. An imported one has kept its id, and the bridge's copy has another.
+    /// - Parameter ids: at most `Messages.pageLimit`.
+    package func messages(remote ids: [MessageID], guild: GuildID) async throws(StoreError) -> [MessageID: Message] {
+        let pairs = try await find(remote: ids)
+        let remote = Dictionary(ids.map { (pairs[$0]?.local ?? $0, $0) }) { first, _ in first }
+        let messages = try await Messages(database).batch(remote.keys.sorted(), in: channelID, guildID: guild)
+        return Dictionary(messages.map { (remote[$0.id] ?? $0.id, $0) }) { first, _ in first }
     }
 
     /// Never a withdrawn one.

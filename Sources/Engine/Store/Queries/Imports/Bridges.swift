@@ -72,13 +72,19 @@ package struct Bridges: Sendable {
         let ids = SQLValue.ids(channels.map(\.id))
         try await database.transaction([
             Statement(Queries.put, [guild, .int(run), .secret(token, in: .bridgeToken)]),
+            BridgeRetries.leaveToMoves(in: guild, except: ids),
             Statement(Queries.dropOthers, [guild, ids]),
             Statement(
                 Queries.add, [guild, ids, .ids(channels.map(\.remoteHead)), .intArray(channels.map(\.localHead))]),
         ])
     }
 
-    package func delete() async throws(StoreError) { try await database.run(Statement(Queries.delete, [guild])) }
+    package func delete() async throws(StoreError) {
+        try await database.transaction([
+            Statement(Queries.lock, [guild]), BridgeRetries.leaveToMoves(in: guild, except: .intArray([])),
+            Statement(Queries.delete, [guild]),
+        ])
+    }
 
     /// Stores the state of the way to Discord, with the pair of a message that has reached Discord. Throws `.fenced` if another run has taken over.
     package func saveOutgoing(_ channel: BridgedChannel, sent: (local: MessageID, remote: MessageID)? = nil)
@@ -177,6 +183,9 @@ package struct Bridges: Sendable {
             INSERT INTO bridged_channels (guild_id, channel_id, start_id, remote_cursor, local_seq)
             SELECT $1, id, head, head, seq FROM unnest($2, $3, $4) AS new (id, head, seq) ON CONFLICT DO NOTHING
             """, [.int8, .int8Array, .int8Array, .int8Array])
+
+        static let lock = PreparedQuery(
+            "bridges.lock", "SELECT 1 FROM bridges WHERE guild_id = $1 FOR UPDATE", [.int8], repeatable: true)
 
         static let delete = PreparedQuery(
             "bridges.delete", "DELETE FROM bridges WHERE guild_id = $1", [.int8], repeatable: true)

@@ -6,9 +6,15 @@ import FluxCore
 package struct HistoryAdditions: Sendable {
     /// What a channel knows of some ids of an import.
     package struct Known: Sendable {
-        package var stored: [MessageID: Message] = [:]
+        /// By the import's ids. The bridge's copy of a message has another id.
+        package let stored: [MessageID: Message]
         /// Deleted here, or left to the bridge.
-        package var excluded: Set<MessageID> = []
+        fileprivate let excluded: Set<MessageID>
+
+        /// Whether an import leaves it alone. Of the bridge's copies it takes only those that the check finds damaged.
+        package func excludes(_ id: MessageID, isDamaged: Bool) -> Bool {
+            excluded.contains(id) && !(isDamaged && stored[id] != nil)
+        }
     }
 
     private let channel: ChannelID
@@ -21,13 +27,9 @@ package struct HistoryAdditions: Sendable {
 
     /// - Parameter ids: at most `Messages.pageLimit`.
     package func known(_ ids: [MessageID], guild: GuildID) async throws(StoreError) -> Known {
-        var known = Known()
-        for message in try await Messages(database).batch(ids, in: channel, guildID: guild) {
-            known.stored[message.id] = message
-        }
+        let stored = try await BridgedMessages(in: channel, database).messages(remote: ids, guild: guild)
         let rows = try await database.run(Statement(Queries.excluded, [.id(channel), .ids(ids), .id(guild)]))
-        known.excluded = Set(try rows.first?.ids(0) ?? [])
-        return known
+        return Known(stored: stored, excluded: Set(try rows.first?.ids(0) ?? []))
     }
 
     /// The id up to which the actor has reserved; 0 if it has not.

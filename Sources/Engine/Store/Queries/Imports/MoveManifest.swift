@@ -2,7 +2,7 @@ import FluxCore
 
 /// What the moves by token have read of a guild, and how much of it is stored. What people have deleted or changed here is not counted.
 package struct MoveManifest: Sendable {
-    /// A message as it was read.
+    /// A message as it was read, by its id on Discord.
     package struct Entry: Sendable {
         package let id: MessageID
         package let filesRead: Int
@@ -228,7 +228,7 @@ package struct MoveManifest: Sendable {
             WHERE m.guild_id = $1 AND m.channel_id > $2 AND c.deleted_at IS NULL ORDER BY m.channel_id LIMIT \(pageSize)
             """, [.int8, .int8])
 
-        // `imported_ids` knows the deleted messages, also after their rows have gone.
+        // `imported_ids` knows the deleted messages, also after their rows have gone. The bridge's copy counts only while it stands.
         static let page = PreparedQuery(
             "manifest.page",
             """
@@ -237,10 +237,13 @@ package struct MoveManifest: Sendable {
                     AND NOT EXISTS (SELECT FROM channels WHERE id = $2 AND deleted_at IS NOT NULL)
                 ORDER BY id LIMIT \(pageSize)),
             found AS MATERIALIZED (
-                SELECT p.*, (SELECT deleted_seq IS NULL FROM messages WHERE channel_id = $2 AND id = p.id) AS stands FROM page p),
+                SELECT p.*, coalesce((SELECT deleted_seq IS NULL FROM messages WHERE channel_id = $2 AND id = p.id),
+                    (SELECT (SELECT deleted_seq IS NULL FROM messages WHERE channel_id = $2 AND id = b.local_id)
+                        FROM bridged_messages b WHERE channel_id = $2 AND remote_id = p.id)) AS stands FROM page p),
             wanted AS (
                 SELECT *, files_read > 0 OR is_pinned AS has_parts FROM found f
-                WHERE stands OR (SELECT true FROM imported_ids i WHERE guild_id = $1 AND kind = 3 AND i.id = f.id) IS NULL)
+                WHERE stands OR (SELECT true FROM imported_ids i WHERE guild_id = $1 AND kind = 3 AND i.id = f.id) IS NULL
+                    AND (SELECT true FROM bridged_messages WHERE channel_id = $2 AND remote_id = f.id) IS NULL)
             SELECT (SELECT max(id) FROM page HAVING count(*) = \(pageSize)) AS next, count(*) AS count,
                 coalesce(array_agg(id) FILTER (WHERE stands IS NOT TRUE), '{}') AS missing,
                 coalesce(array_agg(id) FILTER (WHERE is_pinned), '{}') AS pinned,
