@@ -2,6 +2,7 @@ import FluxCluster
 import FluxCore
 import FluxStore
 import FluxTestSupport
+import NIOConcurrencyHelpers
 import Testing
 
 @testable import FluxCommands
@@ -148,6 +149,68 @@ import Testing
             await again.until { dispatches, _, _ in dispatches.contains { $0.kind == .messageCreate } }
             #expect(again.contents(of: guild.channel) == ["hello"])
             #expect(again.count(.guildCreate) == 1 && again.broken == nil)
+        }
+    }
+
+    /// READY does not wait for a whole call to a slow owner. The late answer reaches nobody, and leaves no listener counted.
+    @Test func theWaitForASnapshotEndsSoonAfterItsDeadline() async throws {
+        try await TestCluster.run(nodes: 1) { cluster in
+            let node = cluster.nodes[0]
+            let owner = try await node.person("owner")
+            let guild = try await node.guild(of: owner)
+            let member = try await node.person("member")
+            try await node.join(member, guild, by: owner)
+            let answers = NIOLockedValueBox<[String]>([])
+            // The guild is on another loop, so no answer can come while the closure runs.
+            let other = (node.mesh.index(of: StreamKey.guild(guild.id).slot) + 1) % node.mesh.count
+            let seen: [[String]] = await withCheckedContinuation { continuation in
+                node.realtime.services.run(on: other) { loop in
+                    let deadline = loop.now
+                    let waiters: [(name: String, user: UserID, until: UInt64)] = [
+                        ("in flight", member.userID, deadline), ("queued", member.userID, deadline),
+                        ("patient", owner.userID, .max),
+                    ]
+                    for (name, user, until) in waiters {
+                        let request = GuildOpeningRequest(
+                            userID: user, node: node.id, largeThreshold: 50, wantsPresences: false)
+                        loop.guildOpenings.open(guild.id, request, until: until) { result in
+                            let outcome: String
+                            switch result {
+                            case .success(.some): outcome = "opened"
+                            case .failure(.timedOut): outcome = "timed out"
+                            default: outcome = "\(result)"
+                            }
+                            answers.withLockedValue { $0.append("\(name): \(outcome)") }
+                        }
+                    }
+                    var steps: [[String]] = []
+                    for late: UInt64 in [4_000, 4_001, 5_000] {
+                        loop.guildOpenings.expire(at: deadline + late)
+                        steps.append(answers.withLockedValue { $0 })
+                    }
+                    continuation.resume(returning: steps)
+                }
+            }
+            let expired = ["in flight: timed out", "queued: timed out"]
+            #expect(seen == [[], expired, expired])
+
+            try await eventually("the request without a deadline is answered") {
+                answers.withLockedValue { $0.count > 2 }
+            }
+            try await eventually("the guild counts only the session that got it") {
+                await withCheckedContinuation { (continuation: CheckedContinuation<Bool, Never>) in
+                    node.realtime.services.run(onLoopOf: .guild(guild.id)) { loop in
+                        guard let watchers = loop.guilds[guild.id]?.watchers else {
+                            return continuation.resume(returning: false)
+                        }
+                        continuation.resume(
+                            returning: watchers.isListening(owner.userID) && watchers.contains(member.userID)
+                                && !watchers.isListening(member.userID))
+                    }
+                }
+            }
+            let all = answers.withLockedValue { $0 }
+            #expect(all == expired + ["patient: opened"])
         }
     }
 }

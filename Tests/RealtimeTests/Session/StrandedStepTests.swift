@@ -11,6 +11,7 @@ import Testing
         #expect(step(after: 5_000, searches: 128) == .wait)
         #expect(step(after: 0, lost: 128) == .giveUp)
         #expect(step(after: 5_001, searches: 128) == .giveUp)
+        #expect(step(after: 6_000) == .search)
     }
 
     @Test func aSessionWhoseNodeMayLiveIsNeverGivenUp() {
@@ -23,6 +24,11 @@ import Testing
         #expect(StrandedStep.refusal(waited: 0, room: .free) == false)
         #expect(StrandedStep.refusal(waited: 15_000, room: .full) == nil)
         #expect(StrandedStep.refusal(waited: 15_001, room: .full) == true)
+    }
+
+    @Test func aFewIdentifyOnALoopThatStaysFull() {
+        #expect(StrandedStep.refusal(waited: 10_000, room: .full, isFavoured: true) == nil)
+        #expect(StrandedStep.refusal(waited: 10_001, room: .full, isFavoured: true) == false)
     }
 
     @Test func aGuildThatNeverLoadsDelaysOthersForTenSeconds() {

@@ -31,11 +31,22 @@ import Testing
 
     @Test func heldUsersKeepTheirOrderWhileGuildsGoOn() {
         var queue = RegistrationQueue(places: 8, timeout: 100)
-        queue.holdsUsers = true
+        queue.holdUsers(true, at: 0)
         for key in users[..<3] + guilds[..<1] { queue.enqueue(key) }
         #expect(begin(&queue) == [guilds[0]] && queue.hasWaiting)
-        queue.holdsUsers = false
+        queue.holdUsers(false, at: 0)
         #expect(begin(&queue) == Array(users[..<3]))
+    }
+
+    @Test func aGuildThatNeverLoadsHoldsUsersForTenSeconds() {
+        var queue = RegistrationQueue(places: 8, timeout: 100)
+        queue.enqueue(users[0])
+        for now: UInt64 in [500, 10_500] {
+            queue.holdUsers(true, at: now)
+            #expect(begin(&queue, at: now) == [])
+        }
+        queue.holdUsers(true, at: 10_501)
+        #expect(begin(&queue, at: 10_501) == [users[0]])
     }
 
     @Test func anUnreachableOwnerTakesNoPlaceAndIsTriedAgain() {

@@ -20,9 +20,8 @@ struct RegistrationQueue {
     /// How long an unanswered question keeps its place, in milliseconds. An owner that hangs must not hold up the others.
     let timeout: UInt64
 
-    /// While it is set, only guilds get their turn.
-    var holdsUsers = false
-
+    private var holdsUsers = false
+    private var heldSince: UInt64?
     private var guilds: Deque<StreamKey> = []
     private var users: Deque<StreamKey> = []
     private var queued: Set<StreamKey> = []
@@ -46,6 +45,12 @@ struct RegistrationQueue {
         case .guild: guilds.append(key)
         case .user: users.append(key)
         }
+    }
+
+    /// While it is wanted, only guilds get their turn. A guild that never loads holds the waiting users once, for a limited time.
+    mutating func holdUsers(_ isWanted: Bool, at now: UInt64) {
+        heldSince = users.isEmpty ? nil : heldSince ?? (isWanted ? now : nil)
+        holdsUsers = isWanted && now <= (heldSince ?? now) + StrandedStep.guildWait
     }
 
     /// Returns the stream to ask for, if there is one and a place for it. Guilds go first, because they carry the messages.

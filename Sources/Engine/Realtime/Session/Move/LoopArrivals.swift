@@ -27,6 +27,10 @@ package final class LoopArrivals<Host: SessionMoveHost> {
         /// When the client began to wait for an answer.
         let since: UInt64
 
+        init(_ key: SessionKey, _ client: Host.Client, at now: UInt64) {
+            (self.key, self.client, since) = (key, client, now - min(now, client.waited))
+        }
+
         /// Only the first of a queue is checked for its deadline, so the queue must stay sorted.
         func insert(into queue: inout Deque<Stranded>) {
             var (low, high) = (0, queue.count)
@@ -43,7 +47,6 @@ package final class LoopArrivals<Host: SessionMoveHost> {
         var way: SessionArrival
         /// Who waits for it; nil for a session whose node ends and whose client has not come back yet.
         let client: Host.Client?
-        let strandedSince: UInt64?
         /// The local session to be. It buffers events until the holder has sent the session's state.
         var session: Session?
         var state: SessionState?
@@ -62,10 +65,12 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     private var claims: [UInt64: Claimed] = [:]
     /// Clients whose node cannot be reached, oldest first. After a node's death they come by the thousand.
     private var stranded: Deque<Stranded> = []
-    /// Those of them whose session is gone. They wait for room to open a new one.
+    /// Clients whose session is gone, also those of a node that has restarted. They wait for room to open a new one.
     private var lost: Deque<Stranded> = []
     /// Questions to users' actors that have no answer yet.
     private var searches = 0
+    /// Clients that were told to identify since the last `sweep`.
+    private var admitted = 0
 
     package init(host: Host) { self.host = host }
 
@@ -80,7 +85,7 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     package func bring(_ key: SessionKey, for client: Host.Client) {
         guard let holder = holder(of: key), !host.reaches(holder) else { return begin(key, for: client) }
         guard strandedCount < host.limits.waitingOpenings else { return client.refuse(resumable: true) }
-        Stranded(key: key, client: client, since: host.now - min(host.now, client.waited)).insert(into: &stranded)
+        Stranded(key, client, at: host.now).insert(into: &stranded)
         beginStranded()
     }
 
@@ -90,12 +95,20 @@ package final class LoopArrivals<Host: SessionMoveHost> {
 
     func beginStranded() {
         beginSearches()
+        refuseLost()
+    }
+
+    private func refuseLost() {
         while let first = lost.first {
-            guard let isResumable = StrandedStep.refusal(waited: host.now - first.since, room: host.openingRoom) else {
-                return
-            }
+            let isFavoured = admitted < StrandedStep.leastPerSecond
+            let refusal = StrandedStep.refusal(
+                waited: host.now - first.since, room: host.openingRoom, isFavoured: isFavoured)
+            guard let isResumable = refusal else { return }
             lost.removeFirst()
-            if !isResumable { host.expectOpening() }
+            if !isResumable {
+                admitted += 1
+                host.expectOpening()
+            }
             first.client.refuse(resumable: isResumable)
         }
     }
@@ -108,18 +121,16 @@ package final class LoopArrivals<Host: SessionMoveHost> {
             if step != .wait { stranded.removeFirst() }
             switch step {
             case .wait: return
-            case .search: begin(first.key, for: first.client, strandedSince: first.since)
+            case .search: begin(first.key, for: first.client)
             case .giveUp: first.insert(into: &lost)
             case .retryLater: first.client.refuse(resumable: true)
             }
         }
     }
 
-    private func begin(_ key: SessionKey, for client: Host.Client, strandedSince: UInt64? = nil) {
+    private func begin(_ key: SessionKey, for client: Host.Client) {
         guard count < Self.maximum, !host.isDraining else { return client.refuse(resumable: true) }
-        begin(
-            key, of: client.userID, after: client.sequence, at: holder(of: key), for: client,
-            strandedSince: strandedSince)
+        begin(key, of: client.userID, after: client.sequence, at: holder(of: key), for: client)
     }
 
     /// A node that ends offers a session whose client is away.
@@ -129,13 +140,12 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     }
 
     private func begin(
-        _ key: SessionKey, of userID: UserID, after sequence: UInt64, at holder: NodeID?, for client: Host.Client?,
-        strandedSince: UInt64? = nil
+        _ key: SessionKey, of userID: UserID, after sequence: UInt64, at holder: NodeID?, for client: Host.Client?
     ) {
         var way = SessionArrival(
             key, of: userID, after: sequence, to: host.nodeID, ticket: host.makeTicket(), at: host.now)
         let first = way.begin(at: holder)
-        arrivals[way.ticket] = Arriving(way: way, client: client, strandedSince: strandedSince)
+        arrivals[way.ticket] = Arriving(way: way, client: client)
         perform(first, way.ticket)
     }
 
@@ -333,8 +343,9 @@ package final class LoopArrivals<Host: SessionMoveHost> {
         arriving.session?.end()
         for key in way.heads.keys.sorted(by: { $0.id < $1.id }) { host.stopWatching(key, as: way.userID) }
         guard let client = arriving.client else { return }
-        guard !resumable, let since = arriving.strandedSince else { return client.refuse(resumable: resumable) }
-        Stranded(key: way.key, client: client, since: since).insert(into: &lost)
+        guard !resumable, lost.count < host.limits.waitingOpenings else { return client.refuse(resumable: true) }
+        Stranded(way.key, client, at: host.now).insert(into: &lost)
+        refuseLost()
     }
 
     package func linkLost(to peer: NodeID) {
@@ -348,6 +359,7 @@ package final class LoopArrivals<Host: SessionMoveHost> {
 
     /// Once a second: nobody waits for ever, and who has not heard whether a session is settled asks again.
     package func sweep(at now: UInt64) {
+        admitted = 0
         beginStranded()
         for ticket in arrivals.keys.sorted() { advance(ticket) { $0.timedOut(at: now) } }
         for ticket in claims.keys.sorted() {

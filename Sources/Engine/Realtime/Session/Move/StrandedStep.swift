@@ -20,15 +20,18 @@ package enum StrandedStep {
     package static let concurrentSearches = 128
     private static let searchWait: UInt64 = 5_000
     /// Openings would take the processor from a guild's loading, and then wait for it.
-    private static let guildWait: UInt64 = 10_000
+    static let guildWait: UInt64 = 10_000
+    /// So many a second identify after `guildWait` even on a full loop. Otherwise new clients could keep them out for ever.
+    static let leastPerSecond = 4
     /// Half of a client's timeout, because a busy node is also slow to accept the connection and to answer.
     private static let longestWait: UInt64 = 15_000
 
     /// - Parameter lost: how many clients have lost their session and wait for room. If many do, further searches would find little.
     package init(waited: UInt64, hasHolderDied: Bool, searches: Int, lost: Int) {
-        if hasHolderDied, waited > Self.searchWait || lost >= Self.concurrentSearches {
+        let canSearch = searches < Self.concurrentSearches
+        if hasHolderDied, waited > Self.searchWait && !canSearch || lost >= Self.concurrentSearches {
             self = .giveUp
-        } else if searches < Self.concurrentSearches {
+        } else if canSearch {
             self = .search
         } else {
             self = waited > Self.longestWait ? .retryLater : .wait
@@ -37,8 +40,9 @@ package enum StrandedStep {
 
     /// The `resumable` of INVALID_SESSION for a client whose session is gone, or nil while it waits. A client gives up 30 s after its
     /// IDENTIFY, so it is told to identify only when there is room, however long the recovery takes.
-    package static func refusal(waited: UInt64, room: OpeningRoom) -> Bool? {
-        if room == .free || room == .guildIsLoading && waited > guildWait { return false }
+    /// - Parameter isFavoured: whether it is among this second's `leastPerSecond`.
+    package static func refusal(waited: UInt64, room: OpeningRoom, isFavoured: Bool = false) -> Bool? {
+        if room == .free || (room == .guildIsLoading || isFavoured) && waited > guildWait { return false }
         return waited > longestWait ? true : nil
     }
 }
