@@ -50,13 +50,19 @@ extension AuditEntry {
         return scope.channelIDs.allSatisfy { held($0).contains(isOutsideThread ? .manageThreads : .viewChannel) }
     }
 
-    /// The entry without its reason and the values of its changes. It still says who did what.
+    /// Besides ids, only these options are known to hold no text of a channel. So a new one is hidden until it is listed.
+    private static let openOptions: Set<String> = [
+        "id", "type", "count", "role_name", "auto_moderation_rule_name", "auto_moderation_rule_trigger_type",
+    ]
+
+    /// The entry without its reason, the values of its changes and the texts among its options. It still says who did what.
     public var redacted: AuditEntry {
         var entry = self
         entry.changes = changes.map { ["key": $0["key"] ?? .null] }
         entry.reason = nil
-        // Discord has the status among the options.
-        if action == .voiceStatusCreate { entry.options = options.keeping(["channel_id"]) }
+        if let keys = options.objectValue?.members.map(\.key) {
+            entry.options = options.keeping(keys.filter { $0.hasSuffix("_id") || Self.openOptions.contains($0) })
+        }
         return entry
     }
 }
