@@ -11,8 +11,22 @@ public struct WireVersion: RawRepresentable, Hashable, Comparable, Sendable {
         self.rawValue = rawValue
     }
 
+    // docs/internals/wire.md lists what each version added.
+    package static let v2 = WireVersion(rawValue: 2)
+    package static let v3 = WireVersion(rawValue: 3)
+    package static let v4 = WireVersion(rawValue: 4)
+    package static let v5 = WireVersion(rawValue: 5)
+    package static let v6 = WireVersion(rawValue: 6)
+    package static let v7 = WireVersion(rawValue: 7)
+    package static let v8 = WireVersion(rawValue: 8)
+    package static let v9 = WireVersion(rawValue: 9)
+    package static let v10 = WireVersion(rawValue: 10)
+    package static let v11 = WireVersion(rawValue: 11)
+    package static let v12 = WireVersion(rawValue: 12)
+    package static let v13 = WireVersion(rawValue: 13)
+
     /// This build's wire version. Code that writes to a peer uses the version agreed with that peer (`WireDialect`, `Transport.version`).
-    public static let current = WireVersion(rawValue: 13)
+    public static let current = v13
     /// The oldest version that this build still reads and writes.
     public static let oldest = WireVersion(rawValue: 1)
 

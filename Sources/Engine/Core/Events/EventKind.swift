@@ -237,6 +237,18 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
 }
 
 extension EventKind {
+    /// The first wire version that knows this kind. Older nodes are not sent it.
+    package var firstWireVersion: UInt8 {
+        if rawValue > Self.readReceiptsUpdate.rawValue { return 13 }
+        if rawValue > Self.channelHistoryUpdate.rawValue { return 11 }
+        if rawValue > Self.guildJoinRequestDelete.rawValue { return 9 }
+        if rawValue > Self.memberListUpdate.rawValue { return 8 }
+        if rawValue > Self.guildStickersUpdate.rawValue { return 7 }
+        if rawValue > Self.stageInstanceDelete.rawValue { return 6 }
+        if rawValue >= Self.voiceRefusal.rawValue { return 4 }
+        return rawValue >= Self.threadCreate.rawValue ? 3 : 1
+    }
+
     /// The intent that a bot needs to get this event from a guild; nil where nothing is needed.
     public var guildIntent: Intents? {
         switch self {
