@@ -66,6 +66,8 @@ public final class RealtimeServices: Sendable {
     private let roomNeededUntil = Atomic<UInt64>(0)
     private let openingManyUntil = Atomic<UInt64>(0)
     private let returningGuilds = Atomic<Int>(0)
+    /// How many large guilds this node is reading from Postgres.
+    let loadingGuilds = Atomic<Int>(0)
     private let apart = Atomic<Bool>(false)
     private let members = NIOLockedValueBox<[NodeID: Health]?>(nil)
 

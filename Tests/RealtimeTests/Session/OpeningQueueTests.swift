@@ -71,6 +71,19 @@ struct OpeningQueueTests {
         #expect(queue.hasRoom)
     }
 
+    @Test func anExpectedLagLeavesRoomForAFewAndFades() {
+        var queue = OpeningQueue<Int>(concurrent: 32, waiting: 100)
+        queue.expectLag()
+        var count = 0
+        while queue.hasRoom, queue.enqueue(count, at: 0) { count += 1 }
+        #expect(count == 3)
+        for _ in 0..<3 {
+            #expect(!queue.hasRoom)
+            queue.observe(lag: 0)
+        }
+        #expect(queue.hasRoom)
+    }
+
     @Test func aGuildTakesNeitherAllTurnsNorAllRoom() {
         var queue = OpeningQueue<Int>(concurrent: 1, waiting: 20)
         for session in 0..<20 { _ = queue.enqueue(session, at: 0) }

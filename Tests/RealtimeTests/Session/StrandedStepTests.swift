@@ -2,8 +2,10 @@ import FluxRealtime
 import Testing
 
 @Suite struct StrandedStepTests {
-    private func step(after waited: UInt64, hasDied: Bool = true, searches: Int = 0, lost: Int = 0) -> StrandedStep {
-        StrandedStep(waited: waited, hasHolderDied: hasDied, searches: searches, lost: lost)
+    private func step(
+        after waited: UInt64, hasDied: Bool = true, searches: Int = 0, lost: Int = 0, room: OpeningRoom = .free
+    ) -> StrandedStep {
+        StrandedStep(waited: waited, hasHolderDied: hasDied, searches: searches, lost: lost, room: room)
     }
 
     @Test func aSessionIsSearchedForUntilManyAreKnownToBeLost() {
@@ -11,7 +13,13 @@ import Testing
         #expect(step(after: 5_000, searches: 128) == .wait)
         #expect(step(after: 0, lost: 128) == .giveUp)
         #expect(step(after: 5_001, searches: 128) == .giveUp)
+    }
+
+    @Test func aLateClientIsSearchedForOnlyOnACalmLoop() {
         #expect(step(after: 6_000) == .search)
+        #expect(step(after: 6_000, searches: 1) == .giveUp)
+        #expect(step(after: 6_000, lost: 1) == .giveUp)
+        #expect(step(after: 6_000, room: .full) == .giveUp)
     }
 
     @Test func aSessionWhoseNodeMayLiveIsNeverGivenUp() {

@@ -38,15 +38,15 @@ import Testing
         #expect(begin(&queue) == Array(users[..<3]))
     }
 
-    @Test func aGuildThatNeverLoadsHoldsUsersForTenSeconds() {
+    @Test func aGuildThatNeverLoadsHoldsUsersForThirtySeconds() {
         var queue = RegistrationQueue(places: 8, timeout: 100)
         queue.enqueue(users[0])
-        for now: UInt64 in [500, 10_500] {
+        for now: UInt64 in [500, 30_500] {
             queue.holdUsers(true, at: now)
             #expect(begin(&queue, at: now) == [])
         }
-        queue.holdUsers(true, at: 10_501)
-        #expect(begin(&queue, at: 10_501) == [users[0]])
+        queue.holdUsers(true, at: 30_501)
+        #expect(begin(&queue, at: 30_501) == [users[0]])
     }
 
     @Test func anUnreachableOwnerTakesNoPlaceAndIsTriedAgain() {

@@ -42,9 +42,9 @@ final class PresenceQuestions: @unchecked Sendable {
     private func enqueue(_ users: [UserID]) {
         guard let home, home.isCurrent else { return }
         for userID in users { unasked[Slot(of: userID), default: []].append(userID) }
+        let memberCount = home.state?.members.count ?? 0
         let concurrent = pace.concurrentCalls(
-            memberCount: home.state?.members.count ?? 0, isLoopOpeningMany: home.loop.sessions.isOpeningMany,
-            at: home.loop.now)
+            memberCount: memberCount, isLoopOpeningMany: home.loop.sessions.isOpeningMany, at: home.loop.now)
         while inFlight < concurrent, !unasked.isEmpty {
             // The slots take turns, so that one without an owner holds up no other.
             var (slot, waiting) = unasked.removeFirst()
@@ -56,6 +56,9 @@ final class PresenceQuestions: @unchecked Sendable {
                 UserCalls.presenceInGuild, on: .user(batch[0]),
                 GuildPresenceRequest(guildID: home.guildID, others: Array(batch.dropFirst())), replyOn: home.loop.index
             ) { self.heard($0, from: batch, known: known) }
+        }
+        if !unasked.isEmpty, pace.isPatient(at: home.loop.now), memberCount > PresenceBacklog.smallGuild {
+            home.loop.sessions.expectLag()
         }
     }
 

@@ -1,6 +1,7 @@
 import FluxCluster
 import FluxCore
 import FluxStore
+import Synchronization
 
 /// What a new owner reads about a guild, ready for its actor.
 struct StoredGuild {
@@ -19,6 +20,8 @@ struct StoredGuild {
             services.users.remember(small.members.map(\.user), asOf: start)
             return try await complete(small, at: epoch, services)
         }
+        services.loadingGuilds.add(1, ordering: .relaxed)
+        defer { services.loadingGuilds.subtract(1, ordering: .relaxed) }
         // 100,000 members take over a second. A loop that is silent for so long has its node voted dead, and so would the next owner's.
         return try await withTaskExecutorPreference(globalConcurrentExecutor) {
             guard let large = try await GuildLoading(services.database).load(id) else {

@@ -4,6 +4,7 @@ import FluxCommands
 import FluxCore
 import FluxStore
 import Metrics
+import Synchronization
 
 /// The sessions of one event loop: begins, resumes, moves and ends them. Confined to its loop.
 final class LoopSessions {
@@ -68,6 +69,9 @@ final class LoopSessions {
     var hasRoomToOpen: Bool { openings.hasRoom }
 
     func expectOpening() { openings.expect() }
+
+    /// A large guild has much to do on this loop, so a dead node's clients had better go to other nodes.
+    func expectLag() { openings.expectLag() }
 
     private func beginOpenings() {
         openings.yields = loop.load.sendsNeedRoom
@@ -152,6 +156,7 @@ final class LoopSessions {
             freePlace(of: key)
         }
         openings.tick(at: now)
+        if services.loadingGuilds.load(ordering: .relaxed) > 0 { expectLag() }
         services.mesh.post(to: loop.index) {
             if let loop = RealtimeLoop.current { loop.sessions.openings.observe(lag: loop.now - min(now, loop.now)) }
         }

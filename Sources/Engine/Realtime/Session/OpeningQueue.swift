@@ -73,6 +73,9 @@ package struct OpeningQueue<Element> {
     /// Takes a measurement of how long work waits on the loop. A high one fades by half with each later one.
     package mutating func observe(lag measured: UInt64) { lag = max(measured, lag / 2) }
 
+    /// Acts for a few seconds as if the loop lagged. By the time that a lag is measured, hundreds have been let in.
+    package mutating func expectLag() { lag = max(lag, 8 * Self.longestLag) }
+
     /// Updates the rate, and frees a quarter of the reserved room, because some clients never come. Called once a second.
     package mutating func tick(at now: UInt64) {
         expected = expected * 3 / 4

@@ -39,7 +39,7 @@ final class LoopRegistrations {
 
     private func askNext() {
         // Thousands of loading users would take the processor from the guild that a dead node's clients wait for.
-        queue.holdUsers(loop.arrivals.strandedCount > 0 && loop.openingRoom == .guildIsLoading, at: loop.now)
+        queue.holdUsers(loop.arrivals.strandedCount > 0 && services.isGuildReturning, at: loop.now)
         while let key = queue.next(at: loop.now, { [loop] in Self.prospect(of: $0, on: loop) }) {
             guard let relay = loop.relays.returning(key) else { continue }
             let (registration, position, view) = (relay.registration, relay.position, relay.view)

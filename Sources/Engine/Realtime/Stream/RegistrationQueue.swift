@@ -14,6 +14,8 @@ struct RegistrationQueue {
 
     /// A guild takes longer to load than a user.
     private static let placesOfAGuild = 2
+    /// In milliseconds. Users that are let go earlier make a large guild on a busy machine take three times as long.
+    private static let longestHold: UInt64 = 30_000
 
     /// How many users' streams are asked for at a time.
     let places: Int
@@ -50,7 +52,7 @@ struct RegistrationQueue {
     /// While it is wanted, only guilds get their turn. A guild that never loads holds the waiting users once, for a limited time.
     mutating func holdUsers(_ isWanted: Bool, at now: UInt64) {
         heldSince = users.isEmpty ? nil : heldSince ?? (isWanted ? now : nil)
-        holdsUsers = isWanted && now <= (heldSince ?? now) + StrandedStep.guildWait
+        holdsUsers = isWanted && now <= (heldSince ?? now) + Self.longestHold
     }
 
     /// Returns the stream to ask for, if there is one and a place for it. Guilds go first, because they carry the messages.

@@ -69,8 +69,8 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     private var lost: Deque<Stranded> = []
     /// Questions to users' actors that have no answer yet.
     private var searches = 0
-    /// Clients that were told to identify since the last `sweep`.
-    private var admitted = 0
+    /// Whether a client was told to identify since the last `sweep`.
+    private var hasAdmitted = false
 
     package init(host: Host) { self.host = host }
 
@@ -100,13 +100,12 @@ package final class LoopArrivals<Host: SessionMoveHost> {
 
     private func refuseLost() {
         while let first = lost.first {
-            let isFavoured = admitted < StrandedStep.leastPerSecond
             let refusal = StrandedStep.refusal(
-                waited: host.now - first.since, room: host.openingRoom, isFavoured: isFavoured)
+                waited: host.now - first.since, room: host.openingRoom, isFavoured: !hasAdmitted)
             guard let isResumable = refusal else { return }
             lost.removeFirst()
             if !isResumable {
-                admitted += 1
+                hasAdmitted = true
                 host.expectOpening()
             }
             first.client.refuse(resumable: isResumable)
@@ -117,7 +116,7 @@ package final class LoopArrivals<Host: SessionMoveHost> {
         while let first = stranded.first {
             let step = StrandedStep(
                 waited: host.now - first.since, hasHolderDied: holder(of: first.key).map(host.hasDied) == true,
-                searches: searches, lost: lost.count)
+                searches: searches, lost: lost.count, room: host.openingRoom)
             if step != .wait { stranded.removeFirst() }
             switch step {
             case .wait: return
@@ -359,7 +358,7 @@ package final class LoopArrivals<Host: SessionMoveHost> {
 
     /// Once a second: nobody waits for ever, and who has not heard whether a session is settled asks again.
     package func sweep(at now: UInt64) {
-        admitted = 0
+        hasAdmitted = false
         beginStranded()
         for ticket in arrivals.keys.sorted() { advance(ticket) { $0.timedOut(at: now) } }
         for ticket in claims.keys.sorted() {

@@ -20,18 +20,17 @@ package enum StrandedStep {
     package static let concurrentSearches = 128
     private static let searchWait: UInt64 = 5_000
     /// Openings would take the processor from a guild's loading, and then wait for it.
-    static let guildWait: UInt64 = 10_000
-    /// So many a second identify after `guildWait` even on a full loop. Otherwise new clients could keep them out for ever.
-    static let leastPerSecond = 4
+    private static let guildWait: UInt64 = 10_000
     /// Half of a client's timeout, because a busy node is also slow to accept the connection and to answer.
     private static let longestWait: UInt64 = 15_000
 
     /// - Parameter lost: how many clients have lost their session and wait for room. If many do, further searches would find little.
-    package init(waited: UInt64, hasHolderDied: Bool, searches: Int, lost: Int) {
-        let canSearch = searches < Self.concurrentSearches
-        if hasHolderDied, waited > Self.searchWait && !canSearch || lost >= Self.concurrentSearches {
+    /// - Parameter room: on a busy loop, a late search would outlast the client's timeout.
+    package init(waited: UInt64, hasHolderDied: Bool, searches: Int, lost: Int, room: OpeningRoom) {
+        let isCalm = searches == 0 && lost == 0 && room == .free
+        if hasHolderDied, waited > Self.searchWait && !isCalm || lost >= Self.concurrentSearches {
             self = .giveUp
-        } else if canSearch {
+        } else if searches < Self.concurrentSearches {
             self = .search
         } else {
             self = waited > Self.longestWait ? .retryLater : .wait
@@ -40,7 +39,7 @@ package enum StrandedStep {
 
     /// The `resumable` of INVALID_SESSION for a client whose session is gone, or nil while it waits. A client gives up 30 s after its
     /// IDENTIFY, so it is told to identify only when there is room, however long the recovery takes.
-    /// - Parameter isFavoured: whether it is among this second's `leastPerSecond`.
+    /// - Parameter isFavoured: whether it is the first in this second, which needs no room. Otherwise new clients could keep these out for ever.
     package static func refusal(waited: UInt64, room: OpeningRoom, isFavoured: Bool = false) -> Bool? {
         if room == .free || (room == .guildIsLoading || isFavoured) && waited > guildWait { return false }
         return waited > longestWait ? true : nil
