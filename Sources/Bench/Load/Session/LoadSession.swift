@@ -232,7 +232,9 @@ final class LoadSession {
         case .away, .ended:
             return
         case .connecting, .opening:
-            if Clock.elapsed(openedAt, now) > UInt64(loop.settings.openingSeconds * 1e9) { lost("no READY came") }
+            if Clock.elapsed(openedAt, now) > UInt64(loop.settings.openingSeconds * 1e9) {
+                lost("no READY came, while \(machine.state)")
+            }
         case .live:
             if let first = open.first, !onWire.isEmpty,
                 Clock.elapsed(loop.records[first].sentAt, now) > UInt64(LoadSettings.repeatSeconds * 1e9)
