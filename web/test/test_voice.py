@@ -50,7 +50,7 @@ def test_two_people_hear_and_see_each_other(two):
 
 def test_a_channel_status(two):
     ada, ben = two
-    gather(ada, ben)
+    lounge = gather(ada, ben)
     join(ben)
     ben.page.get_by_role("button", name="Set a channel status").click()
     ben.page.get_by_role("textbox", name="Status").fill("Chess <b>night</b>")
@@ -59,6 +59,9 @@ def test_a_channel_status(two):
     expect(above_people).to_have_text("Chess <b>night</b>")
     ada.page.reload()
     expect(above_people).to_have_text("Chess <b>night</b>")
+    for is_restricted in True, False:
+        ada.call("PATCH", f"/channels/{lounge['id']}", {"nsfw": is_restricted})
+        expect(above_people).to_have_count(0 if is_restricted else 1)
     button(ben, "Disconnect").click()
     expect(ada.page.locator(".channel-status")).to_have_count(0)
 

@@ -48,6 +48,22 @@ def test_a_status_from_setting_to_clearing(cluster, club):
     assert sql(cluster, f"SELECT count(*) FROM voice_statuses WHERE channel_id = {lounge}") == "0"
 
 
+def test_a_status_is_moderated_like_a_message(club):
+    lounge, (_, member) = room(club), talkers(club)
+    path = f"/channels/{lounge}/voice-status"
+    member.join(lounge)
+    club.owner.post(f"/guilds/{club.guild}/auto-moderation/rules", {
+        "name": "Games", "event_type": 1, "trigger_type": 1, "trigger_metadata": {"keyword_filter": ["dice"]},
+        "actions": [{"type": 1}], "enabled": True})
+    assert club.member.refusal("PUT", path, {"status": "dice tonight"}) == (400, 200001)
+    club.member.put(path, {"status": "Chess"})
+
+    club.owner.patch(f"/guilds/{club.guild}", {"verification_level": 3})
+    refusal = club.member.refusal("POST", f"/channels/{club.channel}/messages", {"content": "Go"})
+    assert club.member.refusal("PUT", path, {"status": "Go"}) == refusal
+    assert statuses(club.owner) == {lounge: "Chess"}
+
+
 @pytest.mark.long
 def test_a_status_outlives_its_owner(own_cluster):
     first, _, last = own_cluster(3).nodes

@@ -65,7 +65,7 @@ struct AutoMod: GuildSubject {
         return verdict
     }
 
-    /// Refuses the name of a thread that would be blocked as a message.
+    /// Refuses a short text, such as the name of a thread, that would be blocked as a message.
     func screen(
         title: String, by userID: UserID, as kind: AuthorKind? = nil, in channelID: ChannelID, at now: Timestamp,
         _ state: inout GuildState

@@ -14,9 +14,13 @@ extension GuildVoice {
         guard held.contains(.setVoiceChannelStatus), isConnected || held.contains(.manageChannels) else {
             throw .missingPermissions
         }
+        if let refusal = state.silence(of: request.callerID, at: request.now) { throw refusal }
         var reader = request.reader
         let text = reader.optionalName("status", 1...500).value
         try reader.finish()
+        if let text {
+            try state.autoMod.screen(title: text, by: request.callerID, in: channelID, at: request.now, &state)
+        }
         let status = text.map { VoiceStatus(text: $0, wasOccupied: isOccupied(channelID)) }
         let change = VoiceStatusChange(channelID: channelID, status: status)
         return GuildPlan(changes: status == statuses[channelID] ? [] : [.subject(change)], reply: .nothing)
