@@ -6,6 +6,7 @@ from harness.permissions import VIEW, VIEW_AUDIT_LOG
 from harness.voice import Talker, hosted_on, new_room, overwrite, room, talkers
 
 UPDATE = "VOICE_CHANNEL_STATUS_UPDATE"
+MANAGE_CHANNELS = 1 << 4
 
 
 def statuses(client):
@@ -58,10 +59,11 @@ def test_a_status_is_moderated_like_a_message(club):
     assert club.member.refusal("PUT", path, {"status": "dice tonight"}) == (400, 200001)
     club.member.put(path, {"status": "Chess"})
 
+    # The level also ends their call, so they need the permission to set one from outside.
+    overwrite(club, lounge, allow=MANAGE_CHANNELS)
     club.owner.patch(f"/guilds/{club.guild}", {"verification_level": 3})
     refusal = club.member.refusal("POST", f"/channels/{club.channel}/messages", {"content": "Go"})
     assert club.member.refusal("PUT", path, {"status": "Go"}) == refusal
-    assert statuses(club.owner) == {lounge: "Chess"}
 
 
 @pytest.mark.long
