@@ -22,7 +22,7 @@ final class LoopGuildOpenings {
 
     /// - Parameter deadline: after this time, the request fails instead of waiting for another call.
     func open(_ id: GuildID, _ request: GuildOpeningRequest, until deadline: UInt64, completion: @escaping Completion) {
-        guard loop.now - min(loop.now, Self.grace) <= deadline else { return completion(.failure(.timedOut)) }
+        guard max(loop.now, Self.grace) - Self.grace <= deadline else { return completion(.failure(.timedOut)) }
         waiting[id, default: []].append((request, deadline, completion))
         if waiting[id]?.count == 1 { ask(id) }
     }
