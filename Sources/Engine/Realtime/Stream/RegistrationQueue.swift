@@ -14,7 +14,7 @@ struct RegistrationQueue {
 
     /// A guild takes longer to load than a user.
     private static let placesOfAGuild = 2
-    /// In milliseconds. Users that are let go earlier make a large guild on a busy machine take three times as long.
+    /// In milliseconds. A large guild on a busy machine can take over 20 s to load, and loading users would slow it further.
     private static let longestHold: UInt64 = 30_000
 
     /// How many users' streams are asked for at a time.
