@@ -50,6 +50,11 @@ import Testing
         #expect(SimulationRun.run(seed: 1_798_522_200_440, SimulationConfiguration()).violations == [])
     }
 
+    /// A channel came into view after an ack, and a late own message cancelled the recount that carried the mark.
+    @Test func aLateOwnMessageKeepsALaterMark() {
+        #expect(SimulationRun.run(seed: 1_798_593_279_274, SimulationConfiguration()).violations == [])
+    }
+
     private func replay(_ seed: UInt64, for seconds: Int) {
         #expect(SimulationRun.run(seed: seed, SimulationConfiguration(seconds: seconds)).violations == [])
     }

@@ -87,9 +87,11 @@ extension WatchRouter {
             if message.id <= guild.list.rewound[channel] ?? MessageID(0) {
                 // Its mark and a later manual ack have overtaken it in the user's stream.
                 recounts.request(message.head, for: guild, checksUnread: true)
-            } else {
-                guild.list.mark(message.id, in: channel, by: .ownMessage)
+            } else if guild.list.mark(message.id, in: channel, by: .ownMessage) == message.id {
                 guild.recounts[channel] = nil
+            } else if guild.recounts[channel] != nil {
+                // A later ack has overtaken it. If the channel has come into view since, only the recount brings that mark back.
+                recounts.request(message.head, for: guild)
             }
             guild.shownUnread[channel] = nil
             if !guild.list.channels.contains(channel) { guild.index.channels[channel]?.arm(guild) }
