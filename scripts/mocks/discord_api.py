@@ -72,12 +72,16 @@ class Discord(Routes):
         for server in self.server, self.gateway.resume_server, self.gif_site:
             server.stop()
 
-    def add_gif(self, channel: str, author: Json, name: str = "splash", **more: Any) -> Json:
-        """A GIF from the picker: a link to another site, whose embed has a still as `thumbnail` and the motion in `video`. KLIPY's have a `title`."""
+    def gif(self, name: str) -> Json:
+        """The embed of a link to another site, with a still as `thumbnail` and the motion in `video`."""
         link = f"{self.gif_site.url}/view/{name}"
-        return self.add_message(channel, author, link, embeds=[{
-            "type": "gifv", "url": link, "provider": {"name": "GIFs", "url": self.gif_site.url},
-            "thumbnail": {"url": f"{link}.png", "width": 498, "height": 280}, "video": {"url": f"{link}.mp4", "width": 640, "height": 360}, **more}])
+        return {"type": "gifv", "url": link, "provider": {"name": "GIFs", "url": self.gif_site.url},
+                "thumbnail": {"url": f"{link}.png", "width": 498, "height": 280}, "video": {"url": f"{link}.mp4", "width": 640, "height": 360}}
+
+    def add_gif(self, channel: str, author: Json, name: str = "splash", files: dict[str, bytes] | None = None, **more: Any) -> Json:
+        """A GIF from the picker. KLIPY's have a `title`."""
+        embed = self.gif(name) | more
+        return self.add_message(channel, author, embed["url"], files, embeds=[embed])
 
     def answer(self, request: Request) -> Answer | None:
         other = self.instead(request)

@@ -121,7 +121,7 @@ class Guild:
 
     def add_file(self, channel: str, name: str, data: bytes, **more: Any) -> Json:
         """An attachment. Its `url` is its path in `files`, and becomes a signed link when it is sent, in an embed too."""
-        number = str(secrets.randbits(60))
+        number = more.get("id") or str(secrets.randbits(60))
         path = f"/attachments/{channel}/{number}/{quote(name, safe='')}"
         self.files[path] = data
         return {"id": number, "filename": name, "size": len(data), "url": path, "content_type": content_type(name), **more}

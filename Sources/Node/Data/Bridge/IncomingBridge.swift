@@ -9,7 +9,7 @@ final class IncomingBridge {
     private static let comparedCount = 1_000
     /// Of one changed message, while others can be read.
     private static let readAttempts = 5
-    /// For so long a message gets the previews that Discord adds. After that, a file that was removed here stays away.
+    /// For so long a message gets the previews that Discord adds.
     private static let previewSeconds: Int64 = 600
 
     private let channel: ChannelBridge
@@ -20,6 +20,8 @@ final class IncomingBridge {
     private var cursor: MessageID
     private var work = BridgeInbox.Work()
     private var failedReads = 0
+    /// For each new message with a link, the files of its previews so far. They tell one that is late from one that was removed here.
+    private var knownPreviews: [MessageID: Set<Substring>] = [:]
 
     init(_ state: Bridges.BridgedChannel, _ channel: ChannelBridge, downloads: DiscordDownloads) {
         (start, cursor, self.channel) = (state.start, state.remoteCursor, channel)
@@ -63,7 +65,7 @@ final class IncomingBridge {
             if let json = try await read(id) {
                 if let stored = try await find(local), !stored.hasExpiredFiles {
                     let source = BridgedSource(json, format: format, isRetry: true)
-                    if files.startRetry(format.downloads(of: source.exported(keeping: stored)), of: id) { return true }
+                    if files.startRetry(source.downloads(keeping: stored), of: id) { return true }
                     isDone = try await addFiles(of: source, id: id, to: stored)
                 }
             } else {
@@ -162,7 +164,7 @@ final class IncomingBridge {
 
     /// - Parameter isAnnounced: Discord has named the message in an event.
     private func update(_ local: MessageID, from json: JSON, id: MessageID, isAnnounced: Bool) async throws {
-        let source = BridgedSource(json, format: format)
+        let source = BridgedSource(json, format: format, knownPreviews: knownPreviews[id])
         let isNew = id > start && local.timestamp.adding(seconds: Self.previewSeconds) > .now()
         let mayGrow = isAnnounced && isNew
         guard mayGrow || source.editedAt != nil || source.suppressesEmbeds,
@@ -219,7 +221,7 @@ final class IncomingBridge {
         let json = original.exported(keeping: stored)
         let exported = try ExportedMessage(json, file: "", line: 0, now: .now())
         survey.addPeople(of: exported)
-        try await files.fetch(format.downloads(of: json), of: id)
+        try await files.fetch(original.downloads(keeping: stored), of: id)
         if !files.failures.isEmpty, !original.isRetry {
             channel.noteSkipped(
                 "Discord did not give a file of message \(id) in time, so it came as a link. The bridge asks for it again."
@@ -228,7 +230,8 @@ final class IncomingBridge {
         let people = try await Placeholders(survey: survey, media: media, database: database).write()
         if !people.isEmpty { try await database.run(ImportedAuthors.put(people, in: guild, knowsMembers: false)) }
         let conversion = MessageImport(exported, in: channel.id, of: survey, media: media, names: ExportedText())
-        guard var message = original.finished(try await conversion.run().message, keeping: stored) else { return nil }
+        let imported = try await conversion.run().message
+        guard var message = await original.finished(imported, keeping: stored) else { return nil }
         if let target = message.reference?.messageID, let pair = try await pairs.find(remote: [target])[target] {
             message.reference?.messageID = pair.local
         }
@@ -239,6 +242,11 @@ final class IncomingBridge {
         message.replacePeople(claimants)
         guard !message.isEmpty else { return nil }
         try await perform(.imports(stored == nil ? .send : .edit, stored?.id ?? message.id), body: message.stored)
+        if !original.isRetry, message.content.contains("://") {
+            knownPreviews[id] = Set(original.previewFiles.map(\.link))
+            let oldest = Timestamp.now().adding(seconds: -Self.previewSeconds)
+            knownPreviews = knownPreviews.filter { $0.key.timestamp > oldest }
+        }
         var statements = conversion.statements
         if let avatar = message.face?.avatar { statements.append(ImportRun.keepWebhookPicture(avatar, in: channel.id)) }
         if !statements.isEmpty { try await database.transaction(statements) }

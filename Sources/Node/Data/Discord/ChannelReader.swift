@@ -108,11 +108,14 @@ struct ChannelReader: Sendable {
         }
         piece.outage = piece.files.values.compactMap(\.outage).first
         for (index, _, _) in wanted {
-            // A picture of another site is no file of the message.
-            let failed = downloads.format.downloads(of: piece.messages[index]).count { address in
-                piece.files[address]?.failure != nil
-                    && (client.isOfDiscord(address)
-                        || piece.messages[index].elements("attachments").contains { $0["url"] == .string(address) })
+            let (message, here) = (piece.messages[index], known?.stored[ids[index]])
+            let text = message["content"]?.stringValue ?? ""
+            // A picture of another site is no file of the message, unless the bridge has left a link in its place.
+            let failed = downloads.format.downloads(of: message).count { address in
+                guard piece.files[address]?.failure != nil else { return false }
+                if let here, here.standIns(for: BridgeFiles.path(address), beyond: text) > 0 { return true }
+                return client.isOfDiscord(address)
+                    || message.elements("attachments").contains { $0["url"] == .string(address) }
             }
             if failed > 0 { piece.unfetched[ids[index]] = failed }
         }

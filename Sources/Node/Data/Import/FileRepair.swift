@@ -7,27 +7,44 @@ struct StoredFile: Sendable {
     let name: String
     /// In bytes. A forward does not state it for all.
     var size: Int?
+    /// As an embed, a component or a forward has it.
+    var address: String?
 }
 
 extension Message {
     /// Its own files, and those of the message that it forwards.
-    var storedFiles: [StoredFile] { files(alsoIn: snapshots) }
+    var storedFiles: [StoredFile] { files(attachments, andIn: snapshots) }
 
-    /// Whether an embed shows a file that is gone, or an attachment of the source has neither a copy nor a link here.
+    /// The files that its embeds and components show, in their order.
+    var innerFiles: [StoredFile] { files([], andIn: .array([embeds, components])) }
+
+    /// Those of them that are gone.
+    var removedInnerFiles: [StoredFile] { innerFiles.filter { file in !attachments.contains { $0.id == file.id } } }
+
+    /// How often a link stands in its text for a missing file. Where the source's `text` has it too, its author has pasted it.
+    func standIns(for link: Substring, beyond text: String) -> Int {
+        link.isEmpty ? 0 : max(0, content.ranges(of: link).count - text.ranges(of: link).count)
+    }
+
+    /// Whether a file has never arrived: a link stands in its place, or a GIF's still, which moves and older versions leave.
+    func awaits(_ file: ListedFile, beyond text: String) -> Bool {
+        if standIns(for: file.link, beyond: text) > 0 { return true }
+        guard let still = file.still, !attachments.contains(where: { $0.filename == file.name }) else { return false }
+        let gifs = (embeds.arrayValue ?? []).filter { $0["type"]?.stringValue == "gifv" }
+        return gifs.contains { $0["thumbnail"]?["url"]?.stringValue == still }
+    }
+
+    /// Whether an embed shows a file that is gone, or a file of the source has arrived and has no copy.
     func hasRemovedFile(of source: ExportedMessage) -> Bool {
-        if files(alsoIn: .array([embeds, components])).count > attachments.count { return true }
-        let names = source.json.elements("attachments").compactMap { entry -> String? in
-            let address = entry["url"]?.stringValue ?? ""
-            guard !content.contains(BridgeFiles.path(address)) else { return nil }
-            return entry["fileName"]?.stringValue.map(FileName.clean) ?? Self.fileName(in: address)
-        }
+        if !removedInnerFiles.isEmpty { return true }
+        let names = ListedFile.all(of: source.json).filter { !awaits($0, beyond: source.content) }.map(\.name)
         return names.contains { name in
             names.count(where: { $0 == name }) > attachments.count(where: { $0.filename == name })
         }
     }
 
-    private func files(alsoIn part: JSON) -> [StoredFile] {
-        var files = attachments.map { StoredFile(id: $0.id, name: $0.filename, size: Int($0.size)) }
+    private func files(_ listed: [Attachment], andIn part: JSON) -> [StoredFile] {
+        var files = listed.map { StoredFile(id: $0.id, name: $0.filename, size: Int($0.size)) }
         func search(_ json: JSON) {
             for element in json.arrayValue ?? [] { search(element) }
             for member in json.objectValue?.members ?? [] {
@@ -40,14 +57,14 @@ extension Message {
                 guard parts.count == 4, let id = AttachmentID(parts[2]), let name = PercentEncoding.decode(parts[3]),
                     !files.contains(where: { $0.id == id })
                 else { continue }
-                files.append(StoredFile(id: id, name: name))
+                files.append(StoredFile(id: id, name: name, address: address))
             }
         }
         search(part)
         return files
     }
 
-    /// How many lines of its text are links that stand in for Discord's files.
+    /// How many lines of its text are links that stand in for Discord's files or the videos of GIFs.
     var standInCount: Int { lines.compactMap(Self.fileName).count }
 
     fileprivate var lines: [String] {
@@ -56,7 +73,8 @@ extension Message {
 
     fileprivate static func fileName(in line: String) -> String? {
         let path = line.prefix { $0 != "?" }
-        guard ExportFolder.isOnWeb(line), path.contains("/attachments/") || path.contains("/stickers/"),
+        guard ExportFolder.isOnWeb(line),
+            path.contains("/attachments/") || path.contains("/stickers/") || path.hasSuffix(".mp4"),
             let last = path.split(separator: "/").last.map(String.init)
         else { return nil }
         return FileName.clean(PercentEncoding.decode(last) ?? last)
@@ -85,7 +103,7 @@ struct FileRepair {
             var lines = stored.lines
             // Of two with one name, nothing tells which was removed.
             for file in gained
-            where gained.count(where: { $0.filename == file.filename }) <= stored.lines.count(where: file.isNamed) {
+            where gained.count(where: { $0.filename == file.filename }) <= standIns(for: [file], of: fresh) {
                 guard let index = lines.lastIndex(where: file.isNamed) else { continue }
                 lines.remove(at: index)
                 message.attachments.append(file)
@@ -111,7 +129,12 @@ struct FileRepair {
         let shown = String(decoding: stored.embeds.encoded() + stored.components.encoded(), as: UTF8.self)
         if fresh.filesInside.count > stored.filesInside.count, shown.contains("attachment:///") { return true }
         let gained = compare(fresh).gained
-        return !stored.isEmpty && gained.count > stored.lines.count { line in gained.contains { $0.isNamed(by: line) } }
+        return !stored.isEmpty && gained.count > standIns(for: gained, of: fresh)
+    }
+
+    private func standIns(for files: [Attachment], of fresh: Message) -> Int {
+        let lines = stored.lines.filter { line in files.contains { $0.isNamed(by: line) } }
+        return Set(lines.map(BridgeFiles.path)).reduce(0) { $0 + stored.standIns(for: $1, beyond: fresh.content) }
     }
 
     /// Of the files that are not inside an embed: each stored one with its fresh copy, and the other fresh ones.
@@ -132,6 +155,7 @@ struct FileRepair {
 extension Attachment {
     /// Whether a line of a text is the link or the name that stands in for it.
     fileprivate func isNamed(by line: String) -> Bool {
+        if ExportFolder.isOnWeb(line), filename == FileName.clean(String(BridgeFiles.path(line))) { return true }
         guard let name = Message.fileName(in: line) else { return line == "[\(filename)]" }
         return filename == name || filename == "SPOILER_" + name
     }

@@ -1,4 +1,5 @@
 """The bridge asks for a file until it is here, or gone for good."""
+import json
 import math
 import signal
 
@@ -8,13 +9,14 @@ from harness.client import until
 from harness.database import sql
 from harness.moving import download, history, move, newcomer, prove
 from harness.operating import admin
-from mocks.discord_api import PNG, Discord
+from mocks.discord_api import MP4, PNG, Discord, answer_as_gif_site
 
 pytestmark = pytest.mark.standalone
 
 
 def refuse(discord, *contents):
-    """A 403, since the bridge does not repeat that at once."""
+    """A 403, since the bridge does not repeat that at once. Meanwhile the GIF named "late" gets no answer, since its site's 403 is final."""
+    discord.gif_site.answer = lambda request: None if contents and "late" in request.path else answer_as_gif_site(request)
     discord.instead = lambda request: (403, None) if discord.files.get(request.path) in contents else None
 
 
@@ -111,6 +113,98 @@ def test_a_later_move_fetches_what_the_bridge_still_lacked(target, discord, brid
         ("one name", [b"early", b"late"]), ("moderated", [b"late"]), ("I edited", [b"late"]), ("look", [b"early", b"late"]), ("embed", [])]
     assert [download(after[4]["embeds"][0][key]["url"]) for key in pictures] == [b"late", b"early"]
     assert [(one["id"], one["author"]["id"]) for one in after] == [(one["id"], claimant.id) for one in before]
+
+
+@pytest.mark.parametrize("cause", ["retry", "edit", "move"])
+def test_a_removed_gif_or_pasted_upload_stays_away_and_a_failed_one_follows(target, discord, bridged, cause):
+    talk, ada = bridged.talk, bridged.ada
+
+    def paste(data, files=None):
+        path = discord.add_file(talk, "clip.mp4", data)["url"]
+        return discord.add_message(talk, ada, discord.url + path, files, embeds=[{"type": "video", "url": discord.url + path, "video": {"url": path}}])
+
+    refuse(discord, b"late")
+    sent = [discord.add_gif(talk, ada, "removed", {"late.txt": b"late"}), paste(b"removed", {"late.txt": b"late"}),
+            discord.add_gif(talk, ada, "late", {"removed.txt": b"removed"}), paste(b"late"), discord.add_gif(talk, ada, "late")]
+    for message in arrived(bridged, 5)[:3]:
+        admin(target.nodes[0], "file", "clean", "--id", message["attachments"][0]["id"], "--yes")
+    if cause == "move":
+        bridged.owner.delete(f"{bridged.place}/bridge")
+        files = move(bridged.owner, discord)["check"]["counts"]["files"]
+        assert files["read"] - files["stored"] == 5
+    refuse(discord)
+    if cause == "retry":
+        skip_wait(target, bridged)
+        until(lambda: not waiting(target, bridged))
+    elif cause == "edit":
+        for message in sent:
+            discord.edit_message(message, message["content"])
+        until(lambda: all(message["edited_timestamp"] for message in arrived(bridged, 5)))
+    else:
+        assert move(bridged.owner, discord)["check"]["state"] == "complete"
+    assert [shown(message) for message in arrived(bridged, 5)] == [
+        (message["content"], [data]) for message, data in zip(sent, [b"late", b"late", MP4, b"late", MP4])]
+
+
+def test_a_retry_replaces_the_still_that_an_older_version_left(target, discord, bridged):
+    refuse(discord, b"late")
+    sent = discord.add_gif(bridged.talk, bridged.ada, "late")
+    [message] = arrived(bridged, 1)
+    extras = json.dumps({"embeds": [{key: sent["embeds"][0][key] for key in ("type", "url", "thumbnail")}]})
+    sql(target, f"UPDATE messages SET content = '{sent['content']}', extras = '{extras}' WHERE channel_id = {bridged.talk} AND id = {message['id']}")
+    refuse(discord)
+    skip_wait(target, bridged)
+    until(lambda: not waiting(target, bridged))
+    assert shown(arrived(bridged, 1)[0]) == (sent["content"], [MP4])
+
+
+@pytest.mark.parametrize("age", ["new", "old"])
+def test_edits_restore_no_gif_beside_an_embed_and_no_picture_inside(target, discord, bridged, age):
+    talk, gif, added = bridged.talk, discord.gif("removed"), discord.gif("added")
+    pictures = {key: {"url": discord.add_file(talk, "image.png", data)["url"]} for key, data in (("image", b"removed"), ("thumbnail", PNG))}
+    embed = {"type": "rich", "title": "Boat", **pictures}
+    # The last message is a month old.
+    more = {"id": str(int(discord.messages(talk)[-1]["id"]) + 1)} if age == "old" else {}
+    sent = discord.add_message(talk, bridged.ada, gif["url"], embeds=[embed, gif], **more)
+    [before] = arrived(bridged, 1)
+    for file in before["attachments"][0]["id"], before["embeds"][0]["image"]["url"].split("/")[-2]:
+        admin(target.nodes[0], "file", "clean", "--id", file, "--yes")
+    for title in "Once", "Twice":
+        with discord.lock:
+            sent["embeds"] = [embed | {"title": title}, gif, added]
+            discord.edit_message(sent, f"{gif['url']} {added['url']}")
+        until(lambda: arrived(bridged, 1)[0]["embeds"][0]["title"] == title)
+    [after] = arrived(bridged, 1)
+    assert [file["filename"] for file in after["attachments"]] == ["added.mp4"]
+    assert after["embeds"] == [before["embeds"][0] | {"title": "Twice"}]
+    assert download(after["embeds"][0]["thumbnail"]["url"]) == PNG and discord.cdn.counts[pictures["image"]["url"]] == 1
+
+
+def test_a_late_preview_brings_its_gif_but_no_removed_one(target, discord, bridged):
+    gifs = [discord.gif(name) for name in ("removed", "kept", "second")]
+    sent = discord.add_message(bridged.talk, bridged.ada, " ".join(gif["url"] for gif in gifs), embeds=gifs[:2])
+    admin(target.nodes[0], "file", "clean", "--id", arrived(bridged, 1)[0]["attachments"][0]["id"], "--yes")
+    sent["embeds"] = gifs
+    discord.dispatch("MESSAGE_UPDATE", sent)
+    until(lambda: sorted(file["filename"] for file in arrived(bridged, 1)[0]["attachments"]) == ["kept.mp4", "second.mp4"])
+
+
+def test_a_file_stays_when_an_edit_marks_it_as_a_spoiler(discord, bridged):
+    sent = discord.add_message(bridged.talk, bridged.ada, "the end", {"end.png": PNG})
+    arrived(bridged, 1)
+    sent["attachments"][0]["flags"] = 8
+    discord.edit_message(sent, "edited")
+    until(lambda: arrived(bridged, 1)[0]["edited_timestamp"])
+    assert shown(arrived(bridged, 1)[0]) == ("edited", [PNG])
+
+
+def test_an_edit_brings_a_new_file_but_no_removed_one(target, discord, bridged):
+    sent = discord.add_message(bridged.talk, bridged.ada, "files", {"bad.txt": b"removed"})
+    admin(target.nodes[0], "file", "clean", "--id", arrived(bridged, 1)[0]["attachments"][0]["id"], "--yes")
+    sent["attachments"].append(discord.add_file(bridged.talk, "new.txt", b"new", id=discord.new_id(now=True)))
+    discord.edit_message(sent, "edited")
+    until(lambda: arrived(bridged, 1)[0]["edited_timestamp"])
+    assert shown(arrived(bridged, 1)[0]) == ("edited", [b"new"])
 
 
 @pytest.mark.parametrize("kind", ["channel", "guild"])
