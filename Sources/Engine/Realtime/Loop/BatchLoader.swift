@@ -23,8 +23,9 @@ final class BatchLoader<Key: Hashable & Sendable, Value: Sendable>: Sendable {
         self.load = load
     }
 
-    /// The value of a key, nil if there is none, as of now or later.
-    func value(of key: Key) async throws(StoreError) -> Value? {
+    /// The value of a key, nil if there is none, as of now or later. It stays on its caller's actor, because each switch
+    /// waits for a whole turn of a busy loop.
+    nonisolated(nonsending) func value(of key: Key) async throws(StoreError) -> Value? {
         let result: Result<Value?, StoreError> = await withCheckedContinuation { continuation in
             guard queue.withLockedValue({ $0.add(key, continuation) }) else {
                 return continuation.resume(returning: .failure(.overloaded))

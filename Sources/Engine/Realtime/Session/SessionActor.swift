@@ -272,7 +272,7 @@ distributed actor SessionActor: KeyedActor {
         let hidden = readStates.filter {
             $0.guildID.flatMap { openings[$0] }?.showsReadState(of: $0.channelID) == false
         }
-        guard
+        guard !hidden.isEmpty,
             let threads = try? await Threads(loop.services.database).places(
                 of: hidden.map(\.channelID), for: session.userID), !threads.isEmpty
         else { return guilds }

@@ -39,7 +39,7 @@ final class UserCache: Sendable {
     }
 
     /// Those of the users that exist.
-    func users(_ ids: some Sequence<UserID>) async throws(StoreError) -> [UserID: User] {
+    nonisolated(nonsending) func users(_ ids: some Sequence<UserID>) async throws(StoreError) -> [UserID: User] {
         var found: [UserID: User] = [:]
         var missing: Set<UserID> = []
         for id in ids {
