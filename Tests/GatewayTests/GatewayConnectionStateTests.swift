@@ -46,6 +46,16 @@ import Testing
         #expect(state.openingTime(at: start + .seconds(10)) == .seconds(2))
     }
 
+    @Test func aResumeIsQueuedForTwoMinutesAtMost() {
+        var state = opened()
+        state.acceptsQueue = true
+        #expect(!state.mayQueue(at: start))
+        _ = state.admit(opcode: 6, at: start)
+        #expect(state.mayQueue(at: start + .seconds(119)))
+        #expect(!state.mayQueue(at: start + .seconds(120)))
+        #expect(state.admit(opcode: 105, at: start) == .close(.unknownOpcode))
+    }
+
     @Test func whatIsHeldBackIsBounded() {
         var state = opened()
         _ = state.admit(opcode: 6, at: start)

@@ -209,6 +209,17 @@ import Testing
         }
     }
 
+    @Test(arguments: [true, false]) func onlyAClientThatAsksIsToldThatItIsQueued(asks: Bool) async throws {
+        try await RunningPort.run { port in
+            let client = try await RawClient(port: port.port, group: port.group)
+            try await client.upgrade()
+            _ = try await client.payload()
+            try await client.send(.text(#"{"op":6,"d":{"token":"person","session_id":"slow","queue":\#(asks)}}"#))
+            if asks { #expect(try await client.payload() == #"{"op":105,"s":null,"t":null,"d":null}"#) }
+            #expect(try await client.payload() == #"{"op":9,"s":null,"t":null,"d":false}"#)
+        }
+    }
+
     @Test func payloadsBehindIdentifyWaitForTheSession() async throws {
         try await RunningPort.run { port in
             let client = try await RawClient(port: port.port, group: port.group)

@@ -49,6 +49,7 @@ final class FakeSessions: SessionService, @unchecked Sendable {
         completion: @escaping (Result<any SessionHandle, SessionRefusal>) -> Void
     ) {
         record("resume \(identifier) after \(sequence)")
+        if identifier == "slow" { _ = transport.sendQueued() }
         if let refusal = resumeRefusal.withLockedValue({ $0 }) {
             completion(.failure(refusal))
             return

@@ -24,8 +24,8 @@ struct OpeningQueueTests {
         #expect(begin(at: 30_000) == [])
     }
 
-    @Test func withoutARateThereIsRoomOnlyForThoseThatWouldBeginAtOnce() {
-        var queue = OpeningQueue<Int>(concurrent: 4, waiting: 100)
+    @Test func withoutARateThereIsRoomForAQuarterOfThePlaces() {
+        var queue = OpeningQueue<Int>(concurrent: 16, waiting: 100)
         func reservations() -> Int {
             (0..<10).count { _ in
                 guard queue.hasRoom else { return false }
@@ -37,18 +37,21 @@ struct OpeningQueueTests {
         for session in 0..<4 { _ = queue.enqueue(session, at: 0) }
         #expect(reservations() == 0)
         while queue.next(at: 0) != nil {}
-        // The next round begins when three quarters are free.
-        for _ in 0..<2 { queue.finished() }
+        for _ in 0..<2 { queue.becameSlow() }
         #expect(reservations() == 0)
+        for _ in 0..<2 { queue.slowFinished() }
         queue.finished()
         #expect(reservations() == 3)
         // Nobody has come.
         for second: UInt64 in 1...3 { queue.tick(at: second * 1_000) }
         #expect(reservations() == 3)
+        queue.finished()
+        queue.tick(at: 4_000)
+        #expect(reservations() == 4)
     }
 
-    @Test(arguments: [(30, 1_000, 280), (30, 3_000, 100), (900, 1_000, 400)] as [(Int, UInt64, Int)])
-    func thereIsRoomForTenSecondsOfOpeningsButNotForALongQueue(opened: Int, between: UInt64, room: Int) {
+    @Test(arguments: [(30, 1_000, 84), (30, 3_000, 25), (900, 1_000, 400)] as [(Int, UInt64, Int)])
+    func thereIsRoomForThreeSecondsOfOpeningsButNotForALongQueue(opened: Int, between: UInt64, room: Int) {
         var queue = OpeningQueue<Int>(concurrent: 100, waiting: 1_000)
         for tick: UInt64 in 1...20 {
             for _ in 0..<opened { queue.noteOpened() }

@@ -153,6 +153,40 @@ import Testing
         }
     }
 
+    @Test(.long) func aFullLoopQueuesTheClientsThatAcceptItAndSendsTheOthersAway() async throws {
+        var limits = SessionLimits()
+        // Nobody identifies here, so the loop has room for one client a second.
+        limits.concurrentOpenings = 4
+        try await TestCluster.run(nodes: 2, limits: limits) { cluster in
+            let (first, second) = (cluster.nodes[0], cluster.nodes[1])
+            var stage = try await Stage(cluster)
+            while try cluster.owner(of: Slot(of: stage.member.userID)) != 0 { stage = try await Stage(cluster) }
+            let (member, session) = (stage.member, try await second.connect(stage.member).sessionID)
+            cluster.network.cut(first.id, second.id)
+            first.realtime.services.setMembers([first.id: .alive, second.id: .dead])
+            let answers = await withTaskGroup(of: (notices: Int?, isResumable: Bool).self) { group in
+                for number in 0..<32 {
+                    group.addTask {
+                        let client = TestClient(node: first, caller: member, loop: 0)
+                        if number % 2 == 0 { client.queueNotices.withLockedValue { $0 = 0 } }
+                        var isResumable = false
+                        do {
+                            try await client.resume(session, after: 1)
+                            Issue.record("a session of a dead node was resumed")
+                        } catch SessionRefusal.invalidSession(let resumable) {
+                            isResumable = resumable
+                        } catch { Issue.record(error) }
+                        return (client.queueNotices.withLockedValue { $0 }, isResumable)
+                    }
+                }
+                return await group.reduce(into: [(notices: Int?, isResumable: Bool)]()) { $0.append($1) }
+            }
+            #expect(answers.contains { $0.notices == nil && $0.isResumable })
+            #expect(answers.contains { $0.notices ?? 0 > 0 })
+            #expect(!answers.contains { $0.notices != nil && $0.isResumable })
+        }
+    }
+
     /// Wherever in a move the link between the two nodes breaks, the client gets its session at last, and nothing twice.
     @Test func aLinkThatBreaksInTheMiddleCostsNothing() async throws {
         try await TestCluster.run(nodes: 3) { cluster in

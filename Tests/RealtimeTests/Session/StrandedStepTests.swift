@@ -28,19 +28,18 @@ import Testing
         #expect(step(after: 15_001, hasDied: false, searches: 128) == .retryLater)
     }
 
-    @Test func nobodyIdentifiesOnAFullLoopOrWaitsUntilTheTimeout() {
-        #expect(StrandedStep.refusal(waited: 0, room: .free) == false)
-        #expect(StrandedStep.refusal(waited: 15_000, room: .full) == nil)
-        #expect(StrandedStep.refusal(waited: 15_001, room: .full) == true)
+    @Test func nobodyIdentifiesOnAFullLoop() {
+        #expect(StrandedStep.admits(waited: 0, room: .free))
+        #expect(!StrandedStep.admits(waited: 60_000, room: .full))
     }
 
     @Test func aFewIdentifyOnALoopThatStaysFull() {
-        #expect(StrandedStep.refusal(waited: 10_000, room: .full, isFavoured: true) == nil)
-        #expect(StrandedStep.refusal(waited: 10_001, room: .full, isFavoured: true) == false)
+        #expect(!StrandedStep.admits(waited: 10_000, room: .full, isFavoured: true))
+        #expect(StrandedStep.admits(waited: 10_001, room: .full, isFavoured: true))
     }
 
     @Test func aGuildThatNeverLoadsDelaysOthersForTenSeconds() {
-        #expect(StrandedStep.refusal(waited: 10_000, room: .guildIsLoading) == nil)
-        #expect(StrandedStep.refusal(waited: 10_001, room: .guildIsLoading) == false)
+        #expect(!StrandedStep.admits(waited: 10_000, room: .guildIsLoading))
+        #expect(StrandedStep.admits(waited: 10_001, room: .guildIsLoading))
     }
 }

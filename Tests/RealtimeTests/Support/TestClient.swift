@@ -33,6 +33,8 @@ final class TestClient: Sendable {
     let caller: Caller
     let loop: Int
     private let loginID: LoginID?
+    /// How often it was told that its RESUME still waits; nil for a client that does not accept that.
+    let queueNotices = NIOLockedValueBox<Int?>(nil)
     private let state = NIOLockedValueBox(State())
     /// The transport and the session's handle; touched on the loop alone.
     private let held = LoopConfined<(transport: Wire, handle: (any SessionHandle)?)?>(nil)
@@ -54,6 +56,7 @@ final class TestClient: Sendable {
             client.node.mesh.post(to: client.loop) { work.value() }
         }
         func acknowledge(_ body: [UInt8]) { client.tookAcknowledgement(body) }
+        func sendQueued() -> Bool { client.queueNotices.withLockedValue { ($0? += 1) != nil } }
         func reconnect() { client.tookClose(.goingAway) }
         func close(_ code: GatewayCloseCode) { client.tookClose(code) }
     }

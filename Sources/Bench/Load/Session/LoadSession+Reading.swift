@@ -177,6 +177,7 @@ extension LoadSession {
         switch opcode {
         case 1: sendHeartbeat()
         case 7: toldToReconnect()
+        case 105 where machine.state == .opening(isResuming: true): beganOpening()
         case 9:
             beganOpening()
             perform(machine.invalidSession(isResumable: body.boolValue ?? false, jitter: loop.jitter))

@@ -175,7 +175,7 @@ final class LoadSession {
             put(person.identify(watching: person.usesWatch ? watchList : nil, isLazy: loop.settings.hasLazyMembers))
         case .resume:
             let last = sequence?.last ?? 0
-            put(#"{"op":6,"d":{"token":"\#(person.token)","session_id":"\#(sessionID)","seq":\#(last)}}"#)
+            put(#"{"op":6,"d":{"token":"\#(person.token)","session_id":"\#(sessionID)","seq":\#(last),"queue":true}}"#)
         case .leave(let pause):
             drop()
             comeBack(after: pause)

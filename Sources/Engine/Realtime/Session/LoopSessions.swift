@@ -70,7 +70,7 @@ final class LoopSessions {
 
     func expectOpening() { openings.expect() }
 
-    /// A large guild has much to do on this loop, so a dead node's clients had better go to other nodes.
+    /// A large guild has much to do on this loop, so a dead node's clients come after it.
     func expectLag() { openings.expectLag() }
 
     private func beginOpenings() {
@@ -135,12 +135,7 @@ final class LoopSessions {
     /// READY has left, or the session could not be opened.
     func openingFinished(_ key: SessionKey) {
         if sessions[key]?.phase == .ready { openings.noteOpened() }
-        freePlace(of: key)
-    }
-
-    private func freePlace(of key: SessionKey) {
-        guard places.removeValue(forKey: key) != nil else { return }
-        openings.finished()
+        if places.removeValue(forKey: key) == nil { openings.slowFinished() } else { openings.finished() }
         beginOpenings()
     }
 
@@ -151,9 +146,10 @@ final class LoopSessions {
             shedOpenings.increment()
             end(session, with: .unknownError)
         }
-        // Those that only wait for a slow guild must not keep the people of other guilds out.
+        // Those that only wait for a slow guild must not keep new connections of other guilds out.
         for (key, since) in places where now > since + 2 * interval && sessions[key]?.isAnnounced == true {
-            freePlace(of: key)
+            places[key] = nil
+            openings.becameSlow()
         }
         openings.tick(at: now)
         if services.loadingGuilds.load(ordering: .relaxed) > 0 { expectLag() }

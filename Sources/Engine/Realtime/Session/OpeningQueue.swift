@@ -13,8 +13,11 @@ package struct OpeningQueue<Element> {
     /// nodes would keep them until their clients give up.
     private static var overdue: UInt64 { 10_000 }
 
-    /// An opening waits for its loop about twenty times. A loop that lags by more takes only a few, so that other nodes get the rest.
+    /// An opening waits for its loop about twenty times. A loop that lags by more takes only a few.
     private static var longestLag: UInt64 { 500 }
+
+    /// For how many seconds of openings there is room. The rate can fall to a tenth, and a client waits 30 s for READY.
+    private static var roomSeconds: Int { 3 }
 
     /// Not sorted yet, and so younger than all in `lines`.
     private var arrivals: Line = []
@@ -30,6 +33,8 @@ package struct OpeningQueue<Element> {
     private var lastTick: UInt64 = 0
     private var lag: UInt64 = 0
     private(set) var running = 0
+    /// Openings that have given up their place, and still wait for a guild.
+    private var slow = 0
     private var isFilling = true
     let concurrent: Int
     let capacity: Int
@@ -56,12 +61,11 @@ package struct OpeningQueue<Element> {
 
     private var places: Int { yields ? max(1, concurrent / 2) : concurrent }
 
-    /// Whether one more would begin at once, or be open within `overdue` at the recent rate, even after those that are expected.
+    /// Whether few are opening or expected, or one more would be open within `roomSeconds` at the recent rate.
     package var hasRoom: Bool {
-        let ahead = running + waitingCount + expected
+        let ahead = running + slow + waitingCount + expected
         guard lag <= Self.longestLag else { return ahead <= concurrent / 16 }
-        return (isFilling || running <= places / 4) && ahead < places
-            || ahead < min(4 * concurrent, perSecond * Int(Self.overdue / 1_000))
+        return ahead < max(1, concurrent / 4, min(4 * concurrent, perSecond * Self.roomSeconds))
     }
 
     /// Reserves room for one that is about to come.
@@ -76,9 +80,9 @@ package struct OpeningQueue<Element> {
     /// Acts for a few seconds as if the loop lagged. By the time that a lag is measured, hundreds have been let in.
     package mutating func expectLag() { lag = max(lag, 8 * Self.longestLag) }
 
-    /// Updates the rate, and frees a quarter of the reserved room, because some clients never come. Called once a second.
+    /// Updates the rate, and frees reserved room, because some clients never come: a quarter, or all on an idle loop. Called once a second.
     package mutating func tick(at now: UInt64) {
-        expected = expected * 3 / 4
+        expected = running + slow + waitingCount + openedSinceTick == 0 ? 0 : expected * 3 / 4
         perSecond = (perSecond * 2 + openedSinceTick * 1_000 / Int(max(1_000, now - lastTick))) / 3
         (openedSinceTick, lastTick) = (0, now)
     }
@@ -146,4 +150,12 @@ package struct OpeningQueue<Element> {
         precondition(running > 0, "an opening finished that was not begun")
         running -= 1
     }
+
+    /// An opening frees its place, but counts for `hasRoom` until `slowFinished`. Otherwise a slow guild would get ever more of them.
+    package mutating func becameSlow() {
+        finished()
+        slow += 1
+    }
+
+    package mutating func slowFinished() { slow -= 1 }
 }

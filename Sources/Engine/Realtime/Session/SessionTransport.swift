@@ -23,6 +23,9 @@ public protocol SessionTransport: AnyObject {
     /// - Parameter body: the JSON of its `d`.
     func acknowledge(_ body: [UInt8])
 
+    /// Tells a client that its RESUME still waits (op 105). - Returns: false if it cannot wait any longer.
+    func sendQueued() -> Bool
+
     /// Tells the client to reconnect and resume (op 7), and closes the connection a second later.
     func reconnect()
 
@@ -33,6 +36,7 @@ public protocol SessionTransport: AnyObject {
 extension SessionTransport {
     public var isFromBotRun: Bool { false }
     public var openingMilliseconds: UInt64 { 0 }
+    public func sendQueued() -> Bool { false }
 
     public func deliver(_ run: EventRun, first: UInt64) {
         for (sequence, event) in zip(first..., run.events) { deliver(event, sequence: sequence) }

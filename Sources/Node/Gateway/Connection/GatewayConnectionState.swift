@@ -17,6 +17,8 @@ struct GatewayConnectionState: Sendable {
         var heartbeatInterval = TimeAmount.milliseconds(41_250)
         /// From HELLO or INVALID_SESSION to IDENTIFY or RESUME.
         var identifyTimeout = TimeAmount.seconds(30)
+        /// How long a RESUME may be told to go on waiting. After that, another node may have more room.
+        var longestQueueTime = TimeAmount.seconds(120)
         /// Payloads held back while IDENTIFY or RESUME is in flight.
         var deferredPayloads = 64
         /// Payloads of a connection (protocol 3.6).
@@ -43,6 +45,8 @@ struct GatewayConnectionState: Sendable {
 
     private let limits: Limits
     private var phase: Phase
+    /// Whether the client's RESUME said that it understands op 105.
+    var acceptsQueue = false
     private var lastHeartbeat: NIODeadline
     /// A window, not a bucket that refills: a library that has sent its share and waits for the minute to pass is never refused.
     private var budget = RateWindow()
@@ -77,7 +81,7 @@ struct GatewayConnectionState: Sendable {
             // Only the session knows whether it means anything, and for most it does not.
             return phase == .attached ? .perform(opcode) : .ignore
         case .dispatch, .reconnect, .invalidSession, .hello, .heartbeatAcknowledgement, .messageSendAcknowledgement,
-            .response:
+            .response, .queued:
             return .close(.unknownOpcode)
         }
     }
@@ -109,6 +113,12 @@ struct GatewayConnectionState: Sendable {
     /// The time since HELLO or INVALID_SESSION, while IDENTIFY or RESUME has no answer.
     func openingTime(at now: NIODeadline) -> TimeAmount {
         if case .establishing(_, let since) = phase { now - since } else { .zero }
+    }
+
+    /// Whether the client may be told that its RESUME still waits.
+    func mayQueue(at now: NIODeadline) -> Bool {
+        guard acceptsQueue, case .establishing = phase else { return false }
+        return openingTime(at: now) < limits.longestQueueTime
     }
 
     /// READY or RESUMED is on its way: what was held back may be performed.

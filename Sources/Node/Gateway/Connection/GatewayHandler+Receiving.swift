@@ -173,6 +173,7 @@ extension GatewayHandler {
     private func resume(_ body: JSON) {
         do throws(SessionRefusal) {
             let payload = try ResumePayload(body)
+            state.acceptsQueue = payload.acceptsQueue
             authenticate(payload.token) { identity in
                 self.gateway.sessions.resume(
                     payload.sessionIdentifier, after: payload.sequence, as: identity, over: self

@@ -169,6 +169,12 @@ extension GatewayHandler: SessionTransport {
         answer { $0.append(.messageSendAcknowledgement, body: body) }
     }
 
+    func sendQueued() -> Bool {
+        guard case .none = ending, state.mayQueue(at: .now()) else { return false }
+        answer { $0.append(.queued, body: "null".utf8, isAlone: true) }
+        return true
+    }
+
     func reconnect() {
         guard case .none = ending, !isReconnectSent else { return }
         isReconnectSent = true

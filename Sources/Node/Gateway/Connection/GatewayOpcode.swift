@@ -24,4 +24,6 @@ enum GatewayOpcode: Int, Sendable {
     case request = 103
     /// Extension: its response.
     case response = 104
+    /// Extension: a RESUME still waits for its turn (protocol 7.5).
+    case queued = 105
 }

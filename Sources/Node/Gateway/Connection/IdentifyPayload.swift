@@ -77,11 +77,13 @@ struct ResumePayload {
     var sessionIdentifier: String
     /// The last sequence number that the client has.
     var sequence: UInt64
+    var acceptsQueue: Bool
 
     /// - Throws: the code to close with.
     init(_ body: JSON) throws(SessionRefusal) {
         guard let fields = body.objectValue else { throw .close(.undecodable) }
         token = try GatewayToken.read(fields["token"])
+        acceptsQueue = fields["queue"] == true
         // Both are null if the connection broke before READY. That must get INVALID_SESSION: after a close, libraries resume again.
         sessionIdentifier = fields["session_id"]?.stringValue ?? ""
         switch fields["seq"] {

@@ -392,7 +392,7 @@ EXEMPT = {
     "It answers the caller's own request, which has an entry.": """
         INTERACTION_CREATE INTERACTION_SUCCESS INTERACTION_FAILURE INTERACTION_MODAL_CREATE APPLICATION_COMMAND_AUTOCOMPLETE_RESPONSE
         VOICE_REFUSAL op:101 op:104""",
-    "It keeps the connection and carries no data of its own.": "op:0 op:1 op:7 op:9 op:10 op:11",
+    "It keeps the connection and carries no data of its own.": "op:0 op:1 op:7 op:9 op:10 op:11 op:105",
     "test_access.py opens and resumes a session after each loss.": "op:2 op:6 READY RESUMED",
     "It needs a node's death. test_rollback.py tries it with a member who may not view the channel.": "CHANNEL_ROLLBACK",
     "It is itself the news of a block. test_same_state.py tries who gets it.": "READ_RECEIPTS_UPDATE",

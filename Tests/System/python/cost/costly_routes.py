@@ -560,7 +560,8 @@ GATEWAY = {
     "soundboardRequest": (31, lambda w: {"guild_ids": [w.guild]}),
     "channelInfoRequest": (43, lambda w: {"guild_id": w.guild, "fields": ["status"]}),
 }
-GATEWAY_DOWN = {"dispatch", "reconnect", "invalidSession", "hello", "heartbeatAcknowledgement", "messageSendAcknowledgement", "response"}
+GATEWAY_DOWN = {"dispatch", "reconnect", "invalidSession", "hello", "heartbeatAcknowledgement", "messageSendAcknowledgement", "response",
+                "queued"}
 
 
 def offer(sections):

@@ -60,10 +60,22 @@ test("begins a session, and takes it up again after a loss", () => {
   assert.equal(line.connection.state.at, "waiting");
   line.due();
   line.payload(Op.hello, { d: { heartbeat_interval: 40_000 } });
-  const d = { token: null, session_id: "one", seq: 2 };
+  const d = { token: null, session_id: "one", seq: 2, queue: true };
   assert.deepEqual(line.deeds, [{ type: "send", payload: { op: Op.resume, d } }]);
   line.payload(Op.dispatch, { t: "RESUMED", s: 3, d: {} });
   assert.equal(line.connection.state.at, "open");
+});
+
+test("a resume that is queued keeps its socket, until the server falls silent", () => {
+  const line = new Line();
+  line.open();
+  line.close(4000);
+  line.due();
+  line.payload(Op.hello, { d: { heartbeat_interval: 400_000 } });
+  line.now += 20_000;
+  line.payload(Op.queued);
+  assert.equal(line.pause, 30_000);
+  assert.deepEqual(line.due(), [{ type: "close", code: 4000 }]);
 });
 
 test("a session that is gone is replaced on the same socket", () => {

@@ -166,6 +166,9 @@ export class Connection {
       case Op.heartbeatAck:
         this.#heartbeat.answerBy = noDeadline;
         return [];
+      case Op.queued:
+        if (this.#state.at === "opening") this.#state = { at: "opening", by: now + connectTimeoutMs };
+        return [];
       case Op.reconnect:
         return this.#onDisconnect(resumableCloseCode, now);
       case Op.invalidSession:
@@ -182,7 +185,7 @@ export class Connection {
   #identifyOrResume(): Action {
     const session = this.#session;
     if (session) {
-      const d = { token: null, session_id: session.id, seq: session.s };
+      const d = { token: null, session_id: session.id, seq: session.s, queue: true };
       return { type: "send", payload: { op: Op.resume, d } };
     }
     const properties = { os: "web", browser: "Flux", device: "" };

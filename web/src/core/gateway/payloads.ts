@@ -31,6 +31,7 @@ export const Op = {
   watch: 102,
   request: 103,
   response: 104,
+  queued: 105,
 } as const;
 
 /** Parses a frame, which in batch mode has many payloads. Invalid ones are dropped. */

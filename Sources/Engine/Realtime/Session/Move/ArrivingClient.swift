@@ -12,5 +12,6 @@ struct ArrivingClient: ResumingClient {
     var userID: UserID { identity.userID }
     var waited: UInt64 { transport.openingMilliseconds }
 
+    func sendQueued() -> Bool { transport.sendQueued() }
     func refuse(resumable: Bool) { completion(.failure(.invalidSession(resumable: resumable))) }
 }

@@ -26,6 +26,8 @@ package final class LoopArrivals<Host: SessionMoveHost> {
         let client: Host.Client
         /// When the client began to wait for an answer.
         let since: UInt64
+        /// When it was last told to go on waiting.
+        var toldAt: UInt64?
 
         init(_ key: SessionKey, _ client: Host.Client, at now: UInt64) {
             (self.key, self.client, since) = (key, client, now - min(now, client.waited))
@@ -95,20 +97,31 @@ package final class LoopArrivals<Host: SessionMoveHost> {
 
     func beginStranded() {
         beginSearches()
-        refuseLost()
+        admitLost()
     }
 
-    private func refuseLost() {
-        while let first = lost.first {
-            let refusal = StrandedStep.refusal(
-                waited: host.now - first.since, room: host.openingRoom, isFavoured: !hasAdmitted)
-            guard let isResumable = refusal else { return }
+    private func admitLost() {
+        while let first = lost.first, !host.isDraining,
+            StrandedStep.admits(waited: host.now - first.since, room: host.openingRoom, isFavoured: !hasAdmitted)
+        {
             lost.removeFirst()
-            if !isResumable {
-                hasAdmitted = true
-                host.expectOpening()
+            hasAdmitted = true
+            host.expectOpening()
+            first.client.refuse(resumable: false)
+        }
+    }
+
+    /// Answers those who have heard nothing for long. If all of them reconnected, that would take the processor from the openings.
+    private func answerLost(at now: UInt64) {
+        for var waiter in exchange(&lost, with: []) {
+            if host.isDraining || now > (waiter.toldAt ?? waiter.since) + StrandedStep.longestWait {
+                guard !host.isDraining, waiter.client.sendQueued() else {
+                    waiter.client.refuse(resumable: true)
+                    continue
+                }
+                waiter.toldAt = now
             }
-            first.client.refuse(resumable: isResumable)
+            lost.append(waiter)
         }
     }
 
@@ -344,7 +357,7 @@ package final class LoopArrivals<Host: SessionMoveHost> {
         guard let client = arriving.client else { return }
         guard !resumable, lost.count < host.limits.waitingOpenings else { return client.refuse(resumable: true) }
         Stranded(way.key, client, at: host.now).insert(into: &lost)
-        refuseLost()
+        admitLost()
     }
 
     package func linkLost(to peer: NodeID) {
@@ -360,6 +373,7 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     package func sweep(at now: UInt64) {
         hasAdmitted = false
         beginStranded()
+        answerLost(at: now)
         for ticket in arrivals.keys.sorted() { advance(ticket) { $0.timedOut(at: now) } }
         for ticket in claims.keys.sorted() {
             guard let claimed = claims[ticket], let claim = claimed.session.claim else { continue }

@@ -22,7 +22,7 @@ package enum StrandedStep {
     /// Openings would take the processor from a guild's loading, and then wait for it.
     private static let guildWait: UInt64 = 10_000
     /// Half of a client's timeout, because a busy node is also slow to accept the connection and to answer.
-    private static let longestWait: UInt64 = 15_000
+    static let longestWait: UInt64 = 15_000
 
     /// - Parameter lost: how many clients have lost their session and wait for room. If many do, further searches would find little.
     /// - Parameter room: on a busy loop, a late search would outlast the client's timeout.
@@ -37,11 +37,10 @@ package enum StrandedStep {
         }
     }
 
-    /// The `resumable` of INVALID_SESSION for a client whose session is gone, or nil while it waits. A client gives up 30 s after its
-    /// IDENTIFY, so it is told to identify only when there is room, however long the recovery takes.
+    /// Whether a client whose session is gone is told to identify now. A client gives up 30 s after its IDENTIFY, so it is told
+    /// only when there is room, however long the recovery takes.
     /// - Parameter isFavoured: whether it is the first in this second, which needs no room. Otherwise new clients could keep these out for ever.
-    package static func refusal(waited: UInt64, room: OpeningRoom, isFavoured: Bool = false) -> Bool? {
-        if room == .free || (room == .guildIsLoading || isFavoured) && waited > guildWait { return false }
-        return waited > longestWait ? true : nil
+    package static func admits(waited: UInt64, room: OpeningRoom, isFavoured: Bool = false) -> Bool {
+        room == .free || (room == .guildIsLoading || isFavoured) && waited > guildWait
     }
 }
