@@ -56,7 +56,12 @@ final class TestClient: Sendable {
             client.node.mesh.post(to: client.loop) { work.value() }
         }
         func acknowledge(_ body: [UInt8]) { client.tookAcknowledgement(body) }
-        func sendQueued() -> Bool { client.queueNotices.withLockedValue { ($0? += 1) != nil } }
+        func sendQueued() -> Bool {
+            client.queueNotices.withLockedValue { notices in
+                notices = notices.map { $0 + 1 }
+                return notices != nil
+            }
+        }
         func reconnect() { client.tookClose(.goingAway) }
         func close(_ code: GatewayCloseCode) { client.tookClose(code) }
     }
