@@ -130,14 +130,20 @@ import Testing
         }
     }
 
+    /// The second node dies with a session whose user lives on the first.
+    private func sessionOfADeadNode(in cluster: TestCluster) async throws -> (TestNode, Caller, String) {
+        let (first, second) = (cluster.nodes[0], cluster.nodes[1])
+        var stage = try await Stage(cluster)
+        while try cluster.owner(of: Slot(of: stage.member.userID)) != 0 { stage = try await Stage(cluster) }
+        let (member, session) = (stage.member, try await second.connect(stage.member).sessionID)
+        cluster.network.cut(first.id, second.id)
+        first.realtime.services.setMembers([first.id: .alive, second.id: .dead])
+        return (first, member, session)
+    }
+
     @Test func moreClientsOfADeadNodeThanAreSearchedForAtOnceAreAllAnswered() async throws {
         try await TestCluster.run(nodes: 2) { cluster in
-            let (first, second) = (cluster.nodes[0], cluster.nodes[1])
-            var stage = try await Stage(cluster)
-            while try cluster.owner(of: Slot(of: stage.member.userID)) != 0 { stage = try await Stage(cluster) }
-            let (member, session) = (stage.member, try await second.connect(stage.member).sessionID)
-            cluster.network.cut(first.id, second.id)
-            first.realtime.services.setMembers([first.id: .alive, second.id: .dead])
+            let (first, member, session) = try await sessionOfADeadNode(in: cluster)
             await withTaskGroup { group in
                 for _ in 0..<StrandedStep.concurrentSearches * 5 {
                     group.addTask {
@@ -158,12 +164,7 @@ import Testing
         // Nobody identifies here, so the loop has room for one client a second.
         limits.concurrentOpenings = 4
         try await TestCluster.run(nodes: 2, limits: limits) { cluster in
-            let (first, second) = (cluster.nodes[0], cluster.nodes[1])
-            var stage = try await Stage(cluster)
-            while try cluster.owner(of: Slot(of: stage.member.userID)) != 0 { stage = try await Stage(cluster) }
-            let (member, session) = (stage.member, try await second.connect(stage.member).sessionID)
-            cluster.network.cut(first.id, second.id)
-            first.realtime.services.setMembers([first.id: .alive, second.id: .dead])
+            let (first, member, session) = try await sessionOfADeadNode(in: cluster)
             let answers = await withTaskGroup(of: (notices: Int?, isResumable: Bool).self) { group in
                 for number in 0..<32 {
                     group.addTask {
