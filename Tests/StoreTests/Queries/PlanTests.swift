@@ -50,6 +50,23 @@ struct PlanTests {
         }
     }
 
+    /// A vacuum makes the primary key look cheaper only until the table grows.
+    @Test func aBadgeReadsOnlyTheMentionsOfItsChannel() async throws {
+        try await withDatabase { database in
+            let script = [
+                "INSERT INTO mentions SELECT n % 20000, n % 500, n, 1 FROM generate_series(1, 100000) n",
+                "ANALYZE mentions",
+            ]
+            for (index, sql) in script.enumerated() {
+                try await database.run(Statement(PreparedQuery("mentions.fill.\(index)", sql)))
+            }
+            for query in [ReadStates.Queries.list, ReadStates.Queries.count, ReadStates.Queries.unopened] {
+                let plan = try await plan(of: query, in: database, asLookUp: true).joined(separator: "\n")
+                #expect(plan.contains("mentions_pkey") && !plan.contains("mentions_recent"), "\(query.name):\n\(plan)")
+            }
+        }
+    }
+
     /// Postgres plans the first five calls, and later ones only if it expects that to pay.
     @Test func shortBatchesAreNotPlannedAnew() async throws {
         try await withDatabase { database in

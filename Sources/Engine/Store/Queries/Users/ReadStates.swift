@@ -106,7 +106,11 @@ public struct ReadStates: Sendable {
             """
         }
 
-        /// A guild's half of `badge`. - Parameter condition: leaves out a `target` that is known to have no mention there.
+        /// A guild's half of `badge`.
+        ///
+        /// Only the primary key can serve the row comparisons. With a plain range of ids, Postgres expects one row from either index, and may
+        /// take `mentions_recent`, which reads the target's mentions in all channels.
+        /// - Parameter condition: leaves out a `target` that is known to have no mention there.
         private static func mentionCount(of user: String, after: String, where condition: String = "true") -> String {
             """
             (SELECT least(count(DISTINCT message_id), \(countLimit)) FROM (
@@ -115,8 +119,9 @@ public struct ReadStates: Sendable {
                     FROM unnest(\(allTargets), member.period_starts, member.period_ends) AS held (target, after, up_to)
                     CROSS JOIN LATERAL (
                         SELECT message_id, author_id FROM mentions
-                        WHERE target_id = target AND channel_id = c.id AND message_id > greatest(\(after), held.after)
-                            AND message_id <= coalesce(held.up_to, \(Int64.max)) OFFSET 0) named
+                        WHERE target_id = target AND channel_id <= c.id
+                            AND (channel_id, message_id) > (c.id, greatest(\(after), held.after))
+                            AND (channel_id, message_id) <= (c.id, coalesce(held.up_to, \(Int64.max))) OFFSET 0) named
                     WHERE \(condition) AND (held.after IS NOT NULL OR target <> ALL (member.period_roles))
                         AND \(Backfill.mentions.hasPassed("c.id"))
                     UNION ALL
