@@ -173,6 +173,8 @@ final class LoadSession {
             comeBack(after: pause)
         case .identify:
             put(person.identify(watching: person.usesWatch ? watchList : nil, isLazy: loop.settings.hasLazyMembers))
+            // The node keeps room for it, and a loop that reads large READYs ticks only every second or so.
+            flush()
         case .resume:
             let last = sequence?.last ?? 0
             put(#"{"op":6,"d":{"token":"\#(person.token)","session_id":"\#(sessionID)","seq":\#(last),"queue":true}}"#)
