@@ -42,7 +42,10 @@ extension ChannelActor {
             guard !message.isCrossposted else { throw APIError.alreadyCrossposted }
             guard message.canBeCrossposted else { throw APIError.cannotBeCrossposted }
             try await channel.checkCrosspostLimit()
-            return try await channel.change(entry, by: right) { $0.flags |= MessageLimits.crosspostedFlag }
+            var changed = message
+            changed.flags |= MessageLimits.crosspostedFlag
+            try await channel.store(changed, over: message, in: entry, by: right)
+            return changed
         }
         return CommandReply(status: 200, body: try await render(published, for: caller.userID))
     }
@@ -66,10 +69,9 @@ extension ChannelActor {
                 var changed = copy
                 changed.mirror(source)
                 // A blocked edit empties the copy, because its author may have taken the old text back.
-                let isBlocked = changed != copy && channel.home?.blocks(changed) == true
-                if isBlocked { changed.mirror(nil) }
+                if changed != copy, channel.home?.blocks(changed) == true { changed.mirror(nil) }
                 guard changed != copy else { return try await channel.commitNothing() }
-                try await channel.change(entry, by: nil) { $0.mirror(isBlocked ? nil : source) }
+                try await channel.store(changed, over: copy, in: entry, by: nil)
             }
         } else if let source {
             guard let webhook = try await Webhooks(services.database).find(webhookID) else { return }
@@ -107,22 +109,5 @@ extension ChannelActor {
                     answers: [{ continuation.resume(with: $0.map { _ in }) }])
             } catch { continuation.resume(throwing: error is CommitRefusal ? APIError.notCommitted : error) }
         }
-    }
-
-    /// Changes a message's newest state, and returns when that is durable. An edit or a pin that comes in between is kept.
-    @discardableResult
-    func change(_ entry: ActiveMessage, by right: WriteRight?, _ apply: (inout Message) -> Void) async throws
-        -> Message
-    {
-        for _ in 1...3 {
-            guard let former = entry.message else { throw APIError.unknownMessage }
-            var changed = former
-            apply(&changed)
-            do {
-                try await store(changed, in: entry, by: right) { if entry.message != former { throw Overtaken() } }
-                return changed
-            } catch is Overtaken {}
-        }
-        throw APIError.notCommitted
     }
 }

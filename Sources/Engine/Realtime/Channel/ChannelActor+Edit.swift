@@ -7,8 +7,14 @@ import FluxStore
 extension ChannelActor {
     // MARK: Working on a message
 
+    /// Another change of a message came between a decision and its commit.
+    struct Overtaken: Error {}
+
+    /// Of changes to one message that overtake each other, one succeeds in each attempt.
+    private static let changeAttempts = 32
+
     /// Runs an operation on a message that exists. While one runs, the message's newest state stays in memory, so that another
-    /// operation decides from it and not from what Postgres has so far.
+    /// operation decides from it and not from what Postgres has so far. One that throws `Overtaken` runs again.
     /// - Throws: `.unknownMessage` if there is none, `.notCommitted` if it cannot be read now.
     func withMessage<Value>(
         _ id: MessageID, _ operation: (isolated ChannelActor, ActiveMessage, Message) async throws -> Value
@@ -21,8 +27,11 @@ extension ChannelActor {
             if entry.users == 0 { writer.active[id] = nil }
         }
         if entry.message == nil { try await load(id, into: entry) }
-        guard let message = entry.message else { throw APIError.unknownMessage }
-        return try await operation(self, entry, message)
+        for _ in 1...Self.changeAttempts {
+            guard let message = entry.message else { throw APIError.unknownMessage }
+            do { return try await operation(self, entry, message) } catch is Overtaken {}
+        }
+        throw APIError.notCommitted
     }
 
     private func load(_ id: MessageID, into entry: ActiveMessage) async throws {
@@ -90,11 +99,12 @@ extension ChannelActor {
         var right = right
         right?.needed.formUnion(changed.permissionsToBorrow(since: former))
         if let right { try check(right) }
-        if edit.poll != nil, let poll = Poll(changed.poll), !schedule(poll, of: changed.id) {
-            throw APIError.notCommitted
+        try await store(changed, over: former, in: entry, by: right) {
+            if changesContent { try home?.screen(changed.withoutPreviews, isNew: false) }
+            if edit.poll != nil, let poll = Poll(changed.poll), !schedule(poll, of: changed.id) {
+                throw APIError.notCommitted
+            }
         }
-        if changesContent { try home?.screen(changed.withoutPreviews, isNew: false) }
-        try await store(changed, in: entry, by: right)
         services.settings.previews?.note(changed, in: conversation)
         return changed
     }
@@ -160,15 +170,21 @@ extension ChannelActor {
     }
 
     /// Shows and commits a message's new state as a MESSAGE_UPDATE: the whole message (protocol 7.9).
+    /// - Throws: `Overtaken` if the message is no longer `former`, because the change in between would be lost.
     func store(
-        _ changed: Message, in entry: ActiveMessage, by right: WriteRight?, provided condition: () throws -> Void = {}
+        _ changed: Message, over former: Message, in entry: ActiveMessage, by right: WriteRight?,
+        provided condition: () throws -> Void = {}
     ) async throws {
         let author = try await author(of: changed)
         let referenced = await referencedBody(of: changed)
         let renewed = await renewingUsers(of: changed)
-        guard !entry.isDeleted, let former = entry.message else { throw APIError.unknownMessage }
         try await record(
-            .messageUpdate, about: changed.id, by: right, provided: condition,
+            .messageUpdate, about: changed.id, by: right,
+            provided: {
+                guard !entry.isDeleted else { throw APIError.unknownMessage }
+                guard entry.message == former else { throw Overtaken() }
+                try condition()
+            },
             makeBody: { self.updateBody(of: renewed, by: author, referenced: referenced, sequence: $0) },
             makeChange: { .updateMessage(MessageRow(changed), $0) },
             messages: [MessageTransition(former: former, message: changed)],
@@ -242,7 +258,7 @@ extension ChannelActor {
             changed.attachments.removeAll { $0.id == file }
             guard file != nil, !changed.isEmpty else { return try await channel.remove(message, in: entry, by: nil) }
             guard changed != message else { throw APIError.notFound }
-            try await channel.store(changed, in: entry, by: nil)
+            try await channel.store(changed, over: message, in: entry, by: nil)
         }
         return .nothing
     }

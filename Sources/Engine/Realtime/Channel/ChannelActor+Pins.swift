@@ -84,16 +84,19 @@ extension ChannelActor {
                 guard count < Self.maximumPins else { throw APIError.tooManyPins }
             }
             // An edit, or the end of its poll, may have come while the pins were counted.
-            var changed = entry.message ?? message
+            let former = entry.message ?? message
+            var changed = former
             changed.pinned = pinned
-            try await channel.store(changed, in: entry, by: right)
+            try await channel.store(changed, over: former, in: entry, by: right)
             do {
                 try await channel.commitPin(pinned, of: id, command)
             } catch let error as APIError {
                 // It was shown, and is not so.
-                changed = entry.message ?? changed
-                changed.pinned = !pinned
-                try? await channel.store(changed, in: entry, by: nil)
+                try? await channel.withMessage(id) { channel, entry, shown in
+                    var restored = shown
+                    restored.pinned = !pinned
+                    try await channel.store(restored, over: shown, in: entry, by: nil)
+                }
                 throw error
             }
         }

@@ -72,7 +72,7 @@ extension ChannelActor {
             var closed = message
             if !poll.isClosed {
                 closed.poll = poll.closed(with: tally, at: .now())
-                try await channel.store(closed, in: entry, by: right)
+                try await channel.store(closed, over: message, in: entry, by: right)
                 try await channel.announceResult(poll.resultEmbed(tally), of: closed)
             }
             try await channel.commit([.putPoll(id, in: channel.channelID, due: nil, tally)])

@@ -9,33 +9,23 @@ extension ChannelActor {
     func showPreviews(_ previews: JSON, of links: [String], in id: MessageID, editedAt: Timestamp?) async throws
         -> CommandReply
     {
-        try await withMessage(id) { channel, entry, _ in
-            // A pin may come between the decision and its commit. Then the decision is made again.
-            for _ in 1...3 {
-                guard let message = entry.message, message.editedAt == editedAt, message.previewedLinks == links,
-                    !message.hasEmbedsOfDiscord
-                else { return }
-                var changed = message
-                changed.embeds = channel.stored(previews, among: [])
-                guard changed != message, channel.home?.blocks(changed) != true else { return }
-                let right = WriteRight(
-                    caller: Caller(userID: message.authorID, isBot: false),
-                    needed: changed.permissionsToBorrow(since: message).union(.embedLinks), reachesOthers: true)
-                let granted = message.permissionsAsNonMember(in: channel.conversation)
-                guard granted?.isSuperset(of: right.needed) != false else { return }
-                let isOfMember = message.webhookID == nil && granted == nil
-                do {
-                    return try await channel.store(changed, in: entry, by: isOfMember ? right : nil) {
-                        guard entry.message == message else { throw Overtaken() }
-                    }
-                } catch is Overtaken {}
+        try await withMessage(id) { channel, entry, message in
+            guard message.editedAt == editedAt, message.previewedLinks == links, !message.hasEmbedsOfDiscord else {
+                return
             }
+            var changed = message
+            changed.embeds = channel.stored(previews, among: [])
+            guard changed != message, channel.home?.blocks(changed) != true else { return }
+            let right = WriteRight(
+                caller: Caller(userID: message.authorID, isBot: false),
+                needed: changed.permissionsToBorrow(since: message).union(.embedLinks), reachesOthers: true)
+            let granted = message.permissionsAsNonMember(in: channel.conversation)
+            guard granted?.isSuperset(of: right.needed) != false else { return }
+            let isOfMember = message.webhookID == nil && granted == nil
+            try await channel.store(changed, over: message, in: entry, by: isOfMember ? right : nil)
         }
         return .nothing
     }
-
-    /// Another change of a message came between a decision and its commit.
-    struct Overtaken: Error {}
 }
 
 extension PreviewQueue {

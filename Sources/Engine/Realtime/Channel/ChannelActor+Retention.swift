@@ -27,17 +27,16 @@ extension ChannelActor {
     private func removeExpiredFiles(of id: MessageID) async throws {
         do {
             try await withMessage(id) { channel, entry, message in
+                guard channel.verdict(on: message) == .removeFiles else { return }
                 var changed = message
                 changed.attachments = []
                 changed.flags |= Retention.filesExpiredFlag
-                try await channel.store(changed, in: entry, by: nil) {
-                    guard entry.message == message, channel.verdict(on: message) == .removeFiles else {
-                        throw Overtaken()
-                    }
+                try await channel.store(changed, over: message, in: entry, by: nil) {
+                    guard channel.verdict(on: message) == .removeFiles else { throw Overtaken() }
                 }
             }
-        } catch  where error is Overtaken || error as? APIError == .unknownMessage {
-            // The next pass takes it, if it is still there and due.
+        } catch  where error as? APIError == .unknownMessage {
+            // Its files have gone with it.
         }
     }
 

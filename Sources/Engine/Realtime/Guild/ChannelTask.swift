@@ -41,7 +41,7 @@ extension ChannelActor {
             try await withMessage(id) { channel, entry, message in
                 var changed = message
                 changed.flags |= ThreadDetails.starterFlag
-                try await channel.store(changed, in: entry, by: nil)
+                try await channel.store(changed, over: message, in: entry, by: nil)
             }
         case .alert(let userID, let source, let embed):
             guard let author = conversation.participant(userID) else { return }

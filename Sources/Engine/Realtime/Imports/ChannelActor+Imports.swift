@@ -14,7 +14,9 @@ extension ChannelActor {
                 state.yieldHistory(upTo: id)
                 try await recordHistoryUpdate(upTo: id)
             case .send: try await sendBridged(bridged(body))
-            case .edit: try await editBridged(id, to: bridged(body))
+            case .edit:
+                let files = body.elements("former_files").compactMap(\.snowflakeValue)
+                try await editBridged(id, to: bridged(body), formerFiles: files)
             }
         } catch is StoreError { throw APIError.notCommitted }
         return .nothing
@@ -80,23 +82,21 @@ extension ChannelActor {
         }
     }
 
-    private func editBridged(_ id: MessageID, to source: Message) async throws {
+    /// - Parameter formerFiles: those that the message had when the bridge read it. If one is gone, the edit may hold
+    ///   it or a new copy of it. It then fails with `.notCommitted`, and the bridge makes it again.
+    private func editBridged(_ id: MessageID, to source: Message, formerFiles: [AttachmentID]) async throws {
         guard let source = screened(source) else { return }
-        _ = try await withMessage(id) { channel, entry, _ in
-            func apply(to message: inout Message) {
-                (message.content, message.embeds, message.components) = (
-                    source.content, source.embeds, source.components
-                )
-                (message.attachments, message.mentions) = (source.attachments, source.mentions)
-                (message.editedAt, message.snapshots) = (source.editedAt, source.snapshots)
-                // Either side may suppress the previews.
-                message.flags |= source.flags & MessageLimits.suppressEmbedsFlag
-                if message.flags & MessageLimits.suppressEmbedsFlag != 0 { message = message.withoutPreviews }
-            }
-            guard var changed = entry.message else { return }
-            apply(to: &changed)
-            guard changed != entry.message else { return }
-            changed = try await channel.change(entry, by: nil, apply)
+        try await withMessage(id) { channel, entry, message in
+            guard Set(formerFiles).isSubset(of: message.attachments.map(\.id)) else { throw APIError.notCommitted }
+            var changed = message
+            (changed.content, changed.embeds, changed.components) = (source.content, source.embeds, source.components)
+            (changed.attachments, changed.mentions) = (source.attachments, source.mentions)
+            (changed.editedAt, changed.snapshots) = (source.editedAt, source.snapshots)
+            // Either side may suppress the previews.
+            changed.flags |= source.flags & MessageLimits.suppressEmbedsFlag
+            if changed.flags & MessageLimits.suppressEmbedsFlag != 0 { changed = changed.withoutPreviews }
+            guard changed != message else { return }
+            try await channel.store(changed, over: message, in: entry, by: nil)
             channel.services.settings.previews?.note(changed, in: channel.conversation)
         }
     }

@@ -241,7 +241,9 @@ final class IncomingBridge {
         )
         message.replacePeople(claimants)
         guard !message.isEmpty else { return nil }
-        try await perform(.imports(stored == nil ? .send : .edit, stored?.id ?? message.id), body: message.stored)
+        let formerFiles: [JSON] = (stored?.attachments ?? []).map { JSON($0.id) }
+        let body = message.stored.overlaid(with: ["former_files": .array(formerFiles)])
+        try await perform(.imports(stored == nil ? .send : .edit, stored?.id ?? message.id), body: body)
         if !original.isRetry, message.content.contains("://") {
             knownPreviews[id] = Set(original.previewFiles.map(\.link))
             let oldest = Timestamp.now().adding(seconds: -Self.previewSeconds)
