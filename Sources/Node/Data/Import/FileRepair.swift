@@ -30,7 +30,9 @@ extension Message {
     func awaits(_ file: ListedFile, beyond text: String) -> Bool {
         if standIns(for: file.link, beyond: text) > 0 { return true }
         guard let still = file.still, !attachments.contains(where: { $0.filename == file.name }) else { return false }
-        let gifs = (embeds.arrayValue ?? []).filter { $0["type"]?.stringValue == "gifv" }
+        // A preview made here may have the same picture. It begins with its `type`, and an imported embed never does.
+        let imported = (embeds.arrayValue ?? []).filter { $0.objectValue?.members.first?.key != "type" }
+        let gifs = imported.filter { $0["type"]?.stringValue == "gifv" }
         return gifs.contains { $0["thumbnail"]?["url"]?.stringValue == still }
     }
 

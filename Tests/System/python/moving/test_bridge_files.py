@@ -2,16 +2,19 @@
 import json
 import math
 import signal
+import threading
 
 import pytest
 from harness.bridge import start_bridge
 from harness.client import until
 from harness.database import sql
-from harness.moving import download, history, move, newcomer, prove
+from harness.moving import administrator, download, history, move, newcomer, prove
 from harness.operating import admin
-from mocks.discord_api import MP4, PNG, Discord, answer_as_gif_site
+from mocks.discord_api import MP4, PNG, Discord, answer_as_gif_site, options
+from nodes import free_port
 
 pytestmark = pytest.mark.standalone
+EMBED_LINKS = 1 << 14
 
 
 def refuse(discord, *contents):
@@ -150,12 +153,53 @@ def test_a_retry_replaces_the_still_that_an_older_version_left(target, discord, 
     refuse(discord, b"late")
     sent = discord.add_gif(bridged.talk, bridged.ada, "late")
     [message] = arrived(bridged, 1)
-    extras = json.dumps({"embeds": [{key: sent["embeds"][0][key] for key in ("type", "url", "thumbnail")}]})
+    extras = json.dumps({"embeds": [{key: sent["embeds"][0][key] for key in ("url", "thumbnail", "type")}]})
     sql(target, f"UPDATE messages SET content = '{sent['content']}', extras = '{extras}' WHERE channel_id = {bridged.talk} AND id = {message['id']}")
     refuse(discord)
     skip_wait(target, bridged)
     until(lambda: not waiting(target, bridged))
     assert shown(arrived(bridged, 1)[0]) == (sent["content"], [MP4])
+
+
+def test_an_edit_replaces_the_still_that_a_move_left(target, discord):
+    owner, talk = administrator(target), discord.add_channel("talk")
+    sent = discord.add_gif(talk, discord.add_member("ada"))
+    discord.gif_site.answer = lambda request: (404, None)
+    move(owner, discord)
+    until(lambda: owner.request("GET", f"/guilds/{discord.id}").is_success)
+    owner.put(f"/guilds/{discord.id}/bridge", {"token": discord.token, "channel_ids": [talk]})
+    until(lambda: discord.sockets and owner.get("/moves") == [])
+    assert [embed["type"] for embed in history(owner, talk)[0]["embeds"]] == ["gifv"]
+    refuse(discord)
+    discord.edit_message(sent, sent["content"])
+    until(lambda: history(owner, talk)[0]["edited_timestamp"])
+    assert shown(history(owner, talk)[0]) == (sent["content"], [MP4])
+
+
+class TestWithPreviews:
+    @pytest.fixture
+    def target(self, own_cluster):
+        port = free_port()
+        started = own_cluster(1, "--set", "previews.enabled=on", *options(f"http://127.0.0.1:{port}"))
+        started.discord_port = port
+        return started
+
+    def test_a_preview_made_here_does_not_bring_a_removed_gif_back(self, target, discord, bridged):
+        bridged.owner.put(f"/channels/{bridged.talk}/permissions/{discord.id}", {"type": 0, "allow": str(EMBED_LINKS), "deny": "0"})
+        gif, card = discord.gif("removed"), {"type": "link", "url": f"{discord.url}/race", "title": "Regatta"}
+        # The picture that the GIF's page names.
+        gif["thumbnail"]["url"] = f"{gif['url']}.gif"
+        # Beside a card, the GIF's file does not suppress the previews.
+        sent = discord.add_message(bridged.talk, bridged.ada, f"{gif['url']} {card['url']}", embeds=[gif, card])
+        admin(target.nodes[0], "file", "clean", "--id", arrived(bridged, 1)[0]["attachments"][0]["id"], "--yes")
+        with discord.lock:
+            sent["embeds"] = [gif]
+            discord.edit_message(sent, gif["url"])
+        [preview] = until(lambda: [embed for embed in arrived(bridged, 1)[0]["embeds"] if embed["type"] == "gifv"])
+        assert preview["thumbnail"]["url"] == gif["thumbnail"]["url"]
+        discord.edit_message(sent, f"again {gif['url']}")
+        until(lambda: arrived(bridged, 1)[0]["content"].startswith("again"))
+        assert shown(arrived(bridged, 1)[0]) == (sent["content"], [])
 
 
 @pytest.mark.parametrize("age", ["new", "old"])
@@ -205,6 +249,37 @@ def test_an_edit_brings_a_new_file_but_no_removed_one(target, discord, bridged):
     discord.edit_message(sent, "edited")
     until(lambda: arrived(bridged, 1)[0]["edited_timestamp"])
     assert shown(arrived(bridged, 1)[0]) == ("edited", [b"new"])
+
+
+@pytest.mark.parametrize("removed", ["attachment", "picture"])
+def test_a_file_that_is_removed_while_an_edit_downloads_stays_away(target, discord, bridged, removed):
+    talk, is_asked, is_removed = bridged.talk, threading.Event(), threading.Event()
+
+    def hold(request):
+        if discord.files.get(request.path) == b"new":
+            is_asked.set()
+            is_removed.wait(60)
+
+    embed = {"type": "rich", "title": "Boat", "image": {"url": discord.add_file(talk, "image.png", PNG)["url"]}}
+    sent = discord.add_message(talk, bridged.ada, "files", {"old.txt": b"old"}, embeds=[embed])
+    [before] = arrived(bridged, 1)
+    file = before["attachments"][0]["id"] if removed == "attachment" else before["embeds"][0]["image"]["url"].split("/")[-2]
+    discord.instead = hold
+    with discord.lock:
+        sent["attachments"].append(discord.add_file(talk, "new.txt", b"new", id=discord.new_id(now=True)))
+        discord.edit_message(sent, "edited")
+    until(is_asked.is_set)
+    admin(target.nodes[0], "file", "clean", "--id", file, "--yes")
+    is_removed.set()
+    until(lambda: arrived(bridged, 1)[0]["edited_timestamp"])
+    [after] = arrived(bridged, 1)
+    if removed == "attachment":
+        assert [one["filename"] for one in after["attachments"]] == ["new.txt"]
+        assert download(after["embeds"][0]["image"]["url"]) == PNG
+    else:
+        # A new copy would have another address.
+        assert after["embeds"] == before["embeds"]
+        assert shown(after) == ("edited", [b"new", b"old"])
 
 
 @pytest.mark.parametrize("kind", ["channel", "guild"])

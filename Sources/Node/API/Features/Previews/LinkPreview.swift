@@ -30,7 +30,7 @@ struct LinkPreview: Sendable, Equatable {
     /// Whether more of its page could add to a card.
     var lacksPart: Bool { description == nil || picture == nil }
 
-    /// Discord's embed object.
+    /// Discord's embed object. `type` must stay first: `Message.awaits` tells it from an imported one by that.
     func embed(of link: String) -> JSON {
         func name(_ name: Name) -> JSON {
             JSON(members: ["name": .string(name.text), "url": name.address.map { .string($0.url) }])
