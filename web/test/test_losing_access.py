@@ -1,5 +1,6 @@
 """What is open on the screen goes with the right to see it: after a kick, a block, a deletion or a log-out."""
 
+import pytest
 from playwright.sync_api import Page, expect
 from support import scenes
 from support.chat import field, message, say
@@ -38,6 +39,24 @@ def test_a_kick_closes_search_and_dialogs(scene):
     ada.call("DELETE", f"/guilds/{place['guild']}/members/{ben.call('GET', '/users/@me')['id']}")
     expect(page.get_by_text("You are not in this community")).to_be_visible()
     expect(page.get_by_text("good evening")).to_have_count(0)
+
+
+@pytest.mark.parametrize("when", ["online", "away"])
+def test_a_kick_deletes_the_stored_messages(scene, when):
+    ada, ben, place = scene()
+    page = ben.go(place["address"])
+    expect(message(page, "good evening")).to_be_visible()
+    kick = f"/guilds/{place['guild']}/members/{ben.call('GET', '/users/@me')['id']}"
+    ben.until(lambda: len(ben.kept("channels")), 1)
+    if when == "away":
+        page.goto(PLAIN)
+    ada.call("DELETE", kick)
+    if when == "away":
+        page.go_back()
+    ben.until(lambda: ben.kept("channels"), [])
+    page.reload()
+    expect(page.get_by_text("You are not in this community")).to_be_visible()
+    assert ben.kept("channels") == []
 
 
 def test_the_next_person_gets_no_dialog_recording_or_stored_message(scene):

@@ -336,6 +336,7 @@ export class FluxClient implements Client {
     if (t === "READY") this.isSynced.set(true);
     this.watch.handleEvent(t, d);
     this.histories.handleEvent(t, d);
+    if (/^(READY|(GUILD|CHANNEL|THREAD)_DELETE)$/.test(t)) void this.#opened.then(() => this.histories.deleteLost());
     emit(t as never, d as never);
     // State that changes all the time is not worth a save of everything.
     if (!/^(MESSAGE|TYPING|PRESENCE|READ_|VOICE|WATCH|MENTIONS|MEMBER_LIST|GUILD_MEMBERS|CHANNEL_UNREAD)/.test(t)) {

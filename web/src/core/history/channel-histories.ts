@@ -269,11 +269,18 @@ export class ChannelHistories implements Histories {
   save(): void {
     for (const [channel, { block, position, isAhead, isHidden }] of this.#histories) {
       if (!block || block.hasNewer || isAhead || isHidden || this.#saved.get(channel) === block) continue;
+      if (this.#isLost(channel)) continue;
       this.#saved.set(channel, block);
       const messages = block.messages.slice(-maxCachedMessages);
       const hasOlder = block.hasOlder || messages.length < block.messages.length;
       this.#storage.put(channel, { messages, hasOlder, place: position }).catch(() => {});
     }
+  }
+
+  /** Deletes the saved messages of channels that are gone, or that the person may no longer see. */
+  deleteLost(): void {
+    for (const channel of this.#saved.keys()) if (this.#isLost(channel)) this.#saved.delete(channel);
+    this.#storage.deleteWhere((channel) => this.#isLost(channel)).catch(() => {});
   }
 
   /** Tells the server at once what was read. */
@@ -283,6 +290,10 @@ export class ChannelHistories implements Histories {
 
   get #me(): Id {
     return this.#deps.store.me.get()?.id ?? "";
+  }
+
+  #isLost(channel: Id): boolean {
+    return !this.#deps.store.channels.peek(channel);
   }
 
   #compose(channel: Id): Timeline | undefined {

@@ -13,6 +13,7 @@ export interface CachedHistory {
 export interface HistoryStorage {
   get(channel: Id): Promise<CachedHistory | undefined>;
   put(channel: Id, history: CachedHistory): Promise<void>;
+  deleteWhere(matches: (channel: Id) => boolean): Promise<void>;
 }
 
 const maxChannels = 30;
@@ -32,6 +33,11 @@ export class DatabaseHistoryStorage implements HistoryStorage {
     await this.#database.write([{ shelf: "channels", put: { key: channel, savedAt: Date.now(), ...history } }]);
   }
 
+  async deleteWhere(matches: (channel: Id) => boolean): Promise<void> {
+    const keys = await this.#database.keys("channels");
+    await this.#database.write(keys.filter(matches).map((key) => ({ shelf: "channels", delete: key })));
+  }
+
   /** Deletes the least recently saved channels. */
   async prune(): Promise<void> {
     const cached = await this.#database.all<{ key: Id; savedAt: number }>("channels");
@@ -40,4 +46,8 @@ export class DatabaseHistoryStorage implements HistoryStorage {
   }
 }
 
-export const noopHistoryStorage: HistoryStorage = { get: async () => undefined, put: async () => {} };
+export const noopHistoryStorage: HistoryStorage = {
+  get: async () => undefined,
+  put: async () => {},
+  deleteWhere: async () => {},
+};

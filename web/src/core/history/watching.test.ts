@@ -8,6 +8,7 @@ import { FakeChannel, flushPromises } from "../test/channel";
 import { WatchList } from "../watch/watch-list";
 import type { LogEvent } from "./block";
 import { ChannelHistories } from "./channel-histories";
+import { noopHistoryStorage } from "./history-storage";
 
 /** A session that watches nothing yet, and a channel with the message "a", which is read. */
 function setup() {
@@ -139,7 +140,7 @@ test("a first page that may count missed reactions already is loaded again, and 
   const saved: unknown[] = [];
   const counts = new Set<number | undefined>();
   const count = () => histories.get(channel.id)?.messages[0]?.reactions?.[0]?.count;
-  histories.setStorage({ get: async () => undefined, put: async (_, { place }) => void saved.push(place.seq) });
+  histories.setStorage({ ...noopHistoryStorage, put: async (_, { place }) => void saved.push(place.seq) });
   for (const user of ["5", "6", "7"]) channel.react(newest(), user);
   await histories.open(channel.id);
   histories.timeline(channel.id).subscribe(() => counts.add(count()));
