@@ -1,6 +1,9 @@
 // The parts of Node that our tests use; its types are in neither registry.
 declare module "node:test" {
-  type Body = (context: { after(end: () => void | Promise<void>): void }) => void | Promise<void>;
+  export interface TestContext {
+    after(end: () => void | Promise<void>): void;
+  }
+  type Body = (context: TestContext) => void | Promise<void>;
   export default function test(name: string, body: Body): Promise<void>;
 }
 

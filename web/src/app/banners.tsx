@@ -31,6 +31,11 @@ export function Banners() {
           </Button>
         </div>
       )}
+      {connection === "queued" && (
+        <p className="strip">
+          <b>{t.busy}</b> {t.awayHint}
+        </p>
+      )}
       {upgrade && (
         <div className="strip">
           <p>

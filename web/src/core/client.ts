@@ -16,7 +16,7 @@ export type Phase = "starting" | "out" | "in";
 
 /** The gateway connection's status. `retryAt` is in milliseconds since 1970. */
 export type ConnectionStatus =
-  | { state: "connecting" | "open" }
+  | { state: "connecting" | "queued" | "open" }
   | { state: "offline" }
   | { state: "reconnecting"; retryAt: number };
 

@@ -74,7 +74,7 @@ test("a resume that is queued keeps its socket, until the server falls silent", 
   line.payload(Op.hello, { d: { heartbeat_interval: 400_000 } });
   line.now += 20_000;
   line.payload(Op.queued);
-  assert.equal(line.pause, 30_000);
+  assert.deepEqual(line.connection.state, { at: "opening", by: line.now + 30_000, isQueued: true });
   assert.deepEqual(line.due(), [{ type: "close", code: 4000 }]);
 });
 

@@ -30,8 +30,8 @@ export type State =
   | { at: "idle" }
   /** `until` is the time of the next attempt, or infinite if only a wake-up can start one. */
   | { at: "waiting"; until: number }
-  /** Connecting. READY or RESUMED must arrive before `by`. */
-  | { at: "opening"; by: number }
+  /** Connecting. READY or RESUMED must arrive before `by`. `isQueued`: the server has said that it is busy. */
+  | { at: "opening"; by: number; isQueued?: true }
   | { at: "open"; since: number };
 
 const noDeadline = Number.POSITIVE_INFINITY;
@@ -167,7 +167,7 @@ export class Connection {
         this.#heartbeat.answerBy = noDeadline;
         return [];
       case Op.queued:
-        if (this.#state.at === "opening") this.#state = { at: "opening", by: now + connectTimeoutMs };
+        if (this.#state.at === "opening") this.#state = { at: "opening", by: now + connectTimeoutMs, isQueued: true };
         return [];
       case Op.reconnect:
         return this.#onDisconnect(resumableCloseCode, now);

@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
-import test from "node:test";
+import test, { type TestContext } from "node:test";
 import type { Auth } from "../api/http";
 import { Gateway } from "./gateway";
 import { Op } from "./payloads";
 
-test("a response does not overtake the events that wait for the next frame", async (context) => {
+/** A gateway with a session, on a socket that the test feeds. */
+async function open(context: TestContext) {
   let receive = (_: object[]) => {};
   class WebSocket {
     set onmessage(take: (event: { data: string }) => void) {
@@ -33,6 +34,25 @@ test("a response does not overtake the events that wait for the next frame", asy
     { op: Op.hello, d: { heartbeat_interval: 40_000, requests: true } },
     { op: Op.dispatch, s: 1, t: "READY", d: { session_id: "a" } },
   ]);
+  return { gateway, receive, seen };
+}
+
+test("a queued connection says so until its new session is ready", async (context) => {
+  const { gateway, receive } = await open(context);
+  const states = [
+    { op: Op.invalidSession, d: false },
+    { op: Op.queued },
+    { op: Op.invalidSession, d: false },
+    { op: Op.dispatch, s: 1, t: "READY", d: { session_id: "b" } },
+  ].map((payload) => {
+    receive([payload]);
+    return gateway.status.get().state;
+  });
+  assert.deepEqual(states, ["connecting", "queued", "queued", "open"]);
+});
+
+test("a response does not overtake the events that wait for the next frame", async (context) => {
+  const { gateway, receive, seen } = await open(context);
   const response = gateway.request({});
   receive([
     { op: Op.dispatch, s: 2, t: "MESSAGE_REACTION_ADD", d: {} },

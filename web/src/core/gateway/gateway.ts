@@ -243,6 +243,10 @@ export class Gateway {
       return;
     }
     const shown = this.status.get().state;
+    if (state.at === "opening" && (state.isQueued || shown === "queued")) {
+      if (shown !== "queued") this.status.set({ state: "queued" });
+      return;
+    }
     // A try that may fail like the one before is no news: what the page says of it would come and go.
     if (state.at === "opening" && (shown === "reconnecting" || (shown === "offline" && !isOnline))) return;
     const now = state.at === "open" ? "open" : "connecting";

@@ -22,7 +22,7 @@ export function FindThread({ id, children }: { id: Id; children: ReactElement })
       .then(cacheThread, () => {})
       .then(() => setAsked(true));
   }, [id, connection]);
-  return isAsked || connection === "offline" || connection === "reconnecting" ? (
+  return isAsked || (connection !== "connecting" && connection !== "open") ? (
     children
   ) : (
     <div className="page-waits" aria-busy="true" />
