@@ -91,15 +91,13 @@ extension ChannelActor {
             edit.content = emoji.text(
                 without: await lookUpDeniedEmoji(in: emoji, of: message.applicationID ?? message.authorID))
         }
-        // It may have been changed meanwhile.
-        let former = entry.message ?? message
-        var changed = try apply(edit, to: former, new: new, permissions: permissions, repliedTo: repliedTo)
+        var changed = try apply(edit, to: message, new: new, permissions: permissions, repliedTo: repliedTo)
         // The answer that replaces a loading message is its first version.
-        if changesContent, former.flags & MessageLimits.loadingFlag == 0 { changed.editedAt = .now() }
+        if changesContent, message.flags & MessageLimits.loadingFlag == 0 { changed.editedAt = .now() }
         var right = right
-        right?.needed.formUnion(changed.permissionsToBorrow(since: former))
+        right?.needed.formUnion(changed.permissionsToBorrow(since: message))
         if let right { try check(right) }
-        try await store(changed, over: former, in: entry, by: right) {
+        try await store(changed, over: message, in: entry, by: right) {
             if changesContent { try home?.screen(changed.withoutPreviews, isNew: false) }
             if edit.poll != nil, let poll = Poll(changed.poll), !schedule(poll, of: changed.id) {
                 throw APIError.notCommitted
