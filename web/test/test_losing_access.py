@@ -59,6 +59,14 @@ def test_a_kick_deletes_the_stored_messages(scene, when):
     assert ben.kept("channels") == []
 
 
+def test_losing_the_history_deletes_the_stored_messages(scene):
+    ada, ben, place = scene()
+    expect(message(ben.go(place["address"]), "good evening")).to_be_visible()
+    ben.until(lambda: len(ben.kept("channels")), 1)
+    ada.call("PUT", f"/channels/{place['channel']}/permissions/{place['guild']}", {"type": 0, "allow": "0", "deny": str(1 << 16)})
+    ben.until(lambda: ben.kept("channels"), [])
+
+
 def test_the_next_person_gets_no_dialog_recording_or_stored_message(scene):
     ada, ben, place = scene()
     page = ada.page

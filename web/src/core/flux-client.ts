@@ -336,7 +336,6 @@ export class FluxClient implements Client {
     if (t === "READY") this.isSynced.set(true);
     this.watch.handleEvent(t, d);
     this.histories.handleEvent(t, d);
-    if (/^(READY|(GUILD|CHANNEL|THREAD)_DELETE)$/.test(t)) void this.#opened.then(() => this.histories.deleteLost());
     emit(t as never, d as never);
     // State that changes all the time is not worth a save of everything.
     if (!/^(MESSAGE|TYPING|PRESENCE|READ_|VOICE|WATCH|MENTIONS|MEMBER_LIST|GUILD_MEMBERS|CHANNEL_UNREAD)/.test(t)) {
@@ -351,6 +350,7 @@ export class FluxClient implements Client {
         void Promise.race([this.#opened, new Promise((late) => setTimeout(late, snapshotDelayMs))]).then(() => {
           if (this.store.me.get()) this.phase.set("in");
         });
+        void this.#opened.then(() => this.histories.deleteLost());
         this.#missingMembers.clear();
         void this.#fetchLimits();
         this.#background?.checkForUpdate();

@@ -7,6 +7,7 @@ import { FakeChannel, flushPromises } from "../test/channel";
 import { WatchList } from "../watch/watch-list";
 import type { LogEvent } from "./block";
 import { ChannelHistories } from "./channel-histories";
+import { noopHistoryStorage } from "./history-storage";
 
 /** A client with one channel, whose events the test delivers or loses. */
 function setup() {
@@ -23,11 +24,11 @@ function setup() {
     onOpened: () => {},
   });
   /** A new session: what READY tells of the channel. */
-  const ready = () => {
+  const ready = (guilds: object[] = []) => {
     const user = { id: "me", username: "me", global_name: null, avatar: null, email: null, locale: "en", bio: "" };
     const last = channel.messages.at(-1)?.id ?? null;
     const own = { id: channel.id, type: 1, last_message_id: last, last_seq: channel.seq, epoch: channel.epoch };
-    const empty = { guilds: [], relationships: [], presences: [], users: [], user_settings: {} };
+    const empty = { guilds, relationships: [], presences: [], users: [], user_settings: {} };
     const states = { read_state: { entries: [] }, user_guild_settings: { entries: [] } };
     applyEvent(store, "READY", { user, private_channels: [own], ...empty, ...states });
     watch.ready(false);
@@ -347,4 +348,18 @@ test("a new message with an id before the loaded ones leaves no gap", async () =
   await histories.open(channel.id);
   deliver(channel.write("late", { id: "5" }));
   assert.equal(shown()?.[0], "11");
+});
+
+test("saved messages go with their channel, unless its guild is only unavailable", async () => {
+  const { channel, histories, ready } = setup();
+  const guilds = new Map(Object.entries({ [channel.id]: undefined, waits: "down", kicked: "left", closed: undefined }));
+  histories.setStorage({
+    ...noopHistoryStorage,
+    channels: async () => [...guilds.keys()],
+    get: async (id) => ({ messages: [], hasOlder: false, place: { epoch: 1, seq: 1 }, guild: guilds.get(id) }),
+    delete: async (id) => void guilds.delete(id),
+  });
+  await ready([{ id: "down", unavailable: true }]);
+  await histories.deleteLost();
+  assert.deepEqual([...guilds.keys()], [channel.id, "waits"]);
 });

@@ -186,6 +186,7 @@ export class ChannelHistories implements Histories {
     this.ephemeral.handleEvent(t, d as Message);
     if (t === "WATCH_ACK") void this.#loader.sync([...this.#histories.keys()]);
     if (accessEvents.test(t)) this.#reviewAccess();
+    if (accessEvents.test(t) && t !== "WATCH_ACK") void this.deleteLost();
     if (/^((CHANNEL|THREAD|GUILD)_CREATE|THREAD_LIST_SYNC|READY)$/.test(t)) {
       for (const id of this.#refused)
         if (this.#deps.store.channels.peek(id) && this.#refused.delete(id)) void this.open(id);
@@ -273,14 +274,26 @@ export class ChannelHistories implements Histories {
       this.#saved.set(channel, block);
       const messages = block.messages.slice(-maxCachedMessages);
       const hasOlder = block.hasOlder || messages.length < block.messages.length;
-      this.#storage.put(channel, { messages, hasOlder, place: position }).catch(() => {});
+      const guild = this.#deps.store.channels.peek(channel)?.guild_id;
+      this.#storage.put(channel, { messages, hasOlder, place: position, guild }).catch(() => {});
     }
   }
 
-  /** Deletes the saved messages of channels that are gone, or that the person may no longer see. */
-  deleteLost(): void {
-    for (const channel of this.#saved.keys()) if (this.#isLost(channel)) this.#saved.delete(channel);
-    this.#storage.deleteWhere((channel) => this.#isLost(channel)).catch(() => {});
+  /** Deletes the saved messages of channels that are gone, or that the person may no longer read. */
+  async deleteLost(): Promise<void> {
+    const storage = this.#storage;
+    try {
+      for (const channel of await storage.channels()) {
+        if (!this.#isLost(channel)) continue;
+        // READY tells nothing about the channels of an unavailable guild.
+        const guild = (await storage.get(channel))?.guild;
+        if (guild && this.#deps.store.guilds.peek(guild)?.unavailable) continue;
+        this.#saved.delete(channel);
+        await storage.delete(channel);
+      }
+    } catch {
+      // The next READY tries again.
+    }
   }
 
   /** Tells the server at once what was read. */
@@ -293,7 +306,7 @@ export class ChannelHistories implements Histories {
   }
 
   #isLost(channel: Id): boolean {
-    return !this.#deps.store.channels.peek(channel);
+    return !this.#deps.store.channels.peek(channel) || this.#mayReadHistory(channel) === false;
   }
 
   #compose(channel: Id): Timeline | undefined {

@@ -7,13 +7,16 @@ export interface CachedHistory {
   readonly messages: readonly Message[];
   readonly hasOlder: boolean;
   readonly place: LogPosition;
+  /** Missing for a DM, and in older records. */
+  readonly guild?: Id | undefined;
 }
 
 /** The cache of messages between visits. */
 export interface HistoryStorage {
   get(channel: Id): Promise<CachedHistory | undefined>;
   put(channel: Id, history: CachedHistory): Promise<void>;
-  deleteWhere(matches: (channel: Id) => boolean): Promise<void>;
+  channels(): Promise<Id[]>;
+  delete(channel: Id): Promise<void>;
 }
 
 const maxChannels = 30;
@@ -33,9 +36,12 @@ export class DatabaseHistoryStorage implements HistoryStorage {
     await this.#database.write([{ shelf: "channels", put: { key: channel, savedAt: Date.now(), ...history } }]);
   }
 
-  async deleteWhere(matches: (channel: Id) => boolean): Promise<void> {
-    const keys = await this.#database.keys("channels");
-    await this.#database.write(keys.filter(matches).map((key) => ({ shelf: "channels", delete: key })));
+  channels(): Promise<Id[]> {
+    return this.#database.keys("channels");
+  }
+
+  delete(channel: Id): Promise<void> {
+    return this.#database.write([{ shelf: "channels", delete: channel }]);
   }
 
   /** Deletes the least recently saved channels. */
@@ -49,5 +55,6 @@ export class DatabaseHistoryStorage implements HistoryStorage {
 export const noopHistoryStorage: HistoryStorage = {
   get: async () => undefined,
   put: async () => {},
-  deleteWhere: async () => {},
+  channels: async () => [],
+  delete: async () => {},
 };
