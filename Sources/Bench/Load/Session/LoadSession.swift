@@ -173,7 +173,7 @@ final class LoadSession {
             comeBack(after: pause)
         case .identify:
             put(person.identify(watching: person.usesWatch ? watchList : nil, isLazy: loop.settings.hasLazyMembers))
-            // The node keeps room for it, and a loop that reads large READYs ticks only every second or so.
+            // The node keeps room for it, and a loop that reads large READYs is slow to tick.
             flush()
         case .resume:
             let last = sequence?.last ?? 0
