@@ -7,6 +7,7 @@ import ssl
 import subprocess
 import sys
 import time
+from collections import Counter
 from collections.abc import Sequence
 from contextlib import ExitStack
 from pathlib import Path
@@ -85,6 +86,8 @@ class LargeGuild(ExitStack):
         self.lines = Path(people).read_text().splitlines(keepends=True)
         self.channels: list[str] = json.loads(self.lines[0])["channel_ids"]
         self.started = 0
+        # What `failover` has measured, for programs. None stands for a figure that could not be measured.
+        self.figures: Report = {}
 
     @property
     def running(self) -> list[Node]:
@@ -121,6 +124,7 @@ class LargeGuild(ExitStack):
                                          "--duration", str(LONGEST_SECONDS), "--drain", "60"))
         wait_for("the hidden tabs", lambda: all([one.has_said("messages a second") for one in generators]), LONGEST_SECONDS)
         nodes, postgres = ((processor_seconds(group) - was) * 1e3 / len(lines) for group, was in zip(servers, before))
+        self.figures["opening_cpu_ms"] = {"nodes": nodes, "postgres": postgres}
         memory = sum(metrics(node).get("process_resident_memory_bytes", math.nan) for node in self.cluster.nodes)
         print(f"{len(lines)} hidden tabs from {count} processes are open after {time.monotonic() - start:.0f} s; each took {nodes:.2f} ms "
               f"in the nodes and {postgres:.2f} ms in Postgres. The nodes hold {memory / 1e6:.0f} MB.", flush=True)
@@ -186,17 +190,25 @@ class LargeGuild(ExitStack):
                           "--duration", "400", "--drain", "60")
         wait_for("the load", lambda: load.has_said("messages a second"), 120)
         time.sleep(8)
-        self.kill(owner, [load, *tabs])
+        are_back = self.kill(owner, [load, *tabs])
         during = self.end([load])
         after = self.steady(self.channels[-1], "after the kill")
         start = time.monotonic()
         self.request("DELETE", f"messages/{everyone[0]}")
         hidden = self.end(tabs)
         print(f"one of two @everyone was deleted; the audit of the hidden tabs, which waits for their counts, took {time.monotonic() - start:.0f} s")
-        status = audit([before, *during, after, *hidden])
+        reports = [before, *during, after, *hidden]
+        status = audit(reports)
         recoveries = [row for report in during + hidden for row in report["recoveries"]]
-        print(f"the kill: {sum(report['counters']['lost_sessions'] for report in during + hidden)} sessions began anew, the last after "
-              f"{max(row['reopened_ms']['max'] or 0 for row in recoveries) / 1e3:.1f} s; the median channel had no acknowledgement for "
+        lost = sum(report["counters"]["lost_sessions"] for report in during + hidden)
+        last = max(row["reopened_ms"]["max"] or 0 for row in recoveries)
+        self.figures |= {
+            "lost_sessions": lost, "all_back_ms": last if are_back else None, "take_over_ms": recoveries[0]["take_over_ms"],
+            "delivery_after_take_over_p99_ms": recoveries[0]["delivery_after_take_over_p99_ms"],
+            "before": before["steps"][-1], "after": after["steps"][-1],
+            "violations": sum((Counter(report["violations"]) for report in reports), Counter()),
+        }
+        print(f"the kill: {lost} sessions began anew, the last after {last / 1e3:.1f} s; the median channel had no acknowledgement for "
               f"{(recoveries[0]['silence_ms']['p50'] or math.nan) / 1e3:.1f} s; deliveries of that load: {latency(during[0]['steps'][0])}")
         print(f"the new owner's first message came after {(recoveries[0]['take_over_ms'] or math.nan) / 1e3:.1f} s; from then on, deliveries "
               f"took {recoveries[0]['delivery_after_take_over_p99_ms'] or math.nan:.0f} ms at p99")
@@ -217,8 +229,8 @@ class LargeGuild(ExitStack):
         with urlopen(request, timeout=60, context=ssl.create_default_context(cafile=self.cluster.certificate)) as response:
             return json.loads(response.read() or "null")
 
-    def kill(self, node: Node, generators: Sequence[Generator]) -> None:
-        """Returns when all sessions are back, or says that they are not."""
+    def kill(self, node: Node, generators: Sequence[Generator]) -> bool:
+        """Waits for all sessions to be back, and returns whether they are."""
         print(f"killing {node.name}, the guild's owner, with {metrics(node).get('flux_sessions', math.nan):.0f} sessions", flush=True)
         mark = f"kill {node.url}"
         for generator in generators:
@@ -228,7 +240,9 @@ class LargeGuild(ExitStack):
         end = time.monotonic() + RECOVERY_SECONDS
         while not all(generator.has_said("all sessions are back") for generator in generators):
             if time.monotonic() > end:
-                return print(f"NOT ALL SESSIONS ARE BACK after {RECOVERY_SECONDS} s", flush=True)
+                print(f"NOT ALL SESSIONS ARE BACK after {RECOVERY_SECONDS} s", flush=True)
+                return False
             time.sleep(0.5)
         # The last ones catch up under the load too.
         time.sleep(3)
+        return True

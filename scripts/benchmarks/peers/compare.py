@@ -1,5 +1,6 @@
 """One room, one sender, frames of about 1,000 bytes. The rate rises until a server misses a message or its p99 passes 100 ms."""
 import argparse
+import json
 import math
 import statistics
 import subprocess
@@ -10,6 +11,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from nodes import processor_seconds
+from benchmarks.peers import servers
 from benchmarks.peers.servers import PROGRAMS, SERVERS, Room
 
 RATES = [10, 50, 200, 500, 800, 1000, 1200, 1400, 1600, 1800, 2000, 2400, 2800, 3400, 4000]
@@ -102,13 +104,20 @@ def main() -> None:
     parser.add_argument("--seconds", type=int, default=2, choices=range(1, 4), help="of each step; the meter sends no heartbeats")
     parser.add_argument("--rounds", type=int, default=3, help="the servers take turns, and the median counts")
     parser.add_argument("--plot", type=Path, metavar="FILE", help="draw the CPU of a delivery by rate, as SVG")
+    parser.add_argument("--flux", metavar="PATH", help="another build of Flux")
+    parser.add_argument("--json", action="store_true", help="print a line of JSON for each round instead of the table, with null for a rate that a server did not reach")
     options = parser.parse_args()
+    servers.flux_program = options.flux
     rates = sorted(options.rates)
     if rates[0] < 1:
         parser.error("a rate is at least 1")
     rounds = [{name: measure(name, options.receivers, options.seconds, rates) for name in options.only} for _ in range(options.rounds)]
     results = {name: median([one[name] for one in rounds]) for name in options.only}
-    print(table(results, rates))
+    if options.json:
+        for one in rounds:
+            print(json.dumps({name: {rate: steps[rate]._asdict() if rate in steps else None for rate in rates} for name, (steps, _) in one.items()}))
+    else:
+        print(table(results, rates))
     if options.plot:
         options.plot.write_text(plot(results))
 

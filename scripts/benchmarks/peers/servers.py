@@ -14,6 +14,8 @@ from nodes import Cluster, free_port, wait_for
 from benchmarks.sockets import Line, frame
 
 PROGRAMS = Path(sys.executable).parent
+# Another build than the one in .build/release.
+flux_program: str | None = None
 
 
 class Room(NamedTuple):
@@ -45,7 +47,7 @@ def connect(stack: ExitStack, port: int) -> Line:
 
 
 def flux(stack: ExitStack, _: Path, size: int, query: str = "", one_loop: bool = True) -> Room:
-    cluster = Cluster(1, ["--rate-limits", "off", *(["--set", "loops=1"] if one_loop else [])])
+    cluster = Cluster(1, ["--rate-limits", "off", *(["--set", "loops=1"] if one_loop else [])], program=flux_program)
     stack.callback(cluster.stop)
     node = cluster.nodes[0]
     people = [json.loads(row) for row in Path(cluster.provision(size, 1, size)).read_text().splitlines()]
@@ -77,7 +79,7 @@ def nats(stack: ExitStack, home: Path, size: int) -> Room:
 
 def ejabberd(stack: ExitStack, home: Path, size: int) -> Room:
     """A group chat whose archive is in Postgres. Joins are not announced, because they would cost a million presences."""
-    cluster, port = Cluster(0), free_port()
+    cluster, port = Cluster(0, program=flux_program), free_port()
     stack.callback(cluster.stop)
     url = urlsplit(cluster.database)
     password = unquote(url.password or "")
