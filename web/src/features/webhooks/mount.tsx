@@ -1,6 +1,8 @@
+import { webhookEntryStrings } from "strings/webhookEntry";
 import { webhookReasonsStrings } from "strings/webhookReasons";
 import { subscribe } from "../../core/event-bus";
 import { addErrorMessages } from "../../core/i18n/error-messages";
+import { getStrings } from "../../core/i18n/strings";
 import { Permission } from "../../core/model/permissions";
 import { client } from "../../core/start";
 import { lazy } from "../../ui/boundary";
@@ -14,7 +16,7 @@ addErrorMessages(webhookReasonsStrings);
 contribute("guild-settings", ({ guild }) => [
   Boolean(client.store.permissions({ guild }) & Permission.manageWebhooks) && {
     id: "webhooks",
-    label: "Webhooks",
+    label: getStrings(webhookEntryStrings).title,
     icon: "link",
     view: () => <WebhooksPage guild={guild} />,
   },
