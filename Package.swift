@@ -21,7 +21,6 @@ let lifecycle: Target.Dependency = .product(name: "ServiceLifecycle", package: "
 
 let package = Package(
     name: "flux",
-    platforms: [.macOS(.v15)],
     products: [
         .executable(name: "flux", targets: ["flux"]),
         .executable(name: "flux-bench", targets: ["flux-bench"]),
