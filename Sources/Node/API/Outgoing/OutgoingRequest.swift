@@ -20,6 +20,8 @@ public struct OutgoingRequest: Sendable {
     public var timeLimit: Duration
     /// The most bytes of the response's body.
     public var sizeLimit: Int
+    /// Marks a request that only reads although its method is neither GET nor HEAD.
+    var isQuery = false
 
     public init(
         _ method: HTTPMethod = .GET, _ address: WebAddress, headers: [(String, String)] = [], body: [UInt8] = [],
@@ -35,7 +37,7 @@ public struct OutgoingRequest: Sendable {
     }
 
     /// Whether sending it twice does no harm.
-    var isRepeatable: Bool { method == .GET || method == .HEAD }
+    var isRepeatable: Bool { method == .GET || method == .HEAD || isQuery }
 
     var head: HTTPRequestHead {
         var fields = HTTPHeaders(headers)

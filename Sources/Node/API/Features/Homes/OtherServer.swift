@@ -22,13 +22,14 @@ struct OtherServer: Sendable {
     /// Calls one of its routes; with a body, by POST. Nil without a response of 200 in JSON.
     func call(
         _ path: String, _ body: JSON? = nil, over http: OutgoingHTTP, timeLimit: Duration = .seconds(10),
-        sizeLimit: Int = 16 << 10
+        sizeLimit: Int = 16 << 10, isQuery: Bool = false
     ) async throws(OutgoingError) -> JSON? {
         guard let address = WebAddress(origin + "/api/v10" + path) else { return nil }
-        let response = try await http.send(
-            OutgoingRequest(
-                body == nil ? .GET : .POST, address, headers: [("Content-Type", "application/json")],
-                body: body?.encoded() ?? [], chosenBy: .user, timeLimit: timeLimit, sizeLimit: sizeLimit))
+        var request = OutgoingRequest(
+            body == nil ? .GET : .POST, address, headers: [("Content-Type", "application/json")],
+            body: body?.encoded() ?? [], chosenBy: .user, timeLimit: timeLimit, sizeLimit: sizeLimit)
+        request.isQuery = isQuery
+        let response = try await http.send(request)
         guard response.status == 200 else { return nil }
         var limits = JSONLimits.request
         (limits.bytes, limits.values) = (sizeLimit, sizeLimit / 8)

@@ -74,7 +74,8 @@ struct RemotePoller: Sendable {
         do {
             let answers = try await server.call(
                 "/auth/home/counts", ["tokens": .array(polls.map { .string($0.token) })], over: http,
-                timeLimit: timeLimit, sizeLimit: polls.count * Self.bytesPerPerson)?["counts"]?.arrayValue
+                timeLimit: timeLimit, sizeLimit: polls.count * Self.bytesPerPerson, isQuery: true)?["counts"]?
+                .arrayValue
             return answers?.count == polls.count ? answers : nil
         } catch {
             logger.debug("a remote failed: \(error)", metadata: ["remote": "\(server.origin)"])
