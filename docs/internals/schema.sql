@@ -655,10 +655,14 @@ CREATE TABLE home_tokens (
     is_shared boolean NOT NULL,
     avatar text,
     pending_since timestamp with time zone,
+    pending_hash bytea,
+    pending_ticket bytea,
     CONSTRAINT home_tokens_hash_key UNIQUE (hash),
     CONSTRAINT home_tokens_pkey PRIMARY KEY (issuer, subject)
 );
 CREATE INDEX home_tokens_pending ON home_tokens USING btree (pending_since) WHERE pending_since IS NOT NULL;
+CREATE INDEX home_tokens_pending_hash ON home_tokens USING btree (pending_hash) WHERE pending_hash IS NOT NULL;
+CREATE INDEX home_tokens_pending_ticket ON home_tokens USING btree (pending_ticket) WHERE pending_ticket IS NOT NULL;
 
 -- account deletion: purge("user_id")
 -- export: person

@@ -89,5 +89,6 @@ public struct Migration: Sendable {
         Migration(65, "bridge_retries", PackageResources._065_bridge_retries_sql, oldestReader: 11),
         Migration(66, "homes", PackageResources._066_homes_sql, oldestReader: 11),
         Migration(67, "personal_tokens", PackageResources._067_personal_tokens_sql, oldestReader: 11),
+        Migration(68, "pending_home_tokens", PackageResources._068_pending_home_tokens_sql, oldestReader: 11),
     ]
 }

@@ -195,18 +195,50 @@ def test_a_second_factor_shuts_the_home_out_and_administrators_need_one(person, 
     guest.patch("/users/@me", {"password": "", "new_password": "a password there"})
     guest.password = "a password there"
     operator = Client(remote.url, sign_in(remote.url, ada, counts=False).json()["token"])
-    Authenticator().add(guest)
+    key = Authenticator().add(guest)
     assert operator.refusal("GET", "/users/@me")[0] == 401
     admin(remote.node, "user", "promote", ada.name)
-    answer = sign_in(remote.url, ada, counts=True).json()
-    assert answer["mfa"] and "token" not in answer
+
+    def sign_in_with_counts():
+        answer, door = sign_in(remote.url, ada, counts=True).json(), Client(remote.url)
+        assert answer["mfa"] and "token" not in answer
+        ticket = {"ticket": answer["ticket"]}
+        door.post("/auth/passkey/finish", {**ticket, "passkey": key.get(door, door.post("/auth/passkey/start", ticket))})
+
+    sign_in_with_counts()
     shown(ada, state="refused")
     guest.patch("/users/@me/home", {"shares_counts": True})
     ada.delete(f"{REMOTES}/{shown(ada, state='ok')['id']}")
-    assert sign_in(remote.url, ada, counts=True).json()["mfa"]
+    sign_in_with_counts()
     shown(ada, state="refused")
     sql(remote.database, f"UPDATE users SET mfa_enabled = false WHERE id = {guest.id}")
     assert refusal(sign_in(remote.url, ada)) == NEEDS_FACTOR
+
+
+def test_whoever_gets_the_homes_domain_reads_no_counts_past_a_second_factor(remote, there, other):
+    owner, door, thief = there.owner, Client(remote.url), Client(remote.url).register()
+    own = other.become_home_of(owner, owner.password, id="7")
+    _, codes = add_second_factor(owner)
+
+    def come_back(visit):
+        return other.come_back(visit, id="7"), other.counts_token()
+
+    def reads(token):
+        return counts_of(remote.url, token)[0] not in ("refused", "unknown")
+
+    answer, linking = come_back(Visit(thief, other.url, thief.password))
+    assert answer.status_code == 409 and counts_of(remote.url, linking) == ["refused"]
+    _, stolen = come_back(Visit(door, other.url))
+    # Neither the person's switch nor another of their logins vouches for it.
+    owner.patch("/users/@me/home", {"shares_counts": True})
+    ticket = door.post("/auth/login", {"login": owner.name, "password": owner.password})["ticket"]
+    door.post("/auth/mfa/totp", {"ticket": ticket, "code": codes[0]})
+    assert counts_of(remote.url, stolen) == ["refused"] and reads(own)
+
+    answer, new = come_back(Visit(door, other.url))
+    assert not reads(new)
+    door.post("/auth/mfa/totp", {"ticket": answer.json()["ticket"], "code": codes[1]})
+    assert reads(new) and counts_of(remote.url, own, stolen, linking) == ["unknown"] * 3
 
 
 def test_an_account_links_changes_and_unlinks_its_home(person, remote, there, other):

@@ -91,7 +91,11 @@ class OtherServer(Website):
         self.answer("/oauth2/remote/token", {"id": str(secrets.randbits(60)), "counts": True, **account})
         return visit.finish({"code": "x", "state": visit.link["state"], "iss": self.url})
 
-    def become_home_of(self, who, password):
+    def become_home_of(self, who, password, **account):
         """Returns the token for their counts."""
-        assert self.come_back(Visit(who, self.url, password)).json() == {"linked": True}
+        assert self.come_back(Visit(who, self.url, password), **account).json() == {"linked": True}
+        return self.counts_token()
+
+    def counts_token(self):
+        """The one that the remote has offered last."""
         return json.loads(self.posted["/api/v10/oauth2/remote/token"])["counts_token"]

@@ -22,7 +22,7 @@ package struct HomeTokens: Sendable {
         package let identity: ProviderIdentity
         /// Nil until the identity has an account.
         package let userID: UserID?
-        /// False if the person does not share their counts, or is locked.
+        /// False if the person does not share their counts or is locked, or the token is pending.
         package let isShared: Bool
     }
 
@@ -35,9 +35,15 @@ package struct HomeTokens: Sendable {
         try await database.run(Statement(Queries.offer, Self.values(identity, hash) + [.text(avatar)]))
     }
 
-    /// Replaces a known identity's token. No second factor has been shown yet, so an account with one stops sharing if it had no token.
-    package func replace(_ hash: [UInt8]?, of identity: ProviderIdentity) async throws(StoreError) {
-        try await database.run(Statement(Queries.replace, Self.values(identity, hash)))
+    /// Stores a known identity's next token. It reads nothing until `confirm` is called with the same `ticket`, which is a hash too.
+    package func propose(_ hash: [UInt8]?, of identity: ProviderIdentity, ticket: [UInt8]) async throws(StoreError) {
+        try await database.run(Statement(Queries.propose, Self.values(identity, hash) + [.bytes(ticket)]))
+    }
+
+    /// Replaces a token with the one that is pending under this ticket, if any. Only the home says that the person has consented,
+    /// so an account with a second factor stops sharing if it had no token.
+    package func confirm(ticket: [UInt8]) async throws(StoreError) {
+        try await database.run(Statement(Queries.confirm, [.bytes(ticket)]))
     }
 
     /// Gives an account this home in place of any other. Somebody else's identity violates `identities_pkey`.
@@ -94,22 +100,30 @@ package struct HomeTokens: Sendable {
 
     private enum Queries {
         private static let ofUser = "i.user_id = $1 AND t.issuer = i.issuer AND t.subject = i.subject"
+        private static let nothingPending = "pending_hash = NULL, pending_ticket = NULL"
 
         static let offer = PreparedQuery(
             "homeTokens.offer",
             """
             INSERT INTO home_tokens (issuer, subject, hash, is_shared, avatar, pending_since)
             VALUES ($1, $2, $3, $3 IS NOT NULL, $4, now())
-            ON CONFLICT (issuer, subject) DO UPDATE SET hash = $3, is_shared = $3 IS NOT NULL, avatar = $4, pending_since = now()
+            ON CONFLICT (issuer, subject) DO UPDATE
+                SET hash = $3, is_shared = $3 IS NOT NULL, avatar = $4, pending_since = now(), \(nothingPending)
             """, [.text, .text, .bytea, .text])
 
-        static let replace = PreparedQuery(
-            "homeTokens.replace",
+        static let propose = PreparedQuery(
+            "homeTokens.propose",
+            "UPDATE home_tokens SET pending_hash = $3, pending_ticket = $4 WHERE issuer = $1 AND subject = $2",
+            [.text, .text, .bytea, .bytea], repeatable: true)
+
+        static let confirm = PreparedQuery(
+            "homeTokens.confirm",
             """
-            UPDATE home_tokens SET hash = $3, is_shared = is_shared AND (hash IS NOT NULL OR NOT EXISTS (
-                SELECT FROM second_factors WHERE user_id = (SELECT user_id FROM identities WHERE issuer = $1 AND subject = $2)))
-            WHERE issuer = $1 AND subject = $2
-            """, [.text, .text, .bytea])
+            UPDATE home_tokens t SET hash = pending_hash, \(nothingPending), is_shared = is_shared AND (hash IS NOT NULL OR NOT EXISTS (
+                SELECT FROM second_factors
+                WHERE user_id = (SELECT user_id FROM identities WHERE issuer = t.issuer AND subject = t.subject) OFFSET 0))
+            WHERE pending_ticket = $1
+            """, [.bytea], repeatable: true)
 
         static let takeAvatar = PreparedQuery(
             "homeTokens.takeAvatar",
@@ -139,10 +153,13 @@ package struct HomeTokens: Sendable {
             FROM home_tokens t
             LEFT JOIN LATERAL (SELECT user_id FROM identities WHERE issuer = t.issuer AND subject = t.subject OFFSET 0) i ON true
             WHERE t.hash = ANY ($1)
+            UNION ALL SELECT pending_hash, issuer, subject, NULL, false FROM home_tokens WHERE pending_hash = ANY ($1)
             """, [.byteaArray])
 
         static let revoke = PreparedQuery(
-            "homeTokens.revoke", "UPDATE home_tokens SET hash = NULL WHERE hash = $1", [.bytea], repeatable: true)
+            "homeTokens.revoke",
+            "UPDATE home_tokens SET hash = NULL, \(nothingPending) WHERE hash = $1 OR pending_hash = $1", [.bytea],
+            repeatable: true)
 
         static let purge = PreparedQuery(
             "homeTokens.purge",

@@ -1,4 +1,6 @@
 import FluxCore
+import FluxSecurity
+import FluxStore
 import HTTPTypes
 
 /// The last steps that all ways to sign in share.
@@ -10,12 +12,21 @@ extension AccountSystem {
     /// Logs a person in, or answers with a ticket if they have a second factor.
     func passFirstFactor(_ user: User, _ request: APIRequest, withTokens: Bool) async throws -> APIResponse {
         guard user.hasSecondFactor else { return try await logIn(user, request, withTokens: withTokens) }
-        let ticket = try await tickets.issue(.secondFactor, to: user.id.description)
+        return try await askForSecondFactor(of: user, ticket: tickets.issue(.secondFactor, to: user.id.description))
+    }
+
+    func askForSecondFactor(of user: User, ticket: String) async throws -> APIResponse {
         let factors = try await methods.summary(of: user.id)
         return .secret([
             "mfa": true, "totp": .bool(factors.hasApp), "passkey": .bool(factors.passkeys > 0), "backup": true,
             "ticket": .string(ticket),
         ])
+    }
+
+    /// Spends the ticket of a person who has shown their second factor. If a home server sent them, its new token now works.
+    func passSecondFactor(ticket: String) async throws {
+        try await tickets.user(of: ticket, .secondFactor, spending: true)
+        try await HomeTokens(database).confirm(ticket: Digest.sha256(ticket.utf8))
     }
 
     /// Begins the login of a person who has passed every check.

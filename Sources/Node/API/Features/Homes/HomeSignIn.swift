@@ -130,13 +130,20 @@ public struct HomeSignIn: Sendable {
             throw APIError.homeFailed
         }
         let (identity, hash) = (account.identity, account.sharesCounts ? token.hash : nil)
-        // The home has given up its former token, whatever becomes of this sign-in.
-        try await tokens.replace(hash, of: identity)
+        // The home has given up its former token, and would drop the new one if a refused sign-in left it unknown.
+        let proposal = OAuthToken().hash
+        try await tokens.propose(hash, of: identity, ticket: proposal)
         if let ticket = flow.linkTicket { return try await link(identity, hash: hash, ticket: ticket) }
         if let user = try await system.user(with: identity, under: gate) {
             try await requireSecondFactorOfAdministrator(user)
             await copyAvatar(to: user.id)
-            return try await system.passFirstFactor(user, request, withTokens: returnsToken)
+            guard user.hasSecondFactor else {
+                try await tokens.confirm(ticket: proposal)
+                return try await system.logIn(user, request, withTokens: returnsToken)
+            }
+            let ticket = try await system.tickets.issue(.secondFactor, to: user.id.description)
+            try await tokens.propose(hash, of: identity, ticket: Digest.sha256(ticket.utf8))
+            return try await system.askForSecondFactor(of: user, ticket: ticket)
         }
         try await tokens.offer(hash, of: identity, avatar: account.avatarURL)
         let ticket = try await system.tickets.issue(.registerHome, to: "\(issuer) \(identity.subject)")

@@ -65,7 +65,7 @@ struct PasskeyRoutes {
             // A refused passkey leaves the ticket good.
             user = try await system.tickets.user(of: ticket, .secondFactor, spending: false)
             try await passkeys.spend(credential, .passkeySecondStep, of: user.id)
-            try await system.tickets.user(of: ticket, .secondFactor, spending: true)
+            try await system.passSecondFactor(ticket: ticket)
         } else {
             user = try await person(passkeys.identify(credential))
         }

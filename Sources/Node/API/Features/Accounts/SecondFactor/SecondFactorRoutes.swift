@@ -49,7 +49,7 @@ struct SecondFactorRoutes {
         // A mistyped code leaves the ticket good.
         let user = try await system.tickets.user(of: ticket, .secondFactor, spending: false)
         try await system.secondFactor.spend(code, of: user.id)
-        try await system.tickets.user(of: ticket, .secondFactor, spending: true)
+        try await system.passSecondFactor(ticket: ticket)
         return try await system.logIn(user, request, withTokens: returnsToken)
     }
 
