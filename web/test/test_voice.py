@@ -194,7 +194,7 @@ def test_moderators_and_limits(two):
     page.get_by_label("User limit").fill("1")
     page.get_by_label("Bitrate").select_option("32000")
     with page.expect_response(lambda answer: answer.request.method == "PATCH"):
-        page.get_by_role("button", name="Save").click()
+        page.get_by_role("button", name="Save", exact=True).click()
     page.go_back()
     join(ada, "Booth")
     ada.until(lambda: page.evaluate("peers.at(-1).getSenders()[0].getParameters().encodings[0].maxBitrate"), 32000)
