@@ -218,7 +218,11 @@ def test_a_second_factor_shuts_the_home_out_and_administrators_need_one(person, 
 def test_whoever_gets_the_homes_domain_reads_no_counts_past_a_second_factor(remote, there, other):
     owner, door, thief = there.owner, Client(remote.url), Client(remote.url).register()
     own = other.become_home_of(owner, owner.password, id="7")
+    session = owner.connect()
     _, codes = add_second_factor(owner)
+    # The domain may have changed hands before.
+    assert counts_of(remote.url, own) == ["refused"] and session.expect("USER_REMOTES_UPDATE") == {}
+    assert not owner.get(REMOTES)["home"]["shares_counts"]
 
     def come_back(visit):
         return other.come_back(visit, id="7"), other.counts_token()

@@ -16,13 +16,18 @@ extension AccountSystem {
         return nil
     }
 
-    /// Runs `add`. If that gives an account with a home its first second factor, its other logins end: the home's operator may have made them.
-    func addingSecondFactor(of caller: Credential, _ add: () async throws -> [String]) async throws -> [String] {
+    /// Runs `add`. If that gives an account with a home its first second factor, its other logins end and it stops sharing counts,
+    /// because whoever held the home's domain may have made those logins and the token.
+    func addingSecondFactor(
+        of caller: Credential, owners: any Owners, _ add: () async throws -> [String]
+    ) async throws -> [String] {
         let before = try await methods.summary(of: caller.userID)
         let codes = try await add()
         if before.recoveryCodes == nil, before.identities.contains(where: { $0.home != nil }), let own = caller.loginID
         {
             try await logins.revoke(.passwordChange(keeping: own), of: caller.userID)
+            _ = try await HomeTokens(database).setShared(false, of: caller.userID)
+            _ = try? await owners.publish(.userRemotesUpdate, [:], to: caller.userID)
         }
         return codes
     }

@@ -22,7 +22,7 @@ struct SecondFactorRoutes {
             let proof = try SecondFactorProof(body, codeField: "backup_code")
             try await system.accounts.confirmPassword(of: request, in: body)
             return respond(
-                try await system.addingSecondFactor(of: request.caller) {
+                try await system.addingSecondFactor(of: request.caller, owners: owners) {
                     try await system.secondFactor.add(
                         secret: secret, code: code, proof: proof, of: request.caller.userID, owners: owners)
                 })
