@@ -11,7 +11,7 @@ import { useQuery } from "../../ui/query";
 import { useStrings } from "../../ui/strings";
 import { deviceOf } from "./device";
 import { PasswordDialog, type Proof } from "./password-dialog";
-import { type NewBackupCodes, type Security, useAuthMethods } from "./security";
+import { type NewBackupCodes, type Security, useAuthMethods, useFirstFactorWarning } from "./security";
 
 interface Passkey {
   id: string;
@@ -100,6 +100,7 @@ export function Passkeys({ security, onCodes }: { security: Security; onCodes(co
 
 function AddDialog({ onCodes, onClose }: { onCodes(codes: NewBackupCodes): void; onClose(): void }) {
   const t = useStrings(passkeyStrings);
+  const warning = useFirstFactorWarning();
   const [name, setName] = useState(() => deviceOf(navigator.userAgent).system ?? "");
   // Kept when the browser's prompt is cancelled, so that another try costs no second code.
   const [confirmed, setConfirmed] = useState<CreationOptions>();
@@ -119,6 +120,7 @@ function AddDialog({ onCodes, onClose }: { onCodes(codes: NewBackupCodes): void;
   return (
     <PasswordDialog
       title={t.add}
+      text={warning}
       submitLabel={t.add}
       withoutPassword={Boolean(confirmed)}
       secondFactor={!confirmed}

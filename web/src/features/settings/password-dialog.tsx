@@ -50,7 +50,7 @@ interface PasswordDialogProps {
   /** Also asks for a passkey or a code, if the person has a second factor. */
   secondFactor?: boolean;
   /** The explanation of the action's effect. */
-  text?: string;
+  text?: string | undefined;
   /** The label of the password field. */
   label?: string;
   validate?: () => FormErrors | undefined;

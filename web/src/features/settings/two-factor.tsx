@@ -8,7 +8,7 @@ import { Field } from "../../ui/field";
 import { useStrings } from "../../ui/strings";
 import { Passkeys } from "./passkeys";
 import { PasswordDialog, type Proof } from "./password-dialog";
-import type { NewBackupCodes, Security } from "./security";
+import { type NewBackupCodes, type Security, useFirstFactorWarning } from "./security";
 
 const QrCode = lazy(() => import("./qr-code").then((module) => module.QrCode));
 
@@ -96,6 +96,7 @@ function CodeDialog({
   onClose(): void;
 }) {
   const t = useStrings(securityStrings);
+  const warning = useFirstFactorWarning();
   const [secret] = useState(generateSecret);
   const [code, setCode] = useState("");
   const isNew = action === "totp/enable";
@@ -107,6 +108,7 @@ function CodeDialog({
   return (
     <PasswordDialog
       title={action === "codes" ? t.twoStep : t.app}
+      text={warning}
       submitLabel={answer}
       withoutPassword={!isNew}
       secondFactor
