@@ -6,7 +6,7 @@ import { isEphemeral } from "../../core/history/ephemeral";
 import { errorMessage } from "../../core/i18n/error-messages";
 import { formatTime } from "../../core/i18n/times";
 import { timeOf } from "../../core/model/ids";
-import { type Id, type Message, MessageType, type Receipt } from "../../core/model/types";
+import { type Id, isVoice, type Message, MessageType, type Receipt } from "../../core/model/types";
 import { showOverlay } from "../../core/overlays";
 import { firstPaint, markFirstPaint } from "../../core/page/first-paint";
 import { client } from "../../core/start";
@@ -58,6 +58,10 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
   const opened = useValue(() => session.opened.get(), [session]);
   const guild = useValue(() => client.store.channels.get(channel)?.guild_id, [channel]);
   const name = useValue(() => nameOf(channel), [channel]);
+  const hasHash = useValue(() => {
+    const found = client.store.channels.get(channel);
+    return found?.guild_id && !isVoice(found);
+  }, [channel]);
   const me = useValue(() => client.store.me.get()?.id ?? "", []);
   const line = useValue(() => session.divider.get(), [session]);
   const target = useValue(() => session.target.get(), [session]);
@@ -273,7 +277,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
       <Composer
         ref={composer}
         channel={channel}
-        name={guild ? `#${name}` : name}
+        name={hasHash ? `#${name}` : name}
         onSent={goToEnd}
         onEditLast={editLast}
       />
