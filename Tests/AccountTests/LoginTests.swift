@@ -69,7 +69,7 @@ import Testing
         let id = try #require(answer.json["user"]?["id"]?.snowflakeValue)
         let other = PasswordHasher(parameters: .init(memoryKibibytes: 128, passes: 1, lanes: 1), threads: 1)
         let accounts = Accounts(node.database)
-        try await accounts.setPassword(hash: other.hash("correct horse"), of: id, at: node.clock.now)
+        try await node.database.run(.setPassword(hash: other.hash("correct horse"), of: id, at: node.clock.now))
         #expect(
             try await node.post("/auth/login", ["login": "ada", "password": "correct horse"]).status == 200)
         let stored = try #require(try await accounts.passwordHash(of: id))

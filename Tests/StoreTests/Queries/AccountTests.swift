@@ -18,7 +18,8 @@ struct AccountTests {
                 #expect(found.user == user && found.passwordHash == "hash")
             }
             #expect(try await accounts.credentials(login: "ad") == nil)
-            try await accounts.setPassword(hash: "new", of: user.id, at: now)
+            try await database.run(.setPassword(hash: "new", of: user.id, at: now))
+            #expect(try await !accounts.rehash("outdated", to: "lost", of: user.id))
             #expect(try await accounts.passwordHash(of: user.id) == "new")
             #expect(try await accounts.passwordHash(of: Fixture.id(9)) == nil)
         }

@@ -4,8 +4,10 @@ import json
 import os
 import secrets
 import signal
+import subprocess
 import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from types import SimpleNamespace
 from urllib.parse import urlencode
@@ -221,7 +223,7 @@ def test_whoever_gets_the_homes_domain_reads_no_counts_past_a_second_factor(remo
     session = owner.connect()
     _, codes = add_second_factor(owner)
     # The domain may have changed hands before.
-    assert counts_of(remote.url, own) == ["refused"] and session.expect("USER_REMOTES_UPDATE") == {}
+    assert counts_of(remote.url, own) == ["unknown"] and session.expect("USER_REMOTES_UPDATE") == {}
     assert not owner.get(REMOTES)["home"]["shares_counts"]
 
     def come_back(visit):
@@ -237,7 +239,7 @@ def test_whoever_gets_the_homes_domain_reads_no_counts_past_a_second_factor(remo
     owner.patch("/users/@me/home", {"shares_counts": True})
     ticket = door.post("/auth/login", {"login": owner.name, "password": owner.password})["ticket"]
     door.post("/auth/mfa/totp", {"ticket": ticket, "code": codes[0]})
-    assert counts_of(remote.url, stolen) == ["refused"] and reads(own)
+    assert counts_of(remote.url, stolen, own) == ["refused", "unknown"]
 
     answer, new = come_back(Visit(door, other.url))
     assert not reads(new)
@@ -257,7 +259,9 @@ def test_an_account_links_changes_and_unlinks_its_home(person, remote, there, ot
     assert visit.finish(visit.consent(ada)).status_code == 409
     owner.post("/users/@me/oidc/unlink", {"password": owner.password})
     assert owner.get(REMOTES)["home"]["origin"] == ada.url
+    operator = Client(remote.url, sign_in(remote.url, ada).json()["token"])
     owner.post("/users/@me/home/unlink", {"password": owner.password})
+    assert operator.refusal("GET", "/users/@me")[0] == 401
     assert [session.expect("USER_REMOTES_UPDATE") for _ in range(3)] == [{}] * 3
     assert owner.get(REMOTES)["home"] is None and "home_ticket" in sign_in(remote.url, ada).json()
     guest = join(remote.url, ada)
@@ -268,6 +272,34 @@ def test_a_link_ends_with_the_login_that_began_it(there, other):
     visit = Visit(there.owner, other.url, there.owner.password)
     there.owner.post("/auth/logout")
     assert other.come_back(visit).status_code == 401
+
+
+def during(change, remote, user, request):
+    """Makes a request that has passed its checks when a revocation with this SQL commits. The revocation holds the account's row."""
+    with subprocess.Popen(["psql", "-qAt", remote.database], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as holder:
+        print(f"BEGIN; SELECT 1 FROM users WHERE id = {user.id} FOR NO KEY UPDATE;", file=holder.stdin, flush=True)
+        holder.stdout.readline()
+        with ThreadPoolExecutor() as pool:
+            response = pool.submit(request)
+            until(lambda: response.done() or sql(remote.database, "SELECT 1 FROM pg_stat_activity WHERE wait_event_type = 'Lock'"))
+            holder.communicate(f"{change.format(id=user.id)}; COMMIT;")
+            return response.result()
+
+
+@pytest.mark.parametrize("way, change", [
+    ("home", "UPDATE users SET mfa_enabled = true WHERE id = {id}"),
+    ("home", "DELETE FROM identities WHERE user_id = {id}"),
+    ("password", "UPDATE users SET mfa_enabled = true WHERE id = {id}"),
+    ("password", "DELETE FROM passwords WHERE user_id = {id}"),
+    ("login", "UPDATE logins SET ended_at = now() WHERE user_id = {id}")])
+def test_no_request_slips_past_a_revocation(remote, other, way, change):
+    owner, door = Client(remote.url).register(), Client(remote.url)
+    other.become_home_of(owner, owner.password, id=owner.id)
+    request = {
+        "home": lambda: other.come_back(Visit(door, other.url), id=owner.id).status_code,
+        "password": lambda: door.refusal("POST", "/auth/login", {"login": owner.name, "password": owner.password})[0],
+        "login": lambda: owner.refusal("PATCH", "/users/@me/home", {"shares_counts": True})[0]}
+    assert during(change, remote, owner, request[way]) == 401
 
 
 def test_guessing_codes_takes_longer_and_longer(remote, there):

@@ -36,9 +36,9 @@ public struct Accounts: Sendable {
         try await database.run(Statement(Queries.passwordHash, [.id(userID)])).first?.text(0)
     }
 
-    /// A new password.
-    public func setPassword(hash: String, of userID: UserID, at now: Timestamp) async throws(StoreError) {
-        try await database.run(Statement(Queries.setPassword, [.id(userID), .text(hash), .timestamp(now)]))
+    /// Replaces a password's hash with a stronger one. False if the hash is no longer `former`.
+    package func rehash(_ former: String, to hash: String, of userID: UserID) async throws(StoreError) -> Bool {
+        try await database.run(Statement(Queries.rehash, [.id(userID), .text(former), .text(hash)])).affectedCount > 0
     }
 
     enum Queries {
@@ -65,6 +65,10 @@ public struct Accounts: Sendable {
         static let passwordHash = PreparedQuery(
             "passwords.hash", "SELECT hash FROM passwords WHERE user_id = $1", [.int8])
 
+        static let rehash = PreparedQuery(
+            "passwords.rehash", "UPDATE passwords SET hash = $3 WHERE user_id = $1 AND hash = $2",
+            [.int8, .text, .text])
+
         static let setPassword = PreparedQuery(
             "passwords.set",
             """
@@ -90,6 +94,11 @@ extension Statement {
     /// The first password of a new account.
     public static func insertPassword(hash: String, of userID: UserID, at now: Timestamp) -> Statement {
         Statement(Accounts.Queries.insertPassword, [.id(userID), .text(hash), .timestamp(now)])
+    }
+
+    /// A new password, in place of any other.
+    public static func setPassword(hash: String, of userID: UserID, at now: Timestamp) -> Statement {
+        Statement(Accounts.Queries.setPassword, [.id(userID), .text(hash), .timestamp(now)])
     }
 
     private static let insertUserQuery = PreparedQuery(

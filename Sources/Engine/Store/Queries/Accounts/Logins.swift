@@ -12,6 +12,12 @@ public struct Login: Sendable, Equatable {
     public var address: String?
 }
 
+/// What a person without a second factor has shown to log in.
+public enum FirstFactor: Sendable {
+    case password(hash: String)
+    case identity(ProviderIdentity)
+}
+
 /// Logins and their families of refresh tokens (protocol 10.1). Tokens come and lie here as hashes only.
 public struct Logins: Sendable {
     /// The outcome of presenting a refresh token.
@@ -33,16 +39,23 @@ public struct Logins: Sendable {
 
     public init(_ database: Database) { self.database = database }
 
-    /// Begins a login with its first refresh token.
+    /// Begins a login with its first refresh token. False if `onlyFactor` has stopped being enough since it was checked.
+    @discardableResult
     public func begin(
         _ loginID: LoginID, userID: UserID, tokenHash: [UInt8], expiresAt: Timestamp, at now: Timestamp,
-        clientInfo: String, address: String? = nil
-    ) async throws(StoreError) {
-        _ = try await database.transaction([
-            Statement(Queries.begin, [.id(loginID), .id(userID), .timestamp(now), .text(clientInfo), .text(address)]),
-            Statement(
-                Queries.issue, [.bytes(tokenHash), .id(loginID), .timestamp(now), .timestamp(expiresAt)]),
-        ])
+        clientInfo: String, address: String? = nil, onlyFactor: FirstFactor? = nil
+    ) async throws(StoreError) -> Bool {
+        let factor: [SQLValue] =
+            switch onlyFactor {
+            case nil: [.null, .null, .null]
+            case .password(let hash): [.text(hash), .null, .null]
+            case .identity(let identity): [.null, .text(identity.issuer), .text(identity.subject)]
+            }
+        let login: [SQLValue] = [.id(loginID), .id(userID), .timestamp(now), .text(clientInfo), .text(address)]
+        return try await database.transaction([
+            .lockUserRow(userID, requiring: nil),
+            Statement(Queries.begin, login + [.bytes(tokenHash), .timestamp(expiresAt)] + factor),
+        ])[1].affectedCount > 0
     }
 
     /// Takes a refresh token for a new one.
@@ -109,14 +122,16 @@ public struct Logins: Sendable {
         static let begin = PreparedQuery(
             "logins.begin",
             """
-            INSERT INTO logins (id, user_id, created_at, last_used_at, client_info, address)
-            VALUES ($1, $2, $3, $3, $4, $5)
-            """, [.int8, .int8, .timestamptz, .text, .text])
-
-        static let issue = PreparedQuery(
-            "logins.issue",
-            "INSERT INTO refresh_tokens (hash, login_id, issued_at, expires_at) VALUES ($1, $2, $3, $4)",
-            [.bytea, .int8, .timestamptz, .timestamptz])
+            WITH login AS (
+                INSERT INTO logins (id, user_id, created_at, last_used_at, client_info, address)
+                SELECT $1, $2, $3, $3, $4, $5
+                WHERE $8 IS NULL AND $9 IS NULL OR NOT (SELECT mfa_enabled FROM users WHERE id = $2) AND (
+                    EXISTS (SELECT FROM passwords WHERE user_id = $2 AND hash = $8)
+                    OR EXISTS (SELECT FROM identities WHERE user_id = $2 AND issuer = $9 AND subject = $10))
+                RETURNING id
+            )
+            INSERT INTO refresh_tokens (hash, login_id, issued_at, expires_at) SELECT $6, id, $3, $7 FROM login
+            """, [.int8, .int8, .timestamptz, .text, .text, .bytea, .timestamptz, .text, .text, .text])
 
         // Good are the token that the login was refreshed with last, and its successors. Two at once: the second waits for the first one's
         // lock on the login and is then judged by what that one has left. A token without a predecessor is the first of its login, or an

@@ -26,18 +26,18 @@ package struct Passkeys: Sendable {
 
     /// Stores a passkey, in the transaction of `SecondFactors.add`. A known one violates `passkeys_credential_id_key`.
     package static func adding(_ key: Key, credentialID: [UInt8], signCount: Int64, transports: [String], name: String)
-        -> [Statement]
+        -> Statement
     {
         let values: [SQLValue] = [
             .id(key.id), .id(key.userID), .bytes(credentialID), .bytes(key.publicKey), .int(signCount),
             .textArray(transports), .text(name), .bool(key.isPasswordless),
         ]
-        return [Statement(Queries.lock, [.id(key.userID)]), Statement(Queries.insert, values)]
+        return Statement(Queries.insert, values)
     }
 
     /// Lets `SecondFactors.add` replace a second factor that has no app.
-    package static func makingRoomForApp(of userID: UserID) -> [Statement] {
-        [Queries.lock, Queries.removeFactorWithoutApp].map { Statement($0, [.id(userID)]) }
+    package static func makingRoomForApp(of userID: UserID) -> Statement {
+        Statement(Queries.removeFactorWithoutApp, [.id(userID)])
     }
 
     /// A person's passkeys as the API shows them, the oldest first.
@@ -85,16 +85,14 @@ package struct Passkeys: Sendable {
     }
 
     private func removeFactor(_ removal: Statement, of userID: UserID) async throws(StoreError) {
+        // The lock keeps two removals at once from each counting on the other's factor.
         try await database.transaction([
-            Statement(Queries.lock, [.id(userID)]), removal, Statement(Queries.switchOffIfUnused, [.id(userID)]),
+            .lockUserRow(userID, requiring: nil), removal, Statement(Queries.switchOffIfUnused, [.id(userID)]),
         ])
     }
 
     enum Queries {
         private static let shown = "id, name, is_passwordless AS passwordless, created_at, last_used_at"
-
-        // Two removals at once must not each count on the other's factor.
-        static let lock = PreparedQuery("passkeys.lock", "SELECT 1 FROM users WHERE id = $1 FOR NO KEY UPDATE", [.int8])
 
         static let insert = PreparedQuery(
             "passkeys.insert",

@@ -6,6 +6,8 @@ package enum Revocation: Sendable, Equatable {
     /// The person logs out other devices.
     case deviceLogout([LoginID])
     case passwordChange(keeping: LoginID)
+    /// The person shuts their home server out, by unlinking it or with a first second factor.
+    case homeLockout(keeping: LoginID)
     /// By mail, or by an administrator.
     case passwordReset
     case administratorLogout
@@ -20,6 +22,7 @@ package enum Revocation: Sendable, Equatable {
         case authorizedApp
         case passwordlessPasskey
         case linkedIdentity
+        case countsToken
         case botToken
         case clientSecret
 
@@ -30,6 +33,7 @@ package enum Revocation: Sendable, Equatable {
             case .authorizedApp: revocation != .lock
             // Adding these takes the password, and its owner has lost control of that only if they need a reset.
             case .passwordlessPasskey, .linkedIdentity: revocation == .passwordReset
+            case .countsToken: if case .homeLockout = revocation { true } else { false }
             // Guilds depend on bots, so a routine logout leaves them running. A reset follows a take-over.
             case .botToken, .clientSecret: revocation == .passwordReset
             }
@@ -44,9 +48,18 @@ package enum Revocation: Sendable, Equatable {
             case .authorizedApp: Statement(OAuthGrants.Queries.deleteOfPerson, [.id(userID)])
             case .passwordlessPasskey: Statement(Passkeys.Queries.requirePassword, [.id(userID)])
             case .linkedIdentity: Statement(SignInMethods.Queries.unlink, [.id(userID)])
+            case .countsToken: Statement(HomeTokens.Queries.end, [.id(userID)])
             case .botToken: Statement(Applications.Queries.endTokens, [.id(userID)])
             case .clientSecret: Statement(Applications.Queries.endSecrets, [.id(userID)])
             }
+        }
+    }
+
+    /// The login that asks for the revocation and outlives it.
+    fileprivate var keptLogin: LoginID? {
+        switch self {
+        case .passwordChange(let kept), .homeLockout(let kept): kept
+        case .deviceLogout, .passwordReset, .administratorLogout, .lock: nil
         }
     }
 
@@ -54,7 +67,7 @@ package enum Revocation: Sendable, Equatable {
         let (query, ids): (PreparedQuery, [LoginID]) =
             switch self {
             case .deviceLogout(let ids): (Logins.Queries.endWithPersonalTokens, ids)
-            case .passwordChange(let kept): (Logins.Queries.endOthers, [kept])
+            case .passwordChange(let kept), .homeLockout(let kept): (Logins.Queries.endOthers, [kept])
             case .passwordReset, .administratorLogout, .lock: (Logins.Queries.endOthers, [])
             }
         return Statement(query, [.id(userID), .ids(ids), .timestamp(now)])
@@ -62,25 +75,24 @@ package enum Revocation: Sendable, Equatable {
 }
 
 extension Logins {
-    /// Ends everything that a revocation ends, in one transaction with the new password if there is one.
+    /// Ends everything that a revocation ends, in one transaction with `change`.
     /// - Parameter notice: the id of a notice for an owner of applications, that their tokens and secrets have ended.
-    /// - Returns: the logins that have ended, and the bots whose tokens have.
+    /// - Returns: the logins that have ended, the bots whose tokens have, and whether the last statement has changed a row.
     package func revoke(
-        _ revocation: Revocation, of userID: UserID, passwordHash: String?, notice: Snowflake?, at now: Timestamp
-    ) async throws(StoreError) -> (logins: [LoginID], bots: [UserID]) {
-        var statements = [Statement.lockUserRow(userID, requiring: nil), revocation.endingLogins(of: userID, at: now)]
+        _ revocation: Revocation, of userID: UserID, with change: [Statement], notice: Snowflake?, at now: Timestamp
+    ) async throws(StoreError) -> (logins: [LoginID], bots: [UserID], isChanged: Bool) {
+        var statements = [
+            .lockUserRow(userID, requiring: revocation.keptLogin), revocation.endingLogins(of: userID, at: now),
+        ]
         if let notice { statements.append(Statement(Applications.Queries.noteEnd, [.id(userID), .id(notice)])) }
         statements += Revocation.Credential.allCases.filter { $0.isEnded(by: revocation) }.map { $0.ending(of: userID) }
-        if let passwordHash {
-            statements.append(
-                Statement(Accounts.Queries.setPassword, [.id(userID), .text(passwordHash), .timestamp(now)]))
-        }
-        let answers = try await database.transaction(statements)
+        let answers = try await database.transaction(statements + change)
         func ids(_ index: Int?) throws(StoreError) -> [Snowflake] {
             guard let index else { return [] }
             return try answers[index].map { row throws(StoreError) in try row.id(0) }
         }
-        return (try ids(1), try ids(statements.firstIndex { $0.query.name == Applications.Queries.endTokens.name }))
+        let bots = try ids(statements.firstIndex { $0.query.name == Applications.Queries.endTokens.name })
+        return (try ids(1), bots, answers.last?.affectedCount != 0)
     }
 }
 

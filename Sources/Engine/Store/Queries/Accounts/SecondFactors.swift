@@ -8,15 +8,18 @@ public struct SecondFactors: Sendable {
     public static let pauseSeconds = 300
 
     private let database: Database
-    private var preceding: [Statement] = []
 
     public init(_ database: Database) { self.database = database }
 
-    /// Gives a person a second factor. False if they have one.
-    public func add(secret: [UInt8], step: Int64, codes: [[UInt8]], of userID: UserID) async throws(StoreError) -> Bool
+    /// Gives a person a second factor. It changes no row if they have one.
+    package static func adding(secret: [UInt8], step: Int64, codes: [[UInt8]], of userID: UserID) -> Statement {
+        Statement(Queries.add, [.id(userID), .secret(secret, in: .secondFactor), .int(step), .bytesArray(codes)])
+    }
+
+    /// Runs statements that end with `adding`, unless the login has ended. False if the person had a second factor.
+    package func add(_ statements: [Statement], of userID: UserID, by login: LoginID?) async throws(StoreError) -> Bool
     {
-        try await changes(
-            Queries.add, [.id(userID), .secret(secret, in: .secondFactor), .int(step), .bytesArray(codes)])
+        try await database.transaction([.lockUserRow(userID, requiring: login)] + statements).last?.first != nil
     }
 
     /// Takes the second factor away, if there is one.
@@ -44,15 +47,8 @@ public struct SecondFactors: Sendable {
         try await database.run(Statement(Queries.replaceCodes, [.id(userID), .bytesArray(codes)]))
     }
 
-    /// The same store, whose `add` first runs these statements in its transaction.
-    package func after(_ statements: [Statement]) -> SecondFactors {
-        var store = self
-        store.preceding = statements
-        return store
-    }
-
     private func changes(_ query: PreparedQuery, _ values: [SQLValue]) async throws(StoreError) -> Bool {
-        try await database.transaction(preceding + [Statement(query, values)]).last?.first != nil
+        try await database.run(Statement(query, values)).first != nil
     }
 
     private enum Queries {

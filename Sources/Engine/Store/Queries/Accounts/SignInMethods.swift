@@ -23,6 +23,8 @@ public struct SignInMethods: Sendable {
         public let passkeys: Int64
         public let isEmailVerified: Bool
         public let identities: [ProviderIdentity]
+
+        public var hasHome: Bool { identities.contains { $0.home != nil } }
     }
 
     private let database: Database
@@ -63,9 +65,13 @@ public struct SignInMethods: Sendable {
         try await database.run(Self.linking(identity, to: userID))
     }
 
-    /// Removes either the person's home server, or their identities at OpenID providers.
-    package func unlink(_ userID: UserID, home: Bool) async throws(StoreError) {
-        try await database.run(Statement(Queries.unlinkKind, [.id(userID), .bool(home)]))
+    /// Removes the person's identities at OpenID providers.
+    package func unlinkProviders(_ userID: UserID) async throws(StoreError) {
+        try await database.run(Statement(Queries.unlinkKind, [.id(userID), .bool(false)]))
+    }
+
+    package static func unlinkingHome(of userID: UserID) -> Statement {
+        Statement(Queries.unlinkKind, [.id(userID), .bool(true)])
     }
 
     /// Removes all of the person's identities.

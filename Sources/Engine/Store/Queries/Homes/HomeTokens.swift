@@ -52,7 +52,7 @@ package struct HomeTokens: Sendable {
     ) async throws(StoreError) {
         _ = try await database.transaction([
             .lockUserRow(userID, requiring: login),
-            Statement(SignInMethods.Queries.unlinkKind, [.id(userID), .bool(true)]),
+            SignInMethods.unlinkingHome(of: userID),
             SignInMethods.linking(identity, to: userID),
             Statement(Queries.offer, Self.values(identity, hash) + [.null]),
             Statement(Queries.takeAvatar, [.id(userID)]),
@@ -72,8 +72,10 @@ package struct HomeTokens: Sendable {
     }
 
     /// False for an account without a home.
-    package func setShared(_ isShared: Bool, of userID: UserID) async throws(StoreError) -> Bool {
-        try await database.run(Statement(Queries.setShared, [.id(userID), .bool(isShared)])).affectedCount > 0
+    package func setShared(_ isShared: Bool, of userID: UserID, by login: LoginID?) async throws(StoreError) -> Bool {
+        try await database.transaction([
+            .lockUserRow(userID, requiring: login), Statement(Queries.setShared, [.id(userID), .bool(isShared)]),
+        ])[1].affectedCount > 0
     }
 
     /// The holders of those hashes that are known.
@@ -98,7 +100,7 @@ package struct HomeTokens: Sendable {
         [.text(identity.issuer), .text(identity.subject), hash.map { .bytes($0) } ?? .null]
     }
 
-    private enum Queries {
+    enum Queries {
         private static let ofUser = "i.user_id = $1 AND t.issuer = i.issuer AND t.subject = i.subject"
         private static let nothingPending = "pending_hash = NULL, pending_ticket = NULL"
 
@@ -144,6 +146,14 @@ package struct HomeTokens: Sendable {
         static let setShared = PreparedQuery(
             "homeTokens.setShared", "UPDATE home_tokens t SET is_shared = $2 FROM identities i WHERE \(ofUser)",
             [.int8, .bool], repeatable: true)
+
+        // No token's hash has the added byte. With NULL, `confirm` would turn sharing off again after the person has turned it on.
+        static let end = PreparedQuery(
+            "homeTokens.end",
+            """
+            UPDATE home_tokens t SET is_shared = false, hash = hash || decode('00', 'hex'), \(nothingPending)
+            FROM identities i WHERE \(ofUser)
+            """, [.int8])
 
         static let holders = PreparedQuery(
             "homeTokens.holders",

@@ -181,11 +181,11 @@ public struct AccountFeature: Feature {
         try system.refuseForeignOrigin(request)
         let body = try await request.json()
         let form = try LoginForm(body)
-        let user = try await system.logins.identify(form)
+        let (user, password) = try await system.logins.identify(form)
         if body["return_token"] == nil, !request.isFromBrowser, !user.hasSecondFactor {
-            return try await system.logInOtherClient(user, request)
+            return try await system.logInOtherClient(user, by: password, request)
         }
-        return try await system.passFirstFactor(user, request, withTokens: form.returnsToken)
+        return try await system.pass(password, of: user, request, withTokens: form.returnsToken)
     }
 
     private func refresh(_ request: APIRequest) async throws -> APIResponse {

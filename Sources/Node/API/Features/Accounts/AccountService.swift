@@ -21,7 +21,7 @@ public struct AccountService: Sendable {
         database: Database, hasher: PasswordHasher, logins: LoginService, origin: PublicOrigin, logger: Logger,
         mintID: @escaping @Sendable () throws -> Snowflake, now: @escaping @Sendable () -> Timestamp
     ) {
-        secondFactor = SecondFactorService(database: database, origin: origin, logger: logger, now: now)
+        secondFactor = SecondFactorService(database: database, logins: logins, origin: origin, logger: logger, now: now)
         methods = SignInMethods(database)
         users = Users(database)
         accounts = Accounts(database)
@@ -88,7 +88,8 @@ public struct AccountService: Sendable {
     /// Without a login to keep, it is a reset.
     func changePassword(to password: String, of userID: UserID, keeping loginID: LoginID?) async throws {
         let revocation = loginID.map(Revocation.passwordChange) ?? .passwordReset
-        try await logins.revoke(revocation, of: userID, passwordHash: hash(password))
+        let change = Statement.setPassword(hash: try await hash(password), of: userID, at: now())
+        try await logins.revoke(revocation, of: userID, with: [change])
     }
 
     private func requireFreshLogin(of caller: Credential) async throws {

@@ -10,8 +10,9 @@ extension AccountSystem {
     }
 
     /// Logs a person in, or answers with a ticket if they have a second factor.
-    func passFirstFactor(_ user: User, _ request: APIRequest, withTokens: Bool) async throws -> APIResponse {
-        guard user.hasSecondFactor else { return try await logIn(user, request, withTokens: withTokens) }
+    func pass(_ factor: FirstFactor, of user: User, _ request: APIRequest, withTokens: Bool) async throws -> APIResponse
+    {
+        guard user.hasSecondFactor else { return try await logIn(user, by: factor, request, withTokens: withTokens) }
         return try await askForSecondFactor(of: user, ticket: tickets.issue(.secondFactor, to: user.id.description))
     }
 
@@ -30,9 +31,10 @@ extension AccountSystem {
     }
 
     /// Begins the login of a person who has passed every check.
-    func logIn(_ user: User, _ request: APIRequest, status: Int = 200, withTokens: Bool) async throws -> APIResponse {
-        let grant = try await logins.begin(
-            for: user, clientInfo: request.http.headers[.userAgent], address: request.context.clientAddress)
+    func logIn(
+        _ user: User, by onlyFactor: FirstFactor? = nil, _ request: APIRequest, status: Int = 200, withTokens: Bool
+    ) async throws -> APIResponse {
+        let grant = try await logins.begin(for: user, by: onlyFactor, request)
         return respond(grant, status: status, withTokens: withTokens, withCookies: true)
     }
 

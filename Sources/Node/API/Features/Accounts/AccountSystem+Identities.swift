@@ -16,26 +16,16 @@ extension AccountSystem {
         return nil
     }
 
-    /// Runs `add`. If that gives an account with a home its first second factor, its other logins end and it stops sharing counts,
-    /// because whoever held the home's domain may have made those logins and the token.
-    func addingSecondFactor(
-        of caller: Credential, owners: any Owners, _ add: () async throws -> [String]
-    ) async throws -> [String] {
-        let before = try await methods.summary(of: caller.userID)
-        let codes = try await add()
-        if before.recoveryCodes == nil, before.identities.contains(where: { $0.home != nil }), let own = caller.loginID
-        {
-            try await logins.revoke(.passwordChange(keeping: own), of: caller.userID)
-            _ = try await HomeTokens(database).setShared(false, of: caller.userID)
-            _ = try? await owners.publish(.userRemotesUpdate, [:], to: caller.userID)
-        }
-        return codes
-    }
-
     /// Removes the caller's home server, or else their OpenID identity. It takes their password, so they must have one.
     func unlink(home: Bool, _ request: APIRequest) async throws {
         try await accounts.confirmPassword(of: request, in: request.json())
-        guard try await methods.summary(of: request.caller.userID).hasPassword else { throw APIError.lastWayIn }
-        try await methods.unlink(request.caller.userID, home: home)
+        let caller = try request.caller
+        let before = try await methods.summary(of: caller.userID)
+        guard before.hasPassword else { throw APIError.lastWayIn }
+        guard home else { return try await methods.unlinkProviders(caller.userID) }
+        guard before.hasHome, let own = caller.loginID else { return }
+        // Whoever held the home's domain may have made the other logins.
+        try await logins.revoke(
+            .homeLockout(keeping: own), of: caller.userID, with: [SignInMethods.unlinkingHome(of: caller.userID)])
     }
 }

@@ -39,7 +39,7 @@ public struct LoginService: Sendable {
 
     /// Finds who logs in, by name or address. 401 for an unknown user as for a wrong password, after the same work.
     /// An applicant with the right password gets 403.
-    func identify(_ form: LoginForm) async throws -> User {
+    func identify(_ form: LoginForm) async throws -> (user: User, password: FirstFactor) {
         let isPossible = form.password.utf8.count <= LoginForm.passwordByteLimit
         let password = isPossible ? form.password : ""
         let found = try await accounts.credentials(login: form.login)
@@ -57,28 +57,29 @@ public struct LoginService: Sendable {
         }
         if isRight, found == nil, let applicant { throw APIError.notApproved(isRejected: applicant.isRejected) }
         guard let found, isRight else { throw APIError.unauthorized }
-        if hasher.needsRehash(found.passwordHash), let hash = try? await hasher.hash(password) {
-            try await accounts.setPassword(hash: hash, of: found.user.id, at: now())
+        guard hasher.needsRehash(found.passwordHash), let hash = try? await hasher.hash(password) else {
+            return (found.user, .password(hash: found.passwordHash))
         }
-        return found.user
+        guard try await accounts.rehash(found.passwordHash, to: hash, of: found.user.id) else {
+            return try await identify(form)
+        }
+        return (found.user, .password(hash: hash))
     }
 
     /// Begins a login of somebody who has proven who they are.
-    func begin(for user: User, clientInfo: String?, address: ClientAddress? = nil) async throws -> SessionGrant {
+    /// - Parameter onlyFactor: is checked again under the account's lock, or else the login could slip past a revocation.
+    func begin(for user: User, by onlyFactor: FirstFactor?, _ request: APIRequest) async throws -> SessionGrant {
+        let clientInfo = request.http.headers[.userAgent] ?? ""
         let loginID = try mintID()
         let moment = now()
         let refreshToken = RefreshToken.mint()
         let accessToken = try tokens.issue(userID: user.id, loginID: loginID)
-        do {
-            try await logins.begin(
-                loginID, userID: user.id, tokenHash: refreshToken.hash,
-                expiresAt: moment.adding(seconds: RefreshToken.lifetimeSeconds), at: moment,
-                clientInfo: String((clientInfo ?? "").unicodeScalars.prefix(Self.clientInfoLimit)),
-                address: address?.description)
-        } catch {
-            if case .constraint("account_locked", _) = error { throw APIError.accountLocked }
-            throw error
-        }
+        let hasBegun = try await logins.begin(
+            loginID, userID: user.id, tokenHash: refreshToken.hash,
+            expiresAt: moment.adding(seconds: RefreshToken.lifetimeSeconds), at: moment,
+            clientInfo: String(clientInfo.unicodeScalars.prefix(Self.clientInfoLimit)),
+            address: request.context.clientAddress.description, onlyFactor: onlyFactor)
+        guard hasBegun else { throw APIError.unauthorized }
         return SessionGrant(
             user: user, loginID: loginID, accessToken: accessToken, refreshToken: refreshToken.text)
     }
@@ -133,14 +134,16 @@ public struct LoginService: Sendable {
     }
 
     /// Ends logins as `end` does, and with them what they may have left behind.
-    func revoke(_ revocation: Revocation, of userID: UserID, passwordHash: String? = nil) async throws {
+    /// - Returns: whether the last statement of `change`, which is in the same transaction, has changed a row.
+    @discardableResult
+    func revoke(_ revocation: Revocation, of userID: UserID, with change: [Statement] = []) async throws -> Bool {
         let moment = now()
         let notice = revocation == .passwordReset ? try mintID() : nil
-        let ending = try await logins.revoke(
-            revocation, of: userID, passwordHash: passwordHash, notice: notice, at: moment)
+        let ending = try await logins.revoke(revocation, of: userID, with: change, notice: notice, at: moment)
         for bot in ending.bots { bots.forget(bot) }
         await spread(endOf: ending.logins, of: userID, at: moment)
         for bot in ending.bots { await revoker.credentialsRevoked(of: bot) }
+        return ending.isChanged
     }
 
     /// Logins have ended with their account: their access tokens are refused at once here, and on other nodes within five seconds.

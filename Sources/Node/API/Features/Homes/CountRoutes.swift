@@ -51,8 +51,8 @@ struct CountRoutes: Sendable {
             var body = BodyReader(try await request.json())
             let isShared = body.require("shares_counts", body.bool("shares_counts")) ?? false
             try body.finish()
-            let userID = try request.caller.userID
-            guard try await homes.tokens.setShared(isShared, of: userID) else { throw APIError.notFound }
+            let (userID, login) = (try request.caller.userID, try request.caller.loginID)
+            guard try await homes.tokens.setShared(isShared, of: userID, by: login) else { throw APIError.notFound }
             await homes.services.announceRemotes(to: userID)
             return .noContent
         }

@@ -138,8 +138,9 @@ public struct HomeSignIn: Sendable {
             try await requireSecondFactorOfAdministrator(user)
             await copyAvatar(to: user.id)
             guard user.hasSecondFactor else {
+                let response = try await system.logIn(user, by: .identity(identity), request, withTokens: returnsToken)
                 try await tokens.confirm(ticket: proposal)
-                return try await system.logIn(user, request, withTokens: returnsToken)
+                return response
             }
             let ticket = try await system.tickets.issue(.secondFactor, to: user.id.description)
             try await tokens.propose(hash, of: identity, ticket: Digest.sha256(ticket.utf8))

@@ -64,7 +64,7 @@ struct OpenIDRoutes {
         let identity = ProviderIdentity(issuer: issuer, subject: token.subject)
         if let ticket = flow.linkTicket { return try await link(identity, ticket: ticket) }
         if let user = try await system.user(with: identity, under: gate) {
-            return try await system.passFirstFactor(user, request, withTokens: returnsToken)
+            return try await system.pass(.identity(identity), of: user, request, withTokens: returnsToken)
         }
         let ticket = try await system.tickets.issue(.registerIdentity, to: token.subject)
         return .secret(["oidc_ticket": .string(ticket), "name": .string(token.name)])

@@ -89,9 +89,8 @@ struct PasskeyRoutes {
         let credential = reader.require("passkey", reader.object("passkey")) ?? JSON.null
         try reader.finish()
         let (userID, id) = (try request.caller.userID, try owners.mintID())
-        let codes = try await system.addingSecondFactor(of: request.caller, owners: owners) {
-            try await system.secondFactor.add(passkey: credential, id: id, name: name, of: userID, owners: owners)
-        }
+        let codes = try await system.secondFactor.add(
+            passkey: credential, id: id, name: name, for: request.caller, owners: owners)
         return .secret(try await find(id, of: userID).overlaid(with: JSON(recoveryCodes: codes)))
     }
 

@@ -32,8 +32,8 @@ struct PasskeyService: Sendable {
             excluding: descriptors(of: user.id))
     }
 
-    /// Checks a new passkey, and returns the statements that store it.
-    func adding(_ credential: JSON, id: Snowflake, name: String, of userID: UserID) async throws -> [Statement] {
+    /// Checks a new passkey, and returns the statement that stores it.
+    func adding(_ credential: JSON, id: Snowflake, name: String, of userID: UserID) async throws -> Statement {
         let response = try PasskeyResponse(credential, .create, for: party())
         let key = Passkeys.Key(
             id: id, userID: userID, publicKey: try response.publicKey(), isPasswordless: response.isUserVerified)

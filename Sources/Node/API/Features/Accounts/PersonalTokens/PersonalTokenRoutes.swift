@@ -58,9 +58,8 @@ struct PersonalTokenRoutes {
 
 extension AccountSystem {
     /// Begins a login whose response has a token with the rights of a personal token. Discord's clients store that and never refresh it.
-    func logInOtherClient(_ user: User, _ request: APIRequest) async throws -> APIResponse {
-        var grant = try await logins.begin(
-            for: user, clientInfo: request.http.headers[.userAgent], address: request.context.clientAddress)
+    func logInOtherClient(_ user: User, by password: FirstFactor, _ request: APIRequest) async throws -> APIResponse {
+        var grant = try await logins.begin(for: user, by: password, request)
         let token = PersonalToken()
         try await Logins(database).setToken(hash: token.hash, of: grant.loginID)
         grant.personalToken = token.text

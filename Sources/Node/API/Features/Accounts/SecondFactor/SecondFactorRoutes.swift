@@ -22,10 +22,8 @@ struct SecondFactorRoutes {
             let proof = try SecondFactorProof(body, codeField: "backup_code")
             try await system.accounts.confirmPassword(of: request, in: body)
             return respond(
-                try await system.addingSecondFactor(of: request.caller, owners: owners) {
-                    try await system.secondFactor.add(
-                        secret: secret, code: code, proof: proof, of: request.caller.userID, owners: owners)
-                })
+                try await system.secondFactor.add(
+                    secret: secret, code: code, proof: proof, for: request.caller, owners: owners))
         }
         Route(.post, "/users/@me/mfa/totp/disable", "Disable TOTP", access: .person, body: .secondFactor) { request in
             try await spendProof(of: request)

@@ -9,50 +9,65 @@ struct SecondFactorService: Sendable {
     let passkeys: PasskeyService
     private let store: SecondFactors
     private let methods: SignInMethods
+    private let logins: LoginService
     private let logger: Logger
     private let now: @Sendable () -> Timestamp
 
-    init(database: Database, origin: PublicOrigin, logger: Logger, now: @escaping @Sendable () -> Timestamp) {
+    init(
+        database: Database, logins: LoginService, origin: PublicOrigin, logger: Logger,
+        now: @escaping @Sendable () -> Timestamp
+    ) {
         store = SecondFactors(database)
         methods = SignInMethods(database)
         passkeys = PasskeyService(database, origin: origin)
+        self.logins = logins
         self.logger = logger
         self.now = now
     }
 
     /// Adds the app, if `code` shows that it has the secret. Returns new recovery codes.
     /// - Parameter proof: needed from a person who has passkeys.
-    func add(secret: String, code: String, proof: SecondFactorProof?, of userID: UserID, owners: any Owners)
+    func add(secret: String, code: String, proof: SecondFactorProof?, for caller: Credential, owners: any Owners)
         async throws -> [String]
     {
         guard let generator = OneTimePassword(base32: secret) else { throw APIError.badSecondFactorSecret }
         guard let step = generator.step(of: Self.plain(code), at: now()) else { throw APIError.wrongCode }
-        guard try await !methods.summary(of: userID).hasApp else { throw APIError.hasSecondFactor }
-        try await confirm(proof, of: userID)
-        let store = self.store.after(Passkeys.makingRoomForApp(of: userID))
-        let codes = Self.drawRecoveryCodes()
-        guard try await store.add(secret: generator.secret, step: step, codes: codes.map(Self.hash), of: userID) else {
+        guard try await !methods.summary(of: caller.userID).hasApp else { throw APIError.hasSecondFactor }
+        try await confirm(proof, of: caller.userID)
+        let room = Passkeys.makingRoomForApp(of: caller.userID)
+        guard let codes = try await add(generator.secret, step: step, after: room, for: caller, owners) else {
             throw APIError.hasSecondFactor
         }
-        await announce(to: userID, owners)
         return codes
     }
 
     /// Adds a passkey. Returns recovery codes if it is the first factor.
-    func add(passkey: JSON, id: Snowflake, name: String, of userID: UserID, owners: any Owners) async throws -> [String]
+    func add(passkey: JSON, id: Snowflake, name: String, for caller: Credential, owners: any Owners) async throws
+        -> [String]
     {
-        let store = self.store.after(try await passkeys.adding(passkey, id: id, name: name, of: userID))
-        let codes = Self.drawRecoveryCodes()
+        let key = try await passkeys.adding(passkey, id: id, name: name, of: caller.userID)
         do {
             // Nobody learns this secret, and its step refuses every code.
-            let isFirst = try await store.add(
-                secret: SecureRandom.bytes(20), step: Passkeys.stepWithoutApp, codes: codes.map(Self.hash), of: userID)
-            guard isFirst else { return [] }
-        } catch {
-            if case .constraint("passkeys_credential_id_key", _) = error {
-                throw APIError.badPasskey("It has been added already.")
-            }
-            throw error
+            return try await add(SecureRandom.bytes(20), step: Passkeys.stepWithoutApp, after: key, for: caller, owners)
+                ?? []
+        } catch StoreError.constraint("passkeys_credential_id_key", _) {
+            throw APIError.badPasskey("It has been added already.")
+        }
+    }
+
+    /// Stores a secret and returns its recovery codes, unless the person has one. The first factor of an account with a home
+    /// is also a revocation, because whoever held the home's domain may have made its other logins and its token.
+    private func add(
+        _ secret: [UInt8], step: Int64, after first: Statement, for caller: Credential, _ owners: any Owners
+    ) async throws -> [String]? {
+        let (userID, codes) = (caller.userID, Self.drawRecoveryCodes())
+        let change = [first, SecondFactors.adding(secret: secret, step: step, codes: codes.map(Self.hash), of: userID)]
+        let before = try await methods.summary(of: userID)
+        if before.recoveryCodes == nil, before.hasHome, let own = caller.loginID {
+            guard try await logins.revoke(.homeLockout(keeping: own), of: userID, with: change) else { return nil }
+            _ = try? await owners.publish(.userRemotesUpdate, [:], to: userID)
+        } else {
+            guard try await store.add(change, of: userID, by: caller.loginID) else { return nil }
         }
         await announce(to: userID, owners)
         return codes
