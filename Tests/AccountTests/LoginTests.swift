@@ -220,9 +220,11 @@ import Testing
         let node = try await AccountNode.start()
         let first = try await node.register("ada")
         let user = User(id: try #require(first.json["user"]?["id"]?.snowflakeValue), username: "ada")
-        for _ in 0..<110 {
+        for number in 1...110 {
             node.clock.advance(seconds: 1)
-            _ = try await node.system.logins.begin(for: user, clientInfo: nil)
+            try await Logins(node.database).begin(
+                Snowflake(UInt64(number)), userID: user.id, tokenHash: RefreshToken.mint().hash,
+                expiresAt: node.clock.now.adding(seconds: 3_600), at: node.clock.now, clientInfo: "")
         }
         #expect(try await node.post("/auth/logout", [:], AccountNode.bearing(first)).status == 204)
         #expect(try await node.post("/auth/refresh", Self.refresh(first)).status == 401)

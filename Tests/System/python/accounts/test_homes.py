@@ -252,7 +252,8 @@ def test_an_account_links_changes_and_unlinks_its_home(person, remote, there, ot
     assert owner.refusal("POST", "/users/@me/home/link", {"home": ada.url, "password": "wrong"}) == BAD_FORM
     session = owner.connect()
     token, visit = other.become_home_of(owner, owner.password), Visit(owner, ada.url, owner.password)
-    assert visit.finish(visit.consent(ada)).json() == {"linked": True}
+    former = Client(remote.url, Client(remote.url).post("/auth/login", {"login": owner.name, "password": owner.password})["token"])
+    assert visit.finish(visit.consent(ada)).json() == {"linked": True} and former.refusal("GET", "/users/@me")[0] == 401
     assert sign_in(remote.url, ada).json()["user"]["id"] == owner.id and counts_of(remote.url, token) == ["unknown"]
     second = Client(remote.url).register()
     visit = Visit(second, ada.url, second.password)
@@ -274,6 +275,9 @@ def test_a_link_ends_with_the_login_that_began_it(there, other):
     assert other.come_back(visit).status_code == 401
 
 
+WAITING = "SELECT 1 FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND query ~ 'require_login|logins'"
+
+
 def during(change, remote, user, request):
     """Makes a request that has passed its checks when a revocation with this SQL commits. The revocation holds the account's row."""
     with subprocess.Popen(["psql", "-qAt", remote.database], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as holder:
@@ -281,7 +285,7 @@ def during(change, remote, user, request):
         holder.stdout.readline()
         with ThreadPoolExecutor() as pool:
             response = pool.submit(request)
-            until(lambda: response.done() or sql(remote.database, "SELECT 1 FROM pg_stat_activity WHERE wait_event_type = 'Lock'"))
+            until(lambda: response.done() or sql(remote.database, WAITING))
             holder.communicate(f"{change.format(id=user.id)}; COMMIT;")
             return response.result()
 

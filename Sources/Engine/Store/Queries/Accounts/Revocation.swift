@@ -6,7 +6,7 @@ package enum Revocation: Sendable, Equatable {
     /// The person logs out other devices.
     case deviceLogout([LoginID])
     case passwordChange(keeping: LoginID)
-    /// The person shuts their home server out, by unlinking it or with a first second factor.
+    /// The person shuts their home server out, by unlinking or replacing it, or with a first second factor.
     case homeLockout(keeping: LoginID)
     /// By mail, or by an administrator.
     case passwordReset

@@ -47,17 +47,17 @@ package struct HomeTokens: Sendable {
     }
 
     /// Gives an account this home in place of any other. Somebody else's identity violates `identities_pkey`.
-    package func link(
+    package static func linking(
         _ identity: ProviderIdentity, to userID: UserID, by login: LoginID?, hash: [UInt8]?, isShared: Bool
-    ) async throws(StoreError) {
-        _ = try await database.transaction([
+    ) -> [Statement] {
+        [
             .lockUserRow(userID, requiring: login),
             SignInMethods.unlinkingHome(of: userID),
             SignInMethods.linking(identity, to: userID),
             Statement(Queries.offer, Self.values(identity, hash) + [.null]),
             Statement(Queries.takeAvatar, [.id(userID)]),
             Statement(Queries.setShared, [.id(userID), .bool(isShared)]),
-        ])
+        ]
     }
 
     /// The avatar at the home of an account that logs in for the first time. It is given out once.

@@ -160,13 +160,18 @@ public struct HomeSignIn: Sendable {
         }
         try await requireSecondFactorOfAdministrator(user)
         // Only the home says that the person has consented, and a second factor means that its word is not enough.
-        let former = try await tokens.home(of: id).flatMap { $0.origin == identity.home ? $0.isShared : nil }
-        let isShared = hash != nil && (former ?? !user.hasSecondFactor)
+        let (former, login) = (try await tokens.home(of: id), Snowflake(asked.detail))
+        let wasShared = former?.origin == identity.home ? former?.isShared : nil
+        let isShared = hash != nil && (wasShared ?? !user.hasSecondFactor)
+        let link = HomeTokens.linking(identity, to: id, by: login, hash: hash, isShared: isShared)
         do {
-            try await tokens.link(identity, to: id, by: Snowflake(asked.detail), hash: hash, isShared: isShared)
-        } catch {
-            if case .constraint("identities_pkey", _) = error { throw APIError.identityTaken }
-            throw error
+            if let former, former.origin != identity.home, let login {
+                try await system.logins.revoke(.homeLockout(keeping: login), of: id, with: link)
+            } else {
+                try await system.database.transaction(link)
+            }
+        } catch StoreError.constraint("identities_pkey", _) {
+            throw APIError.identityTaken
         }
         await services.announceRemotes(to: user.id)
         return .secret(["linked": true])
