@@ -148,7 +148,12 @@ package struct TemplateFeature: Feature {
                 "serialized_source_guild", code: "BASE_TYPE_REQUIRED", message: "Must have lists of roles and channels."
             )
         }
+        // Founding has lower limits, but checks them only after each element has been converted.
+        var lists = BodyReader(source.isNull ? [:] : source)
+        _ = lists.list("roles", count: 0...ImportLimits.roles)
+        _ = lists.list("channels", count: 0...ImportLimits.channels)
         try reader.finish()
+        try lists.finish()
         let founding = GuildTemplate.founding(from: source).overlaid(with: body.keeping(["name", "icon"]))
         return try await services.createGuild(request, body: founding)
     }
