@@ -80,6 +80,8 @@ def guilds(w):
     yield "list 500 channels", call("GET", f"/guilds/{guild}/channels")
     yield "reorder 500 channels", reorder("channels", channels)
     yield "reorder 250 roles", reorder("roles", roles)
+    # Removing the former ones would count towards the limit too.
+    w.owner.patch(f"/channels/{channels[0]}", {"permission_overwrites": []})
     denials = iter(range(1, 1000))
     yield "set 1,000 overwrites", lambda client: client.patch(f"/channels/{channels[0]}", {
         "permission_overwrites": [{"id": str(id), "type": 1, "deny": str(deny)} for deny in [next(denials)] for id in range(1, 1001)]})

@@ -44,7 +44,12 @@ def person_on(node):
 
 
 def guild_on(node, owner):
-    guild = until(lambda: owns(node, id := owner.post("/guilds", {"name": "Club"})["id"]) and id)
+    """Deletes the guilds that land elsewhere, because a session begins anew if one of them is unloaded while its node is cut off."""
+    def found():
+        id = owner.post("/guilds", {"name": "Club"})["id"]
+        return id if owns(node, id) else owner.delete(f"/guilds/{id}")
+
+    guild = until(found)
     return guild, owner.post(f"/guilds/{guild}/channels", {"name": "talk"})["id"]
 
 
