@@ -25,7 +25,7 @@ def test_following_and_publishing(club, size):
 
     page = ada.go(f"/channels/{guild}/settings/channels/{channel}")
     page.get_by_role("switch", name="Announcement channel").click()
-    page.get_by_role("button", name="Save").click()
+    page.get_by_role("button", name="Save", exact=True).click()
     lin.page.get_by_role("button", name="Follow", exact=True).click()
     dialog = lin.page.get_by_role("dialog")
     expect(dialog.get_by_label("Community")).to_have_value(own)

@@ -3,6 +3,7 @@ import asyncio
 import logging
 import os
 import sys
+import threading
 
 import discord
 import nacl.secret
@@ -31,13 +32,21 @@ async def on_ready():
     voice = await bot.get_channel(int(channel)).connect()
     if recording:
         voice._connection.add_socket_listener(lambda packet: record(voice, packet))
-    voice.play(discord.PCMAudio(open(tune, "rb")))
+    ended = threading.Event()
+
+    def play():
+        ended.clear()
+        voice.play(discord.PCMAudio(open(tune, "rb")), after=lambda error: ended.set())
+
+    play()
     print("playing")
     # The library drops its song if a frame falls due within the moment of its own disconnect. A music bot then plays the next.
+    # Only `after` tells of that, because is_playing() stays true.
     while voice in bot.voice_clients:
-        if voice.is_connected() and not voice.is_playing():
+        if voice.is_connected() and ended.is_set():
             logging.getLogger("discord").info("next song")
-            voice.play(discord.PCMAudio(open(tune, "rb")))
+            voice.stop()
+            play()
         await asyncio.sleep(0.2)
 
 
