@@ -135,6 +135,7 @@ def visitor(answer):
 
 
 def totp(d):
+    d.by.has_tried_factor = True
     d.secret = pyotp.random_base32()
     return {"secret": d.secret, "code": pyotp.TOTP(d.secret).at(int(time.time())), "password": PASSWORD}
 

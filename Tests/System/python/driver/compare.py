@@ -46,8 +46,11 @@ def at_home(node, person, rail):
         counts, = counts_of(node.url, person.home_token)
     except AssertionError as refusal:
         return [f".home: {refusal}"]
-    if counts == "refused":
+    # A first second factor ends the token.
+    if counts == "refused" or counts == "unknown" and person.has_tried_factor:
         return []
+    if isinstance(counts, str):
+        return [f".home: {counts}"]
     guilds = {one["id"]: {"unread": one["unread"], "mentions": one["mentions"]} for one in counts["guilds"]}
     return differences({"guilds": guilds, "direct": counts["direct_mentions"]}, rail, ".home")
 

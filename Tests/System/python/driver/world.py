@@ -24,6 +24,7 @@ class User:
         self.label, self.id, self.token, self.refresh_token = label, id, token, refresh_token
         self.tab, self.replaced, self.renewed, self.personal_token = None, 0, time.monotonic(), None
         self.home_token = None
+        self.has_tried_factor = False
 
     def __repr__(self):
         return self.label
