@@ -301,6 +301,7 @@ def test_approval_and_a_second_factor(two, lin, people):
     look(lin, "keeps this account")
 
     press(page, "Set up")
+    look(lin, f"stops sharing your communities with {home.host}")
     key = page.locator(".two-step-key code").inner_text()
     write(page, "Code", code_of(key) + "\n")
     shows(page, "Your backup codes")
