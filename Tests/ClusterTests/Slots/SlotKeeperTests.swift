@@ -193,6 +193,60 @@ import Testing
                 .sendDifference(slot, 1, to: node(2))))
     }
 
+    /// Plays the successor and Postgres until the keeper is idle or `end` has come. Returns the pauses that were called off.
+    private func handOver(
+        _ keeper: inout SlotKeeper, _ first: [SlotKeeper.Action], now: inout Duration, until end: Duration,
+        flush: Duration
+    ) -> [(start: Duration, length: Duration)] {
+        var (actions, pauses, calledOff) = (first, [Slot: Duration](), [(start: Duration, length: Duration)]())
+        while now < end {
+            while !actions.isEmpty {
+                switch actions.removeFirst() {
+                case .send(.offer(let slot, let epoch), let successor):
+                    actions += keeper.received(.accept(slot, epoch), from: successor, at: now)
+                case .copy(let slot, let epoch, _), .sendDifference(let slot, let epoch, _):
+                    actions += keeper.copied(slot, epoch, succeeded: true, at: now)
+                case .pauseAndFlush(let slot, _): pauses[slot] = now
+                case .resume(let slot, _):
+                    if let start = pauses.removeValue(forKey: slot) { calledOff.append((start, now - start)) }
+                case .release(let slot, let epoch, _):
+                    actions += keeper.released(slot, epoch, .released(epoch + 1), at: now)
+                default: break
+                }
+            }
+            if keeper.owned.keys.allSatisfy({ keeper.wantedOwner(of: $0) == node(1) }) { break }
+            now += .milliseconds(500)
+            actions = keeper.heartbeatAnswered(living: [node(1), node(2), node(3)], at: now)
+            for (slot, start) in pauses where start + flush <= now {
+                pauses[slot] = nil
+                actions += keeper.flushed(slot, 1, succeeded: true, at: now)
+            }
+        }
+        return calledOff
+    }
+
+    @Test func slotsLeaveANodeWhoseCommitsAreSlow() {
+        var (keeper, actions) = keeper(view(others: 2...2), leases: leases(of: 1))
+        var now = Duration.zero
+        let calledOff = handOver(&keeper, actions, now: &now, until: .seconds(120), flush: .milliseconds(1_500))
+        #expect(keeper.owned.keys.allSatisfy { keeper.wantedOwner(of: $0) == node(1) })
+        // Eight pauses that end together double the timeout once.
+        #expect(Set(calledOff.map(\.length)) == [.milliseconds(500), .seconds(1)])
+
+        // The next slots that move get the short timeout again.
+        actions = keeper.changed(view(others: 2...3), at: now)
+        let next = handOver(&keeper, actions, now: &now, until: now + .seconds(2), flush: .seconds(60))
+        #expect(next.first?.length == .milliseconds(500))
+    }
+
+    @Test func aSlotIsNeverPausedForMoreThanFourSeconds() {
+        var (keeper, actions) = keeper(view(others: 2...2), leases: leases(of: 1))
+        var now = Duration.zero
+        let calledOff = handOver(&keeper, actions, now: &now, until: .seconds(30), flush: .seconds(60))
+        #expect(calledOff.map(\.length).max() == .seconds(4))
+        #expect(keeper.ownedCount == Slot.count)
+    }
+
     @Test func aHandOverThatHasLostItsAimIsCalledOff() throws {
         var (keeper, _) = keeper(view(others: 2...2), leases: leases(of: 1))
         let slot = try misplaced(keeper)

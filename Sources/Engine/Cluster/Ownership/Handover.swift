@@ -33,4 +33,6 @@ struct Handover: Sendable {
     var phase: Phase = .offered
     /// When it is called off, as long as that is possible.
     var deadline: Duration
+    /// The keeper's `pauseDoublings` when the slot was paused.
+    var doublings = 0
 }

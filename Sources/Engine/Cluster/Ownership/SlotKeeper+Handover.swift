@@ -15,6 +15,7 @@ extension SlotKeeper {
             pendingMoves.reverse()
         }
         offerSlots()
+        if handovers.isEmpty, resting.isEmpty { pauseDoublings = 0 }
         let isDone = isDraining && handovers.isEmpty && (held.isEmpty || view.successors.isEmpty)
         guard isDone != hasDrained else { return }
         hasDrained = isDone
@@ -90,7 +91,8 @@ extension SlotKeeper {
         switch handover.phase {
         case .copying where succeeded:
             handovers[slot]?.phase = .flushing
-            handovers[slot]?.deadline = now + configuration.longestPause
+            handovers[slot]?.deadline = now + configuration.longestPause * (1 << pauseDoublings)
+            handovers[slot]?.doublings = pauseDoublings
             actions.append(.pauseAndFlush(slot, epoch))
         case .sendingDifference where succeeded && handover.deadline > now:
             handovers[slot]?.phase = .releasing
@@ -170,7 +172,11 @@ extension SlotKeeper {
     private mutating func callOff(_ slot: Slot) {
         guard let handover = handovers[slot] else { return }
         handovers[slot] = nil
-        resting.append(slot, (), until: now + configuration.handoverBackoff)
+        // The backoff grows with the pause, so that a slot which can never move still works most of the time.
+        resting.append(slot, (), until: now + configuration.handoverBackoff * (1 << pauseDoublings))
+        if handover.phase.isPaused, handover.deadline <= now, handover.doublings == pauseDoublings {
+            pauseDoublings = min(pauseDoublings + 1, configuration.pauseDoublings)
+        }
         actions.append(.send(.callOff(slot, handover.epoch), to: handover.successor.id))
         if handover.phase.isPaused { actions.append(.resume(slot, handover.epoch)) }
     }

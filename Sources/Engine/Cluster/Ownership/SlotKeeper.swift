@@ -166,6 +166,8 @@ public struct SlotKeeper: Sendable {
     var handovers = HandoverList()
     /// Slots whose hand-over has failed, which stay for a while.
     var resting = SlotQueue<Void>()
+    /// How often the longest pause has been doubled since there was last nothing to move.
+    var pauseDoublings = 0
     var offers = SlotQueue<Offer>()
 
     /// Something was reported from which follows who is alive and who is fit; and when time alone can change that.

@@ -6,6 +6,8 @@ public struct SlotKeeperConfiguration: Sendable {
     public var acceptedOffers = 64
     /// How long a slot may be paused until its hand-over is called off.
     public var longestPause: Duration = .milliseconds(500)
+    /// How often that and `handoverBackoff` are doubled when pauses exceed it. Otherwise no slot could leave a slow node.
+    public var pauseDoublings = 3
     /// How long the successor may take to answer, and the copy before the pause.
     public var longestCopy: Duration = .seconds(10)
     /// A slot whose hand-over failed stays this long.

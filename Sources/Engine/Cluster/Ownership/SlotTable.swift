@@ -63,9 +63,16 @@ public struct SlotTable: Sendable {
 
     /// The slots whose owner or epoch is another one here than in an earlier table.
     public func changes(since earlier: SlotTable) -> [Slot] {
-        assignments.indices.compactMap { index in
-            assignments[index] == earlier.assignments[index] ? nil : Slot(rawValue: UInt16(index))
+        // Every loop does this for every slot that moves. Iterating a range is too slow for that in a debug build.
+        var changes: [Slot] = []
+        var index = 0
+        while index < Slot.count {
+            if assignments[index] != earlier.assignments[index], let slot = Slot(rawValue: UInt16(index)) {
+                changes.append(slot)
+            }
+            index += 1
         }
+        return changes
     }
 
     /// The nodes that own slots.
