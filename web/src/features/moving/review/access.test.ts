@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
+import { sameOverwrites } from "../../../core/model/overwrites";
 import { channelPermissions, defaultPermissions, Permission } from "../../../core/model/permissions";
 import { type Channel, ChannelType } from "../../../core/model/types";
 import { type Access, accessOf, commonAccess, groupsOf, overwritesFor, planChanges } from "./access";
@@ -56,27 +57,46 @@ const all = [
   closed("8", { type: ChannelType.category }),
 ];
 const groups = groupsOf(all, ["2", "3", "4", "7", "8"]);
-const plan = (choices: Record<string, Access>, of = groups) =>
-  planChanges(of, choices).map(({ id, overwrites }) => [
-    id,
-    accessOf(closed(id, { permission_overwrites: overwrites })),
-  ]);
+const plan = (choices: Record<string, Access>, of = groups) => planChanges(all, of, choices, "99").flat();
+
+/** Saves the plan as the server would, where synced channels follow their category. Returns each state of one channel. */
+function statesOf(watched: string, start: Channel[], choices: Record<string, Access>): Channel[] {
+  let now = start;
+  const seen = [...start];
+  for (const { id, overwrites } of planChanges(start, groupsOf(start, ["3", "4", "7"]), choices, "99").flat()) {
+    const old = now.find((one) => one.id === id)?.permission_overwrites ?? [];
+    const follows = (one: Channel) => one.parent_id === id && sameOverwrites(one.permission_overwrites ?? [], old);
+    now = now.map((one) => (one.id === id || follows(one) ? { ...one, permission_overwrites: overwrites } : one));
+    seen.push(...now);
+  }
+  return seen.filter(({ id }) => id === watched);
+}
 
 test("a category opens as far as its channels, and only what differs is sent", () => {
   assert.deepEqual(plan({ 2: nobody, 4: { mode: "roles", roles: [] } }), []);
-  assert.deepEqual(plan({ 4: read }), [
-    ["3", read],
-    ["4", read],
-  ]);
-  assert.deepEqual(plan({ 4: wardens, 7: { mode: "roles", roles: ["6"] } })[0], [
-    "3",
-    { mode: "roles", roles: ["5", "6"] },
-  ]);
-  assert.deepEqual(plan({ 8: everyone }), [["8", everyone]]);
+  const category = (choices: Record<string, Access>) => statesOf("3", all, choices).map(accessOf).at(-1);
+  assert.deepEqual(category({ 4: read }), read);
+  assert.deepEqual(category({ 4: wardens, 7: { mode: "roles", roles: ["6"] } }), { mode: "roles", roles: ["5", "6"] });
+  assert.deepEqual(plan({ 8: everyone }), [{ id: "8", overwrites: [] }]);
+});
+
+test("no channel follows its category, not even for a moment", () => {
+  const cases = [everyone, read, wardens, nobody];
+  for (const before of cases) {
+    for (const choices of cases.flatMap((one) => cases.map((other) => ({ 4: one, 7: other })))) {
+      // The review does not list channel 10, which was made after the import.
+      const start = [...all, closed("10", { parent_id: "3" })].map((channel) => changed(channel, before));
+      for (const [id, wanted] of Object.entries({ ...choices, 10: before })) {
+        const states = statesOf(id, start, choices);
+        for (const state of states) assert.ok([before.mode, wanted.mode].includes(accessOf(state).mode));
+        assert.deepEqual(states.at(-1)?.permission_overwrites, overwritesFor(closed(id), wanted));
+      }
+    }
+  }
 });
 
 test("a category that was reviewed before is left alone", () => {
-  assert.deepEqual(plan({ 7: everyone }, groupsOf(all, ["7"])), [["7", everyone]]);
+  assert.deepEqual(plan({ 7: everyone }, groupsOf(all, ["7"])), [{ id: "7", overwrites: [] }]);
 });
 
 test("channels have a common access only if all agree", () => {

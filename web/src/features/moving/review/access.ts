@@ -1,4 +1,4 @@
-import { stateOf, withState } from "../../../core/model/overwrites";
+import { overwriteFor, sameOverwrites, stateOf, withState, withView } from "../../../core/model/overwrites";
 import { Permission } from "../../../core/model/permissions";
 import { type Channel, ChannelType, type Id, isVoice, type Overwrite } from "../../../core/model/types";
 
@@ -85,16 +85,50 @@ function widest(all: readonly Access[]): Access {
   return mode === "roles" ? { mode, roles: [...new Set(all.flatMap(({ roles }) => roles))] } : only(mode ?? "private");
 }
 
-/** The channels that must change, each category before its channels. */
-export function planChanges(groups: readonly Group[], choices: Choices): { id: Id; overwrites: Overwrite[] }[] {
-  return groups.flatMap((group) => {
-    const wanted = group.channels.map((channel): [Channel, Access] => [channel, chosenAccess(channel, choices)]);
-    if (group.category)
-      wanted.unshift([group.category, widest(targetsOf(group).map((one) => chosenAccess(one, choices)))]);
-    return wanted.flatMap(([channel, access]) => {
-      const overwrites = overwritesFor(channel, access);
-      const isSame = keyOf(accessOf({ ...channel, permission_overwrites: overwrites })) === keyOf(accessOf(channel));
-      return isSame ? [] : [{ id: channel.id, overwrites }];
-    });
-  });
+interface Change {
+  readonly id: Id;
+  readonly overwrites: Overwrite[];
+}
+
+function changeOf(channel: Channel, access: Access): Change[] {
+  const overwrites = overwritesFor(channel, access);
+  const isSame = keyOf(accessOf({ ...channel, permission_overwrites: overwrites })) === keyOf(accessOf(channel));
+  return isSame ? [] : [{ id: channel.id, overwrites }];
+}
+
+/** Other overwrites that give everybody the same access: those of an administrator have no effect. */
+function unsynced(list: readonly Overwrite[], administrator: Id): Overwrite[] {
+  const self = { id: administrator, type: 1 } as const;
+  return withView(list, self, stateOf(overwriteFor(list, self), viewChannel) === "allow" ? "follow" : "allow");
+}
+
+/**
+ * The changes, in rounds of which each must be saved before the next begins.
+ *
+ * A synced channel would open with its category. So one that should not is unsynced while the category changes.
+ */
+export function planChanges(
+  all: readonly Channel[],
+  groups: readonly Group[],
+  choices: Choices,
+  administrator: Id,
+): Change[][] {
+  const first = new Map<Id, Change>();
+  const [categories, last]: [Change[], Change[]] = [[], []];
+  for (const group of groups) {
+    for (const change of group.channels.flatMap((one) => changeOf(one, chosenAccess(one, choices))))
+      first.set(change.id, change);
+    const { category } = group;
+    if (!category) continue;
+    const [change] = changeOf(category, widest(targetsOf(group).map((one) => chosenAccess(one, choices))));
+    if (!change) continue;
+    categories.push(change);
+    for (const { id, permission_overwrites: present = [] } of all.filter((one) => one.parent_id === category.id)) {
+      const overwrites = first.get(id)?.overwrites ?? [...present];
+      if (!sameOverwrites(overwrites, category.permission_overwrites ?? [])) continue;
+      first.set(id, { id, overwrites: unsynced(overwrites, administrator) });
+      last.push({ id, overwrites });
+    }
+  }
+  return [[...first.values()], categories, last].filter((round) => round.length > 0);
 }

@@ -25,10 +25,9 @@ export function ChannelsStep({ guild, closed, ...step }: StepProps & { guild: Id
   const choose = (channels: readonly Channel[], access: Access) =>
     setChoices((now) => ({ ...now, ...Object.fromEntries(channels.map(({ id }) => [id, access])) }));
   // One request a channel, so that none is open for a moment to more people than were chosen.
+  const plan = () => planChanges(client.store.channelsOf(guild), groups, choices, client.store.me.get()?.id ?? "");
   const save = () =>
-    saveAll(planChanges(groups, choices), ({ id, overwrites }) =>
-      client.api.patch(`/channels/${id}`, { permission_overwrites: overwrites }),
-    );
+    saveAll(plan(), ({ id, overwrites }) => client.api.patch(`/channels/${id}`, { permission_overwrites: overwrites }));
   const shared = { guild, choices, choose };
   return (
     <Step {...step} title={t.channelsTitle} progress={progress} onNext={async () => (await save()) && step.onNext()}>

@@ -25,7 +25,7 @@ export function RolesStep({ guild, blank, ...step }: StepProps & { guild: Id; bl
       const preset = choices[id];
       return preset && preset !== presetOf(permissions) ? [{ id, permissions: String(presets[preset]) }] : [];
     });
-    return saveAll(changes, async ({ id, permissions }) => {
+    return saveAll([changes], async ({ id, permissions }) => {
       const role = await client.api.patch(`/guilds/${guild}/roles/${id}`, { permissions });
       client.applyOptimistic("GUILD_ROLE_UPDATE", { guild_id: guild, role });
     });

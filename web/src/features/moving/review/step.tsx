@@ -19,16 +19,23 @@ export interface StepProps {
 
 type Progress = { done: number; total: number } | undefined;
 
-/** Saves many changes. That goes on when the dialog closes; a failure ends it, and shows as a toast. */
+/** Saves many changes, one round after the other. That goes on when the dialog closes; a failure ends it, and shows as a toast. */
 export function useSaving(width = 1) {
   const t = useStrings(importReviewStrings);
   const [progress, setProgress] = useState<Progress>();
-  const save = <T,>(items: readonly T[], send: (item: T) => Promise<unknown>) =>
-    tryOrToast(t.notSaved, () =>
-      sendInTurn(items, send, (done) => setProgress({ done, total: items.length }), { width }).finally(() =>
-        setProgress(undefined),
-      ),
-    );
+  const save = <T,>(rounds: readonly (readonly T[])[], send: (item: T) => Promise<unknown>) =>
+    tryOrToast(t.notSaved, async () => {
+      const total = rounds.flat().length;
+      let earlier = 0;
+      try {
+        for (const round of rounds) {
+          await sendInTurn(round, send, (done) => setProgress({ done: earlier + done, total }), { width });
+          earlier += round.length;
+        }
+      } finally {
+        setProgress(undefined);
+      }
+    });
   return [progress, save] as const;
 }
 
