@@ -56,8 +56,9 @@ struct ServerPrograms: Sendable, Equatable {
 
     private static func major(of program: String) -> Int? {
         guard let outcome = try? ProgramCall(program, ["--version"]).run() else { return nil }
-        // "pg_ctl (PostgreSQL) 15.8 (Debian …)"
-        return outcome.output.split(separator: " ").dropFirst(2).first.flatMap { Int($0.prefix { $0.isNumber }) }
+        // "pg_ctl (PostgreSQL) 15.8 (Debian …)". A warning comes before it if the user may not enter the working directory.
+        let words = outcome.output.split(separator: "\n").last?.split(separator: " ") ?? []
+        return words.dropFirst(2).first.flatMap { Int($0.prefix { $0.isNumber }) }
     }
 
     private var isComplete: Bool {
