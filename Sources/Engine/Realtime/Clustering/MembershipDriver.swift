@@ -86,7 +86,7 @@ final class MembershipDriver: @unchecked Sendable {
         case .superseded: ways.superseded()
         case .changed(let change):
             logger.log(
-                level: change.health == .dead ? .warning : .info, "a member is held to be otherwise",
+                level: change.health == .dead ? .warning : .info, "a node's health has changed",
                 metadata: [
                     "name": "\(change.identity.name)", "node": "\(change.identity.id)", "was": "\(change.before)",
                     "is": "\(change.health)",

@@ -109,7 +109,7 @@ extension NodeCommand {
 
         func run() async throws {
             let answer = try await options.client().call(.POST, ClusterRoutes.root + "/undrain")
-            options.show(answer) { _ in ["is active again"] }
+            options.show(answer) { _ in ["the node is active again"] }
         }
     }
 

@@ -16,7 +16,7 @@ struct Doctor {
 
     func examine() async throws(CommandFailure) -> [Finding] {
         let identity = try installation.identity()
-        var findings = [await node()] + disks() + descriptors() + adminPort()
+        var findings = [await node()] + disks() + owners() + descriptors() + adminPort()
         findings += await CertificateCheck(installation: installation).run()
         findings.append(images())
         findings += await bucket()
@@ -52,7 +52,10 @@ struct Doctor {
             let status = try await AdminClient(card.admin).call(.GET, ClusterRoutes.root + "/status")
             let reasons = status["reasons"]?.arrayValue?.compactMap(\.stringValue) ?? []
             guard reasons.isEmpty else {
-                return Finding("node", .problem, "not ready: " + reasons.joined(separator: ", "), remedy: remedy)
+                let isDrained = reasons == [Readiness.Reason.draining.text]
+                return Finding(
+                    "node", .problem, "not ready: " + reasons.joined(separator: ", "),
+                    remedy: isDrained ? "Run `flux node undrain` to return it to service." : remedy)
             }
             let version = status["version"]?.stringValue ?? "unknown"
             return Finding(
@@ -73,6 +76,20 @@ struct Doctor {
                 path, free: Int(clamping: status.f_bavail &* status.f_frsize),
                 total: Int(clamping: status.f_blocks &* status.f_frsize))
         }
+    }
+
+    /// A node that was once started as root has left files that the service cannot read.
+    private func owners() -> [Finding] {
+        let directory = installation.dataDirectory
+        guard let user = ServiceUser(owning: directory), let file = user.unreadableFileOfRoot(in: directory) else {
+            return []
+        }
+        return [
+            Finding(
+                "owner", .warning, "\(file) belongs to root, and the owner of the data directory cannot read it",
+                remedy:
+                    "Stop the node, run `chown -R --from=root \(user.owner) \(directory)`, and start it as that user.")
+        ]
     }
 
     /// The node's own limit counts, which may differ from this shell's.

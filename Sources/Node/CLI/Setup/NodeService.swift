@@ -40,8 +40,8 @@ struct NodeService {
         let deadline = ContinuousClock.now + Self.timeout
         while let process = pid_t(printed), SystemProgram.isRunning(process), .now < deadline {
             if installation.card?.process == process {
-                return
-                    "The node runs as process \(process) and logs to \(log). After a reboot: \(node.joined(separator: " "))"
+                return "The node runs as process \(process) and logs to \(log). To stop it, run `kill \(process)`. "
+                    + "To start it again, as after a reboot, repeat `flux setup`."
             }
             try await Task.sleep(for: .milliseconds(100))
         }

@@ -20,10 +20,21 @@ package struct ServiceUser {
         ]
     }
 
+    /// The user and group, as `chown` takes them.
+    package var owner: String { "\(user):\(group)" }
+
+    /// One of the files in a directory that root owns and nobody else may read.
+    package func unreadableFileOfRoot(in directory: String) -> String? {
+        let search = [
+            "find", directory + "/", "-uid", "0", "!", "-perm", "/044", "!", "-name", "lost+found", "-print", "-quit",
+        ]
+        return (try? SystemProgram.run(search)).flatMap { $0.isEmpty ? nil : $0 }
+    }
+
     /// Gives this user all that root has made in a directory.
     package func take(_ directory: String) throws {
         guard FileManager.default.fileExists(atPath: directory) else { return }
-        try SystemProgram.run(["chown", "-R", "--from=0", "\(user):\(group)", "--", directory + "/"])
+        try SystemProgram.run(["chown", "-R", "--from=0", owner, "--", directory + "/"])
     }
 
     package func take(descriptor: Int32) { fchown(descriptor, user, group) }

@@ -65,6 +65,6 @@ extension MembershipCheck {
 
     private func keep(_ known: MemberIdentity) throws {
         let path = try file.setAside(known)
-        logger.notice("what the node was is kept", metadata: ["file": "\(path)"])
+        logger.notice("moved the node's old identity aside", metadata: ["file": "\(path)"])
     }
 }

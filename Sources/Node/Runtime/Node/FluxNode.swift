@@ -80,6 +80,11 @@ public final class FluxNode: Sendable {
         // Configuration errors are reported before anything is created or started.
         _ = try ServedCertificate.load(configuration.tls)
         let directory = try DataDirectory(configuration.dataDirectory)
+        if ServiceUser(owning: directory.path) != nil {
+            logger.warning(
+                "the node runs as root, so the owner of its data directory cannot read the files that it stores",
+                metadata: ["remedy": "run it as that user, such as with `sudo -u flux`"])
+        }
         let group = MultiThreadedEventLoopGroup(numberOfThreads: configuration.loops ?? System.coreCount)
         CrashReport.cover(group)
         let lag = EventLoopLag(group: group, factory: metrics)

@@ -116,6 +116,25 @@ def set_up_with_pebble(path):
         stop_node(root.data)
 
 
+def test_a_copy_is_restored_as_documented_from_a_directory_that_the_service_cannot_enter(root):
+    root.install(NEW)
+    setup = ["flux", "setup", "--yes", "--listen", f"127.0.0.1:{(port := free_port())}", *PORTS, "--address", f"http://localhost:{port}"]
+    root.run(*setup)
+    root.run("flux", "backup", "/root/copy")
+    original = json.loads((root.data / "identity.json").read_text())["cluster"]
+    stop_node(root.data)
+    root.run("sh", "-c", "rm -r /etc/flux/* /var/lib/flux/*")
+
+    root.run("flux", "restore", "/root/copy", "--set", f"public_url=http://localhost:{port}")
+    root.run("sh", "-ec", "cd /root/copy; runuser -u flux -- flux node init --anew --config /etc/flux/node.yaml")
+    assert "Created the administrator" not in root.run("flux", "setup", "--yes")
+    assert json.loads((root.data / "identity.json").read_text())["cluster"] != original
+
+    assert "belongs to root" not in root.run("flux", "doctor")
+    (root.data / "left-by-root").touch(mode=0o600)
+    assert "left-by-root belongs to root" in root.run("flux", "doctor")
+
+
 def test_setup_refuses_certbots_files_and_takes_the_copies_of_the_documented_hook(root):
     root.install(NEW)
     live = "/etc/letsencrypt/live/chat.example.org"
