@@ -3,7 +3,7 @@
     python examples/echo_bot.py http://127.0.0.1:8080            makes an account, a server and a bot, then runs it
     FLUX_BOT_TOKEN=… python examples/echo_bot.py http://…        runs a bot that is there already
 """
-import json, os, secrets, sys, urllib.request
+import json, os, secrets, sys, urllib.error, urllib.request
 from typing import Any
 import discord, yarl
 
@@ -15,8 +15,11 @@ discord.asset.Asset.BASE = url
 
 def post(path: str, body: object, token: str | None = None) -> Any:
     headers = {"Content-Type": "application/json"} | ({"Authorization": token} if token else {})
-    with urllib.request.urlopen(urllib.request.Request(discord.http.Route.BASE + path, json.dumps(body).encode(), headers)) as answer:
-        return json.loads(answer.read() or "null")
+    try:
+        with urllib.request.urlopen(urllib.request.Request(discord.http.Route.BASE + path, json.dumps(body).encode(), headers)) as answer:
+            return json.loads(answer.read() or "null")
+    except urllib.error.HTTPError as error:
+        sys.exit(f"The server refused {path}: {error.read().decode()}\nMake a bot in Settings, Bots, and put its token into FLUX_BOT_TOKEN.")
 
 
 def make_bot() -> str:
