@@ -30,3 +30,7 @@ test("another failure ends the run, and so does a rate limit without end", async
   const log = await play(Array(99).fill(limited));
   assert.deepEqual([log.filter((one) => one === "a").length, log.at(-1)], [10, "failed 429"]);
 });
+
+test("a failure is reported only when no other request is waiting", async () => {
+  assert.deepEqual(await play([limited, new ApiError(403, 50013, "")], 2), ["a", "b", "1500 ms", "a", "failed 403"]);
+});

@@ -14,6 +14,9 @@ export async function sendInTurn<T>(
   for (let start = 0; start < items.length; start += width) {
     onProgress(start);
     const batch = items.slice(start, start + width);
-    await Promise.all([...batch.map(sendOne), sleep(pauseMs * batch.length)]);
+    const sent = batch.map(sendOne);
+    // Also after a failure: a request that is still waiting could undo what the person does next.
+    await Promise.allSettled([...sent, sleep(pauseMs * batch.length)]);
+    await Promise.all(sent);
   }
 }

@@ -95,6 +95,16 @@ test("no channel follows its category, not even for a moment", () => {
   }
 });
 
+test("the next save finishes one that failed after its first round", () => {
+  const [round = []] = planChanges(all, groups, { 4: read }, "99");
+  const left = all.map((one) => ({
+    ...one,
+    permission_overwrites: round.find(({ id }) => id === one.id)?.overwrites ?? one.permission_overwrites ?? [],
+  }));
+  assert.equal(left[3]?.permission_overwrites.length, 2);
+  assert.deepEqual(statesOf("7", left, {}).at(-1), all[3]);
+});
+
 test("a category that was reviewed before is left alone", () => {
   assert.deepEqual(plan({ 7: everyone }, groupsOf(all, ["7"])), [{ id: "7", overwrites: [] }]);
 });

@@ -96,12 +96,6 @@ function changeOf(channel: Channel, access: Access): Change[] {
   return isSame ? [] : [{ id: channel.id, overwrites }];
 }
 
-/** Other overwrites that give everybody the same access: those of an administrator have no effect. */
-function unsynced(list: readonly Overwrite[], administrator: Id): Overwrite[] {
-  const self = { id: administrator, type: 1 } as const;
-  return withView(list, self, stateOf(overwriteFor(list, self), viewChannel) === "allow" ? "follow" : "allow");
-}
-
 /**
  * The changes, in rounds of which each must be saved before the next begins.
  *
@@ -113,6 +107,10 @@ export function planChanges(
   choices: Choices,
   administrator: Id,
 ): Change[][] {
+  // An administrator's own overwrite has no effect, so denying them the view unsyncs a channel and changes nothing else.
+  const self = { id: administrator, type: 1 } as const;
+  const isDenied = (list: readonly Overwrite[]) => stateOf(overwriteFor(list, self), viewChannel) === "deny";
+  const toggled = (list: readonly Overwrite[]) => withView(list, self, isDenied(list) ? "follow" : "deny");
   const first = new Map<Id, Change>();
   const [categories, last]: [Change[], Change[]] = [[], []];
   for (const group of groups) {
@@ -120,14 +118,18 @@ export function planChanges(
       first.set(change.id, change);
     const { category } = group;
     if (!category) continue;
-    const [change] = changeOf(category, widest(targetsOf(group).map((one) => chosenAccess(one, choices))));
-    if (!change) continue;
-    categories.push(change);
+    const changes = changeOf(category, widest(targetsOf(group).map((one) => chosenAccess(one, choices))));
+    categories.push(...changes);
+    const inherited = category.permission_overwrites ?? [];
     for (const { id, permission_overwrites: present = [] } of all.filter((one) => one.parent_id === category.id)) {
       const overwrites = first.get(id)?.overwrites ?? [...present];
-      if (!sameOverwrites(overwrites, category.permission_overwrites ?? [])) continue;
-      first.set(id, { id, overwrites: unsynced(overwrites, administrator) });
-      last.push({ id, overwrites });
+      if (changes.length > 0 && sameOverwrites(overwrites, inherited)) {
+        first.set(id, { id, overwrites: toggled(overwrites) });
+        last.push({ id, overwrites });
+      } else if (isDenied(overwrites) && !isDenied(inherited)) {
+        // An earlier save failed before its last round.
+        last.push({ id, overwrites: toggled(overwrites) });
+      }
     }
   }
   return [[...first.values()], categories, last].filter((round) => round.length > 0);

@@ -27,7 +27,11 @@ export function ChannelsStep({ guild, closed, ...step }: StepProps & { guild: Id
   // One request a channel, so that none is open for a moment to more people than were chosen.
   const plan = () => planChanges(client.store.channelsOf(guild), groups, choices, client.store.me.get()?.id ?? "");
   const save = () =>
-    saveAll(plan(), ({ id, overwrites }) => client.api.patch(`/channels/${id}`, { permission_overwrites: overwrites }));
+    saveAll(plan(), async ({ id, overwrites }) => {
+      const channel = await client.api.patch(`/channels/${id}`, { permission_overwrites: overwrites });
+      // The next plan must not depend on the gateway having caught up.
+      client.applyOptimistic("CHANNEL_UPDATE", channel);
+    });
   const shared = { guild, choices, choose };
   return (
     <Step {...step} title={t.channelsTitle} progress={progress} onNext={async () => (await save()) && step.onNext()}>
