@@ -80,16 +80,14 @@ struct Doctor {
 
     /// A node that was once started as root has left files that the service cannot read.
     private func owners() -> [Finding] {
-        let directory = installation.dataDirectory
-        guard let user = ServiceUser(owning: directory), let file = user.unreadableFileOfRoot(in: directory) else {
-            return []
-        }
-        return [
-            Finding(
+        guard let user = ServiceUser(owning: installation.dataDirectory) else { return [] }
+        return [installation.dataDirectory, configuration.storage.directory].compactMap { directory in
+            guard let directory, let file = user.unreadableFileOfRoot(in: directory) else { return nil }
+            return Finding(
                 "owner", .warning, "\(file) belongs to root, and the owner of the data directory cannot read it",
                 remedy:
                     "Stop the node, run `chown -R --from=root \(user.owner) \(directory)`, and start it as that user.")
-        ]
+        }
     }
 
     /// The node's own limit counts, which may differ from this shell's.

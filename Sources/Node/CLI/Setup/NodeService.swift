@@ -34,14 +34,15 @@ struct NodeService {
         let directory = installation.dataDirectory
         try FileManager.default.createDirectory(atPath: directory, withIntermediateDirectories: true)
         let log = directory + "/node.log"
-        let node = [Executable.path, "node", "run", "--config", URL(fileURLWithPath: file).path]
+        let path = URL(fileURLWithPath: file).path
+        let node = [Executable.path, "node", "run", "--config", path]
         let user = ServiceUser(owning: directory).map { ["--chdir=/"] + $0.prefix } ?? []
         let printed = try SystemProgram.run(user + ["sh", "-c", #"setsid "$@" >>"$0" 2>&1 & echo $!"#, log] + node)
         let deadline = ContinuousClock.now + Self.timeout
         while let process = pid_t(printed), SystemProgram.isRunning(process), .now < deadline {
             if installation.card?.process == process {
                 return "The node runs as process \(process) and logs to \(log). To stop it, run `kill \(process)`. "
-                    + "To start it again, as after a reboot, repeat `flux setup`."
+                    + "To start it again, as after a reboot, run `flux setup --yes --config \(path)`."
             }
             try await Task.sleep(for: .milliseconds(100))
         }
