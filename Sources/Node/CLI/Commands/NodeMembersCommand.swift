@@ -57,9 +57,12 @@ extension NodeCommand {
                     ["unowned slots", "\(answer["unowned_slots"]?.intValue ?? 0) of \(Slot.count)"],
                 ])
                 let members = (answer["view"]?.arrayValue ?? []).map { member in
-                    [
-                        member["name"]?.stringValue ?? "", member["health"]?.stringValue ?? "",
-                        Self.word(member["ready"]), Self.word(member["postgres"]), Self.word(member["linked"]),
+                    let health = member["health"]?.stringValue ?? ""
+                    // What a dead node last said of itself no longer holds.
+                    let report: JSON? = health == "dead" ? .none : member
+                    return [
+                        member["name"]?.stringValue ?? "", health,
+                        Self.word(report?["ready"]), Self.word(report?["postgres"]), Self.word(member["linked"]),
                         "\(member["slots"]?.intValue ?? 0)",
                     ]
                 }

@@ -78,7 +78,7 @@ struct RestoreCommand: AsyncParsableCommand {
         guard !others.isEmpty else { return }
         AdminOptions.advise([
             "The other nodes are marked as stopped: \(others.joined(separator: ", ")). Start each on this database, "
-                + "or remove it with `flux node remove`."
+                + "or remove it with `flux node remove`. If this is a copy and they still run, run `flux node init --anew` instead."
         ])
     }
 }

@@ -43,7 +43,9 @@ struct Doctor {
                 return Finding("node", .problem, "process \(process) is starting or stopping", remedy: remedy)
             }
             return Finding(
-                "node", .problem, "no node is running in \(installation.dataDirectory)", remedy: "Start it. " + remedy)
+                "node", .problem, "no node is running in \(installation.dataDirectory)",
+                remedy: "Start it with `\(NodeService.hasSystemd ? "systemctl start flux" : "flux setup --yes")`. "
+                    + remedy)
         }
         do {
             if try await AdminClient(card.admin).isDiskFull() {
@@ -218,6 +220,9 @@ struct Doctor {
                 "peer", .warning, "\(node.name) is not running", remedy: "Start it, or: flux node remove \(node.name)")
         }
         let isOpen = await address.acceptsConnections()
+        if isOpen, node.state == .draining {
+            return Finding("peer", .warning, "\(node.name) is drained", remedy: "Run `flux node undrain` on it.")
+        }
         return Finding(
             "peer", isOpen ? .ok : .problem,
             "\(node.name) is \(isOpen ? "reachable" : "unreachable") at \(address)",

@@ -36,7 +36,9 @@ package struct Restore {
         let identity = try installation.identity() ?? backup.identity
         try requireOurs(identity.cluster.bytes, in: directory.path)
         if let name = installation.configuration.name, name != identity.name {
-            throw CommandFailure(.configuration, "name: the restored node is called \(identity.name), not \(name)")
+            throw CommandFailure(
+                .configuration,
+                "name: the restored node is called \(identity.name), not \(name); remove `name` from the configuration")
         }
         if let url = installation.configuration.database.url ?? identity.databaseURL {
             return try await restore(identity, in: directory, url: url.exposed, server: nil)
