@@ -176,6 +176,7 @@ def test_from_the_deb_to_a_chat_behind_nginx_then_purge_and_restore(root):
         assert root.run("find", "/var/lib/flux", "!", "-user", "flux") == ""
     finally:
         root.run("nginx", "-s", "stop")
+        (root.path / "etc/nginx/conf.d/flux.conf").unlink()
 
 
 def test_three_nodes_go_from_deb_to_deb_under_load(root, home):
