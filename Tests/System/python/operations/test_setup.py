@@ -5,6 +5,7 @@ import os
 import re
 import resource
 import shutil
+import signal
 import ssl
 import subprocess
 
@@ -73,6 +74,22 @@ def test_doctor_finds_a_closed_port_and_a_wrong_server(own_cluster, cluster):
     assert "node1 is reachable" in said and "points to another server" in said
     sql(own.database, f"UPDATE nodes SET address = '127.0.0.1:{free_port()}' WHERE name = 'node1'")
     assert "node1 is unreachable" in run(*doctor, status=1).stdout
+
+
+@pytest.mark.long
+def test_a_drained_node_and_a_dead_one_show_on_the_other(own_cluster):
+    own = own_cluster(2)
+    # Only the node that joined has the database's URL in its data directory.
+    gone, other = own.nodes
+
+    def doctor(node):
+        return run(own.program, "doctor", "--data-dir", node.data, status=None).stdout
+
+    run(own.program, "node", "drain", "--admin", gone.admin_url)
+    assert "flux node undrain" in doctor(gone)
+    until(lambda: "node1 is drained" in doctor(other))
+    gone.end(signal.SIGKILL)
+    until(lambda: re.search(r"node1 +dead +\? +\? +no", run(own.program, "node", "status", "--admin", other.admin_url).stdout))
 
 
 @contextlib.contextmanager
