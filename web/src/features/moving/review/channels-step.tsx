@@ -24,8 +24,8 @@ export function ChannelsStep({ guild, closed, ...step }: StepProps & { guild: Id
   const [progress, saveAll] = useSaving(10);
   const choose = (channels: readonly Channel[], access: Access) =>
     setChoices((now) => ({ ...now, ...Object.fromEntries(channels.map(({ id }) => [id, access])) }));
-  // One request a channel, so that none is open for a moment to more people than were chosen.
   const plan = () => planChanges(client.store.channelsOf(guild), groups, choices, client.store.me.get()?.id ?? "");
+  // One request a channel, so that none is open for a moment to more people than were chosen.
   const save = () =>
     saveAll(plan(), async ({ id, overwrites }) => {
       const channel = await client.api.patch(`/channels/${id}`, { permission_overwrites: overwrites });
