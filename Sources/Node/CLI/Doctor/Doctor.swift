@@ -42,10 +42,12 @@ struct Doctor {
             if let process = DataDirectory.holder(of: installation.dataDirectory) {
                 return Finding("node", .problem, "process \(process) is starting or stopping", remedy: remedy)
             }
+            // Beside any other installation, these commands would start a different node.
+            let command = NodeService.hasSystemd ? "systemctl start flux" : "flux setup --yes"
+            let start =
+                installation.dataDirectory == Installation.systemData ? "Start it with `\(command)`. " : "Start it. "
             return Finding(
-                "node", .problem, "no node is running in \(installation.dataDirectory)",
-                remedy: "Start it with `\(NodeService.hasSystemd ? "systemctl start flux" : "flux setup --yes")`. "
-                    + remedy)
+                "node", .problem, "no node is running in \(installation.dataDirectory)", remedy: start + remedy)
         }
         do {
             if try await AdminClient(card.admin).isDiskFull() {
