@@ -85,6 +85,37 @@ import Testing
         #expect(pair.follower.hub.position(of: RelayPair.key) == nil)
     }
 
+    @Test(arguments: 0..<RelayHub.eventMinutes)
+    func anEventIsKeptForFiveToTenMinutes(publishedAfter minutes: UInt64) {
+        var pair = RelayPair()
+        var now: UInt64 = 1
+        func wait(seconds: UInt64) {
+            for _ in 0..<seconds {
+                now += 1_000
+                for node in [pair.owner, pair.follower] { node.hub.sweep(at: now) { _ in true } }
+            }
+        }
+        func held(after position: StreamPosition) -> [Int?] {
+            [pair.owner, pair.follower].map { $0.hub.events(of: RelayPair.key, after: position)?.count }
+        }
+        wait(seconds: minutes * 60)
+        let before = pair.publisher.position
+        pair.publish()
+        pair.carry()
+        wait(seconds: RelayHub.eventMinutes * 60)
+        #expect(held(after: before) == [1, 1])
+        wait(seconds: RelayHub.eventMinutes * 60)
+        #expect(held(after: before) == [nil, nil])
+
+        // A node that has seen all of a quiet stream still goes on without a break.
+        #expect(held(after: pair.publisher.position) == [0, 0])
+        pair.follower.hub.mistrust(RelayPair.ownerID)
+        pair.publish()
+        pair.owner.frames = []
+        pair.register()
+        #expect(pair.follower.shown.count == 2 && pair.follower.shown.last == pair.publisher.position)
+    }
+
     @Test func whatIsMissedByARelayWithoutListenersEndsIt() {
         var pair = RelayPair()
         pair.follower.hub.unsubscribe(loop: 0, from: RelayPair.key, at: 10)

@@ -1,6 +1,6 @@
 import DequeModule
 
-/// The newest events of a stream, for those that come back after a short absence. Bounded by count and bytes, oldest dropped first.
+/// The newest events of a stream, for those that come back after a short absence. Bounded by count, bytes and age, oldest dropped first.
 package struct EventRing {
     package private(set) var events: Deque<StreamEvent> = []
     package private(set) var cost = 0
@@ -8,6 +8,8 @@ package struct EventRing {
     package private(set) var start: StreamPosition
     package let maximumCount: Int
     package let maximumCost: Int
+    /// How many of the events were already held at the last `expire`.
+    private var oldCount = 0
 
     /// - Parameter start: where the stream stands; events are expected from there on.
     package init(start: StreamPosition, maximumCount: Int = 1024, maximumCost: Int = 1 << 20) {
@@ -27,8 +29,17 @@ package struct EventRing {
         for _ in 0..<(events.count + 1) / 2 { dropOldest() }
     }
 
+    /// Drops the events that were already held at the last call.
+    package mutating func expire() {
+        while oldCount > 0 { dropOldest() }
+        oldCount = events.count
+        // An empty deque would keep its capacity.
+        if events.isEmpty { events = [] }
+    }
+
     private mutating func dropOldest() {
         guard let oldest = events.popFirst() else { return }
+        oldCount = max(0, oldCount - 1)
         cost -= oldest.cost
         start = oldest.position
     }

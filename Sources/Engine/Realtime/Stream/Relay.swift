@@ -97,6 +97,8 @@ package struct Relay {
     /// Gives back half of what is held.
     package mutating func shed() { ring.halve() }
 
+    package mutating func expireEvents() { ring.expire() }
+
     package mutating func subscribe(loop: Int) {
         loops |= 1 << UInt64(loop)
         idleSince = nil

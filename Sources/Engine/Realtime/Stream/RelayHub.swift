@@ -10,6 +10,9 @@ package final class RelayHub {
     /// How long a relay without listeners is kept, in milliseconds: long enough for a session that moves, and for the nodes that
     /// turn to a new owner.
     package static let idleMilliseconds: UInt64 = 60_000
+    /// A relay keeps an event for this many minutes, and at most twice as long. That outlasts a restart of Postgres, after which
+    /// events may have to be retracted.
+    package static let eventMinutes: UInt64 = 5
 
     private let loopCount: Int
     private let node: NodeID
@@ -35,6 +38,8 @@ package final class RelayHub {
     private var moved: Set<StreamKey> = []
     /// No idle relay expires before this, so a sweep need not look at them all.
     private var nextExpiry: UInt64 = 0
+    /// How often `expireEvents` has run, and when it is due again.
+    private var eventExpiry: (round: UInt64, due: UInt64) = (0, 0)
 
     /// - Parameter loopCount: how many loops the node has.
     package init(loopCount: Int, node: NodeID, ways: Ways) {
@@ -376,10 +381,11 @@ package final class RelayHub {
 
     // MARK: Upkeep
 
-    /// Forgets relays that nobody has listened to for a minute, and the nodes that have gone.
+    /// Forgets relays that nobody has listened to for a minute, old events, and the nodes that have gone.
     /// - Parameter mayDeliver: whether a node may still show what it was sent. One that may not registers again, if it lives.
     package func sweep(at now: UInt64, mayDeliver: (_ peer: NodeID) -> Bool) {
         expireWaiting(at: now)
+        expireEvents(at: now)
         let gone = audience.filter { !mayDeliver($0) }
         guard !gone.isEmpty || now >= nextExpiry else { return }
         audience.subtract(gone)
@@ -394,6 +400,14 @@ package final class RelayHub {
         // After a node's death some expire in every second. A second for each thousand relays keeps the cost of sweeping constant.
         nextExpiry = max(nextExpiry, now + UInt64(relays.count / 1_000) * 1_000)
         for key in idle { leave(key) }
+    }
+
+    /// Without this, everybody who stays online would slowly fill a ring. The relays take turns, so that little is freed at once.
+    private func expireEvents(at now: UInt64) {
+        guard now >= eventExpiry.due else { return }
+        eventExpiry = (eventExpiry.round + 1, now + 60_000)
+        let turn = eventExpiry.round % Self.eventMinutes
+        for key in relays.keys.filter({ $0.id.rawValue % Self.eventMinutes == turn }) { relays[key]?.expireEvents() }
     }
 
     /// Nobody listens: the relay is forgotten, and whoever sends it the stream is told.
