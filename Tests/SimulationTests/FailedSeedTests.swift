@@ -55,6 +55,11 @@ import Testing
         #expect(SimulationRun.run(seed: 1_798_593_279_274, SimulationConfiguration()).violations == [])
     }
 
+    /// A new owner stored the mark of an uncommitted own message, and the retraction took the session's mark below it.
+    @Test func aRetractionKeepsTheStoredMark() {
+        #expect(SimulationRun.run(seed: 1_798_671_005_802, SimulationConfiguration()).violations == [])
+    }
+
     private func replay(_ seed: UInt64, for seconds: Int) {
         #expect(SimulationRun.run(seed: seed, SimulationConfiguration(seconds: seconds)).violations == [])
     }

@@ -342,6 +342,17 @@ import Testing
         #expect(try markAfterRetracting(11) == [nil])
     }
 
+    /// The session has told a new owner of the mark while its message was waiting for Postgres.
+    @Test func aRetractionKeepsAMarkThatTheOwnerHasTaken() throws {
+        let watcher = try join(1)
+        let own = Mentioned(author: watcher.userID)
+        publish(.messageCreate, 2, own)
+        try succeed(watcher, with: [channel: 1])
+        repeatMark(2, to: watcher)
+        publish(.messageDelete, 3, about: 2, own)
+        #expect(watcher.take() == [] && questions().map(\.readUpTo) == [MessageID(2)])
+    }
+
     @Test func aCountIsDroppedWithTheAccess() throws {
         let watcher = try join(1)
         publish(.messageDelete, 2, about: 1, Mentioned(everyone: true))

@@ -21,6 +21,8 @@ struct RecentMarks: Sendable, Equatable {
     mutating func append(_ id: MessageID, in channel: ChannelID, by cause: Cause) {
         let entry = Entry(channelID: channel, messageID: id, isOwnMessage: cause == .ownMessage)
         if cause == .manualAck { entries.removeAll { $0.channelID == channel } }
+        // No retraction goes back beyond an ack.
+        if cause == .ack { entries.removeAll { $0.channelID == channel && $0.messageID < id } }
         guard entry != entries.last else { return }
         if entries.count >= Self.limit { entries.removeFirst() }
         entries.append(entry)

@@ -10,7 +10,10 @@ extension WatchRouter {
         guard let ack = ReadAck(body) else { return }
         // A mark that only those sessions need which have missed its cause.
         if event.audience == .nobody {
-            guard !shown.hasRead(ack.messageID, in: ack.channelID) else { return }
+            guard !shown.hasRead(ack.messageID, in: ack.channelID) else {
+                // The owner keeps it even if its message is retracted, as it may be after `onLostMark`.
+                return shown.recentMarks.append(ack.messageID, in: ack.channelID, by: .ack)
+            }
             // Without `watch`, nothing would restore the count that an ack clears. Such a session gets all its own messages.
             if list != nil || shown.rewound[ack.channelID] != nil {
                 subscriber.receive(StreamEvent(kind: event.kind, body: event.body))
