@@ -342,6 +342,19 @@ import Testing
         #expect(try markAfterRetracting(11) == [nil])
     }
 
+    /// After an outage, Postgres may not have these marks yet.
+    @Test func aBurstOfOwnMessagesKeepsTheMarksBeforeIt() {
+        let (quiet, busy) = (ChannelID(1), ChannelID(2))
+        var marks = RecentMarks()
+        marks.append(MessageID(1), in: quiet, by: .ack)
+        marks.append(MessageID(2), in: busy, by: .ack)
+        marks.append(MessageID(3), in: quiet, by: .ownMessage)
+        let burst = (4...200).map { MessageID(UInt64($0)) }
+        for id in burst { marks.append(id, in: busy, by: .ownMessage) }
+        #expect(marks.retract(MessageID(3), in: quiet) == MessageID(1))
+        #expect(burst.map { marks.retract($0, in: busy) }.last == MessageID(2))
+    }
+
     /// The session has told a new owner of the mark while its message was waiting for Postgres.
     @Test func aRetractionKeepsAMarkThatTheOwnerHasTaken() throws {
         let watcher = try join(1)

@@ -24,8 +24,17 @@ struct RecentMarks: Sendable, Equatable {
         // No retraction goes back beyond an ack.
         if cause == .ack { entries.removeAll { $0.channelID == channel && $0.messageID < id } }
         guard entry != entries.last else { return }
-        if entries.count >= Self.limit { entries.removeFirst() }
         entries.append(entry)
+        if entries.count > Self.limit { entries.remove(at: leastNeeded) }
+    }
+
+    /// The oldest own message that is not its channel's last, or else the oldest entry. So a burst in one channel leaves the others
+    /// their marks. If that message is committed, the user's owner repeats its mark.
+    private var leastNeeded: Int {
+        entries.indices.first { index in
+            entries[index].isOwnMessage
+                && entries[(index + 1)...].contains { $0.isOwnMessage && $0.channelID == entries[index].channelID }
+        } ?? 0
     }
 
     /// Their marks may not be stored yet. Many may have followed a lost one while its owner was being replaced.
