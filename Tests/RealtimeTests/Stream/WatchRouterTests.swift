@@ -355,6 +355,14 @@ import Testing
         #expect(burst.map { marks.retract($0, in: busy) }.last == MessageID(2))
     }
 
+    @Test func aBurstOfAcksKeepsTheOwnMessagesBeforeIt() {
+        var marks = RecentMarks()
+        for id: UInt64 in 1...2 { marks.append(MessageID(id), in: channel, by: .ownMessage) }
+        for id: UInt64 in 100...200 { marks.append(MessageID(id), in: ChannelID(id), by: .ack) }
+        #expect(marks.retract(MessageID(2), in: channel) == MessageID(1))
+        #expect(marks.ownMessages.map(\.messageID) == [MessageID(1)])
+    }
+
     /// The session has told a new owner of the mark while its message was waiting for Postgres.
     @Test func aRetractionKeepsAMarkThatTheOwnerHasTaken() throws {
         let watcher = try join(1)

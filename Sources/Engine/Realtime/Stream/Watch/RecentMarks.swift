@@ -6,6 +6,7 @@ import FluxCore
 ///
 /// Postgres cannot say that, because read states are written behind. It is asked only where nothing is left here.
 struct RecentMarks: Sendable, Equatable {
+    /// For acks and for own messages each, so that a burst of one kind does not push out the other.
     static let limit = 32
 
     enum Cause { case ack, manualAck, ownMessage }
@@ -21,20 +22,16 @@ struct RecentMarks: Sendable, Equatable {
     mutating func append(_ id: MessageID, in channel: ChannelID, by cause: Cause) {
         let entry = Entry(channelID: channel, messageID: id, isOwnMessage: cause == .ownMessage)
         if cause == .manualAck { entries.removeAll { $0.channelID == channel } }
-        // No retraction goes back beyond an ack.
-        if cause == .ack { entries.removeAll { $0.channelID == channel && $0.messageID < id } }
+        if cause == .ack {
+            // No retraction goes back beyond an ack.
+            entries.removeAll { $0 == entry || $0.channelID == channel && $0.messageID < id }
+        }
         guard entry != entries.last else { return }
+        let isAlike = { (other: Entry) in other.isOwnMessage == entry.isOwnMessage }
+        if entries.count(where: isAlike) >= Self.limit, let oldest = entries.firstIndex(where: isAlike) {
+            entries.remove(at: oldest)
+        }
         entries.append(entry)
-        if entries.count > Self.limit { entries.remove(at: leastNeeded) }
-    }
-
-    /// The oldest own message that is not its channel's last, or else the oldest entry. So a burst in one channel leaves the others
-    /// their marks. If that message is committed, the user's owner repeats its mark.
-    private var leastNeeded: Int {
-        entries.indices.first { index in
-            entries[index].isOwnMessage
-                && entries[(index + 1)...].contains { $0.isOwnMessage && $0.channelID == entries[index].channelID }
-        } ?? 0
     }
 
     /// Their marks may not be stored yet. Many may have followed a lost one while its owner was being replaced.
@@ -55,7 +52,7 @@ extension RecentMarks: WireCodable {
     func encode(to writer: inout WireWriter) { writer.list(entries) }
 
     init(from reader: inout WireReader) throws(WireError) {
-        entries = try reader.list(of: Entry.self).suffix(Self.limit)
+        entries = try reader.list(of: Entry.self).suffix(2 * Self.limit)
     }
 }
 
