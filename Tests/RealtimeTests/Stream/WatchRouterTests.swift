@@ -13,6 +13,7 @@ import Testing
         let watchList: WatchList?
         let readMarks: SessionMarks?
         private var received: [String] = []
+        private(set) var deletedTail: DeletedTail?
 
         static let openedAt: Int64 = 1_000_000
 
@@ -28,6 +29,9 @@ import Testing
             }
             let number = event.json["mention_count"]?.intValue.map(String.init)
             let id = event.json["last_message_id"]?.snowflakeValue ?? event.messageID
+            if let id, let upTo = event.json["deleted_up_to"]?.snowflakeValue {
+                deletedTail = DeletedTail(after: id, upTo: upTo)
+            }
             received.append("\(event.kind) \(number ?? id?.description ?? "")")
         }
         func subscriptionEnded(_ key: StreamKey, isInDoubt: Bool) {}
@@ -322,6 +326,28 @@ import Testing
         }
         publish(.messageCreate, 6, about: 91)
         #expect(recounts.take().isEmpty)
+    }
+
+    /// The client would take every message below the retracted id for deleted, and the channel for read.
+    @Test func theDeletedTailFollowsASessionToALoopThatSawNoRetraction() throws {
+        let before = try join(1)
+        publish(.messageCreate, 1, about: 90)
+        publish(.messageDelete, 2, about: 90, Mentioned(author: UserID(2)))
+        publish(.messageCreate, 3)
+        for _ in 0..<2 { answer(recounts.take(), 0, upTo: 3) }
+        var writer = WireWriter(version: .current)
+        writer.value(try #require(before.watchList).state)
+        var reader = WireReader(writer.bytes, version: .current)
+        let state = try reader.value(WatchState.self)
+
+        let other = WatchRouterTests()
+        let after = try other.join(1)
+        other.registry.watching.restore(state, into: try #require(after.watchList))
+        for seq: UInt64 in 3...4 {
+            if seq == 4 { other.publish(.messageCreate, seq) }
+            for _ in 0..<2 { other.answer(other.recounts.take(), 0, upTo: seq) }
+            #expect(after.deletedTail == DeletedTail(after: MessageID(seq), upTo: MessageID(90)))
+        }
     }
 
     @Test func aRetractionKeepsTheAcksAroundIt() throws {

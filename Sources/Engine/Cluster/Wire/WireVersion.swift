@@ -25,9 +25,10 @@ public struct WireVersion: RawRepresentable, Hashable, Comparable, Sendable {
     package static let v12 = WireVersion(rawValue: 12)
     package static let v13 = WireVersion(rawValue: 13)
     package static let v14 = WireVersion(rawValue: 14)
+    package static let v15 = WireVersion(rawValue: 15)
 
     /// This build's wire version. Code that writes to a peer uses the version agreed with that peer (`WireDialect`, `Transport.version`).
-    public static let current = v14
+    public static let current = v15
     /// The oldest version that this build still reads and writes.
     public static let oldest = WireVersion(rawValue: 1)
 

@@ -22,6 +22,8 @@ final class ChannelActivity {
     private(set) var deletion: (upTo: MessageID, head: ChannelHead)?
     /// Whether the last message has a lower id than a retracted one, as a new owner's may. It then lies inside the deleted tail.
     private(set) var isBelowRetraction = false
+    /// The greatest retracted id, until a message has a higher one. Clients keep it as the end of the deleted tail.
+    private(set) var retractedUpTo: MessageID?
     /// The open question whether the channel ends in deleted messages, and the last answer that its viewers got.
     var tailCheck: Recount?
     var toldTail: DeletedTail?
@@ -42,7 +44,10 @@ final class ChannelActivity {
             toldUpTo = 0
         }
         // A client cannot ack a retracted message, so no MESSAGE_ACK may come to arm its session.
-        if event.kind == .messageDelete, event.mark == nil || event.mentioned?.author != nil { toldUpTo = 0 }
+        if event.kind == .messageDelete, event.mark == nil || event.mentioned?.author != nil {
+            toldUpTo = 0
+            if let id = event.messageID { retractedUpTo = max(id, retractedUpTo ?? id) }
+        }
         if case .log(let head, _, _)? = event.mark {
             self.head = head
         } else if event.kind == .messageDelete || event.kind == .channelRollback {
@@ -54,6 +59,7 @@ final class ChannelActivity {
         let mentionsAnybody = !mentioned.isEmpty || mentioned.isEdited
         mentionedRoles.formUnion(mentioned.roles)
         isBelowRetraction = id < deletion?.upTo ?? id
+        if id > retractedUpTo ?? id { retractedUpTo = nil }
         if isBelowRetraction, let head { deletion?.head = head }
         (newest, first) = (isBelowRetraction ? nil : id, first ?? id)
         let known = mentionsUpTo ?? MessageID(max(id.rawValue, 1) - 1)
@@ -64,6 +70,13 @@ final class ChannelActivity {
     func deleted(_ id: MessageID?, at head: ChannelHead) {
         if id == nil || id == newest { newest = nil }
         deletion = (max(id ?? MessageID(0), deletion?.upTo ?? MessageID(0)), head)
+    }
+
+    /// A session has come from a loop that saw this id retracted. This loop may have begun to listen later.
+    func learn(ofRetracted id: MessageID) {
+        guard id > max(newest ?? MessageID(0), deletion?.upTo ?? MessageID(0)) else { return }
+        (retractedUpTo, newest, isBelowRetraction) = (id, nil, true)
+        deletion = (id, head ?? .start(of: self.id))
     }
 
     /// Whether a live session needs no word of a deleted tail: it has read all of it, or surely not the message before.

@@ -87,6 +87,11 @@ package final class WatchRouter {
                 if head.channelID == MentionQuestion.Search.marked.id { guild.revealed = nil }
                 recounts.request(head, for: guild, checksUnread: true, isReader: false)
             }
+            for (channel, id) in former.retracted.sorted(by: { $0.key < $1.key }) {
+                let activity = guild.index.activity(of: channel, audience: .nobody)
+                activity.learn(ofRetracted: id)
+                recounts.request(activity.head ?? .start(of: channel), for: guild, checksUnread: true, isReader: false)
+            }
         }
     }
 

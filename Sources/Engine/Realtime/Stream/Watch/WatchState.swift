@@ -12,6 +12,8 @@ package struct WatchState: Sendable, Equatable {
         var countedUpTo: MessageID
         /// For each recount without an answer, the head that Postgres must have reached.
         var recounts: [ChannelHead]
+        /// Each channel's `ChannelActivity.retractedUpTo`.
+        var retracted: [ChannelID: MessageID] = [:]
     }
 
     var channels: [ChannelID]
@@ -32,7 +34,8 @@ extension SessionMarks {
                 return WatchState.Guild(
                     roles: guild.roles, isLarge: guild.isLarge, joinedAt: guild.joinedAt,
                     countedUpTo: guild.countedUpTo,
-                    recounts: (tails + guild.recounts.values).map(\.needed).sorted { $0.channelID < $1.channelID })
+                    recounts: (tails + guild.recounts.values).map(\.needed).sorted { $0.channelID < $1.channelID },
+                    retracted: guild.index.channels.compactMapValues(\.retractedUpTo))
             }, recentMarks: recentMarks)
     }
 }
@@ -67,6 +70,7 @@ extension WatchState.Guild: WireCodable {
             fields.value(joinedAt)
             fields.value(countedUpTo)
             fields.list(recounts)
+            if fields.version >= .v15 { fields.table(retracted) }
         }
     }
 
@@ -74,7 +78,8 @@ extension WatchState.Guild: WireCodable {
         self = try reader.record { fields throws(WireError) in
             Self(
                 roles: try fields.list(), isLarge: try fields.bool(), joinedAt: try fields.value(),
-                countedUpTo: try fields.value(), recounts: try fields.list())
+                countedUpTo: try fields.value(), recounts: try fields.list(),
+                retracted: fields.version >= .v15 ? try fields.table() : [:])
         }
     }
 }
