@@ -6,8 +6,8 @@ import FluxStore
 /// Those are all up to one number, less a few. So it takes no memory for each session, and a message visits only the others.
 final class ChannelActivity {
     let id: ChannelID
-    /// Who got its last event.
-    private(set) var audience: Audience
+    /// Who got its last event; nobody if the loop knows it only from a session that moved here.
+    var audience: Audience
     /// The last entry of its log; nil after a retraction.
     private(set) var head: ChannelHead?
     /// The id of its newest message; nil if that is not known, or if clients may know a higher one that is gone.

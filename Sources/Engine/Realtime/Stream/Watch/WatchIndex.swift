@@ -74,7 +74,10 @@ final class WatchIndex {
     // MARK: Whom an event concerns
 
     func activity(of channel: ChannelID, audience: Audience) -> ChannelActivity {
-        if let known = channels[channel] { return known }
+        if let known = channels[channel] {
+            if case .nobody = known.audience { known.audience = audience }
+            return known
+        }
         if channels.count >= Self.channelLimit { channels = [:] }
         let activity = ChannelActivity(channel, audience: audience)
         channels[channel] = activity

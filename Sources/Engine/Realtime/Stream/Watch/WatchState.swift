@@ -12,7 +12,7 @@ package struct WatchState: Sendable, Equatable {
         var countedUpTo: MessageID
         /// For each recount without an answer, the head that Postgres must have reached.
         var recounts: [ChannelHead]
-        /// Each channel's `ChannelActivity.retractedUpTo`.
+        /// `ChannelActivity.retractedUpTo` of the channels that the session sees.
         var retracted: [ChannelID: MessageID] = [:]
     }
 
@@ -35,7 +35,7 @@ extension SessionMarks {
                     roles: guild.roles, isLarge: guild.isLarge, joinedAt: guild.joinedAt,
                     countedUpTo: guild.countedUpTo,
                     recounts: (tails + guild.recounts.values).map(\.needed).sorted { $0.channelID < $1.channelID },
-                    retracted: guild.index.channels.compactMapValues(\.retractedUpTo))
+                    retracted: guild.index.channels.compactMapValues(\.retractedUpTo).filter { guild.sees($0.key) })
             }, recentMarks: recentMarks)
     }
 }
