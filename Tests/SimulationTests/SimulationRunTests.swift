@@ -162,7 +162,7 @@ extension PlantedBug {
         case .sendsOutliveOwner: 26
         case .accessTakenBeforeConfirmation: 17
         case .readWithoutLease: 73
-        case .failedMarkNotRetried: 1_798_522_200_383
+        case .failedMarkNotRetried: 476
         }
     }
 }
