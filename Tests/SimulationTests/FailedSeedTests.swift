@@ -60,6 +60,16 @@ import Testing
         #expect(SimulationRun.run(seed: 1_798_671_005_802, SimulationConfiguration()).violations == [])
     }
 
+    /// A burst of own messages pushed the mark before them out of a session's recent marks.
+    @Test(.long) func aBurstKeepsTheMarkBeforeIt() {
+        #expect(SimulationRun.run(seed: 1_798_671_008_247, SimulationConfiguration()).violations == [])
+    }
+
+    /// A session moved to a loop that had not seen a retraction, and an unread channel showed as read.
+    @Test(.long) func aRetractedIDMovesWithItsSession() {
+        #expect(SimulationRun.run(seed: 1_798_671_007_824, SimulationConfiguration()).violations == [])
+    }
+
     private func replay(_ seed: UInt64, for seconds: Int) {
         #expect(SimulationRun.run(seed: seed, SimulationConfiguration(seconds: seconds)).violations == [])
     }
