@@ -78,7 +78,8 @@ struct RestoreCommand: AsyncParsableCommand {
         guard !others.isEmpty else { return }
         AdminOptions.advise([
             "The other nodes are marked as stopped: \(others.joined(separator: ", ")). Start each on this database, "
-                + "or remove it with `flux node remove`. If this is a copy and they still run, run `flux node init --anew` instead."
+                + "or remove it with `flux node remove`. If this is a copy and they still run, "
+                + "run `flux node init --anew` with this node's --config or --data-dir instead."
         ])
     }
 }

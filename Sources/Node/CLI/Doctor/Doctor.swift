@@ -16,7 +16,7 @@ struct Doctor {
 
     func examine() async throws(CommandFailure) -> [Finding] {
         let identity = try installation.identity()
-        var findings = [await node()] + disks() + owners() + descriptors() + adminPort()
+        var findings = [await node(hasRun: identity != nil)] + disks() + owners() + descriptors() + adminPort()
         findings += await CertificateCheck(installation: installation).run()
         findings.append(images())
         findings += await bucket()
@@ -36,11 +36,16 @@ struct Doctor {
         return findings
     }
 
-    private func node() async -> Finding {
+    private func node(hasRun: Bool) async -> Finding {
         let remedy = "Read its log: journalctl -u flux, or node.log in the data directory."
         guard let card = installation.card else {
             if let process = DataDirectory.holder(of: installation.dataDirectory) {
                 return Finding("node", .problem, "process \(process) is starting or stopping", remedy: remedy)
+            }
+            guard hasRun else {
+                return Finding(
+                    "node", .problem, "no node is running in \(installation.dataDirectory), and none has run there",
+                    remedy: "`flux setup` creates a new server, and `flux node join` joins an existing one. " + remedy)
             }
             // Beside any other installation, these commands would start a different node.
             let command = NodeService.hasSystemd ? "systemctl start flux" : "flux setup --yes"

@@ -169,3 +169,10 @@ def test_doctor_finds_the_usual_gaps_in_nginx(machine, request):
         machine.stop()
         machine.config.write_text(re.sub("trusted_proxies.*", "", machine.config.read_text()))
         assert "for all clients" in machine.start().doctor("problem")["proxy"]
+
+
+def test_doctor_tells_a_new_machine_from_a_stopped_node():
+    with Machine() as machine:
+        assert "flux node join" in machine.configure().flux("doctor", status=1).stdout
+        machine.start().stop()
+        assert "Start it." in machine.flux("doctor", status=1).stdout
