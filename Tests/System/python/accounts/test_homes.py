@@ -269,6 +269,21 @@ def test_an_account_links_changes_and_unlinks_its_home(person, remote, there, ot
     assert guest.refusal("POST", "/users/@me/home/unlink", {"password": ""})[0] == 409
 
 
+def test_another_account_at_the_same_home_replaces_the_former_one(person, remote, there):
+    stolen, new, owner = person(), person(), there.owner
+
+    def link(account):
+        visit = Visit(owner, account.url, owner.password)
+        assert visit.finish(visit.consent(account)).json() == {"linked": True}
+
+    link(stolen)
+    thief = Client(remote.url, sign_in(remote.url, stolen).json()["token"])
+    link(stolen)
+    assert thief.get("/users/@me")["id"] == owner.id
+    link(Client(stolen.url, new.token))
+    assert thief.refusal("GET", "/users/@me")[0] == 401 and "home_ticket" in sign_in(remote.url, stolen).json()
+
+
 def test_a_link_ends_with_the_login_that_began_it(there, other):
     visit = Visit(there.owner, other.url, there.owner.password)
     there.owner.post("/auth/logout")

@@ -159,13 +159,15 @@ public struct HomeSignIn: Sendable {
             throw APIError.badTicket
         }
         try await requireSecondFactorOfAdministrator(user)
-        // Only the home says that the person has consented, and a second factor means that its word is not enough.
         let (former, login) = (try await tokens.home(of: id), Snowflake(asked.detail))
-        let wasShared = former?.origin == identity.home ? former?.isShared : nil
+        // Another account at the same home is a replacement too: the former one may have been stolen.
+        let isSameAccount = try await system.methods.user(with: identity)?.id == id
+        // Only the home says that the person has consented, and a second factor means that its word is not enough.
+        let wasShared = isSameAccount ? former?.isShared : nil
         let isShared = hash != nil && (wasShared ?? !user.hasSecondFactor)
         let link = HomeTokens.linking(identity, to: id, by: login, hash: hash, isShared: isShared)
         do {
-            if let former, former.origin != identity.home, let login {
+            if former != nil, !isSameAccount, let login {
                 try await system.logins.revoke(.homeLockout(keeping: login), of: id, with: link)
             } else {
                 try await system.database.transaction(link)
