@@ -201,6 +201,17 @@ import Testing
         }
     }
 
+    @Test func aThreadsRetractedIDOutlastsASecondMove() throws {
+        let retracted = [ChannelID(71): MessageID(90)]
+        let (moved, bystander) = (try join(1), try join(2))
+        let list = try #require(moved.watchList)
+        var state = list.state
+        state.guilds[key.id]?.retracted = retracted
+        registry.watching.restore(state, into: list)
+        #expect(list.state.guilds[key.id]?.retracted == retracted)
+        #expect(bystander.watchList?.state.guilds[key.id]?.retracted == [:])
+    }
+
     @Test func aRetractionKeepsTheAcksAroundIt() throws {
         let watcher = try join(1)
         let own = Mentioned(author: watcher.userID)

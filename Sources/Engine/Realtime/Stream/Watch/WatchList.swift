@@ -63,6 +63,8 @@ final class WatchedGuild: Hashable {
     var recounts: [ChannelID: Recount] = [:]
     /// A count from Postgres may already include the messages up to this one, though their events are still to come.
     var countedUpTo = MessageID(0)
+    /// The channels whose retracted ids it brought to this loop. `sees` does not know a thread before its next event.
+    var arrivedWithRetractions: Set<ChannelID> = []
 
     init(_ subscription: Subscription, list: WatchList, index: WatchIndex) {
         id = subscription.key.id

@@ -87,6 +87,7 @@ package final class WatchRouter {
                 if head.channelID == MentionQuestion.Search.marked.id { guild.revealed = nil }
                 recounts.request(head, for: guild, checksUnread: true, isReader: false)
             }
+            guild.arrivedWithRetractions = Set(former.retracted.keys)
             for (channel, id) in former.retracted.sorted(by: { $0.key < $1.key }) {
                 let activity = guild.index.activity(of: channel, audience: .nobody)
                 activity.learn(ofRetracted: id)

@@ -12,7 +12,7 @@ package struct WatchState: Sendable, Equatable {
         var countedUpTo: MessageID
         /// For each recount without an answer, the head that Postgres must have reached.
         var recounts: [ChannelHead]
-        /// `ChannelActivity.retractedUpTo` of the channels that the session sees.
+        /// `ChannelActivity.retractedUpTo` of the channels that the session sees, or saw on an earlier loop.
         var retracted: [ChannelID: MessageID] = [:]
     }
 
@@ -31,11 +31,12 @@ extension SessionMarks {
             channels: list?.channels ?? [], rules: list?.rules ?? [:], marks: marks,
             guilds: (list?.guilds ?? [:]).mapValues { guild in
                 let tails = guild.index.channels.values.compactMap(\.tailCheck)
+                let retracted = guild.index.channels.compactMapValues(\.retractedUpTo)
                 return WatchState.Guild(
                     roles: guild.roles, isLarge: guild.isLarge, joinedAt: guild.joinedAt,
                     countedUpTo: guild.countedUpTo,
                     recounts: (tails + guild.recounts.values).map(\.needed).sorted { $0.channelID < $1.channelID },
-                    retracted: guild.index.channels.compactMapValues(\.retractedUpTo).filter { guild.sees($0.key) })
+                    retracted: retracted.filter { guild.sees($0.key) || guild.arrivedWithRetractions.contains($0.key) })
             }, recentMarks: recentMarks)
     }
 }
