@@ -67,6 +67,29 @@ def test_the_owner_is_led_through_roles_and_channels(server, people, tmp_path):
     expect(links).to_have_count(3)
 
 
+def test_a_failed_save_is_repeated_only_with_the_current_choices(server, people, tmp_path):
+    ada, ben = people("ada", server.nodes[0]), people("ben", server.nodes[-1])
+    ada.make_account()
+    guild, talk, attic = snowflake(), channel("talk"), channel("attic")
+    for place in (talk, attic):
+        write(tmp_path / f"{place['name']}.json", guild, place, [message(0, author("robert"), "Hello")])
+    import_export(tmp_path, ada, server.nodes[0])
+    join(ben, ada, talk["id"])
+    page = ada.go(f"/channels/{guild}/{talk['id']}")
+    press(page, "Set up permissions")
+    page.get_by_role("combobox", name="All channels").select_option(label="Everyone")
+    page.route(re.compile(r"/api/v10/channels/\d+$"), lambda route: route.fulfill(status=500, body="{}"))
+    press(page, "Save and continue")
+    page.get_by_role("dialog").get_by_text("Could not save everything").wait_for()
+    assert page.get_by_role("button", name="Try again").count() == 0
+    page.unroute_all()
+    page.get_by_role("combobox", name="#attic").select_option(label="Keep private")
+    press(page, "Save and continue", "Finish")
+    assert ben.call("GET", f"/channels/{talk['id']}")["name"] == "talk"
+    with pytest.raises(Error, match="403"):
+        ben.call("GET", f"/channels/{attic['id']}")
+
+
 @pytest.fixture
 def limited() -> Iterator[Cluster]:
     """A node that takes one change of a guild in 5 seconds."""
