@@ -2,7 +2,7 @@ import FluxFuzzing
 import FluxSimulation
 import Testing
 
-/// Every seed that has ever failed. A world plays the same up to its end, however long it is, so each ends just after its violation.
+/// Every seed that has ever failed. A world plays the same up to its end, however long it is, so a run may end just after its violation.
 @Suite struct FailedSeedTests {
     /// A send failed, its error was lost, and its repeat was stored behind later sends.
     @Test(arguments: [(15, 30), (33, 16), (45, 32), (58, 56), (60, 45), (83, 48), (91, 44), (131, 19)])

@@ -10,7 +10,6 @@ Each line is one case: at the end, where new messages push the others up, and sc
 times that so many of the frames stay under; `work` the processor time of the page's main thread for a frame, which says more where the machine
 has other things to do; `heap` the memory of the page after a collection; `drift` by how many pixels a message that is being read moved;
 `rate` the messages a second that the nodes really took.
-The aims are 99 % under 20 ms, a heap under 60 MB and no drift; with a processor four times slower, 95 % under 50 ms.
 """
 
 import argparse

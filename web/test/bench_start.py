@@ -6,7 +6,6 @@ A first visit has a login and nothing else: no cache, no worker, no database. Th
 `readable` is the time from the start of the navigation until a frame with messages was painted, as median and worst of the runs; `shift` the
 sum of all layout shifts until the page rests, at worst; `script` the bytes of script that came over the network before it was readable, as the
 node packed them; `worker` the number of runs in which the page and all its scripts came from the service worker.
-The aims are 1 s, a shift of 0.01, and the worker in every second visit.
 """
 
 import argparse
