@@ -81,9 +81,9 @@ def test_a_failed_save_is_repeated_only_with_the_current_choices(server, people,
     page.route(re.compile(r"/api/v10/channels/\d+$"), lambda route: route.fulfill(status=500, body="{}"))
     press(page, "Save and continue")
     page.get_by_role("dialog").get_by_text("Could not save everything").wait_for()
-    assert page.get_by_role("button", name="Try again").count() == 0
     page.unroute_all()
     page.get_by_role("combobox", name="#attic").select_option(label="Keep private")
+    assert page.get_by_role("button", name="Try again").count() == 0
     press(page, "Save and continue", "Finish")
     assert ben.call("GET", f"/channels/{talk['id']}")["name"] == "talk"
     with pytest.raises(Error, match="403"):

@@ -34,6 +34,28 @@ def inspect(person, screen):
         person.picture(screen)
 
 
+@pytest.mark.parametrize("changed", ["during the request", "after its failure"])
+def test_no_retry_publishes_history_that_was_deselected(server, people, allowed, changed):
+    ada, held = people("ada", server.nodes[0]), []
+    ada.register()
+    guild = ada.call("POST", "/guilds", {"name": "Hut Club"})["id"]
+    forum = ada.call("POST", f"/guilds/{guild}/channels", {"name": "gear-help", "type": 15})["id"]
+    page = ada.go(f"/channels/{guild}/settings/channels/{forum}")
+    history, retry = page.get_by_role("switch", name="Include earlier messages"), page.get_by_role("button", name="Try again")
+    history.check()
+    page.route(f"**/api/v10/channels/{forum}/*", lambda route: route.continue_() if route.request.method == "GET" else held.append(route))
+    page.get_by_role("button", name="Publish channel").click()
+    ada.until(lambda: len(held), 1)
+    if changed == "during the request":
+        history.uncheck()
+    held[0].fulfill(status=500, body="{}")
+    if changed == "after its failure":
+        retry.wait_for()
+        history.uncheck()
+    page.locator(".toast:visible").wait_for()
+    assert retry.count() == 0
+
+
 def test_a_forum_is_published_and_read(server, people, allowed):
     ada, lin = people("ada", server.nodes[0]), people("lin", server.nodes[-1], viewport={"width": 390, "height": 800})
     ada.register()

@@ -10,7 +10,7 @@ import { useValue } from "./value";
 interface Toast {
   readonly key: number;
   readonly text: string;
-  readonly action: { label: string; run(): unknown } | undefined;
+  readonly action: { label: string; run(): unknown; isRetry?: boolean } | undefined;
 }
 
 const toasts = new Cell<readonly Toast[]>([]);
@@ -18,7 +18,7 @@ const maxToasts = 3;
 let last = 0;
 
 /** Shows a short message with an optional action. It disappears after 5 seconds, or 12 with an action. */
-export function toast(text: string, action?: { label: string; run(): unknown }): void {
+export function toast(text: string, action?: Toast["action"]): void {
   last += 1;
   const key = last;
   toasts.update((all) => [...all.filter((other) => other.text !== text), { key, text, action }].slice(-maxToasts));
@@ -33,16 +33,31 @@ export function clearToasts(): void {
   toasts.set([]);
 }
 
-/** Runs an action and returns whether it succeeded. On failure a toast shows `failed`, the reason and a retry button. */
+/** Counts the changes of all form fields. */
+let edits = 0;
+
+function withdrawRetries({ type, target }: Event): void {
+  if (!(target instanceof Element) || target.closest(".toast")) return;
+  // React takes a checkbox's click for its change, so its `input` event comes after the action has begun.
+  if (target.matches("[type=checkbox], [type=radio]") === (type === "click")) edits += 1;
+  if (toasts.get().some(({ action }) => action?.isRetry))
+    toasts.update((all) => all.map((one) => (one.action?.isRetry ? { ...one, action: undefined } : one)));
+}
+
+/**
+ * Runs an action and returns whether it succeeded. On failure a toast shows `failed`, the reason and a retry button.
+ *
+ * A retry repeats the old choices, which the person may have taken back. So the button goes at their next click or edit, and is
+ * left out if they have edited a field during the action.
+ */
 export async function tryOrToast(failed: string, run: () => Promise<unknown>): Promise<boolean> {
+  const editsBefore = edits;
   try {
     await run();
     return true;
   } catch (error) {
-    toast(`${failed}: ${errorMessage(error)}`, {
-      label: getStrings(uiStrings).again,
-      run: () => tryOrToast(failed, run),
-    });
+    const retry = { label: getStrings(uiStrings).again, run: () => tryOrToast(failed, run), isRetry: true };
+    toast(`${failed}: ${errorMessage(error)}`, edits === editsBefore ? retry : undefined);
     return false;
   }
 }
@@ -58,6 +73,12 @@ export function Toasts() {
     region.hidePopover();
     region.showPopover();
   }, [shown]);
+  useLayoutEffect(() => {
+    const listening = new AbortController();
+    for (const type of ["click", "input"])
+      document.addEventListener(type, withdrawRetries, { capture: true, signal: listening.signal });
+    return () => listening.abort();
+  }, []);
   const isBehindDialog = useValue(() => openDialogs.get() > 0, []);
   return (
     <div ref={element} popover="manual" className="toasts" hidden={isBehindDialog}>

@@ -1,11 +1,10 @@
 import { type ReactNode, useState } from "react";
 import { importReviewStrings } from "strings/importReview";
 import { movingStrings } from "strings/moving";
-import { errorMessage } from "../../../core/i18n/error-messages";
 import { Button } from "../../../ui/button";
 import { Dialog } from "../../../ui/dialog";
 import { useStrings } from "../../../ui/strings";
-import { toast } from "../../../ui/toast";
+import { tryOrToast } from "../../../ui/toast";
 import { sendInTurn } from "../in-turn";
 import { Saving } from "../parts";
 
@@ -24,23 +23,19 @@ type Progress = { done: number; total: number } | undefined;
 export function useSaving(width = 1) {
   const t = useStrings(importReviewStrings);
   const [progress, setProgress] = useState<Progress>();
-  const save = async <T,>(rounds: readonly (readonly T[])[], send: (item: T) => Promise<unknown>) => {
-    const total = rounds.flat().length;
-    let earlier = 0;
-    try {
-      for (const round of rounds) {
-        await sendInTurn(round, send, (done) => setProgress({ done: earlier + done, total }), { width });
-        earlier += round.length;
+  const save = <T,>(rounds: readonly (readonly T[])[], send: (item: T) => Promise<unknown>) =>
+    tryOrToast(t.notSaved, async () => {
+      const total = rounds.flat().length;
+      let earlier = 0;
+      try {
+        for (const round of rounds) {
+          await sendInTurn(round, send, (done) => setProgress({ done: earlier + done, total }), { width });
+          earlier += round.length;
+        }
+      } finally {
+        setProgress(undefined);
       }
-      return true;
-    } catch (error) {
-      // No retry button: it would grant what has been taken back since. Saving again makes a new plan.
-      toast(`${t.notSaved}: ${errorMessage(error)}`);
-      return false;
-    } finally {
-      setProgress(undefined);
-    }
-  };
+    });
   return [progress, save] as const;
 }
 
