@@ -191,6 +191,28 @@ def test_sign_in_through_a_provider(own_cluster, provider):
 
 
 @pytest.mark.long
+def test_replacing_or_unlinking_an_identity_ends_the_other_logins(own_cluster, provider):
+    door = Client(own_cluster(1, *provider.options).nodes[0].url)
+    ada, stolen, new = Client(door.url).register(), provider.person("Old"), provider.person("New")
+    link = "/users/@me/oidc/link", {"password": ada.password}
+
+    def link_and_sign_in(identity):
+        assert door.post(**come_back(ada, identity, *link)) == {"linked": True}
+        return Client(door.url, door.post(**come_back(door, identity))["token"])
+
+    thief = link_and_sign_in(stolen)
+    link_and_sign_in(stolen)
+    assert thief.get("/users/@me")["id"] == ada.id
+    other = link_and_sign_in(new)
+    assert thief.refusal("GET", "/users/@me")[0] == 401
+    ada.post("/users/@me/oidc/unlink", {"password": ada.password})
+    assert other.refusal("GET", "/users/@me")[0] == 401
+    late = come_back(ada, new, *link)
+    ada.post("/auth/logout")
+    assert door.refusal("POST", **late)[0] == 401
+
+
+@pytest.mark.long
 @pytest.mark.parametrize("admit_all", ["false", "true"])
 def test_a_closed_server_admits_the_providers_people_if_told(own_cluster, provider, admit_all):
     cluster = own_cluster(1, *provider.options, "--set", "auth.registration=closed", "--set", f"auth.oidc.admit_all={admit_all}")

@@ -5,6 +5,7 @@ import FluxCore
 package enum Revocation: Sendable, Equatable {
     /// The person logs out other devices.
     case deviceLogout([LoginID])
+    /// Also the unlinking or replacement of an OpenID identity, which stands in for the password.
     case passwordChange(keeping: LoginID)
     /// The person shuts their home server out, by unlinking or replacing it, or with a first second factor.
     case homeLockout(keeping: LoginID)

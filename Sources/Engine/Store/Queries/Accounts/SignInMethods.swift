@@ -55,19 +55,18 @@ public struct SignInMethods: Sendable {
         ).first
     }
 
-    /// Makes an account without a password. Fails like `Accounts.register` and like `link`.
+    /// Makes an account without a password. Fails like `Accounts.register` and like `linking`.
     public func register(_ user: User, with identity: ProviderIdentity) async throws(StoreError) {
         _ = try await database.transaction([.insertUser(user), Self.linking(identity, to: user.id)])
     }
 
-    /// Replaces the person's identity at that provider. Somebody else's identity violates `identities_pkey`.
-    public func link(_ identity: ProviderIdentity, to userID: UserID) async throws(StoreError) {
-        try await database.run(Self.linking(identity, to: userID))
+    /// Replaces the person's identity at that provider, unless the login has ended. Somebody else's identity violates `identities_pkey`.
+    package static func linking(_ identity: ProviderIdentity, to userID: UserID, by login: LoginID) -> [Statement] {
+        [.lockUserRow(userID, requiring: login), linking(identity, to: userID)]
     }
 
-    /// Removes the person's identities at OpenID providers.
-    package func unlinkProviders(_ userID: UserID) async throws(StoreError) {
-        try await database.run(Statement(Queries.unlinkKind, [.id(userID), .bool(false)]))
+    package static func unlinkingProviders(of userID: UserID) -> Statement {
+        Statement(Queries.unlinkKind, [.id(userID), .bool(false)])
     }
 
     package static func unlinkingHome(of userID: UserID) -> Statement {

@@ -22,10 +22,11 @@ extension AccountSystem {
         let caller = try request.caller
         let before = try await methods.summary(of: caller.userID)
         guard before.hasPassword else { throw APIError.lastWayIn }
-        guard home else { return try await methods.unlinkProviders(caller.userID) }
-        guard before.hasHome, let own = caller.loginID else { return }
-        // Whoever held the home's domain may have made the other logins.
+        guard before.identities.contains(where: { ($0.home != nil) == home }), let own = caller.loginID else { return }
+        // Whoever held the identity, or the home's domain, may have made the other logins.
+        let id = caller.userID
         try await logins.revoke(
-            .homeLockout(keeping: own), of: caller.userID, with: [SignInMethods.unlinkingHome(of: caller.userID)])
+            home ? .homeLockout(keeping: own) : .passwordChange(keeping: own), of: id,
+            with: [home ? SignInMethods.unlinkingHome(of: id) : SignInMethods.unlinkingProviders(of: id)])
     }
 }

@@ -34,8 +34,10 @@ struct OpenIDRoutes {
             response: ["url": .text]
         ) { request in
             try await system.accounts.confirmPassword(of: request, in: request.json())
-            return try await start(
-                .link(ticket: system.tickets.issue(.linkIdentity, to: request.caller.userID.description)))
+            let caller = try request.caller
+            let ticket = try await system.tickets.issue(
+                .linkIdentity, to: caller.userID.description, detail: caller.loginID?.description)
+            return try await start(.link(ticket: ticket))
         }
         Route(
             .post, "/users/@me/oidc/unlink", "Unlink the OpenID identity", access: .person, body: .confirmation
@@ -71,12 +73,19 @@ struct OpenIDRoutes {
     }
 
     private func link(_ identity: ProviderIdentity, ticket: String) async throws -> APIResponse {
-        let user = try await system.tickets.user(of: ticket, .linkIdentity, spending: true)
+        let asked = try await system.tickets.read(ticket, .linkIdentity, spending: true)
+        guard let id = Snowflake(asked.holder), let login = Snowflake(asked.detail) else { throw APIError.badTicket }
+        let former = try await system.methods.summary(of: id).identities.first { $0.issuer == identity.issuer }
+        let link = SignInMethods.linking(identity, to: id, by: login)
         do {
-            try await system.methods.link(identity, to: user.id)
-        } catch {
-            if case .constraint("identities_pkey", _) = error { throw APIError.identityTaken }
-            throw error
+            if let former, former != identity {
+                // It may have been stolen.
+                try await system.logins.revoke(.passwordChange(keeping: login), of: id, with: link)
+            } else {
+                try await system.database.transaction(link)
+            }
+        } catch StoreError.constraint("identities_pkey", _) {
+            throw APIError.identityTaken
         }
         return .secret(["linked": true])
     }
