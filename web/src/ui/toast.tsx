@@ -10,7 +10,7 @@ import { useValue } from "./value";
 interface Toast {
   readonly key: number;
   readonly text: string;
-  readonly action: { label: string; run(): unknown; isRetry?: boolean } | undefined;
+  readonly action: { label: string; run(): unknown; endsOnInput?: boolean } | undefined;
 }
 
 const toasts = new Cell<readonly Toast[]>([]);
@@ -33,31 +33,40 @@ export function clearToasts(): void {
   toasts.set([]);
 }
 
-/** Counts the changes of all form fields. */
+/** Counts the actions, and the changes of all form fields. */
 let edits = 0;
 
 function withdrawRetries({ type, target }: Event): void {
   if (!(target instanceof Element) || target.closest(".toast")) return;
   // React takes a checkbox's click for its change, so its `input` event comes after the action has begun.
   if (target.matches("[type=checkbox], [type=radio]") === (type === "click")) edits += 1;
-  if (toasts.get().some(({ action }) => action?.isRetry))
-    toasts.update((all) => all.map((one) => (one.action?.isRetry ? { ...one, action: undefined } : one)));
+  if (toasts.get().some(({ action }) => action?.endsOnInput))
+    toasts.update((all) => all.map((one) => (one.action?.endsOnInput ? { ...one, action: undefined } : one)));
 }
 
 /**
  * Runs an action and returns whether it succeeded. On failure a toast shows `failed`, the reason and a retry button.
  *
  * A retry repeats the old choices, which the person may have taken back. So the button goes at their next click or edit, and is
- * left out if they have edited a field during the action.
+ * left out if they have edited a field or begun another action meanwhile. `keepsRetry` is for a retry that holds the only copy of a text.
  */
-export async function tryOrToast(failed: string, run: () => Promise<unknown>): Promise<boolean> {
+export async function tryOrToast(
+  failed: string,
+  run: () => Promise<unknown>,
+  { keepsRetry = false } = {},
+): Promise<boolean> {
+  edits += 1;
   const editsBefore = edits;
   try {
     await run();
     return true;
   } catch (error) {
-    const retry = { label: getStrings(uiStrings).again, run: () => tryOrToast(failed, run), isRetry: true };
-    toast(`${failed}: ${errorMessage(error)}`, edits === editsBefore ? retry : undefined);
+    const retry = {
+      label: getStrings(uiStrings).again,
+      run: () => tryOrToast(failed, run, { keepsRetry }),
+      endsOnInput: !keepsRetry,
+    };
+    toast(`${failed}: ${errorMessage(error)}`, keepsRetry || edits === editsBefore ? retry : undefined);
     return false;
   }
 }

@@ -132,10 +132,11 @@ function Note({ user }: { user: Id }) {
   const [text, setText] = useState<string>();
   const save = () => {
     if (text === undefined || text === data?.note) return;
-    tryOrToast(t.noteNotKept, async () => {
+    const send = async () => {
       await client.api.put(`/users/@me/notes/${user}`, { note: text });
       client.queries.set(key, { note: text });
-    });
+    };
+    tryOrToast(t.noteNotKept, send, { keepsRetry: true });
   };
   return (
     <TextField
