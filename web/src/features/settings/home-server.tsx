@@ -67,7 +67,13 @@ export function HomeServer({ security }: { security: Security }) {
       </div>
       {dialog === "link" && <LinkDialog start={host} onClose={close} />}
       {dialog === "unlink" && (
-        <PasswordDialog title={t.unlink(host)} submitLabel={more.unlink} run={unlink} onClose={close} />
+        <PasswordDialog
+          title={t.unlink(host)}
+          text={more.unlinkWarning}
+          submitLabel={more.unlink}
+          run={unlink}
+          onClose={close}
+        />
       )}
     </section>
   );

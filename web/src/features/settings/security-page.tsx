@@ -65,7 +65,15 @@ function Provider({ name, security }: { name: string; security: Security }) {
           </Button>
         </div>
       )}
-      {asks && <PasswordDialog title={t.provider(name)} submitLabel={label} run={run} onClose={() => setAsks(false)} />}
+      {asks && (
+        <PasswordDialog
+          title={t.provider(name)}
+          text={isLinked ? t.unlinkWarning : ""}
+          submitLabel={label}
+          run={run}
+          onClose={() => setAsks(false)}
+        />
+      )}
     </section>
   );
 }
