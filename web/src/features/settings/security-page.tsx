@@ -67,7 +67,7 @@ function Provider({ name, security }: { name: string; security: Security }) {
       )}
       {asks && (
         <PasswordDialog
-          title={t.provider(name)}
+          title={isLinked ? t.unlink : t.provider(name)}
           text={isLinked ? t.unlinkWarning : ""}
           submitLabel={label}
           run={run}
