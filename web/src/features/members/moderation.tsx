@@ -139,8 +139,7 @@ function Rename({ guild, member, onClose }: ActionProps) {
   const t = useStrings(toolStrings);
   const [nick, setNick] = useState(member.nick ?? "");
   const save = () => {
-    tryOrToast(t.notRenamed, () => changeMember(guild, member, { nick: nick.trim() || null }));
-    onClose();
+    tryOrToast(t.notRenamed, () => changeMember(guild, member, { nick: nick.trim() || null }).then(onClose));
   };
   return (
     <Dialog title={t.rename} onClose={onClose} onSubmit={save}>

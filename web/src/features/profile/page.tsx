@@ -1,5 +1,6 @@
 import { useState } from "react";
 import { profileStrings } from "strings/profile";
+import { subscribe } from "../../core/event-bus";
 import { formatLongDate } from "../../core/i18n/times";
 import { timeOf } from "../../core/model/ids";
 import type { Id } from "../../core/model/types";
@@ -122,6 +123,10 @@ function GuildLink({ guild: id }: { guild: Id }) {
   );
 }
 
+/** The last text that was typed for each user. A retry sends this, so that it cannot undo a later edit. */
+const latestNotes = new Map<Id, string>();
+subscribe({ LOGGED_OUT: () => latestNotes.clear() });
+
 /** The person's own note about somebody. */
 function Note({ user }: { user: Id }) {
   const t = useStrings(profileStrings);
@@ -131,10 +136,13 @@ function Note({ user }: { user: Id }) {
   const { data } = useQuery(key, load);
   const [text, setText] = useState<string>();
   const save = () => {
-    if (text === undefined || text === data?.note) return;
+    if (text === undefined) return;
+    latestNotes.set(user, text);
+    if (text === data?.note) return;
     const send = async () => {
-      await client.api.put(`/users/@me/notes/${user}`, { note: text });
-      client.queries.set(key, { note: text });
+      const note = latestNotes.get(user) ?? text;
+      await client.api.put(`/users/@me/notes/${user}`, { note });
+      client.queries.set(key, { note });
     };
     tryOrToast(t.noteNotKept, send, { keepsRetry: true });
   };

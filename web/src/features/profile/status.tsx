@@ -22,8 +22,7 @@ export function StatusDialog({ onClose }: { onClose(): void }) {
   const [picks, setPicks] = useState<Element>();
   const [end, setEnd] = useState<Expiry>("never");
   const say = (custom_status: NonNullable<typeof now> | null) => {
-    tryOrToast(t.notKept, () => saveSettings({ custom_status }), { keepsRetry: true });
-    onClose();
+    tryOrToast(t.notKept, () => saveSettings({ custom_status }).then(onClose));
   };
   const save = () => {
     const time = expiryTime(end, serverNow());

@@ -1,0 +1,66 @@
+"""A save that fails loses no text, and its retry does not undo a later one."""
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+from support.chat import club, message
+from support.keyboard import press, shows
+
+
+@pytest.fixture
+def pair(server, people):
+    # Past the worker a test could not answer in the server's place.
+    ada, lin = people("ada", server.nodes[0], service_workers="block"), people("lin", server.nodes[0])
+    ada.register()
+    lin.register()
+    return ada, lin, club(ada, lin)
+
+
+def refuse_once(page, address):
+    page.route(address, lambda route: route.fulfill(status=403, json={"message": "no", "code": 50013}), times=1)
+
+
+def test_a_dialog_stays_open_until_its_text_is_saved(pair):
+    ada, lin, place = pair
+    page = ada.page
+
+    def fail_then_save(label, text, address):
+        refuse_once(page, address)
+        field = page.get_by_role("dialog").get_by_role("textbox", name=label)
+        field.fill(text)
+        field.press("Enter")
+        expect(page.get_by_role("button", name="Try again")).to_be_visible()
+        expect(field).to_have_value(text)
+        page.get_by_role("button", name="Try again").click()
+        expect(field).to_have_count(0)
+
+    page.get_by_role("button", name=re.compile("Your status and profile")).click()
+    press(page, "Set a status")
+    fail_then_save("Status", "On the ridge", "**/users/@me/settings")
+    assert ada.call("GET", "/users/@me/settings")["custom_status"]["text"] == "On the ridge"
+
+    author = lin.call("POST", f"/channels/{place['channel']}/messages", {"content": "hello"})["author"]
+    member = f"/guilds/{place['guild']}/members/{author['id']}"
+    message(page, "hello").get_by_role("button", name=re.compile("^lin", re.I)).first.click(button="right")
+    press(page, "Change nickname")
+    fail_then_save("Nickname", "Captain", f"**{member}")
+    assert ada.call("GET", member)["nick"] == "Captain"
+
+
+def test_the_retry_of_a_note_keeps_a_later_edit(pair):
+    ada, lin, _ = pair
+    user = lin.call("GET", "/users/@me")["id"]
+    path = f"/users/@me/notes/{user}"
+    with ada.page.expect_response(f"**{path}"):
+        page = ada.go(f"/people/{user}")
+    note = page.get_by_label("Note (only visible to you)")
+    refuse_once(page, f"**{path}")
+    for text in ["older", "newer"]:
+        note.fill(text)
+        with page.expect_response(f"**{path}"):
+            note.blur()
+    shows(page, "Could not save the note")
+    with page.expect_response(f"**{path}"):
+        page.get_by_role("button", name="Try again").click()
+    assert ada.call("GET", path)["note"] == "newer"
