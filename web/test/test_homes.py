@@ -337,6 +337,7 @@ def test_linking_an_existing_account(two, lin):
     expect(shares).not_to_be_checked()
     shows(lin.go(remotes), "does not share your communities")
     press(lin.go(f"{chess.origin}/settings/security"), f"Unlink {home.host}")
+    shows(page, "This logs out your other devices")
     write(page, "Your password", PASSWORD + "\n")
     shows(page, "Link a home server")
     shows(lin.go(remotes), "not shown here")
