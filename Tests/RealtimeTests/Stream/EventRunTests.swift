@@ -40,6 +40,28 @@ import Testing
         }
     }
 
+    @Test func aRingFromAnotherNodeHoldsTheSame() {
+        var random = SplitMix64(seed: 3)
+        for count in 0..<40 {
+            let events = (0..<count).map { _ in
+                let size = [0, 100, 20_000, EventRun.costLimit].randomElement(using: &random)!
+                return StreamEvent(kind: .typingStart, body: Array(repeating: 0, count: size))
+            }
+            var ring = ReplayRing(maximumCount: 20, maximumCost: 400_000)
+            for event in events { _ = ring.append(event) }
+            let moved = ReplayRing(events, upTo: ring.lastSequence, maximumCount: 20, maximumCost: 400_000)
+            #expect(moved.cost == ring.cost && moved.lastSequence == ring.lastSequence)
+            for number in 0...ring.lastSequence {
+                #expect(moved.dispatch(after: number) === ring.dispatch(after: number))
+            }
+        }
+    }
+
+    @Test func onlyASingleElementExceedsTheLimitOfAChunk() {
+        #expect([9, 2, 3, 1, 9, 5].chunks(upTo: 5) { $0 } == [[9], [2, 3], [1], [9], [5]])
+        #expect([Int]().chunks(upTo: 5) { $0 }.isEmpty)
+    }
+
     @Test func eachSubscriberHearsTheSame() {
         var random = SplitMix64(seed: 2)
         let keys = [StreamKey.guild(GuildID(1)), .guild(GuildID(2))]

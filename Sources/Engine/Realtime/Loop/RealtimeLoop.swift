@@ -67,6 +67,7 @@ final class RealtimeLoop: @unchecked Sendable {
     private var ticks = 0
     /// A stream whose owner has lost sight of this node is silent for so many seconds at most.
     private static let ticksBetweenClaims = 5
+    private static let movedEventCacheTicks = 5
 
     private struct Settlement {
         let slot: Slot
@@ -361,7 +362,9 @@ final class RealtimeLoop: @unchecked Sendable {
         if ticks % Self.ticksBetweenClaims == 0 {
             for (owner, claims) in relays.claims { services.links.send(claims, to: owner) }
         }
+        if index == 0, ticks % Self.movedEventCacheTicks == 0 { services.moves.clearCache() }
         if HeldEvents.bytes > services.limits.heldEventBytes {
+            services.moves.clearCache()
             sessions.shedReplay()
             relays.shed()
         }

@@ -31,7 +31,7 @@ package struct ReplayRing {
     package init(_ events: [StreamEvent], upTo lastSequence: UInt64, maximumCount: Int, maximumCost: Int) {
         self.init(maximumCount: maximumCount, maximumCost: maximumCost)
         self.lastSequence = lastSequence - min(lastSequence, UInt64(events.count))
-        for event in events { _ = append(event) }
+        for part in events.chunks(upTo: EventRun.costLimit, cost: \.cost) { _ = append(EventRun(Array(part))) }
     }
 
     private var oldest: UInt64 { lastSequence + 1 - UInt64(count) }

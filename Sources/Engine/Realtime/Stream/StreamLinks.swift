@@ -64,26 +64,15 @@ final class StreamLinks: Sendable {
 
     /// Sends events to the relays of a node; false if some could not be sent.
     func send(_ events: [RelayHub.Entry], to peer: NodeID) -> Bool {
-        var rest = events[...]
-        while !rest.isEmpty {
-            var bytes = 0
-            let end =
-                rest.firstIndex { entry in
-                    bytes += entry.event.cost
-                    return bytes > Self.frameBytes
-                } ?? rest.endIndex
-            let part = rest[..<max(end, rest.startIndex + 1)]
-            let isSent = system.send(event: Frame.events, to: peer) { writer in
+        events.chunks(upTo: Self.frameBytes, cost: \.event.cost).allSatisfy { part in
+            system.send(event: Frame.events, to: peer) { writer in
                 writer.unsigned(UInt(part.count))
                 for entry in part {
                     writer.value(entry.key)
                     writer.value(WireStreamEvent(entry.event))
                 }
             }
-            guard isSent else { return false }
-            rest = rest[part.endIndex...]
         }
-        return true
     }
 
     func send(_ heads: [StreamHead], to peer: NodeID) -> Bool {

@@ -20,6 +20,7 @@ final class SessionMoves: Sendable {
     private let logger: Logger
     /// Callbacks that wait until other nodes have read everything sent to them.
     private let hearings = NIOLockedValueBox(PendingConfirmations<Void>())
+    private let cache = NIOLockedValueBox(MovedEventCache())
 
     init(system: ClusterActorSystem, mesh: LoopMesh, sessions: SessionDirectory, logger: Logger) {
         self.system = system
@@ -46,19 +47,9 @@ final class SessionMoves: Sendable {
 
     /// Sends the dispatches of a ring, in frames of bounded size. - Returns: false if some could not be sent.
     func send(_ dispatches: [StreamEvent], ticket: UInt64, to peer: NodeID) -> Bool {
-        var rest = dispatches[...]
-        while !rest.isEmpty {
-            var bytes = 0
-            let end =
-                rest.firstIndex { event in
-                    bytes += event.cost
-                    return bytes > Self.frameBytes
-                } ?? rest.endIndex
-            let part = rest[..<max(end, rest.startIndex + 1)]
-            guard send(.dispatches(ticket: ticket, part.map(MovedDispatch.init)), to: peer) else { return false }
-            rest = rest[part.endIndex...]
+        dispatches.chunks(upTo: Self.frameBytes, cost: \.cost).allSatisfy { part in
+            send(.dispatches(ticket: ticket, part.map(MovedDispatch.init)), to: peer)
         }
-        return true
     }
 
     /// Returns when these nodes have read all that was said to them, or are not reached any more; or after a time.
@@ -90,6 +81,9 @@ final class SessionMoves: Sendable {
 
     // MARK: Receiving
 
+    /// Called every few seconds and at the memory limit, so that the cache does not keep events that no session needs.
+    func clearCache() { cache.withLockedValue { $0 = MovedEventCache() } }
+
     private func receive(from peer: NodeID, _ reader: inout WireReader) {
         let message: SessionMoveMessage
         do throws(WireError) { message = try reader.value() } catch {
@@ -112,7 +106,8 @@ final class SessionMoves: Sendable {
         case .state(let ticket, let state):
             atTaker(ticket) { $0.arrivals.frozen(ticket, state, by: peer) }
         case .dispatches(let ticket, let dispatches):
-            atTaker(ticket) { $0.arrivals.received(ticket, dispatches.map(\.event), by: peer) }
+            let events = cache.withLockedValue { cache in dispatches.map { cache.intern($0.event) } }
+            atTaker(ticket) { $0.arrivals.received(ticket, events, by: peer) }
         case .settled(let ticket, let isYours):
             atTaker(ticket) { $0.arrivals.settled(ticket, isYours: isYours, by: peer) }
         case .answer(let ticket, let key, let answer):
