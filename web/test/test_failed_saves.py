@@ -18,7 +18,7 @@ def pair(server, people):
 
 
 def refuse_once(page, address):
-    page.route(address, lambda route: route.fulfill(status=403, json={"message": "no", "code": 50013}), times=1)
+    page.route(address, lambda route: route.fulfill(status=403, json={"message": "Missing Permissions", "code": 50013}), times=1)
 
 
 def test_a_dialog_stays_open_until_its_text_is_saved(pair):
@@ -30,9 +30,9 @@ def test_a_dialog_stays_open_until_its_text_is_saved(pair):
         field = page.get_by_role("dialog").get_by_role("textbox", name=label)
         field.fill(text)
         field.press("Enter")
-        expect(page.get_by_role("button", name="Try again")).to_be_visible()
+        expect(page.get_by_role("dialog").get_by_role("alert")).to_contain_text("you do not have permission")
         expect(field).to_have_value(text)
-        page.get_by_role("button", name="Try again").click()
+        field.press("Enter")
         expect(field).to_have_count(0)
 
     page.get_by_role("button", name=re.compile("Your status and profile")).click()
@@ -46,6 +46,25 @@ def test_a_dialog_stays_open_until_its_text_is_saved(pair):
     press(page, "Change nickname")
     fail_then_save("Nickname", "Captain", f"**{member}")
     assert ada.call("GET", member)["nick"] == "Captain"
+
+
+def test_a_slow_save_is_sent_once_and_closes_no_other_dialog(pair):
+    page, held = pair[0].page, []
+    page.route("**/users/@me/settings", lambda route: held.append(route))
+    page.get_by_role("button", name=re.compile("Your status and profile")).click()
+    press(page, "Set a status")
+    field = page.get_by_role("dialog").get_by_role("textbox", name="Status")
+    field.press_sequentially("Away\n\n\n")
+    field.press("Escape")
+    expect(field).to_have_count(0)
+    page.keyboard.press("Control+k")
+    switcher = page.get_by_role("dialog").get_by_role("combobox")
+    expect(switcher).to_be_focused()
+    [request] = held
+    with page.expect_request_finished(lambda one: one == request.request):
+        request.continue_()
+    page.keyboard.type("tour", delay=100)
+    expect(switcher).to_have_value("tour")
 
 
 def test_the_retry_of_a_note_keeps_a_later_edit(pair):

@@ -1,3 +1,4 @@
+import { useCallback } from "react";
 import { isPost, isThread } from "../core/model/types";
 import { hideOverlay, type Overlay, overlay } from "../core/overlays";
 import { client } from "../core/start";
@@ -23,46 +24,50 @@ import { useValue } from "../ui/value";
 /** Shows the overlay that a feature has asked for. */
 export function ActiveOverlay() {
   const active = useValue(() => overlay.get(), []);
+  // A dialog closes when its request ends, and another overlay may be open by then.
+  const close = useCallback(() => {
+    if (overlay.get() === active) hideOverlay();
+  }, [active]);
   switch (active?.type) {
     case "guild-menu":
-      return <GuildMenu {...active} onClose={hideOverlay} />;
+      return <GuildMenu {...active} onClose={close} />;
     case "folder-menu":
-      return <FolderMenu {...active} onClose={hideOverlay} />;
+      return <FolderMenu {...active} onClose={close} />;
     case "folder-choice":
-      return <FolderChoice {...active} onClose={hideOverlay} />;
+      return <FolderChoice {...active} onClose={close} />;
     case "channel-menu":
-      if (isPost(client.store.channels.peek(active.id))) return <PostMenu {...active} onClose={hideOverlay} />;
-      if (isThread(client.store.channels.peek(active.id))) return <ThreadMenu {...active} onClose={hideOverlay} />;
-      return <ChannelMenu {...active} onClose={hideOverlay} />;
+      if (isPost(client.store.channels.peek(active.id))) return <PostMenu {...active} onClose={close} />;
+      if (isThread(client.store.channels.peek(active.id))) return <ThreadMenu {...active} onClose={close} />;
+      return <ChannelMenu {...active} onClose={close} />;
     case "conversation-menu":
-      return <ConversationMenu {...active} onClose={hideOverlay} />;
+      return <ConversationMenu {...active} onClose={close} />;
     case "new-guild":
-      return <NewGuild {...active} onClose={hideOverlay} />;
+      return <NewGuild {...active} onClose={close} />;
     case "new-channel":
-      return <NewChannel {...active} onClose={hideOverlay} />;
+      return <NewChannel {...active} onClose={close} />;
     case "invite":
-      return <InvitePeople {...active} onClose={hideOverlay} />;
+      return <InvitePeople {...active} onClose={close} />;
     case "person":
       return (
         <UserCard
           {...active}
           key={active.user}
           tools={active.guild && <ModerationMenu guild={active.guild} user={active.user} />}
-          onClose={hideOverlay}
+          onClose={close}
         />
       );
     case "person-menu":
       return <UserMenuOverlay {...active} key={active.user} />;
     case "topic":
-      return <Topic {...active} onClose={hideOverlay} />;
+      return <Topic {...active} onClose={close} />;
     case "forward":
-      return <Forward {...active} onClose={hideOverlay} />;
+      return <Forward {...active} onClose={close} />;
     case "status":
-      return <StatusDialog onClose={hideOverlay} />;
+      return <StatusDialog onClose={close} />;
     case "jump":
-      return <QuickSwitcher onClose={hideOverlay} />;
+      return <QuickSwitcher onClose={close} />;
     case "keys":
-      return <ShortcutsDialog onClose={hideOverlay} />;
+      return <ShortcutsDialog onClose={close} />;
     default:
       return null;
   }

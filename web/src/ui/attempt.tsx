@@ -1,8 +1,9 @@
 import { useState } from "react";
+import { errorMessage } from "../core/i18n/error-messages";
 import { serverMessage } from "../core/i18n/server-message";
 
-/** Runs a form's requests one at a time, and holds why the last one failed. */
-export function useAttempt(failed: string) {
+/** Runs a form's requests one at a time, and holds why the last one failed. `translated` never shows the server's English. */
+export function useAttempt(failed: string, { translated = false } = {}) {
   const [busy, setBusy] = useState(false);
   const [error, setError] = useState<string>();
   const attempt = async (run: () => Promise<unknown>) => {
@@ -12,7 +13,7 @@ export function useAttempt(failed: string) {
     try {
       await run();
     } catch (problem) {
-      setError(serverMessage(failed, problem));
+      setError(translated ? `${failed}: ${errorMessage(problem)}` : serverMessage(failed, problem));
     }
     setBusy(false);
   };

@@ -9,6 +9,7 @@ import { isTimedOut, Permission } from "../../core/model/permissions";
 import { rankOf } from "../../core/model/rank";
 import type { Id, Member } from "../../core/model/types";
 import { client } from "../../core/start";
+import { ErrorText, useAttempt } from "../../ui/attempt";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { openDialog } from "../../ui/dialog-host";
@@ -138,9 +139,8 @@ interface ActionProps {
 function Rename({ guild, member, onClose }: ActionProps) {
   const t = useStrings(toolStrings);
   const [nick, setNick] = useState(member.nick ?? "");
-  const save = () => {
-    tryOrToast(t.notRenamed, () => changeMember(guild, member, { nick: nick.trim() || null }).then(onClose));
-  };
+  const { busy, error, attempt } = useAttempt(t.notRenamed, { translated: true });
+  const save = () => attempt(() => changeMember(guild, member, { nick: nick.trim() || null }).then(onClose));
   return (
     <Dialog title={t.rename} onClose={onClose} onSubmit={save}>
       <Field
@@ -154,8 +154,11 @@ function Rename({ guild, member, onClose }: ActionProps) {
         dir="auto"
         data-autofocus
       />
+      <ErrorText text={error} />
       <div className="answers">
-        <Button submit>{t.save}</Button>
+        <Button submit busy={busy}>
+          {t.save}
+        </Button>
       </div>
     </Dialog>
   );

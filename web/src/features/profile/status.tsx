@@ -3,12 +3,12 @@ import { profileStrings } from "strings/profile";
 import { saveSettings } from "../../core/actions";
 import { serverNow } from "../../core/clock";
 import { client } from "../../core/start";
+import { ErrorText, useAttempt } from "../../ui/attempt";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { Field, Select } from "../../ui/field";
 import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
-import { tryOrToast } from "../../ui/toast";
 import { EmojiGlyph } from "../emoji/glyph";
 import { EmojiPopover } from "../emoji/popover";
 import { type Expiry, expiries, expiryTime } from "./expiry";
@@ -21,8 +21,9 @@ export function StatusDialog({ onClose }: { onClose(): void }) {
   const [emoji, setEmoji] = useState(now?.emoji_name ?? "");
   const [picks, setPicks] = useState<Element>();
   const [end, setEnd] = useState<Expiry>("never");
+  const { busy, error, attempt } = useAttempt(t.notKept, { translated: true });
   const say = (custom_status: NonNullable<typeof now> | null) => {
-    tryOrToast(t.notKept, () => saveSettings({ custom_status }).then(onClose));
+    attempt(() => saveSettings({ custom_status }).then(onClose));
   };
   const save = () => {
     const time = expiryTime(end, serverNow());
@@ -64,13 +65,16 @@ export function StatusDialog({ onClose }: { onClose(): void }) {
         onChange={setEnd}
         options={expiries.map((value) => ({ value, label: t[value] }))}
       />
+      <ErrorText text={error} />
       <div className="answers">
         {now && (
           <Button kind="plain" onClick={() => say(null)}>
             {t.clear}
           </Button>
         )}
-        <Button submit>{t.save}</Button>
+        <Button submit busy={busy}>
+          {t.save}
+        </Button>
       </div>
     </Dialog>
   );
