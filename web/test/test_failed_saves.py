@@ -48,7 +48,8 @@ def test_a_dialog_stays_open_until_its_text_is_saved(pair):
     assert ada.call("GET", member)["nick"] == "Captain"
 
 
-def test_a_slow_save_is_sent_once_and_closes_no_other_dialog(pair):
+@pytest.mark.parametrize("fails", [False, True])
+def test_a_slow_save_is_sent_once_and_closes_no_other_dialog(pair, fails):
     page, held = pair[0].page, []
     page.route("**/users/@me/settings", lambda route: held.append(route))
     page.get_by_role("button", name=re.compile("Your status and profile")).click()
@@ -62,7 +63,11 @@ def test_a_slow_save_is_sent_once_and_closes_no_other_dialog(pair):
     expect(switcher).to_be_focused()
     [request] = held
     with page.expect_request_finished(lambda one: one == request.request):
-        request.continue_()
+        if fails:
+            request.fulfill(status=403, json={"message": "Missing Permissions", "code": 50013})
+            expect(page.get_by_text("Could not save").filter(visible=True)).to_be_visible()
+        else:
+            request.continue_()
     page.keyboard.type("tour", delay=100)
     expect(switcher).to_have_value("tour")
 

@@ -1,11 +1,19 @@
-import { useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import { errorMessage } from "../core/i18n/error-messages";
 import { serverMessage } from "../core/i18n/server-message";
+import { toast } from "./toast";
 
 /** Runs a form's requests one at a time, and holds why the last one failed. `translated` never shows the server's English. */
 export function useAttempt(failed: string, { translated = false } = {}) {
   const [busy, setBusy] = useState(false);
   const [error, setError] = useState<string>();
+  const isMounted = useRef(false);
+  useEffect(() => {
+    isMounted.current = true;
+    return () => {
+      isMounted.current = false;
+    };
+  }, []);
   const attempt = async (run: () => Promise<unknown>) => {
     if (busy) return;
     setBusy(true);
@@ -13,7 +21,8 @@ export function useAttempt(failed: string, { translated = false } = {}) {
     try {
       await run();
     } catch (problem) {
-      setError(translated ? `${failed}: ${errorMessage(problem)}` : serverMessage(failed, problem));
+      const show = isMounted.current ? setError : toast;
+      show(translated ? `${failed}: ${errorMessage(problem)}` : serverMessage(failed, problem));
     }
     setBusy(false);
   };
