@@ -90,6 +90,20 @@ import Testing
         #expect(questions().map(\.readUpTo) == [MessageID(1)])
     }
 
+    /// A client forgets the mark of a hidden channel, and gets it back with the recount.
+    @Test(arguments: [false, true]) func aLateAckKeepsTheRecountOfALaterMark(othersAreMentioned: Bool) throws {
+        let watcher = try join(1)
+        publish(.messageCreate, 1)
+        publish(.messageCreate, 2, Mentioned(author: watcher.userID))
+        publish(.messageCreate, 3, Mentioned(users: othersAreMentioned ? [UserID(2)] : []))
+        recounts.request(.start(of: channel), for: try #require(watcher.watchList?.guilds[key.id]), checksUnread: true)
+        try ack(1, watcher)
+        let batch = recounts.take()
+        #expect(batch.map(\.question.readUpTo) == [MessageID(2)])
+        answer(batch, 0, upTo: 3)
+        #expect(watcher.take().last == "mentionsUpdate 0")
+    }
+
     @Test func anOwnMessageOutdatesTheRecountOfAQuietThread() throws {
         var opening = WatchOpening(roles: [], isLarge: false)
         (opening.isAfterReady, opening.outdated) = (true, [ChannelID(71)])

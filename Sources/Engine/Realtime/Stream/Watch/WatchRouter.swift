@@ -246,11 +246,13 @@ package final class WatchRouter {
             }
         }
         let isNewestKnown = newest != nil
-        if isNewestKnown, ack.mentionCount == 0, activity?.hasNoMentions(after: mark) == true {
+        // A later mark has overtaken the ack. If the channel has come into view since, only the recount brings that mark back.
+        let mayLackMark = ack.messageID < mark && guild.recounts[channel] != nil
+        if isNewestKnown, !mayLackMark, ack.mentionCount == 0, activity?.hasNoMentions(after: mark) == true {
             guild.recounts[channel] = nil
         } else {
             recounts.request(
-                activity?.head ?? .start(of: channel), for: guild, shown: ack.mentionCount,
+                activity?.head ?? .start(of: channel), for: guild, shown: mayLackMark ? nil : ack.mentionCount,
                 checksUnread: !isNewestKnown, isReader: activity != nil)
         }
     }
