@@ -289,6 +289,8 @@ public final class Realtime: SessionService, Sendable {
 
     /// How many sessions each loop offers at a time.
     private static let offersAtOnce = 256
+    /// How many bytes of dispatches may be moving. More could fill a link's queue, and a stream's next event would then end the link.
+    private static let offeredBytes = LinkLimits().bulkQueue / 2
 
     /// Returns when other nodes have taken all sessions that are left here, or those have ended; or after a time.
     /// - Parameters:
@@ -302,9 +304,11 @@ public final class Realtime: SessionService, Sendable {
         let begin = ContinuousClock.now
         while services.sessions.count > 0, ContinuousClock.now < begin + limit, !Task.isCancelled {
             if ContinuousClock.now >= begin + grace {
-                let nodes = await takers()
+                let (nodes, bytes) = (await takers(), Self.offeredBytes / loops.count)
                 for loop in loops {
-                    services.run(on: loop.index) { $0.sessions.offer(to: nodes, atMost: Self.offersAtOnce) }
+                    services.run(on: loop.index) {
+                        $0.sessions.offer(to: nodes, atMost: Self.offersAtOnce, bytes: bytes)
+                    }
                 }
             }
             try? await Task.sleep(for: .milliseconds(20))

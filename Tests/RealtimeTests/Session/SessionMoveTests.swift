@@ -28,6 +28,65 @@ import Testing
         }
     }
 
+    @Test func anOfferedSessionMovesThoughItsFullRingDropsAnEvent() async throws {
+        var limits = SessionLimits()
+        limits.replayEvents = 8
+        try await TestCluster.run(nodes: 2, loops: 1, limits: limits) { cluster in
+            let (stage, holder, taker) = (try await Stage(cluster), cluster.nodes[0], cluster.nodes[1])
+            var journey = Journey(try await holder.connect(stage.member))
+            for number in 1...10 { try await holder.say("m\(number)", in: stage.guild.channel, as: stage.owner) }
+            await journey.until("m10")
+            await journey.client.drop()
+            journey.rest()
+            let key = try #require(SessionKey(journey.identifier))
+            holder.realtime.services.run(on: 0) { loop in
+                loop.sessions.offer(to: [taker.id], atMost: 1, bytes: 1)
+                loop.sessions[key]?.receive(StreamEvent(kind: .userSettingsUpdate, body: Array("{}".utf8)))
+            }
+            try await eventually("the session has moved") { holder.realtime.services.sessions.count == 0 }
+            try await journey.resume(on: taker)
+            await journey.untilResumed()
+            #expect(journey.client.count(.userSettingsUpdate) == 1)
+        }
+    }
+
+    @Test func aLateOfferTakesNoSessionFromItsClient() async throws {
+        try await TestCluster.run(nodes: 2, loops: 1) { cluster in
+            let (stage, holder, taker) = (try await Stage(cluster), cluster.nodes[0], cluster.nodes[1])
+            let journey = Journey(try await holder.connect(stage.member))
+            let (key, user) = (try #require(SessionKey(journey.identifier)), stage.member.userID)
+            holder.realtime.services.run(on: 0) {
+                $0.departures.asked(for: key, by: user, after: SessionDeparture.unknownSequence, 0, from: taker.id)
+            }
+            try await holder.say("still here", in: stage.guild.channel, as: stage.owner)
+            await journey.until("still here")
+            #expect(journey.client.closed == nil)
+        }
+    }
+
+    @Test func offersWaitWhileTooManyBytesAreMoving() async throws {
+        try await TestCluster.run(nodes: 2, loops: 1) { cluster in
+            let (stage, holder, taker) = (try await Stage(cluster), cluster.nodes[0], cluster.nodes[1])
+            let clients = [try await holder.connect(stage.member), try await holder.connect(stage.member)]
+            try await holder.say("held", in: stage.guild.channel, as: stage.owner)
+            for client in clients {
+                await Journey(client).until("held")
+                await client.drop()
+            }
+            let (keys, services) = (clients.compactMap { SessionKey($0.sessionID) }, holder.realtime.services)
+            for left in [1, 0] {
+                let offered = await withCheckedContinuation { continuation in
+                    services.run(on: 0) { loop in
+                        for _ in 0..<2 { loop.sessions.offer(to: [taker.id], atMost: 2, bytes: 1) }
+                        continuation.resume(returning: keys.count { loop.sessions[$0]?.offeredAt != nil })
+                    }
+                }
+                #expect(offered == 1)
+                try await eventually("it has moved") { services.sessions.count == left }
+            }
+        }
+    }
+
     @Test func aSessionGoesFromNodeToNodeUnderLoad() async throws {
         try await TestCluster.run(nodes: 3) { cluster in
             let stage = try await Stage(cluster)

@@ -199,7 +199,7 @@ final class LoopSessions {
 
     private func takeUp(_ session: Session, for client: ArrivingClient) {
         guard session.phase == .ready, session.identity.userID == client.identity.userID,
-            let missed = session.replay(after: client.sequence)
+            let missed = session.ring.dispatches(after: client.sequence)
         else { return client.refuse(resumable: false) }
         guard session.claim == nil else { return loop.arrivals.wait(client, for: session) }
         // A node that was about to take it comes too late.
@@ -243,7 +243,7 @@ final class LoopSessions {
         _ key: SessionKey, for identity: GatewayIdentity, after sequence: UInt64, to target: Int
     ) -> MovingSession? {
         guard let session = sessions[key], session.phase == .ready, session.identity.userID == identity.userID,
-            session.claim == nil, session.replay(after: sequence) != nil
+            session.claim == nil, session.ring.resumable.contains(sequence)
         else { return nil }
         let (places, watch) = (session.places, session.watchList?.state)
         session.releaseTransport()?.close(.unknownError)
@@ -326,18 +326,30 @@ final class LoopSessions {
     /// How long a node that was offered a session, or is taking it, is waited for before another one is offered it, in milliseconds:
     /// longer than any step of a move (`LoopDepartures.waiting`, `SessionClaim.settling`).
     private static let offerTime: UInt64 = 4_000
+    /// How long a session counts as moving before it is sent, so that a silent node does not hold up the offers to others.
+    private static let answerTime: UInt64 = 500
 
     /// This node ends: others may have the sessions that wait for their clients, so many at a time.
-    func offer(to nodes: [NodeID], atMost count: Int) {
-        var offered = 0
+    /// - Parameter bytes: no more are offered while the moving sessions hold so many.
+    func offer(to nodes: [NodeID], atMost count: Int, bytes: Int) {
+        let now = loop.now
+        var (waiting, room): ([Session], Int) = ([], bytes)
         for session in sessions.values where session.isDetached && session.phase == .ready && session.claim == nil {
-            if let last = session.offeredAt, loop.now < last + Self.offerTime { continue }
-            guard offered < count, let node = nodes.randomElement() else { return }
-            offered += 1
+            guard let last = session.offeredAt, now < last + Self.offerTime else {
+                waiting.append(session)
+                continue
+            }
+            if session.departure?.isFrozen == true || now < last + Self.answerTime { room -= session.ring.cost }
+        }
+        guard room > 0 else { return }
+        // If the time runs out, the fewest sessions end this way.
+        for session in waiting.sorted(by: { $0.ring.cost < $1.ring.cost }).prefix(count) {
+            guard room > 0, let node = nodes.randomElement() else { return }
+            room -= session.ring.cost
             let offer = SessionMoveMessage.offer(
                 ticket: UInt64.random(in: 0...UInt64.max), key: session.key, userID: session.userID,
-                sequence: session.ring.lastSequence - UInt64(session.ring.count))
-            if services.moves.send(offer, to: node) { session.offeredAt = loop.now }
+                sequence: SessionDeparture.unknownSequence)
+            if services.moves.send(offer, to: node) { session.offeredAt = now }
         }
     }
 

@@ -36,6 +36,9 @@ package struct ReplayRing {
 
     private var oldest: UInt64 { lastSequence + 1 - UInt64(count) }
 
+    /// The sequence numbers after which every dispatch is held.
+    package var resumable: ClosedRange<UInt64> { oldest - 1...lastSequence }
+
     /// Takes in the next dispatch. - Returns: its sequence number.
     package mutating func append(_ event: StreamEvent) -> UInt64 { append(EventRun([event])) }
 
@@ -94,7 +97,7 @@ package struct ReplayRing {
     /// The dispatches after `sequence` with their numbers, oldest first; nil if one of them is no longer held or
     /// `sequence` was never given out.
     package func dispatches(after sequence: UInt64) -> [(sequence: UInt64, event: StreamEvent)]? {
-        guard sequence <= lastSequence, lastSequence - sequence <= UInt64(count) else { return nil }
+        guard resumable.contains(sequence) else { return nil }
         return (sequence..<lastSequence).map { ($0 + 1, held($0 + 1)) }
     }
 }

@@ -149,11 +149,6 @@ final class Session: StreamSubscriber, @unchecked Sendable {
         return ring.dispatch(after: sequence).map(FollowingDispatch.event) ?? .lost
     }
 
-    /// Returns the events to resend after `sequence`, or nil if they are no longer held.
-    func replay(after sequence: UInt64) -> [(sequence: UInt64, event: StreamEvent)]? {
-        ring.dispatches(after: sequence)
-    }
-
     func receive(_ event: StreamEvent) {
         if event.kind.mayNameSession { return receiveIfOwn(event) }
         guard wants(event) else { return }

@@ -87,7 +87,7 @@ extension ChatNode: SessionMoveHost {
         guard !peers.isEmpty else { return }
         for session in sessions.values.sorted(by: { $0.number < $1.number })
         where session.client == nil && session.isReady && session.claim == nil {
-            let (key, userID, sequence) = (session.key, session.userID, session.oldestHeld)
+            let (key, userID, sequence) = (session.key, session.userID, SessionDeparture.unknownSequence)
             world.send(from: self, to: world.pick(peers)) { [id] in
                 if $0.isReady { $0.arrivals.offered(key, of: userID, after: sequence, by: id) }
             }
@@ -158,7 +158,7 @@ extension ChatNode: SessionMoveHost {
     func resume(_ key: SessionKey, for client: ArrivingClient) {
         guard client.client.isOn(client.connection) else { return }
         guard let session = sessions[key] else { return arrivals.bring(key, for: client) }
-        guard session.isReady, session.userID == client.userID, session.replay(after: client.sequence) != nil else {
+        guard session.isReady, session.userID == client.userID, session.ring.resumable.contains(client.sequence) else {
             return client.refuse(resumable: false)
         }
         guard session.claim == nil else { return arrivals.wait(client, for: session) }

@@ -180,8 +180,8 @@ final class ChatNode {
             world.auditor.violate(
                 world.now, "I8: the lane of node \(id) holds \(lane.rowCount) rows, \(lane.byteCount) bytes")
         }
-        for session in sessions.values where session.ringCount > world.configuration.replayEvents {
-            world.auditor.violate(world.now, "I8: session \(session.key) keeps \(session.ringCount) dispatches")
+        for session in sessions.values where session.ring.count > world.configuration.replayEvents {
+            world.auditor.violate(world.now, "I8: session \(session.key) keeps \(session.ring.count) dispatches")
         }
     }
 

@@ -8,7 +8,7 @@ final class ChatSession: StreamSubscriber {
     let userID: UserID
     let node: ChatNode
     let watchList: WatchList?
-    @exclusivity(unchecked) private var ring: ReplayRing
+    @exclusivity(unchecked) private(set) var ring: ReplayRing
     /// The connection; nil while the session waits for its client, which lives as long as the world.
     @exclusivity(unchecked) private(set) unowned(unsafe) var client: ChatClient?
     /// Which of the client's connections it is: what is sent over an earlier one does not arrive.
@@ -242,12 +242,6 @@ final class ChatSession: StreamSubscriber {
     /// One of its connections is gone.
     func detach(_ connection: Int) { if connection == self.connection { detach() } }
 
-    /// How many dispatches it keeps.
-    var ringCount: Int { ring.count }
-
-    /// The number after which everything is held.
-    var oldestHeld: UInt64 { ring.lastSequence - UInt64(ring.count) }
-
     /// The client is back and has everything up to `sequence`.
     func resume(_ client: ChatClient, connection: Int, after sequence: UInt64) {
         guard let missed = ring.dispatches(after: sequence) else { return }
@@ -289,6 +283,7 @@ final class ChatSession: StreamSubscriber {
 
 extension ChatSession: MovableSession {
     var isReady: Bool { phase == .ready }
+    var isDetached: Bool { client == nil }
 
     var summary: SessionDescription {
         SessionDescription(
@@ -301,10 +296,6 @@ extension ChatSession: MovableSession {
         subscriptions.values.sorted { $0.key.id < $1.key.id }.map {
             SessionState.Place(key: $0.key, position: node.registry.position(of: $0), visibility: $0.visibility)
         }
-    }
-
-    func replay(after sequence: UInt64) -> [(sequence: UInt64, event: StreamEvent)]? {
-        ring.dispatches(after: sequence)
     }
 
     func state(after sequence: UInt64) -> SessionState {

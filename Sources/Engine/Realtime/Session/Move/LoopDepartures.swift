@@ -16,9 +16,11 @@ package final class LoopDepartures<Host: SessionMoveHost> {
         for key: SessionKey, by userID: UserID, after sequence: UInt64, _ ticket: UInt64, from peer: NodeID
     ) {
         guard let session = host.session(key) else { return refuse(ticket, whereabouts(of: key), to: peer) }
+        // An offer is outdated once the client is back.
+        let isOffered = sequence == SessionDeparture.unknownSequence && session.isDetached
         let standing = SessionDeparture.Standing(
             isReady: session.isReady, isClaimed: session.claim != nil, userID: session.userID,
-            reachesBack: session.replay(after: sequence) != nil)
+            reachesBack: isOffered || session.ring.resumable.contains(sequence))
         switch SessionDeparture.begin(standing, by: userID, after: sequence, ticket: ticket, to: peer) {
         case .failure(let refusal): refuse(ticket, refusal, to: peer)
         case .success(let departure):
@@ -48,7 +50,9 @@ package final class LoopDepartures<Host: SessionMoveHost> {
         guard let session = departing(key, ticket, to: peer), var departure = session.departure else {
             return refuse(ticket, .notNow, to: peer)
         }
-        guard let missed = session.replay(after: departure.sequence) else {
+        let isOffered = departure.sequence == SessionDeparture.unknownSequence
+        let sequence = isOffered ? session.ring.resumable.lowerBound : departure.sequence
+        guard let missed = session.ring.dispatches(after: sequence) else {
             return refuse(ticket, .impossible, to: peer)
         }
         let reached = Dictionary(heads.map { ($0.key, $0.position) }) { max($0, $1) }
@@ -56,7 +60,7 @@ package final class LoopDepartures<Host: SessionMoveHost> {
         switch departure.freeze(description.streams, reached: reached) {
         case .describe: host.send(.described(ticket: ticket, description), to: peer)
         case .send:
-            var state = session.state(after: departure.sequence)
+            var state = session.state(after: sequence)
             // The session has seen its streams up to there, whatever their last event for it was.
             for (index, place) in state.places.enumerated() {
                 state.places[index].position = place.position.map { max($0, reached[place.key] ?? .none) }

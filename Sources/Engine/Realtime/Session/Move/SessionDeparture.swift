@@ -29,10 +29,13 @@ package struct SessionDeparture: Equatable, Sendable {
         case send
     }
 
+    /// The `sequence` of an offer, which the taker sends back. A real number would be outdated by the next event in a full ring.
+    package static let unknownSequence = UInt64.max
+
     /// Names the move; a later one takes the place of an earlier.
     package let ticket: UInt64
     package let node: NodeID
-    /// The last dispatch that the client has.
+    /// The last dispatch that the client has. If it is `unknownSequence`, all that are held move.
     package let sequence: UInt64
     /// Whether the node has been sent the session: what it is answered from then on is for there.
     package private(set) var isFrozen = false

@@ -69,14 +69,15 @@ package protocol MovableSession: AnyObject {
     var userID: UserID { get }
     /// Whether READY has been dispatched and the session has not ended.
     var isReady: Bool { get }
+    /// Whether it has no connection.
+    var isDetached: Bool { get }
     var subscriptions: [StreamKey: Subscription] { get }
     var summary: SessionDescription { get }
     var departure: SessionDeparture? { get set }
     var claim: SessionClaim? { get set }
     var offeredAt: UInt64? { get set }
+    var ring: ReplayRing { get }
 
-    /// Returns the events to resend after `sequence`, or nil if they are no longer held.
-    func replay(after sequence: UInt64) -> [(sequence: UInt64, event: StreamEvent)]?
     /// Returns the state that another node needs to continue from here, without the dispatches after `sequence`.
     func state(after sequence: UInt64) -> SessionState
     /// Begins to buffer the events of a stream.

@@ -26,7 +26,7 @@ package enum SessionMoveMessage: WireCodable {
     case settled(ticket: UInt64, isYours: Bool)
     /// The answer to an op 100 that was in flight.
     case answer(ticket: UInt64, key: SessionKey, ForwardedResponse)
-    /// The holder does not serve any more, and the session waits for its client: it may be had with all dispatches after `sequence`.
+    /// The holder does not serve any more, and the session waits for its client: it may be asked for with this `sequence`.
     case offer(ticket: UInt64, key: SessionKey, userID: UserID, sequence: UInt64)
     /// The holder leaves and wants to know when all that it has said is read.
     case confirm(ticket: UInt64)
