@@ -39,8 +39,8 @@ import Testing
         #expect(SimulationRun.run(seed: 1_798_518_500_243, SimulationConfiguration()).violations == [])
     }
 
-    /// A mark's write failed while its owner lived, and nothing retried it. `PlantedBug` has a fourth such seed.
-    @Test(.long, arguments: [1_798_522_200_464, 1_798_522_200_524, 1_798_522_200_573])
+    /// A mark's write failed while its owner lived, and nothing retried it.
+    @Test(.long, arguments: [476, 1_798_522_200_464, 1_798_522_200_524, 1_798_522_200_573])
     func aFailedMarkIsRetried(seed: UInt64) {
         #expect(SimulationRun.run(seed: seed, SimulationConfiguration()).violations == [])
     }
@@ -68,6 +68,16 @@ import Testing
     /// A session moved to a loop that had not seen a retraction, and an unread channel showed as read.
     @Test(.long) func aRetractedIDMovesWithItsSession() {
         #expect(SimulationRun.run(seed: 1_798_671_007_824, SimulationConfiguration()).violations == [])
+    }
+
+    /// A channel came into view after an own message, and a late ack cancelled the recount that carried the mark.
+    @Test(.long) func aLateAckKeepsALaterMark() {
+        #expect(SimulationRun.run(seed: 1_798_705_009_431, SimulationConfiguration()).violations == [])
+    }
+
+    /// A DM changed owners while a recipient's relay was cut off, and nobody looked for the events that were lost.
+    @Test(.long) func aReturningRelayGetsTheLostEventsOfADM() {
+        #expect(SimulationRun.run(seed: 1_798_705_009_699, SimulationConfiguration()).violations == [])
     }
 
     private func replay(_ seed: UInt64, for seconds: Int) {

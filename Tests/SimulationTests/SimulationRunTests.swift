@@ -74,9 +74,9 @@ import Testing
         case .votesOfTheDead: deadly
         case .reactionVoidsForgotten: crowded
         case .sendsOvertake: restless
-        case .sendsOutliveOwner: SimulationConfiguration(seconds: 7)
+        case .sendsOutliveOwner: talkative
         case .readWithoutLease: reading
-        case .failedMarkNotRetried: SimulationConfiguration()
+        case .failedMarkNotRetried: marking
         case .watchListLostInMove, .recountBeforeCommit, .acksBypassRouter: watched
         default: eventful
         }
@@ -105,6 +105,22 @@ import Testing
         configuration.guilds = 1
         configuration.watchingClients = 5
         configuration.faultInterval = 1
+        return configuration
+    }()
+
+    /// One client has to send to a channel both before and after its owner restarts.
+    private static let talkative: SimulationConfiguration = {
+        var configuration = eventful
+        (configuration.seconds, configuration.faultInterval) = (10, 1.5)
+        (configuration.guilds, configuration.clients) = (3, 2)
+        return configuration
+    }()
+
+    /// The write of a read mark has to fail so late that no other mark replaces it.
+    private static let marking: SimulationConfiguration = {
+        var configuration = eventful
+        (configuration.seconds, configuration.faultInterval) = (10, 1)
+        (configuration.nodes, configuration.watchingClients) = (2, 5)
         return configuration
     }()
 
@@ -146,23 +162,17 @@ extension PlantedBug {
         case .sequenceRestarts, .deliveredTwiceAfterResume, .acknowledgedBeforeCommit, .nonceForgotten, .noRetraction,
             .outboxForgotten:
             1
-        case .watchListLostInMove: 1
-        case .outdatedFillCached: 1
-        case .conversationGapIgnored, .acksBypassRouter: 2
-        case .noFencing, .frozenTooEarly, .sendsOvertake: 3
+        case .outdatedFillCached, .recountBeforeCommit, .guildsShareQueue, .readsNeverShed: 1
+        case .watchListLostInMove, .acksBypassRouter, .frozenTooEarly, .outboxUnswept, .staleUserViewKept: 2
+        case .noFencing, .sendsOvertake: 3
         case .snapshotBeforeRegistering: 4
-        case .outboxUnswept: 7
-        case .recountBeforeCommit: 137
-        case .staleUserViewKept: 6
-        case .guildsShareQueue, .readsNeverShed: 1
-        case .votesOfTheDead: 10
-        case .deliveryWithoutLease: 33
-        case .conversationNotRetracted: 53
-        case .reactionVoidsForgotten: 195
-        case .sendsOutliveOwner: 26
-        case .accessTakenBeforeConfirmation: 17
-        case .readWithoutLease: 73
-        case .failedMarkNotRetried: 476
+        case .conversationNotRetracted: 6
+        case .votesOfTheDead, .failedMarkNotRetried: 10
+        case .conversationGapIgnored, .reactionVoidsForgotten: 12
+        case .deliveryWithoutLease: 16
+        case .accessTakenBeforeConfirmation: 21
+        case .readWithoutLease: 35
+        case .sendsOutliveOwner: 116
         }
     }
 }

@@ -1,3 +1,4 @@
+import Distributed
 import FluxCore
 import Testing
 
@@ -159,6 +160,34 @@ import Testing
                 closed != nil || dispatches.filter { $0.body["content"]?.stringValue == "lost" }.count == 2
             }
             #expect(client.contents(of: scene.channel) == ["kept", "lost", "lost"])
+            #expect(client.closed == nil)
+        }
+    }
+
+    @Test func aSessionThatWasCutOffGetsWhatADeadOwnerToldNobody() async throws {
+        try await TestCluster.run(nodes: 4, loops: 1) { cluster in
+            let (scene, home) = (try await scene(in: cluster, at: 0, readerAt: 1), cluster.nodes[1])
+            // The return of the link to the sender's owner would start another comparison.
+            let edge = cluster.nodes[try cluster.owner(of: Slot(of: scene.sender.userID)) == 2 ? 3 : 2]
+            let client = try await edge.connect(scene.reader)
+            try await cluster.nodes[0].say("seen", in: scene.channel, as: scene.sender)
+            await waitFor(["seen"], in: scene, at: client)
+            for other in [cluster.nodes[0], edge] { cluster.network.cut(other.id, home.id) }
+            try await cluster.nodes[0].say("unseen", in: scene.channel, as: scene.sender)
+            func holds(_ check: @escaping @Sendable (RealtimeLoop) -> Bool) async -> Bool {
+                await withCheckedContinuation { continuation in
+                    home.realtime.services.run(on: 0) { continuation.resume(returning: check($0)) }
+                }
+            }
+            let reader = scene.reader.userID
+            try await eventually("the relay is dropped") { await holds { !$0.relays.hasSubscribers(.user(reader)) } }
+            try await cluster.takeOver(from: 0, by: 1)
+            try await eventually("the comparison has found no listener") {
+                await holds { $0.userActors[reader]?.assumeIsolated { $0.isComparisonDeferred } == true }
+            }
+            cluster.network.heal(edge.id, home.id)
+            await waitFor(["unseen"], in: scene, at: client)
+            #expect(client.contents(of: scene.channel) == ["seen", "unseen"])
             #expect(client.closed == nil)
         }
     }

@@ -137,7 +137,8 @@ extension UserActor {
     }
 
     private func compare() async {
-        guard loop.relays.hasSubscribers(publisher.key) else { return }
+        isComparisonDeferred = !loop.relays.hasSubscribers(publisher.key)
+        guard !isComparisonDeferred else { return }
         // A count, or an own message's mark, may have been lost with an owner.
         recountUnreadDirects()
         do {

@@ -62,6 +62,8 @@ final class RealtimeLoop: @unchecked Sendable {
 
     /// The slots that have got another owner since the last tick.
     private var movedSlots: Set<Slot> = []
+    /// How often the actors were told of moved slots. One that was still loading has missed that.
+    private(set) var slotMoves = 0
     /// The nodes to which a link has broken, until it is back.
     var lostLinks: Set<NodeID> = []
     private var ticks = 0
@@ -338,6 +340,7 @@ final class RealtimeLoop: @unchecked Sendable {
         guard !movedSlots.isEmpty else { return }
         let slots = movedSlots
         movedSlots = []
+        slotMoves += 1
         for user in userActors.values { user.assumeIsolated { $0.slotsMoved(slots) } }
         for direct in directs.values { direct.slotsMoved(slots) }
         for guild in guilds.values { guild.presenceQuestions.slotsMoved(slots) }

@@ -40,6 +40,7 @@ extension UserActor {
             request.node, registration: request.number, to: key, at: publisher.position, replaying: next.replayed,
             now: loop.now)
         perform(conversations.followed())
+        if isComparisonDeferred { compareSoon() }
         if next.needsResend { resendAfterFailover() }
         return RelayWelcome(owner: services.system.identity.id, continuation: next.continuation)
     }

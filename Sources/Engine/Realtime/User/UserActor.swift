@@ -40,6 +40,8 @@ distributed actor UserActor: KeyedActor {
     var shownReceipts: [ChannelID: [UserID: SequenceNumber]] = [:]
     /// When the conversations are compared with what is stored, if that is due.
     @Boxed var comparison: Scheduled<Void>?
+    /// Whether a comparison waits for a listener. A session that was cut off may return and go on.
+    var isComparisonDeferred = false
     /// Conversations of `openDirects` that are not stored as open yet, and who waits for that.
     private var unsettledOpenings = 0
     private var openingWaiters: [CheckedContinuation<Void, Never>] = []
@@ -117,8 +119,9 @@ distributed actor UserActor: KeyedActor {
         refreshChosenPresence()
         // Nothing has changed for others.
         shownPresence = presence.merged(userID)
-        // The former owner may have owed a count.
+        // The former owner may have owed a count or a comparison.
         recountUnreadDirects()
+        if !memory.conversations.isEmpty { compareSoon() }
         recallFriends(memory.friends?.map(\.presence))
         return steps
     }
@@ -167,6 +170,7 @@ distributed actor UserActor: KeyedActor {
         _ address: ActorAddress, epoch: Epoch, services: RealtimeServices
     ) async throws -> UserActor {
         let id = UserID(address.key)
+        let slotMoves = try RealtimeLoop.requireCurrent().slotMoves
         do {
             guard let loaded = try await services.userLoading.value(of: id) else { throw APIError.unknownUser }
             services.users.remember([loaded.user])
@@ -174,7 +178,7 @@ distributed actor UserActor: KeyedActor {
             let actor = UserActor(
                 loaded, address: address, epoch: epoch, loop: try RealtimeLoop.requireCurrent(),
                 system: services.system)
-            begin(actor, with: services.slotMemories.take(user: id, at: epoch))
+            begin(actor, with: services.slotMemories.take(user: id, at: epoch), loadedAfter: slotMoves)
             return actor
         } catch let error as StoreError {
             services.logger.warning("a user could not be read: \(error)")
@@ -183,7 +187,7 @@ distributed actor UserActor: KeyedActor {
     }
 
     /// On the actor's loop, which activations run on.
-    private static func begin(_ actor: UserActor, with memory: UserHandoverState?) {
+    private static func begin(_ actor: UserActor, with memory: UserHandoverState?, loadedAfter slotMoves: Int) {
         actor.assumeIsolated { actor in
             actor.loop.userActors[actor.userID] = actor
             let storedGuilds = actor.guildIDs
@@ -192,6 +196,7 @@ distributed actor UserActor: KeyedActor {
             actor.succession.inheritedHeads = actor.conversations.heads
             actor.perform(steps)
             actor.showMemberships(storedGuilds)
+            if actor.loop.slotMoves != slotMoves, !actor.directs.isEmpty { actor.compareSoon() }
         }
     }
 
@@ -213,6 +218,7 @@ distributed actor UserActor: KeyedActor {
         }
         let hasMissedEvents = position != publisher.position
         presence.begin(attachment)
+        if isComparisonDeferred { compareSoon() }
         refreshChosenPresence()
         announcePresence(anew: true)
         showCalls(to: attachment.session)
@@ -237,6 +243,7 @@ distributed actor UserActor: KeyedActor {
     /// Handles a change in a session's state.
     func heard(_ news: SessionUpdate) {
         presence.apply(news)
+        if isComparisonDeferred { compareSoon() }
         if news.news == .ended, presence.standing(of: news.session) == .unknown { leaveVoice(news.session) }
         announcePresence()
     }

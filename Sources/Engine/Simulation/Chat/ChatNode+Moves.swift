@@ -150,6 +150,7 @@ extension ChatNode: SessionMoveHost {
     func moveCompleted(_ session: ChatSession) {
         session.detachedSince = now
         session.compareGuilds()
+        people.users[session.userID]?.compareIfDeferred()
         world.auditor.trace(world.now, "session \(session.key) is on node \(id)")
     }
 

@@ -31,6 +31,7 @@ final class UserOwner {
     /// Conversations that are being asked.
     private var asked = 0
     private var isComparisonDue = false
+    private var isComparisonDeferred = false
 
     init(_ loaded: LoadedUser, readMarks: [ChannelID: StoredMark], node: ChatNode, epoch: Epoch) {
         userID = loaded.user.id
@@ -52,6 +53,7 @@ final class UserOwner {
         succession.inheritedHeads = conversations.heads
         if let memory, memory.version == version { succession.inherited = memory.position }
         perform(steps)
+        if memory?.conversations.isEmpty == false { compareSoon() }
     }
 
     /// The unstored state that the user's next owner needs.
@@ -119,6 +121,7 @@ final class UserOwner {
             request.node, registration: request.number, to: key, at: publisher.position, replaying: next.replayed,
             now: node.now)
         perform(conversations.followed())
+        compareIfDeferred()
         if next.needsResend {
             correctMarks()
             compareSoon()
@@ -132,6 +135,7 @@ final class UserOwner {
 
     /// A session begins. What comes while the parts are read is said twice, in them and after them (I6).
     func open(_ respond: @escaping (UserSnapshot?) -> Void) {
+        compareIfDeferred()
         let position = publisher.position
         readParts { [self] directs, isWaitedFor in
             guard isActive, let directs else { return respond(nil) }
@@ -260,6 +264,11 @@ final class UserOwner {
         if conversations.touches(slots) { compareSoon() }
     }
 
+    /// Somebody has begun to listen.
+    func compareIfDeferred() {
+        if isComparisonDeferred { compareSoon() }
+    }
+
     /// Compares the conversations with what is stored, soon.
     private func compareSoon() {
         guard !isComparisonDue else { return }
@@ -269,7 +278,8 @@ final class UserOwner {
 
     private func compare() {
         isComparisonDue = false
-        guard isActive, node.relays.hasSubscribers(key) else { return }
+        isComparisonDeferred = !node.relays.hasSubscribers(key)
+        guard isActive, !isComparisonDeferred else { return }
         let (userID, society) = (userID, world.society)
         world.read(for: node) {
             $0.directMessages(of: userID, in: society)
