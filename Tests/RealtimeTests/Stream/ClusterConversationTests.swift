@@ -164,7 +164,9 @@ import Testing
         }
     }
 
-    @Test func aSessionThatWasCutOffGetsWhatADeadOwnerToldNobody() async throws {
+    /// The comparison waits for the relay's return, or for another session of the user.
+    @Test(arguments: [false, true])
+    func aSessionThatWasCutOffGetsWhatADeadOwnerToldNobody(anotherOpens: Bool) async throws {
         try await TestCluster.run(nodes: 4, loops: 1) { cluster in
             let (scene, home) = (try await scene(in: cluster, at: 0, readerAt: 1), cluster.nodes[1])
             // The return of the link to the sender's owner would start another comparison.
@@ -185,6 +187,7 @@ import Testing
             try await eventually("the comparison has found no listener") {
                 await holds { $0.userActors[reader]?.assumeIsolated { $0.isComparisonDeferred } == true }
             }
+            if anotherOpens { await waitFor(["unseen"], in: scene, at: try await home.connect(scene.reader)) }
             cluster.network.heal(edge.id, home.id)
             await waitFor(["unseen"], in: scene, at: client)
             #expect(client.contents(of: scene.channel) == ["seen", "unseen"])

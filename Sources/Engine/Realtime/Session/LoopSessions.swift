@@ -326,7 +326,7 @@ final class LoopSessions {
     /// How long a node that was offered a session, or is taking it, is waited for before another one is offered it, in milliseconds:
     /// longer than any step of a move (`LoopDepartures.waiting`, `SessionClaim.settling`).
     private static let offerTime: UInt64 = 4_000
-    /// How long a session counts as moving before it is sent, so that a silent node does not hold up the offers to others.
+    /// How long a session counts as moving before it is asked for, so that a silent node does not hold up the offers to others.
     private static let answerTime: UInt64 = 500
 
     /// This node ends: others may have the sessions that wait for their clients, so many at a time.
@@ -339,7 +339,7 @@ final class LoopSessions {
                 waiting.append(session)
                 continue
             }
-            if session.departure?.isFrozen == true || now < last + Self.answerTime { room -= session.ring.cost }
+            if session.departure != nil || now < last + Self.answerTime { room -= session.ring.cost }
         }
         guard room > 0 else { return }
         // If the time runs out, the fewest sessions end this way.
