@@ -80,6 +80,11 @@ import Testing
         #expect(SimulationRun.run(seed: 1_798_705_009_699, SimulationConfiguration()).violations == [])
     }
 
+    /// A recount brought a stored mark before its ack, and a channel with withheld messages showed as read.
+    @Test(.long) func aStoredMarkHidesNoMessage() {
+        #expect(SimulationRun.run(seed: 1_798_730_401_649, SimulationConfiguration()).violations == [])
+    }
+
     private func replay(_ seed: UInt64, for seconds: Int) {
         #expect(SimulationRun.run(seed: seed, SimulationConfiguration(seconds: seconds)).violations == [])
     }

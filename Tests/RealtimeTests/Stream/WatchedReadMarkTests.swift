@@ -104,6 +104,20 @@ import Testing
         #expect(watcher.take().last == "mentionsUpdate 0")
     }
 
+    @Test(arguments: [true, false]) func aStoredMarkThatOvertakesItsAckHidesNoMessage(isNew: Bool) throws {
+        let watcher = try join(1)
+        let mention = Mentioned(users: [watcher.userID])
+        publish(.messageCreate, 1, mention)
+        publish(.messageCreate, 2)
+        publish(.messageDelete, 3, about: 1, mention)
+        #expect(watcher.take() == ["messageCreate 1"])
+        var answer = MentionCount(count: 0, head: LogHead(seq: 3, epoch: 1, lastMessageID: MessageID(2)))
+        (answer.mark, answer.markVersion) = (MessageID(1), isNew ? Watcher.openedAt : 1)
+        let relayed = ChannelHead(channelID: channel, sequence: 3, epoch: 1)
+        _ = recounts.finish(recounts.take(), with: [answer], relayed: [relayed])
+        #expect(watcher.take() == (isNew ? ["channelUnread 2"] : []) + ["mentionsUpdate 0"])
+    }
+
     @Test func anOwnMessageOutdatesTheRecountOfAQuietThread() throws {
         var opening = WatchOpening(roles: [], isLarge: false)
         (opening.isAfterReady, opening.outdated) = (true, [ChannelID(71)])

@@ -173,6 +173,7 @@ struct PersonTests {
                 question(Fixture.id(998), inGuild),
             ])
             #expect(recounted.map { $0?.count } == [3, nil, 1, nil] && recounted[0]?.head == counted[0].head)
+            #expect(recounted.map { $0?.markVersion } == [1, nil, 0, nil])
 
             // Each message's number in its own channel; what is in another channel, or nowhere, has none.
             let sequences = try await Messages(database).sequences(of: [

@@ -182,6 +182,10 @@ package final class RecountQueue {
         for (position, asked) in batch.enumerated() {
             let (target, channel) = (asked.target, asked.question.channelID)
             guard var recount = target.recount, recount.ticket == asked.ticket else { continue }
+            if case .session(let guild, _) = target, answers?[position]?.markVersion ?? 0 > guild.list.knownVersion {
+                // The mark may have overtaken its MESSAGE_ACK, and would hide the messages that were withheld.
+                recount.checksUnread = true
+            }
             if recount.checksUnread, let activity = target.index.channels[channel], activity.newest == nil,
                 let head = activity.deletion?.head, recount.needed.isBehind(head)
             {

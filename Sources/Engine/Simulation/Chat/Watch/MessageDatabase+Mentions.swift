@@ -47,6 +47,7 @@ extension MessageDatabase {
         let head = LogHead(seq: log.head.sequence, epoch: log.head.epoch, lastMessageID: log.order.last)
         var answer = MentionCount(count: count, head: head)
         (answer.mark, answer.deletedTail) = (mark, log.deletedTail)
+        if question.readUpTo == nil { answer.markVersion = readMarks[userID]?[channel]?.version ?? 0 }
         return answer
     }
 
