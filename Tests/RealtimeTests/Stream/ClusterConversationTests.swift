@@ -174,18 +174,26 @@ import Testing
             let client = try await edge.connect(scene.reader)
             try await cluster.nodes[0].say("seen", in: scene.channel, as: scene.sender)
             await waitFor(["seen"], in: scene, at: client)
-            for other in [cluster.nodes[0], edge] { cluster.network.cut(other.id, home.id) }
-            try await cluster.nodes[0].say("unseen", in: scene.channel, as: scene.sender)
-            func holds(_ check: @escaping @Sendable (RealtimeLoop) -> Bool) async -> Bool {
+            func atHome<Value: Sendable>(_ read: @escaping @Sendable (RealtimeLoop) -> Value) async -> Value {
                 await withCheckedContinuation { continuation in
-                    home.realtime.services.run(on: 0) { continuation.resume(returning: check($0)) }
+                    home.realtime.services.run(on: 0) { continuation.resume(returning: read($0)) }
                 }
             }
             let reader = scene.reader.userID
-            try await eventually("the relay is dropped") { await holds { !$0.relays.hasSubscribers(.user(reader)) } }
+            for other in [cluster.nodes[0], edge] { cluster.network.cut(other.id, home.id) }
+            try await eventually("the relay is dropped") { await atHome { !$0.relays.hasSubscribers(.user(reader)) } }
+            // Only now, or the comparison after the cluster's start could find it.
+            try await cluster.nodes[0].say("unseen", in: scene.channel, as: scene.sender)
+            let slotMoves = await atHome { $0.slotMoves }
             try await cluster.takeOver(from: 0, by: 1)
-            try await eventually("the comparison has found no listener") {
-                await holds { $0.userActors[reader]?.assumeIsolated { $0.isComparisonDeferred } == true }
+            try await eventually("the comparison has found no listener, and the message is missing") {
+                await atHome { loop in
+                    guard loop.slotMoves > slotMoves, let user = loop.userActors[reader] else { return false }
+                    return user.assumeIsolated {
+                        $0.comparison == nil && $0.isComparisonDeferred
+                            && $0.conversations.head(of: scene.channel)?.lastSequence == 1
+                    }
+                }
             }
             if anotherOpens { await waitFor(["unseen"], in: scene, at: try await home.connect(scene.reader)) }
             cluster.network.heal(edge.id, home.id)
