@@ -115,7 +115,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
         changedAt = publisher.position
         reviewVoice(after: plan.changes)
         for case .subject(ThreadChange.updated(let thread)) in plan.changes where thread.thread?.isArchived == false {
-            threadUses.storedAsUnloaded.remove(thread.id)
+            storedAsLoaded(thread.id)
         }
         unloadThreads()
         cleanUp()

@@ -149,7 +149,7 @@ package struct Relay {
     }
 
     /// How far the relay has passed on a channel's log; nil if not yet up to the head that Postgres has.
-    /// - Parameter version: the guild's at that moment. It decides for a thread that was unloaded, whose head no relay is told.
+    /// - Parameter version: the guild's at that moment. It decides for an unloaded thread, whose head the relay may not have.
     func head(reaching stored: ChannelHead, version: UInt64 = .max) -> ChannelHead? {
         if view.heads[stored.channelID] == nil, view.version >= version { return stored }
         let seen = view.heads[stored.channelID] ?? .start(of: stored.channelID)

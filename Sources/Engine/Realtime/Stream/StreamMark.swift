@@ -7,7 +7,7 @@ public enum StreamMark: Sendable, Equatable {
     case log(ChannelHead, EventKind, messageID: MessageID?)
     /// The event tells of the stream owner's own state as of this version, which was committed before.
     case version(UInt64)
-    /// Both, in a user's stream: the event brings a DM's log to this head, and the user's state to this version.
+    /// Both: the event brings a DM's log to this head and its user's state to this version, or names an unloaded thread's head.
     case direct(ChannelHead, version: UInt64)
 }
 

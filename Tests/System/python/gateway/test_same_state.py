@@ -11,6 +11,7 @@ import pytest
 from harness.client import Client, until
 from harness.machine import new_channel, run, sql
 from harness.scheduled_events import picnic
+from harness.threads import listen, start
 from harness.times import now
 
 VIEW_CHANNEL = 1 << 10
@@ -213,6 +214,36 @@ def test_a_drain_loses_nothing(own_cluster):
     session.expect("MESSAGE_CREATE", id=ada.send(channel, "still there")["id"])
     of_bob.socket.close(1000)
     session.expect("PRESENCE_UPDATE", status="offline")
+
+
+@pytest.mark.long
+def test_a_reopened_thread_ends_no_session_in_a_drain(own_cluster):
+    """The session's node begins to follow the guild while the threads are unloaded, and no message follows their reopening."""
+    cluster = own_cluster(2)
+    staying, leaving = cluster.nodes
+    ada = person_on(staying)
+    guild, channel = guild_on(leaving, ada)
+    forum = ada.post(f"/guilds/{guild}/channels", {"name": "help", "type": 15})["id"]
+    post = ada.post(f"/channels/{forum}/threads", {"name": "why", "message": {"content": "?"}})["id"]
+    thread, empty = start(ada, channel), start(ada, channel)
+    ada.send(thread, "once")
+    for one in post, thread, empty:
+        ada.patch(f"/channels/{one}", {"archived": True})
+    # The threads' own actors keep them in memory until their node stops.
+    leaving.end(signal.SIGTERM)
+    leaving.start()
+    until(lambda: owns(leaving, guild))
+    cluster.wait_until_whole()
+    ada.get(f"/channels/{channel}/messages")
+    until(lambda: sql(cluster.database, "SELECT count(*) FROM channels WHERE is_unloaded") == "3")
+    session, active = listen(ada, guild)
+    assert active == []
+    for one in post, thread, empty:
+        ada.patch(f"/channels/{one}", {"archived": False})
+    run(cluster.program, "node", "drain", "--admin", leaving.admin_url)
+    for one in channel, post, thread:
+        session.expect("MESSAGE_CREATE", id=ada.send(one, "still there")["id"])
+    assert not [event for event in session.passed if event["t"] == "MESSAGE_CREATE"]
 
 
 @pytest.mark.long

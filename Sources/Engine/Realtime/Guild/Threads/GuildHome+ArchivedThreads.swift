@@ -82,9 +82,18 @@ extension GuildHome {
     /// A channel's log is about to grow. The next owner must then know its head, to find the events that a relay has missed (I6).
     func willLog(in id: ChannelID) {
         guard state?.threads.archived.contains(id) == true else { return }
-        threadUses.storedAsUnloaded.remove(id)
+        storedAsLoaded(id)
         // Each time, because `Threads.unloadQuiet` marks threads without telling their owner.
         commitInBackground(.loadThread(id))
+    }
+
+    /// A thread's row stops saying that it is unloaded, so the next owner will know its head. The relays are told it too, because
+    /// one without it would seem to have missed the thread's messages, and its sessions would end (I6).
+    func storedAsLoaded(_ id: ChannelID) {
+        guard threadUses.storedAsUnloaded.remove(id) != nil, let thread = state?.threads[id], thread.lastSeq > 0
+        else { return }
+        let head = ChannelHead(channelID: id, sequence: thread.lastSeq, epoch: thread.epoch)
+        publish(GuildEvent(.guildUpdate, body: [], audience: .nobody), .direct(head, version: version))
     }
 
     /// The view without the heads of deleted channels, and of unloaded threads that stand as it has shown them. They need no correction.
