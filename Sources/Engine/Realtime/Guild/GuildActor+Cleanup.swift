@@ -48,7 +48,9 @@ extension GuildActor {
                 guard home.state?.isDeleted == false, home.channel(channelID) != nil else { continue }
                 try await services.channel(channelID).purgeAuthors(
                     purge.authorIDs, since: purge.since, until: purge.until)
-                if first == channelID { try await applyUnaudited { GuildThreads.deletions(after: purge, $0) } }
+                if first == channelID {
+                    try await applyUnaudited { GuildThreads.deletion(of: channelID, after: purge, $0) }
+                }
             } catch let error as APIError where error.code == APIError.unknownChannel.code {
                 // Deleted meanwhile, with its messages.
                 continue

@@ -105,14 +105,12 @@ extension GuildThreads {
         return GuildPlan(changes: [.subject(ThreadChange.updated(post))], reply: .nothing)
     }
 
-    /// Deletes the authors' posts that a purge has emptied. It has loaded them.
-    static func deletions(after purge: MessagePurge, _ state: GuildState) -> [GuildChange] {
-        state.threads.posts.sorted().filter { id in
-            guard let post = state.threads[id], post.thread?.messageCount == 0, let authorID = post.ownerID else {
-                return false
-            }
-            return id.timestamp >= purge.since && id.timestamp <= purge.until && purge.authorIDs.contains(authorID)
-        }.map { .subject(ThreadChange.deleted($0)) }
+    /// Deletes a post of a purge's authors if the purge has emptied it.
+    static func deletion(of id: ChannelID, after purge: MessagePurge, _ state: GuildState) -> [GuildChange] {
+        guard let post = state.threads[id], post.post != nil, post.thread?.messageCount == 0,
+            post.ownerID.map(purge.authorIDs.contains) == true, id.timestamp >= purge.since, id.timestamp <= purge.until
+        else { return [] }
+        return [.subject(ThreadChange.deleted(id))]
     }
 
     static func create(post: Channel, _ state: inout GuildState) -> [GuildEvent] {
