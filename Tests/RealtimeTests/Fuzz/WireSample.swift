@@ -174,7 +174,7 @@ struct WireSample {
         handover.users[0].friends = [MemberPresence(.offline(user))]
         handover.users[0].guildIDs = [GuildID(9)]
         add(handover.users[0])
-        add(StreamMark.direct(head, version: 4))
+        add(StreamMark.headAndVersion(head, version: 4))
         add(UserNotice.peerChanged(user, [channel]))
         add(UserNotice.receiptsWithdrawn([channel]))
         return samples

@@ -17,7 +17,7 @@ package struct DirectEvent: WireCodable, Equatable {
 
     /// Its mark in the recipient's stream. - Parameter version: nil if more belongs to it. No owner then continues from here.
     package func mark(version: UInt64?) -> StreamMark {
-        isLogged ? .direct(ChannelHead(head, of: channelID), version: version ?? 0) : .version(version ?? 0)
+        isLogged ? .headAndVersion(ChannelHead(head, of: channelID), version: version ?? 0) : .version(version ?? 0)
     }
 
     package func encode(to writer: inout WireWriter) {

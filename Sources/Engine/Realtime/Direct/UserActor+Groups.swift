@@ -45,7 +45,7 @@ extension UserActor {
         var writer = JSONWriter()
         channel.write(to: &writer, recipients: others)
         let head = ChannelHead(conversations.head(of: channel.id) ?? DirectHead(), of: channel.id)
-        emit(.channelCreate, body: writer.bytes, shown: .marked(.direct(head, version: version)))
+        emit(.channelCreate, body: writer.bytes, shown: .marked(.headAndVersion(head, version: version)))
     }
 
     /// The others in a conversation.

@@ -5,6 +5,8 @@ import NIOCore
 
 /// Rows that are brought up to date in the background. Loading the guild finds those that a crash or a failed commit has left.
 extension GuildHome {
+    static let retryDelay = TimeAmount.seconds(10)
+
     /// Takes deleted roles out of members' rows and unloads archived threads, `GuildLimits.cleanupRows` of each in a step.
     func cleanUp(after delay: TimeAmount = .milliseconds(50)) {
         guard !isCleaningUp, state?.isDeleted == false, state?.staleRoles.isEmpty == false || !unusedThreads.isEmpty
@@ -21,7 +23,7 @@ extension GuildHome {
                 }
             } catch {
                 isCleaningUp = false
-                cleanUp(after: .seconds(10))
+                cleanUp(after: Self.retryDelay)
             }
         }
     }

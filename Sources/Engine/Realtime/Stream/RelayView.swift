@@ -17,7 +17,7 @@ package struct RelayView: WireCodable, Equatable {
         switch mark {
         case .log(let head, _, _)?: heads[head.channelID] = head
         case .version(let version)?: self.version = version
-        case .direct(let head, let version)?: (heads[head.channelID], self.version) = (head, version)
+        case .headAndVersion(let head, let version)?: (heads[head.channelID], self.version) = (head, version)
         case nil: break
         }
     }

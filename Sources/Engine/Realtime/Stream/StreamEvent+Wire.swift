@@ -106,11 +106,11 @@ extension StreamMark: WireCodable {
             writer.value(head)
             writer.eventKind(kind)
             writer.optional(messageID)
-        case .direct(let head, let version) where writer.version >= .v11:
+        case .headAndVersion(let head, let version) where writer.version >= .v11:
             writer.byte(3)
             writer.value(head)
             writer.unsigned(version)
-        case .version(let version), .direct(_, let version):
+        case .version(let version), .headAndVersion(_, let version):
             writer.byte(2)
             writer.unsigned(version)
         }
@@ -122,7 +122,7 @@ extension StreamMark: WireCodable {
             let head = try reader.value(ChannelHead.self)
             self = .log(head, try reader.eventKind(), messageID: try reader.optional(MessageID.self))
         case 2: self = .version(try reader.unsigned())
-        case 3 where reader.version >= .v11: self = .direct(try reader.value(), version: try reader.unsigned())
+        case 3 where reader.version >= .v11: self = .headAndVersion(try reader.value(), version: try reader.unsigned())
         case let other: throw .unknownCase(UInt64(other))
         }
     }

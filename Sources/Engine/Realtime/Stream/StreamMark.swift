@@ -7,8 +7,8 @@ public enum StreamMark: Sendable, Equatable {
     case log(ChannelHead, EventKind, messageID: MessageID?)
     /// The event tells of the stream owner's own state as of this version, which was committed before.
     case version(UInt64)
-    /// Both: the event brings a DM's log to this head and its user's state to this version, or names an unloaded thread's head.
-    case direct(ChannelHead, version: UInt64)
+    /// The event brings a DM's log to this head and its user's state to this version, or names an unloaded thread's head.
+    case headAndVersion(ChannelHead, version: UInt64)
 }
 
 /// Where a channel's log stands in the eyes of somebody: the last entry seen, and the epoch it was decided in.

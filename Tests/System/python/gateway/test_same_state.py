@@ -247,6 +247,42 @@ def test_a_reopened_thread_ends_no_session_in_a_drain(own_cluster):
 
 
 @pytest.mark.long
+def test_a_thread_whose_unloading_fails_ends_no_session_in_a_drain(own_cluster):
+    """The session's node begins to follow the guild after Postgres has refused to mark the thread as unloaded."""
+    cluster = own_cluster(2)
+    staying, leaving = cluster.nodes
+    # A sequence counts also in a transaction that fails.
+    sql(cluster.database, """CREATE SEQUENCE refusals;
+        CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN PERFORM nextval('refusals'); RAISE check_violation; END $$;
+        CREATE TRIGGER refuse BEFORE UPDATE ON channels FOR EACH ROW WHEN (NEW.is_unloaded) EXECUTE FUNCTION refuse()""")
+
+    def refusals():
+        return sql(cluster.database, "SELECT last_value, is_called FROM refusals")
+
+    ada = person_on(staying)
+    guild, channel = guild_on(leaving, ada)
+    thread = start(ada, channel)
+    ada.send(thread, "once")
+    ada.patch(f"/channels/{thread}", {"archived": True})
+    # The thread's own actor keeps it in memory until its node stops.
+    leaving.end(signal.SIGTERM)
+    leaving.start()
+    until(lambda: owns(leaving, guild))
+    cluster.wait_until_whole()
+    before = refusals()
+    ada.get(f"/channels/{channel}/messages")
+    until(lambda: refusals() != before)
+    session, _ = listen(ada, guild)
+    run(cluster.program, "node", "drain", "--admin", leaving.admin_url)
+    before = refusals()
+    session.expect("MESSAGE_CREATE", id=ada.send(channel, "still there")["id"])
+    # The next owner fails too, and tries again.
+    until(lambda: refusals() != before)
+    sql(cluster.database, "DROP TRIGGER refuse ON channels")
+    until(lambda: sql(cluster.database, "SELECT id FROM channels WHERE is_unloaded") == thread)
+
+
+@pytest.mark.long
 def test_changes_during_a_drain_end_no_session(own_cluster):
     cluster = own_cluster(2)
     staying, leaving = cluster.nodes

@@ -11,8 +11,10 @@ struct ThreadUses {
     }
 
     var uses: [ChannelID: Use] = [:]
-    /// The threads in memory whose rows still say that they are unloaded.
+    /// The threads in memory whose rows say that they are unloaded, or will once the lane has committed.
     var storedAsUnloaded: Set<ChannelID> = []
+    /// Whether a batch is being marked, or waits for its retry. The next one waits, so that a failure is not repeated for each.
+    var isUnloading = false
 }
 
 extension WireVersion {
@@ -59,7 +61,7 @@ extension GuildHome {
 
     /// The archived threads in memory that may be unloaded, at most `GuildLimits.cleanupRows`.
     var unusedThreads: [Channel] {
-        guard let state, !state.threads.archived.isEmpty else { return [] }
+        guard let state, !state.threads.archived.isEmpty, !threadUses.isUnloading else { return [] }
         let onlyPosts = !loop.services.system.everyOwnerSpeaks(.unloadedThreads)
         var unused: [Channel] = []
         for id in onlyPosts ? state.threads.posts.intersection(state.threads.archived) : state.threads.archived {
@@ -72,11 +74,36 @@ extension GuildHome {
         return unused
     }
 
+    /// The threads count as in use until their marks are committed. A relay that began without an unmarked thread would lack a
+    /// head that the next owner expects, and its sessions would end (I6).
     func unloadThreads() {
         let unused = unusedThreads
-        for thread in unused { state?.forget(thread: thread.id) }
-        // If this fails, the next owner loads them with the guild, and unloads them.
-        if !unused.isEmpty { commitInBackground(.unloadThreads(unused)) }
+        guard !unused.isEmpty else { return }
+        let ids = unused.map(\.id)
+        do {
+            try loop.commit(.statements([.unloadThreads(unused)]), slot: Slot(of: guildID), epoch: epoch) {
+                [weak self] in self?.unloadSettled(ids, $0)
+            }
+        } catch { return cleanUp(after: Self.retryDelay) }
+        for id in ids { threadUses.uses[id] = ThreadUses.Use(count: 1, wasLoaded: true) }
+        threadUses.storedAsUnloaded.formUnion(ids)
+        threadUses.isUnloading = true
+    }
+
+    private func unloadSettled(_ ids: [ChannelID], _ result: LaneOutcome.Result) {
+        if result == .committed { return finishUnloading(ids) }
+        threadUses.storedAsUnloaded.subtract(ids)
+        loop.executor.eventLoop.scheduleTask(in: Self.retryDelay) { [weak self, weak loop] in
+            if loop != nil { self?.finishUnloading(ids) }
+        }
+    }
+
+    /// Releasing the threads forgets those that are marked, and tries the others again.
+    private func finishUnloading(_ ids: [ChannelID]) {
+        guard isCurrent else { return }
+        threadUses.isUnloading = false
+        release(ids)
+        cleanUp()
     }
 
     /// A channel's log is about to grow. The next owner must then know its head, to find the events that a relay has missed (I6).
@@ -93,7 +120,7 @@ extension GuildHome {
         guard threadUses.storedAsUnloaded.remove(id) != nil, let thread = state?.threads[id], thread.lastSeq > 0
         else { return }
         let head = ChannelHead(channelID: id, sequence: thread.lastSeq, epoch: thread.epoch)
-        publish(GuildEvent(.guildUpdate, body: [], audience: .nobody), .direct(head, version: version))
+        publish(GuildEvent(.guildUpdate, body: [], audience: .nobody), .headAndVersion(head, version: version))
     }
 
     /// The view without the heads of deleted channels, and of unloaded threads that stand as it has shown them. They need no correction.
