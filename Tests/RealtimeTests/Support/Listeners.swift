@@ -10,7 +10,7 @@ import Synchronization
 final class Listeners: Sendable {
     private let node: TestNode
     private let total = Atomic<Int>(0)
-    private let readies = Atomic<Int>(0)
+    private let listening = Atomic<Int>(0)
     /// The event objects that were delivered, by the id of the message in them.
     private let events = NIOLockedValueBox<[ObjectIdentifier: (event: StreamEvent, count: Int)]>([:])
     private let held = NIOLockedValueBox<[LoopConfined<Ear>]>([])
@@ -32,7 +32,11 @@ final class Listeners: Sendable {
 
     private func took(_ event: StreamEvent) {
         switch event.kind {
-        case .ready: readies.wrappingAdd(1, ordering: .relaxed)
+        case .ready:
+            // On a slow machine the guild may follow READY, and its messages reach the session only from then on.
+            let guild = (try? JSON.parse(event.body))?["guilds"]?.arrayValue?.first
+            if guild?["unavailable"] != .bool(true) { listening.wrappingAdd(1, ordering: .relaxed) }
+        case .guildCreate: listening.wrappingAdd(1, ordering: .relaxed)
         case .messageCreate:
             total.wrappingAdd(1, ordering: .relaxed)
             events.withLockedValue { $0[ObjectIdentifier(event), default: (event, 0)].count += 1 }
@@ -40,7 +44,7 @@ final class Listeners: Sendable {
         }
     }
 
-    /// Opens `count` sessions for each of the callers, spread over all loops.
+    /// Opens `count` sessions for each of the callers, spread over all loops, and waits until each has its one guild.
     static func open(_ count: Int, of callers: [Caller], on node: TestNode) async throws -> Listeners {
         let all = Listeners(node: node)
         for number in 0..<count {
@@ -56,7 +60,7 @@ final class Listeners: Sendable {
                 }
             }
         }
-        while all.readies.load(ordering: .relaxed) < count * callers.count {
+        while all.listening.load(ordering: .relaxed) < count * callers.count {
             try await Task.sleep(for: .milliseconds(5))
         }
         return all
