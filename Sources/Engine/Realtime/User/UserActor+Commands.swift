@@ -242,8 +242,9 @@ extension UserActor {
 
     /// The user has sent a message: everything up to it counts as read, and a message request as accepted.
     func sent(_ mark: SentMark) {
-        // A mark comes a moment late, and would bring back the read state of a group that the user has left meanwhile.
-        guard !leftGroups.contains(mark.channelID) else { return }
+        // A mark comes a moment late, and would bring back the read state of an account that is deleted or a group that is left meanwhile.
+        guard !user.isDeleted, !leftGroups.contains(mark.channelID) else { return }
+        guard !isBeingDeleted else { return loop.sentMarks.note(mark, by: userID) }
         if state.isMessageRequest(mark.channelID) { Task { await self.acceptMessageRequest(mark.channelID) } }
         guard state.readMarks[mark.channelID]?.lastMessageID != mark.messageID else { return }
         let plan = state.plan(sent: mark.messageID, in: mark.channelID, at: .now())

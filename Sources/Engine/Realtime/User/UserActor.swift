@@ -34,6 +34,8 @@ distributed actor UserActor: KeyedActor {
     var directRecounts = DirectRecounts()
     /// The groups that the user has left last. Events from before may still be on their way.
     var leftGroups: [ChannelID] = []
+    /// Whether the account's deletion is being committed. It may still fail.
+    var isBeingDeleted = false
     /// How far the conversations were shown.
     var conversations: ConversationLogs
     /// The seq of the last receipt that was shown, by conversation and reader.

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 from harness.client import Client, until
 from harness.machine import new_channel, run, sql
+from harness.owners import guild_on, owns, person_on
 from harness.scheduled_events import picnic
 from harness.threads import listen, start
 from harness.times import now
@@ -26,32 +27,6 @@ def befriend(one, other):
 
 def ack(person, message):
     person.post(f"/channels/{message['channel_id']}/messages/{message['id']}/ack", {})
-
-
-def slot(id):
-    mixed = int(id)
-    for shift, factor in (30, 0xBF58476D1CE4E5B9), (27, 0x94D049BB133111EB):
-        mixed = (mixed ^ mixed >> shift) * factor % 2**64
-    return (mixed ^ mixed >> 31) % 1024
-
-
-def owns(node, id):
-    return sql(node.cluster.database, f"SELECT name FROM leases JOIN nodes ON id = node WHERE slot = {slot(id)}") == node.name
-
-
-def person_on(node):
-    """Somebody whose actor this node owns. Their requests go to the first node."""
-    return until(lambda: owns(node, (one := Client(node.cluster.nodes[0].url).register()).id) and one)
-
-
-def guild_on(node, owner):
-    """Deletes the guilds that land elsewhere, because a session begins anew if one of them is unloaded while its node is cut off."""
-    def found():
-        id = owner.post("/guilds", {"name": "Club"})["id"]
-        return id if owns(node, id) else owner.delete(f"/guilds/{id}")
-
-    guild = until(found)
-    return guild, owner.post(f"/guilds/{guild}/channels", {"name": "talk"})["id"]
 
 
 def test_a_deleted_role_leaves_its_channels(club):

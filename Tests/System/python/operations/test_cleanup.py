@@ -2,12 +2,14 @@
 import re
 import signal
 import subprocess
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from pathlib import Path
 
 import pytest
 from harness.client import Client, until
 from harness.machine import log_in, run, sql
+from harness.owners import guild_on, person_on
 from nodes import Node
 
 pytestmark = pytest.mark.standalone
@@ -57,6 +59,30 @@ def test_what_is_deleted_or_expired_leaves_no_row(own_cluster):
     assert until(lambda: sql(database, "SELECT user_id FROM logins WHERE ended_at IS NOT NULL")) == away.id
     assert sql(database, "SELECT guild_id FROM user_guild_settings ORDER BY 1").split() == ["0", kept]
     assert sql(database, "SELECT channel_id FROM read_states ORDER BY 1").split() == staying
+
+
+@pytest.mark.long
+def test_a_late_message_gives_a_deleted_account_no_read_state(own_cluster):
+    cluster = own_cluster(2)
+    database, (people, guilds) = cluster.database, cluster.nodes
+    owner, member = person_on(people), person_on(people)
+    _, channel = guild_on(guilds, owner)
+    owner.invite(member, channel)
+    sql(database, """CREATE TABLE holds AS SELECT;
+        CREATE FUNCTION hold() RETURNS trigger LANGUAGE plpgsql AS $$
+        BEGIN WHILE EXISTS (SELECT FROM holds) LOOP PERFORM pg_sleep(0.05); END LOOP; RETURN NULL; END $$;
+        CREATE TRIGGER hold AFTER INSERT ON messages FOR EACH ROW EXECUTE FUNCTION hold()""")
+    with ThreadPoolExecutor() as pool:
+        sent = pool.submit(member.send, channel, "goodbye")
+        until(lambda: sql(database, "SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep' AND datname = current_database()"))
+        member.post("/users/@me/delete", {"password": member.password})
+        sql(database, "DELETE FROM holds")
+        sent.result()
+    # The first may be passed on together with the member's mark, and be stored before it.
+    for text in "ab":
+        later = owner.send(channel, text)["id"]
+        until(lambda later=later: sql(database, f"SELECT 1 FROM read_states WHERE last_message_id = {later}"))
+    assert sql(database, "SELECT DISTINCT user_id FROM read_states") == owner.id
 
 
 def test_only_declared_tables_keep_the_ids_of_a_deleted_guild(own_cluster):
