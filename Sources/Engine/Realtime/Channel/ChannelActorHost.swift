@@ -43,9 +43,14 @@ final class ChannelActorHost: ChannelHost {
             kind, body: body, in: head.channelID, LogMark(sequence: head.sequence, messageID: id, mentioned: mentioned))
     }
 
-    func committed(_ message: Message) {
+    func movesMark(_ message: Message) -> Bool {
+        message.acksForAuthor && conversation.participant(message.authorID)?.user.isBot == false
+    }
+
+    func committed(_ message: Message, movesMark: Bool) {
         services.measurements.becameFinal(message.id, at: services.clock.wallMilliseconds)
-        if message.acksForAuthor, conversation.participant(message.authorID)?.user.isBot == false {
+        // A guild keeps the marks of its former members, and a group does not.
+        if movesMark, message.guildID != nil || conversation.participant(message.authorID) != nil {
             loop.sentMarks.note(SentMark(channelID: message.channelID, messageID: message.id), by: message.authorID)
         }
         services.pushQueue.note(message)

@@ -21,8 +21,10 @@ package protocol ChannelHost {
     func publish(
         _ kind: EventKind, body: [UInt8], _ head: ChannelHead, about id: MessageID?, mentioned: Mentioned?,
         lastMessageID: MessageID?)
+    /// Whether a new message moves its author's read mark. It is asked before the commit, during which the author may be removed (I12).
+    func movesMark(_ message: Message) -> Bool
     /// A new message is durable.
-    func committed(_ message: Message)
+    func committed(_ message: Message, movesMark: Bool)
     /// A message that somebody sent will never be durable.
     func failed(_ message: Message)
 

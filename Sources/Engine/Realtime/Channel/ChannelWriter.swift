@@ -70,8 +70,9 @@ package final class ChannelWriter<Host: ChannelHost> {
         let message = numbered
         var row = MessageRow(message, idempotencyKey: key?.idempotencyKey)
         row.scheduled = scheduled
+        let movesMark = host.movesMark(message)
         try commit(.createMessage(row), sequence: message.seq) { writer, result in
-            writer.finishCreate(message, nonce: nonce, key: key, result)
+            writer.finishCreate(message, nonce: nonce, key: key, movesMark: movesMark, result)
         }
         unsettledCreates[message.id] = answers
         state.created(message, nonce: nonce, key: key)
@@ -79,13 +80,13 @@ package final class ChannelWriter<Host: ChannelHost> {
     }
 
     private func finishCreate(
-        _ message: Message, nonce: NonceTable.Key?, key: NonceTable.Key?, _ result: LaneOutcome.Result
+        _ message: Message, nonce: NonceTable.Key?, key: NonceTable.Key?, movesMark: Bool, _ result: LaneOutcome.Result
     ) {
         let answers = unsettledCreates.removeValue(forKey: message.id) ?? []
         switch result {
         case .committed:
             if state.createSettled(message, nonce: nonce, key: key, isDurable: true) { retract() }
-            host.committed(message)
+            host.committed(message, movesMark: movesMark)
             for answer in answers { answer(.success(message)) }
         case .refused, .withdrawn:
             failedCreates[message.id] = Mentioned(message)

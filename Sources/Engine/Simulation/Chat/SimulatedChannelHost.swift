@@ -36,7 +36,8 @@ struct SimulatedChannelHost: ChannelHost {
         home.publish(kind, body: body, head, id, mentioned: mentioned, lastMessageID: lastMessageID)
     }
 
-    func committed(_ message: Message) { home.node.noteSent(message) }
+    func movesMark(_ message: Message) -> Bool { true }
+    func committed(_ message: Message, movesMark: Bool) { home.node.noteSent(message) }
     func failed(_ message: Message) {}
 
     func read(_ message: MessageID, _ completion: @escaping (Message?) -> Void) {

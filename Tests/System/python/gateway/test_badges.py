@@ -1,6 +1,9 @@
 """Every change of a badge, other than a new message, reaches an open session as a new READY would show it (protocol 9.2 and 10.7)."""
+from concurrent.futures import ThreadPoolExecutor
+
 import pytest
-from harness.client import until
+from harness.client import Client, until
+from harness.database import sql
 from harness.guilds import make_channel
 from harness.messages import ack, say
 from harness.watch import FUTURE, VIEW, watch
@@ -200,6 +203,34 @@ def test_a_message_just_before_a_session_is_read_there(club):
         session = club.owner.connect(watch=[])
         if own not in [entry["last_message_id"] for entry in session.ready["read_state"]["entries"]]:
             session.expect("MESSAGE_ACK", message_id=own)
+
+
+@pytest.mark.long
+def test_a_message_sent_during_a_kick_is_read_after_a_return(own_cluster):
+    cluster = own_cluster(1)
+    owner, member = (Client(cluster.nodes[0].url).register() for _ in range(2))
+    guild = owner.post("/guilds", {"name": "Club"})["id"]
+    channel = owner.post(f"/guilds/{guild}/channels", {"name": "talk"})["id"]
+    owner.invite(member, channel)
+    tab = Tab(member)
+    # The kick's commit waits for the test, and the message's ends after it.
+    sql(cluster, f"""CREATE TABLE holds AS SELECT;
+        CREATE FUNCTION hold() RETURNS trigger LANGUAGE plpgsql AS $$
+        BEGIN PERFORM pg_sleep(0.5); WHILE EXISTS (SELECT FROM holds) LOOP PERFORM pg_sleep(0.05); END LOOP; RETURN NULL; END $$;
+        CREATE TRIGGER hold AFTER DELETE ON members FOR EACH ROW EXECUTE FUNCTION hold();
+        CREATE TRIGGER hold AFTER INSERT ON messages FOR EACH ROW WHEN (NEW.author_id = {member.id}) EXECUTE FUNCTION hold()""")
+    with ThreadPoolExecutor() as pool:
+        kick = pool.submit(owner.delete, f"/guilds/{guild}/members/{member.id}")
+        until(lambda: sql(cluster, "SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep' AND datname = current_database()"))
+        sent = pool.submit(member.send, channel, "wait")
+        tab.session.expect("MESSAGE_CREATE", content="wait")
+        sql(cluster, "DELETE FROM holds")
+        kick.result()
+    own = sent.result()["id"]
+    tab.session.expect("GUILD_DELETE", id=guild)
+    owner.invite(member, channel)
+    tab.session.expect("MENTIONS_UPDATE", channel_id=channel, message_id=own)
+    until(lambda: stored(member, channel) == (own, 0))
 
 
 def test_an_own_message_in_a_dm_is_acked(club):

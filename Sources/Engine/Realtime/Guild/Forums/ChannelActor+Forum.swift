@@ -41,7 +41,8 @@ extension ChannelActor {
         else { throw SlotLoss.notBegun }
         slowmode.began(caller.userID, seconds: pause, at: services.clock.milliseconds)
         services.measurements.messageAccepted()
-        writer.host.committed(message)
+        // The guild has moved the author's mark.
+        writer.host.committed(message, movesMark: false)
         var written = JSONWriter()
         message.write(to: &written, author: author.user, mentions: new.mentions, mediaBase: services.settings.mediaBase)
         return try Self.reply(post, message: written.bytes, for: caller)
