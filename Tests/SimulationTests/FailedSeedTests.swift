@@ -85,6 +85,11 @@ import Testing
         #expect(SimulationRun.run(seed: 1_798_730_401_649, SimulationConfiguration()).violations == [])
     }
 
+    /// A message below a retracted id was announced, so the first one above it was withheld, and the channel showed as read.
+    @Test(.long) func aMessageAboveARetractedIDIsAnnounced() {
+        #expect(SimulationRun.run(seed: 1_798_745_205_135, SimulationConfiguration()).violations == [])
+    }
+
     private func replay(_ seed: UInt64, for seconds: Int) {
         #expect(SimulationRun.run(seed: seed, SimulationConfiguration(seconds: seconds)).violations == [])
     }

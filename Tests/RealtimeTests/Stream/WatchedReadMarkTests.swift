@@ -207,6 +207,17 @@ import Testing
         #expect(recounts.take().isEmpty)
     }
 
+    @Test func aMessageAboveARetractedIDIsAnnouncedAfterOneBelowIt() throws {
+        let watcher = try join(1)
+        publish(.messageCreate, 1, about: 90)
+        publish(.messageDelete, 2, about: 90, Mentioned(author: UserID(2)))
+        publish(.messageCreate, 3)
+        _ = watcher.take()
+        for seq: UInt64 in 4...5 { publish(.messageCreate, seq, about: 87 + seq) }
+        for _ in 0..<2 { answer(recounts.take(), 0, upTo: 5) }
+        #expect(watcher.take() == ["channelUnread 91"])
+    }
+
     /// The client would take every message below the retracted id for deleted, and the channel for read.
     @Test func theDeletedTailFollowsASessionToALoopThatSawNoRetraction() throws {
         let before = try join(1)

@@ -58,7 +58,9 @@ final class ChannelActivity {
     func created(_ id: MessageID, _ mentioned: Mentioned) {
         let mentionsAnybody = !mentioned.isEmpty || mentioned.isEdited
         mentionedRoles.formUnion(mentioned.roles)
-        isBelowRetraction = id < deletion?.upTo ?? id
+        let wasBelowRetraction = exchange(&isBelowRetraction, with: id < deletion?.upTo ?? id)
+        // Clients took the messages before it for deleted, and no shorter tail will follow now.
+        if wasBelowRetraction, !isBelowRetraction { toldUpTo = 0 }
         if id > retractedUpTo ?? id { retractedUpTo = nil }
         if isBelowRetraction, let head { deletion?.head = head }
         (newest, first) = (isBelowRetraction ? nil : id, first ?? id)
