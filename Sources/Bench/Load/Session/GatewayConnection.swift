@@ -22,6 +22,7 @@ final class GatewayConnection: ChannelInboundHandler {
     private var context: ChannelHandlerContext?
     private var isUpgraded = false
     private var hasEnded = false
+    private var isReading = false
     private var closeCode: Int?
     /// Received bytes that do not form a whole frame yet.
     private var received = ByteBuffer()
@@ -96,6 +97,10 @@ final class GatewayConnection: ChannelInboundHandler {
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         var bytes = unwrapInboundIn(data)
         if received.readableBytes == 0 { received = bytes } else { received.writeBuffer(&bytes) }
+        // A write that fails during a read makes NIO deliver the socket's last bytes at once, before it closes the connection.
+        guard !isReading else { return }
+        isReading = true
+        defer { isReading = false }
         let consumed = received.withUnsafeReadableBytes { bytes in read(bytes, context) }
         guard let consumed else { return }
         received.moveReaderIndex(forwardBy: consumed)
