@@ -43,7 +43,7 @@ struct ChaosRun {
     }
 
     /// A channel's recovery counts from its last message before the fault, so each must have one.
-    private static func waitForEveryChannel(of people: String, at node: NodeProcess) async throws {
+    static func waitForEveryChannel(of people: String, at node: NodeProcess) async throws {
         var seen: Set<String> = []
         for line in people.split(separator: "\n") {
             let person = try JSON.parse(Array(line.utf8))

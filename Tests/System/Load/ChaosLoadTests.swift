@@ -14,6 +14,7 @@ extension HeavyTests {
                 let people = try await node.provision(users: 40, guilds: 10, members: 4, channels: 2, prefix: "chaos")
                 let bench = try BenchRun("chaos", people: people, urls: [node.url], Self.load + ["--via", way])
                 try await bench.wait(for: "messages a second")
+                try await ChaosRun.waitForEveryChannel(of: people, at: node)
                 try await Task.sleep(for: .seconds(1))
                 for number in 1...2 {
                     try await bench.mark("kill \(number)")
