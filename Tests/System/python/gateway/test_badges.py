@@ -3,8 +3,8 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from harness.client import Client, until
-from harness.database import sql
 from harness.guilds import make_channel
+from harness.holds import Hold
 from harness.messages import ack, say
 from harness.watch import FUTURE, VIEW, watch
 
@@ -213,19 +213,15 @@ def test_a_message_sent_during_a_kick_is_read_after_a_return(own_cluster):
     channel = owner.post(f"/guilds/{guild}/channels", {"name": "talk"})["id"]
     owner.invite(member, channel)
     tab = Tab(member)
-    # The kick's commit waits for the test, and the message's ends after it.
-    sql(cluster, f"""CREATE TABLE holds AS SELECT;
-        CREATE FUNCTION hold() RETURNS trigger LANGUAGE plpgsql AS $$
-        BEGIN PERFORM pg_sleep(0.5); WHILE EXISTS (SELECT FROM holds) LOOP PERFORM pg_sleep(0.05); END LOOP; RETURN NULL; END $$;
-        CREATE TRIGGER hold AFTER DELETE ON members FOR EACH ROW EXECUTE FUNCTION hold();
-        CREATE TRIGGER hold AFTER INSERT ON messages FOR EACH ROW WHEN (NEW.author_id = {member.id}) EXECUTE FUNCTION hold()""")
+    removal, message = Hold(cluster, "DELETE ON members"), Hold(cluster, "INSERT ON messages", when=f"NEW.author_id = {member.id}")
     with ThreadPoolExecutor() as pool:
         kick = pool.submit(owner.delete, f"/guilds/{guild}/members/{member.id}")
-        until(lambda: sql(cluster, "SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep' AND datname = current_database()"))
+        removal.until_reached()
         sent = pool.submit(member.send, channel, "wait")
         tab.session.expect("MESSAGE_CREATE", content="wait")
-        sql(cluster, "DELETE FROM holds")
+        removal.release()
         kick.result()
+        message.release()
     own = sent.result()["id"]
     tab.session.expect("GUILD_DELETE", id=guild)
     owner.invite(member, channel)

@@ -10,6 +10,7 @@ import httpx
 import pytest
 from harness.client import TIMEOUT, Client, until
 from harness.conversations import requests, write
+from harness.holds import Hold
 from harness.machine import log_in, run, sql
 from harness.operating import admin
 from harness.scheduling import REMINDERS, SAVED, SCHEDULED, history, let_time_come, path, schedule, settled, texts
@@ -312,27 +313,22 @@ def test_a_race_with_sending_has_one_winner(cluster, club):
 
 
 def count_firings(cluster):
-    """Makes Postgres note each firing of a reminder. Both kinds of commit can be held, so that a kill meets them in flight."""
+    """Makes Postgres note each firing of a reminder."""
     sql(cluster.database, """
         CREATE TABLE firings (user_id bigint, subject_id bigint);
         CREATE FUNCTION note_firing() RETURNS trigger LANGUAGE plpgsql AS $$
         BEGIN INSERT INTO firings VALUES (NEW.user_id, NEW.subject_id); RETURN NULL; END $$;
-        CREATE TRIGGER noted AFTER INSERT OR UPDATE ON reminders FOR EACH ROW EXECUTE FUNCTION note_firing();
-        CREATE TABLE holds ();
-        CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql AS $$
-        BEGIN WHILE EXISTS (SELECT FROM holds) LOOP PERFORM pg_sleep(0.05); END LOOP; RETURN NULL; END $$;
-        CREATE TRIGGER slow AFTER INSERT ON reminders FOR EACH ROW EXECUTE FUNCTION slow();
-        CREATE TRIGGER slow AFTER DELETE ON scheduled_messages FOR EACH ROW EXECUTE FUNCTION slow()""")
+        CREATE TRIGGER noted AFTER INSERT OR UPDATE ON reminders FOR EACH ROW EXECUTE FUNCTION note_firing()""")
     return lambda: sorted(sql(cluster.database, "SELECT user_id || ' ' || subject_id FROM firings").splitlines())
 
 
 def kill_during_commit(cluster, people, nodes):
-    sql(cluster.database, "INSERT INTO holds DEFAULT VALUES")
+    hold = Hold(cluster, "INSERT ON reminders", "DELETE ON scheduled_messages")
     let_time_come(cluster, *people)
-    until(lambda: sql(cluster.database, "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'") != "0")
+    hold.until_reached()
     for node in nodes:
         node.end(signal.SIGKILL)
-    sql(cluster.database, "DELETE FROM holds")
+    hold.release()
 
 
 @pytest.mark.long

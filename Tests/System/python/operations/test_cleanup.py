@@ -2,12 +2,15 @@
 import re
 import signal
 import subprocess
+import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from pathlib import Path
 
 import pytest
 from harness.client import Client, until
+from harness.conversations import begin
+from harness.holds import Hold
 from harness.machine import log_in, run, sql
 from harness.owners import guild_on, person_on
 from nodes import Node
@@ -62,27 +65,53 @@ def test_what_is_deleted_or_expired_leaves_no_row(own_cluster):
 
 
 @pytest.mark.long
-def test_a_late_message_gives_a_deleted_account_no_read_state(own_cluster):
+@pytest.mark.parametrize("deletion", ["is committed", "is in flight", "fails"])
+def test_a_late_message_is_read_only_if_its_account_stays(own_cluster, deletion):
     cluster = own_cluster(2)
     database, (people, guilds) = cluster.database, cluster.nodes
     owner, member = person_on(people), person_on(people)
     _, channel = guild_on(guilds, owner)
     owner.invite(member, channel)
-    sql(database, """CREATE TABLE holds AS SELECT;
-        CREATE FUNCTION hold() RETURNS trigger LANGUAGE plpgsql AS $$
-        BEGIN WHILE EXISTS (SELECT FROM holds) LOOP PERFORM pg_sleep(0.05); END LOOP; RETURN NULL; END $$;
-        CREATE TRIGGER hold AFTER INSERT ON messages FOR EACH ROW EXECUTE FUNCTION hold()""")
+    message, account = Hold(cluster, "INSERT ON messages"), Hold(cluster, "UPDATE ON users", when=f"NEW.id = {member.id}")
     with ThreadPoolExecutor() as pool:
         sent = pool.submit(member.send, channel, "goodbye")
-        until(lambda: sql(database, "SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep' AND datname = current_database()"))
-        member.post("/users/@me/delete", {"password": member.password})
-        sql(database, "DELETE FROM holds")
-        sent.result()
+        message.until_reached()
+        deleted = pool.submit(member.request, "POST", "/users/@me/delete", {"password": member.password})
+        account.until_reached()
+        if deletion != "is committed":
+            message.release()
+            sent.result()
+            # Nothing shows when the mark has reached its author's actor.
+            time.sleep(1)
+        account.release(fails=deletion == "fails")
+        assert deleted.result().is_success == (deletion != "fails")
+        message.release()
+    own = sent.result()["id"]
     # The first may be passed on together with the member's mark, and be stored before it.
     for text in "ab":
         later = owner.send(channel, text)["id"]
         until(lambda later=later: sql(database, f"SELECT 1 FROM read_states WHERE last_message_id = {later}"))
-    assert sql(database, "SELECT DISTINCT user_id FROM read_states") == owner.id
+    assert sql(database, f"SELECT last_message_id FROM read_states WHERE user_id = {member.id}") == (own if deletion == "fails" else "")
+
+
+@pytest.mark.long
+def test_a_late_message_of_somebody_removed_from_a_group_leaves_no_read_state(own_cluster):
+    cluster = own_cluster(1)
+    owner, member, third = (Client(cluster.nodes[0].url).register() for _ in range(3))
+    group, path = begin(owner, member, third)
+    message = Hold(cluster, "INSERT ON messages")
+    with ThreadPoolExecutor() as pool:
+        sent = pool.submit(member.send, group, "wait")
+        message.until_reached()
+        removed = pool.submit(owner.delete, f"{path}/recipients/{member.id}")
+        # Nothing shows when the removal has reached the group's actor.
+        time.sleep(1)
+        message.release()
+    removed.result(), sent.result()
+    for text in "ab":
+        later = owner.send(group, text)["id"]
+        until(lambda later=later: sql(cluster.database, f"SELECT 1 FROM read_states WHERE last_message_id = {later}"))
+    assert sql(cluster.database, f"SELECT last_message_id FROM read_states WHERE user_id = {member.id}") == ""
 
 
 def test_only_declared_tables_keep_the_ids_of_a_deleted_guild(own_cluster):
