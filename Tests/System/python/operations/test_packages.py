@@ -135,6 +135,14 @@ def test_a_copy_is_restored_as_documented_from_a_directory_that_the_service_cann
     assert "left-by-root belongs to root" in root.run("flux", "doctor")
 
 
+def test_the_manual_comes_with_the_files_that_it_tells_an_operator_to_use(root):
+    root.install(NEW)
+    manual = root.path / "usr/share/doc/flux-chat"
+    links = [page.parent / link for page in manual.glob("operating/*.md") for link in re.findall(r"\]\(([\w./-]+)[#)]", page.read_text())]
+    bots = [manual / path for path in re.findall(r"examples/\w+\.py", (manual / "api/bots.md").read_text())]
+    assert links and bots and [path for path in links + bots if not path.exists()] == []
+
+
 def test_setup_refuses_certbots_files_and_takes_the_copies_of_the_documented_hook(root):
     root.install(NEW)
     live = "/etc/letsencrypt/live/chat.example.org"
