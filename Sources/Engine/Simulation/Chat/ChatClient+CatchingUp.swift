@@ -44,12 +44,14 @@ extension ChatClient {
     func drain(_ channel: ChannelID, _ view: View) {
         var waiting = (view.waiting ?? [])[...]
         while let event = waiting.first {
-            if case .log(let head, _, _)? = event.mark {
+            if case .log(let head, _, let message)? = event.mark {
                 let last = view.head
                 // The session's starting head was not final when the channel was asked: it is asked again.
                 if !view.hasBeenTold(head), head.sequence > last.sequence + 1,
                     !areVoids(last.sequence + 1..<head.sequence, in: channel)
                 {
+                    // Nothing fills the gap before an event that its owner did not live to commit.
+                    if waiting.contains(where: { $0.takesBack(head.sequence, message) }) { waiting.removeFirst() }
                     view.waiting = Array(waiting)
                     return ask(channel, view, after: .milliseconds(200))
                 }
@@ -66,5 +68,14 @@ extension ChatClient {
 
     private func areVoids(_ numbers: Range<SequenceNumber>, in channel: ChannelID) -> Bool {
         numbers.allSatisfy { world.messages.isVoid($0, in: channel) }
+    }
+}
+
+extension StreamEvent {
+    /// Whether this is a rollback to before that entry, or the retraction of its message.
+    fileprivate func takesBack(_ sequence: SequenceNumber, _ message: MessageID?) -> Bool {
+        guard mark == nil, let body = try? JSON.parse(body) else { return false }
+        if kind == .channelRollback { return body["rolled_back_to"]?.intValue.map { $0 < sequence } == true }
+        return kind == .messageDelete && body["id"]?.snowflakeValue == message
     }
 }

@@ -59,7 +59,11 @@ final class ChatClient {
 
     /// A description of the work that the client is waiting for.
     var state: String {
-        "ready \(isReady), open \(open.count), catching up \(views.values.count { $0.waiting != nil })"
+        let behind = channels.compactMap { channel -> String? in
+            guard let view = views[channel], let waiting = view.waiting else { return nil }
+            return "\(channel.short) at \(view.head) with \(waiting.count) events waiting"
+        }
+        return "ready \(isReady), open \(open.count), catching up \(behind)"
     }
 
     // MARK: The connection
