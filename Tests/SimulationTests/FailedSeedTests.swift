@@ -90,6 +90,11 @@ import Testing
         #expect(SimulationRun.run(seed: 1_798_745_205_135, SimulationConfiguration()).violations == [])
     }
 
+    /// A client waited for the gap before an uncommitted event, and never reached the rollback behind it.
+    @Test(.long) func aRollbackEndsTheWaitForAGap() {
+        #expect(SimulationRun.run(seed: 1_798_745_208_649, SimulationConfiguration()).violations == [])
+    }
+
     private func replay(_ seed: UInt64, for seconds: Int) {
         #expect(SimulationRun.run(seed: seed, SimulationConfiguration(seconds: seconds)).violations == [])
     }
