@@ -9,6 +9,7 @@ from functools import cached_property
 import httpx
 import pytest
 from harness.client import TIMEOUT, TRANSPORT, Client
+from harness.conversations import befriend
 from harness.pictures import PICTURE
 from harness.push import Device
 from harness.sounds import SILENCE
@@ -50,8 +51,7 @@ class Scene:
         return Client(self.node.url).register(global_name=name)
 
     def friend(self, other):
-        self.ada.put(f"/users/@me/relationships/{other.id}", {})
-        other.put(f"/users/@me/relationships/{self.ADA}", {})
+        befriend(self.ada, other)
         return other.id
 
     @cached_property
