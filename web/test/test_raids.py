@@ -104,18 +104,19 @@ def test_conversations_beyond_the_first_thousand(server, people):
     ada = people("ada", server.nodes[0])
     ada.make_account()
     me = ada.call("GET", "/users/@me")["id"]
-    # Groups that everybody else has left. The first is the least recently active.
+    # Groups that everybody else has left. The first is the least recently active. The ids are a day old, so that no other test has made one.
+    yesterday = int(me) - (86_400_000 << 22)
     for numbers in "1001, 1001", "1, 1000":
         sql(server, f"""
             WITH made AS (INSERT INTO channels (id, kind, name, recipients, owner_id)
-                SELECT {me} - (n::bigint << 32), 3, 'Group ' || n, ARRAY[{me}], {me} FROM generate_series({numbers}) n RETURNING id)
+                SELECT {yesterday} - (n::bigint << 32), 3, 'Group ' || n, ARRAY[{me}], {me} FROM generate_series({numbers}) n RETURNING id)
             INSERT INTO dm_members (user_id, channel_id, is_open) SELECT {me}, id, true FROM made""")
     page = ada.go("/channels/@me")
     rows = page.locator(".conversations li")
     expect(rows).to_have_count(1000)
     page.get_by_text("Show older conversations").click()
     expect(rows).to_have_count(1001)
-    ada.go(f"/channels/@me/{int(me) - (1001 << 32)}")
+    ada.go(f"/channels/@me/{yesterday - (1001 << 32)}")
     expect(page.locator("main h1")).to_contain_text("Group 1001")
 
 
