@@ -168,21 +168,23 @@ import Testing
     @Test(arguments: [false, true])
     func aSessionThatWasCutOffGetsWhatADeadOwnerToldNobody(anotherOpens: Bool) async throws {
         try await TestCluster.run(nodes: 4, loops: 1) { cluster in
-            let (scene, home) = (try await scene(in: cluster, at: 0, readerAt: 1), cluster.nodes[1])
-            // The return of the link to the sender's owner would start another comparison.
-            let edge = cluster.nodes[try cluster.owner(of: Slot(of: scene.sender.userID)) == 2 ? 3 : 2]
-            let client = try await edge.connect(scene.reader)
-            try await cluster.nodes[0].say("seen", in: scene.channel, as: scene.sender)
-            await waitFor(["seen"], in: scene, at: client)
+            let home = cluster.nodes[1]
             func atHome<Value: Sendable>(_ read: @escaping @Sendable (RealtimeLoop) -> Value) async -> Value {
                 await withCheckedContinuation { continuation in
                     home.realtime.services.run(on: 0) { continuation.resume(returning: read($0)) }
                 }
             }
+            // The first tick makes users compare after the cluster's start. That would find the message early, so it precedes the reader.
+            await atHome { $0.tick() }
+            let scene = try await scene(in: cluster, at: 0, readerAt: 1)
+            // The return of the link to the sender's owner would start another comparison.
+            let edge = cluster.nodes[try cluster.owner(of: Slot(of: scene.sender.userID)) == 2 ? 3 : 2]
+            let client = try await edge.connect(scene.reader)
+            try await cluster.nodes[0].say("seen", in: scene.channel, as: scene.sender)
+            await waitFor(["seen"], in: scene, at: client)
             let reader = scene.reader.userID
             for other in [cluster.nodes[0], edge] { cluster.network.cut(other.id, home.id) }
             try await eventually("the relay is dropped") { await atHome { !$0.relays.hasSubscribers(.user(reader)) } }
-            // Only now, or the comparison after the cluster's start could find it.
             try await cluster.nodes[0].say("unseen", in: scene.channel, as: scene.sender)
             let slotMoves = await atHome { $0.slotMoves }
             try await cluster.takeOver(from: 0, by: 1)
