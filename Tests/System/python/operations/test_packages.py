@@ -241,7 +241,7 @@ def test_systemd_restarts_the_node_on_upgrade_and_stops_it_on_removal(root, home
 def test_the_tarball_and_its_upgrade(root):
     earlier = None
     for packages in FORMER, NEW:
-        root.run("sh", "-c", "rm -rf /usr/local/*/flux")
+        root.run("bash", "-c", "rm -rf /usr/local/{bin,lib,share}/flux /usr/local/share/doc/flux-chat")
         run("tar", "-xf", next(packages.glob("*.tar.gz")), "-C", root.path / "usr/local", "--strip-components=1")
         root.run("sh", "-ec", """apt-get satisfy -y --no-install-recommends "$(cat /usr/local/share/flux/depends)" postgresql
             id flux || useradd --system flux; install -d -o flux -g flux /var/lib/flux""")
