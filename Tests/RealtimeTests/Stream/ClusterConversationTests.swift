@@ -16,9 +16,26 @@ import Testing
         let channel: ChannelID
     }
 
+    private func run<Value: Sendable>(
+        on node: TestNode, loop: Int = 0, _ body: @escaping @Sendable (RealtimeLoop) -> Value
+    ) async -> Value {
+        await withCheckedContinuation { continuation in
+            node.realtime.services.run(on: loop) { continuation.resume(returning: body($0)) }
+        }
+    }
+
+    /// The first tick makes users compare their conversations, which would find a lost message whatever the test has broken.
+    private func runFirstTick(on node: TestNode) async {
+        let loops = 0..<node.realtime.services.mesh.count
+        // The loops learn of the slots' owners in the turn before.
+        for loop in loops { await run(on: node, loop: loop) { _ in } }
+        for loop in loops { await run(on: node, loop: loop) { $0.tick() } }
+    }
+
     /// A conversation that lives at `home`, whose reader's actor lives at `readerHome`, and whose sender's at neither if there
     /// is a third node.
     private func scene(in cluster: TestCluster, at home: Int, readerAt readerHome: Int) async throws -> Scene {
+        await runFirstTick(on: cluster.nodes[readerHome])
         let node = cluster.nodes[home]
         func person(where isRight: (Int) -> Bool) async throws -> Caller {
             while true {
@@ -168,15 +185,7 @@ import Testing
     @Test(arguments: [false, true])
     func aSessionThatWasCutOffGetsWhatADeadOwnerToldNobody(anotherOpens: Bool) async throws {
         try await TestCluster.run(nodes: 4, loops: 1) { cluster in
-            let home = cluster.nodes[1]
-            func atHome<Value: Sendable>(_ read: @escaping @Sendable (RealtimeLoop) -> Value) async -> Value {
-                await withCheckedContinuation { continuation in
-                    home.realtime.services.run(on: 0) { continuation.resume(returning: read($0)) }
-                }
-            }
-            // The first tick makes users compare after the cluster's start. That would find the message early, so it precedes the reader.
-            await atHome { $0.tick() }
-            let scene = try await scene(in: cluster, at: 0, readerAt: 1)
+            let (scene, home) = (try await scene(in: cluster, at: 0, readerAt: 1), cluster.nodes[1])
             // The return of the link to the sender's owner would start another comparison.
             let edge = cluster.nodes[try cluster.owner(of: Slot(of: scene.sender.userID)) == 2 ? 3 : 2]
             let client = try await edge.connect(scene.reader)
@@ -184,12 +193,14 @@ import Testing
             await waitFor(["seen"], in: scene, at: client)
             let reader = scene.reader.userID
             for other in [cluster.nodes[0], edge] { cluster.network.cut(other.id, home.id) }
-            try await eventually("the relay is dropped") { await atHome { !$0.relays.hasSubscribers(.user(reader)) } }
+            try await eventually("the relay is dropped") {
+                await run(on: home) { !$0.relays.hasSubscribers(.user(reader)) }
+            }
             try await cluster.nodes[0].say("unseen", in: scene.channel, as: scene.sender)
-            let slotMoves = await atHome { $0.slotMoves }
+            let slotMoves = await run(on: home) { $0.slotMoves }
             try await cluster.takeOver(from: 0, by: 1)
             try await eventually("the comparison has found no listener, and the message is missing") {
-                await atHome { loop in
+                await run(on: home) { loop in
                     guard loop.slotMoves > slotMoves, let user = loop.userActors[reader] else { return false }
                     return user.assumeIsolated {
                         $0.comparison == nil && $0.isComparisonDeferred
