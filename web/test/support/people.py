@@ -132,7 +132,10 @@ class Person:
         """Returns the new friend's id."""
         self.call("POST", "/users/@me/relationships", {"username": other.name})
         other.call("PUT", f"/users/@me/relationships/{self.call('GET', '/users/@me')['id']}", {})
-        return other.call("GET", "/users/@me")["id"]
+        friend = other.call("GET", "/users/@me")["id"]
+        # The side that asked learns of the acceptance a moment later.
+        self.until(lambda: [one["type"] for one in self.call("GET", "/users/@me/relationships") if one["id"] == friend], [1])
+        return friend
 
     def direct(self, other: "Person") -> str:
         """Returns the DM with somebody, who has accepted it."""

@@ -3,6 +3,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from harness.client import Client, until
+from harness.conversations import befriend
 from harness.guilds import make_channel
 from harness.holds import Hold
 from harness.messages import ack, say
@@ -34,11 +35,6 @@ class Tab:
         tail = {"channel_id": channel, "last_message_id": newest, "deleted_up_to": deleted}
         self.session.expect("CHANNEL_UNREAD", **tail)
         assert tail in ready(self.person)["deleted_tails"]
-
-
-def befriend(one, other):
-    for a, b in (one, other), (other, one):
-        a.put(f"/users/@me/relationships/{b.id}", {})
 
 
 def open_dm(one, other):

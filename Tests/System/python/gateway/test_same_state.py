@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 from harness.client import Client, until
+from harness.conversations import befriend
 from harness.machine import new_channel, run, sql
 from harness.owners import guild_on, owns, person_on
 from harness.scheduled_events import picnic
@@ -16,13 +17,6 @@ from harness.threads import listen, start
 from harness.times import now
 
 VIEW_CHANNEL = 1 << 10
-
-
-def befriend(one, other):
-    one.put(f"/users/@me/relationships/{other.id}", {})
-    other.put(f"/users/@me/relationships/{one.id}", {})
-    for a, b in (one, other), (other, one):
-        until(lambda a=a, b=b: any(side["id"] == b.id and side["type"] == 1 for side in a.get("/users/@me/relationships")))
 
 
 def ack(person, message):

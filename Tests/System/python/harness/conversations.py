@@ -6,7 +6,8 @@ def befriend(one, *others):
     for other in others:
         one.put(f"/users/@me/relationships/{other.id}", {})
         other.put(f"/users/@me/relationships/{one.id}", {})
-        until(lambda other=other: any(side["id"] == other.id and side["type"] == 1 for side in one.get("/users/@me/relationships")))
+        for a, b in (one, other), (other, one):
+            until(lambda a=a, b=b: any(side["id"] == b.id and side["type"] == 1 for side in a.get("/users/@me/relationships")))
 
 
 def begin(owner, *others):
