@@ -78,7 +78,8 @@ def test_entries_of_an_older_build_are_renewed(cluster, club, count):
 
 
 def test_archived_threads_are_found_through_their_parents(cluster, club):
-    place, first = f"/guilds/{club.guild}", int(club.channel) - (1 << 40)
+    # The ids are a day old, so that no other test has made one.
+    place, first = f"/guilds/{club.guild}", int(club.channel) - (86_400_000 << 22)
     club.owner.send(club.channel, "otter now")
     club.owner.send(club.channel, "otter again")
     # More than a search names, as an import leaves them. The first two are private, and the member has joined the second.
