@@ -243,30 +243,34 @@ test("a rollback reloads the channel", async () => {
   assert.deepEqual(shown(), ["a"]);
 });
 
-test("an event behind a gap is dropped when neither was stored", async () => {
-  const { channel, histories, ready, deliver, shown } = setup();
-  channel.write("a");
-  await ready();
-  const release = channel.hold();
-  const opened = histories.open(channel.id);
-  await flushPromises();
-  const stored = { messages: [...channel.messages], log: [...channel.log] };
-  channel.write("missed");
-  deliver(channel.write("never committed"));
-  Object.assign(channel, stored);
-  histories.handleEvent("CHANNEL_ROLLBACK", { channel_id: channel.id, rolled_back_to: 1 });
-  release();
-  await opened;
-  await flushPromises();
-  assert.deepEqual(shown(), ["a"]);
-  channel.requests = [];
-  await histories.retryFailed();
-  assert.deepEqual(channel.requests, []);
-  channel.epoch = 2;
-  deliver(channel.write("b"));
-  await flushPromises();
-  assert.deepEqual(shown(), ["a", "b"]);
-});
+for (const event of ["CHANNEL_ROLLBACK", "MESSAGE_DELETE"] as const) {
+  test(`an event behind a gap is dropped when neither was stored and ${event} follows`, async () => {
+    const { channel, histories, ready, deliver, shown } = setup();
+    channel.write("a");
+    await ready();
+    const release = channel.hold();
+    const opened = histories.open(channel.id);
+    await flushPromises();
+    const stored = { messages: [...channel.messages], log: [...channel.log] };
+    channel.write("missed");
+    deliver(channel.write("never committed"));
+    const lost = channel.messages.at(-1)?.id;
+    Object.assign(channel, stored);
+    if (event === "MESSAGE_DELETE") histories.handleEvent(event, { id: lost, channel_id: channel.id });
+    else histories.handleEvent(event, { channel_id: channel.id, rolled_back_to: 1 });
+    release();
+    await opened;
+    await flushPromises();
+    assert.deepEqual(shown(), ["a"]);
+    channel.requests = [];
+    await histories.retryFailed();
+    assert.deepEqual(channel.requests, []);
+    channel.epoch = 2;
+    deliver(channel.write("b"));
+    await flushPromises();
+    assert.deepEqual(shown(), ["a", "b"]);
+  });
+}
 
 test("a rollback brings a deleted first message back", async () => {
   const { channel, histories, ready, deliver, shown } = setup();
