@@ -98,6 +98,7 @@ final class GatewayConnection: ChannelInboundHandler {
         var bytes = unwrapInboundIn(data)
         if received.readableBytes == 0 { received = bytes } else { received.writeBuffer(&bytes) }
         // A write that fails during a read makes NIO deliver the socket's last bytes at once, before it closes the connection.
+        // They are never parsed, so the session resumes as after any broken connection.
         guard !isReading else { return }
         isReading = true
         defer { isReading = false }
