@@ -23,24 +23,16 @@ import Testing
         return client
     }
 
-    private func run<Value: Sendable>(
-        on loop: Int, of node: TestNode, _ body: @escaping @Sendable (RealtimeLoop) -> Value
-    ) async -> Value {
-        await withCheckedContinuation { continuation in
-            node.realtime.services.run(on: loop) { continuation.resume(returning: body($0)) }
-        }
-    }
-
     /// Takes a session off its user's stream, so that only a call to its actor can close it. Waits until the user has the address.
     private func leaveStream(_ journey: Journey, on node: TestNode, owner: TestNode) async throws {
         let (key, user) = (try #require(SessionKey(journey.identifier)), journey.member.userID)
-        let address = await run(on: journey.client.loop, of: node) { loop in
+        let address = await node.run(on: journey.client.loop) { loop in
             loop.sessions[key]?.unsubscribe(from: .user(user))
             return loop.sessions[key]?.actor?.id
         }
         try #require(address != nil)
-        while await run(
-            on: owner.mesh.index(of: Slot(of: user)), of: owner,
+        while await owner.run(
+            on: owner.mesh.index(of: Slot(of: user)),
             { $0.userActors[user]?.assumeIsolated { $0.presence.references.contains { $0.address == address } } })
             != true
         { try await Task.sleep(for: .milliseconds(5)) }
@@ -89,7 +81,7 @@ import Testing
             let (owner, person) = (cluster.nodes[0], try await person(on: 0, of: cluster))
             let client = try await connect(person, to: cluster.nodes[1])
             // As a new owner begins.
-            await run(on: owner.mesh.index(of: Slot(of: person.userID)), of: owner) { loop in
+            await owner.run(on: owner.mesh.index(of: Slot(of: person.userID))) { loop in
                 loop.userActors[person.userID]?.assumeIsolated { $0.presence = PresenceTable() }
             }
             try await owner.realtime.loginEnded(Self.login, of: person.userID)

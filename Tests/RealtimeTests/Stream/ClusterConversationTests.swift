@@ -16,20 +16,12 @@ import Testing
         let channel: ChannelID
     }
 
-    private func run<Value: Sendable>(
-        on node: TestNode, loop: Int = 0, _ body: @escaping @Sendable (RealtimeLoop) -> Value
-    ) async -> Value {
-        await withCheckedContinuation { continuation in
-            node.realtime.services.run(on: loop) { continuation.resume(returning: body($0)) }
-        }
-    }
-
     /// The first tick makes users compare their conversations, which would find a lost message whatever the test has broken.
     private func runFirstTick(on node: TestNode) async {
-        let loops = 0..<node.realtime.services.mesh.count
+        let loops = 0..<node.mesh.count
         // The loops learn of the slots' owners in the turn before.
-        for loop in loops { await run(on: node, loop: loop) { _ in } }
-        for loop in loops { await run(on: node, loop: loop) { $0.tick() } }
+        for loop in loops { await node.run(on: loop) { _ in } }
+        for loop in loops { await node.run(on: loop) { $0.tick() } }
     }
 
     /// A conversation that lives at `home`, whose reader's actor lives at `readerHome`, and whose sender's at neither if there
@@ -194,13 +186,13 @@ import Testing
             let reader = scene.reader.userID
             for other in [cluster.nodes[0], edge] { cluster.network.cut(other.id, home.id) }
             try await eventually("the relay is dropped") {
-                await run(on: home) { !$0.relays.hasSubscribers(.user(reader)) }
+                await home.run(on: 0) { !$0.relays.hasSubscribers(.user(reader)) }
             }
             try await cluster.nodes[0].say("unseen", in: scene.channel, as: scene.sender)
-            let slotMoves = await run(on: home) { $0.slotMoves }
+            let slotMoves = await home.run(on: 0) { $0.slotMoves }
             try await cluster.takeOver(from: 0, by: 1)
             try await eventually("the comparison has found no listener, and the message is missing") {
-                await run(on: home) { loop in
+                await home.run(on: 0) { loop in
                     guard loop.slotMoves > slotMoves, let user = loop.userActors[reader] else { return false }
                     return user.assumeIsolated {
                         $0.comparison == nil && $0.isComparisonDeferred

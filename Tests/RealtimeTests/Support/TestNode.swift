@@ -113,6 +113,12 @@ final class TestNode: Sendable {
     /// Takes slots and serves them.
     func acquire(_ slots: [Slot]) async throws { await system.gained(try await takeLeases(slots)) }
 
+    func run<Value: Sendable>(on loop: Int, _ body: @escaping @Sendable (RealtimeLoop) -> Value) async -> Value {
+        await withCheckedContinuation { continuation in
+            realtime.services.run(on: loop) { continuation.resume(returning: body($0)) }
+        }
+    }
+
     // MARK: People and places
 
     func person(_ name: String) async throws -> Caller {
