@@ -26,9 +26,10 @@ public struct WireVersion: RawRepresentable, Hashable, Comparable, Sendable {
     package static let v13 = WireVersion(rawValue: 13)
     package static let v14 = WireVersion(rawValue: 14)
     package static let v15 = WireVersion(rawValue: 15)
+    package static let v16 = WireVersion(rawValue: 16)
 
     /// This build's wire version. Code that writes to a peer uses the version agreed with that peer (`WireDialect`, `Transport.version`).
-    public static let current = v15
+    public static let current = v16
     /// The oldest version that this build still reads and writes.
     public static let oldest = WireVersion(rawValue: 1)
 
