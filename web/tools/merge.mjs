@@ -1,12 +1,18 @@
 // Settings for rollup: joins all that the first page needs into one file. esbuild puts what two parts of the client share into a file of its
 // own, which with many parts makes many small files, and these pack badly.
-const entry = ".cache/parts/assets/main.js";
+import { readdirSync, readFileSync } from "node:fs";
+
+const parts = ".cache/parts/assets";
+const entry = `${parts}/main.js`;
 
 export default {
   input: entry,
   // esbuild has dropped what nobody uses.
   treeshake: false,
-  plugins: [{ name: "quote-class-fields", transform: quoteClassFields }],
+  plugins: [
+    { name: "quote-class-fields", transform: quoteClassFields },
+    { name: "react-first", transform: (code, id) => (id.endsWith(entry) ? `import "./${reactPart()}";${code}` : null) },
+  ],
   output: {
     dir: ".cache/merged",
     entryFileNames: "[name]-[hash].js",
@@ -21,6 +27,11 @@ export default {
     },
   },
 };
+
+/** gzip looks back only 32 kB, so our code compresses better when React does not stand in its middle. */
+function reactPart() {
+  return readdirSync(parts).find((name) => readFileSync(`${parts}/${name}`).includes("Minified React error"));
+}
 
 /** Rollup takes a class field's name for a variable, and renames both when two modules have that variable. Quotes prevent it. */
 function quoteClassFields(code) {
