@@ -4,6 +4,7 @@ import { isVoice } from "../core/model/types";
 import { firstPaint, markFirstPaint } from "../core/page/first-paint";
 import { parseRoute, type Route } from "../core/routes";
 import { client } from "../core/start";
+import { editors } from "../features/messages/load-editors";
 import { Slot } from "../features/slots/slots";
 import { Boundary, lazy } from "../ui/boundary";
 import { DialogHost } from "../ui/dialog-host";
@@ -132,9 +133,10 @@ function useFocusOnNavigate(route: Route): void {
   const screen = route.at === "channel" ? `${route.guild} ${route.channel}` : currentPath.get();
   const channel = route.at === "channel" ? client.store.channels.peek(route.channel ?? "") : undefined;
   const isCall = channel !== undefined && isVoice(channel);
+  const isLoading = useValue(() => !editors.get(), []) && channel !== undefined;
   const previous = useRef(screen);
   useEffect(() => {
-    if (previous.current === screen) return;
+    if (previous.current === screen || isLoading) return;
     previous.current = screen;
     const main = document.querySelector("main");
     const active = document.activeElement;
@@ -148,5 +150,5 @@ function useFocusOnNavigate(route: Route): void {
     const heading = main.querySelector<HTMLElement>("h1") ?? main;
     heading.tabIndex = -1;
     heading.focus({ preventScroll: true });
-  }, [screen, isCall]);
+  }, [screen, isCall, isLoading]);
 }

@@ -1,6 +1,6 @@
 import { createRoot } from "react-dom/client";
 import { client } from "../core/start";
-import { preventStrayDrops } from "../features/composer/global-input";
+import { preventStrayDrops } from "../features/composer/stray-drops";
 import { excerpt } from "../features/markdown/excerpt";
 import { namesIn } from "../features/markdown/names";
 import { patchDomForTranslation } from "../ui/browser-translation";

@@ -2,11 +2,13 @@ import type { ReactElement } from "react";
 import { firstPaint } from "../core/page/first-paint";
 import { Computed } from "../core/reactive";
 import { client } from "../core/start";
+import { loadEditors } from "../features/messages/load-editors";
 import { lazy } from "../ui/boundary";
 import { loadMoreIcons } from "../ui/icon";
 
 /** Lets the features fill their slots, once somebody is logged in and the first screen is drawn. */
 export async function mountFeatures(): Promise<void> {
+  await loadEditors().catch(console.warn);
   await firstPaint;
   loadMoreIcons();
   // A failed load is retried when the connection changes.

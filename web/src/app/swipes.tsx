@@ -3,7 +3,7 @@ import { isEphemeral } from "../core/history/ephemeral";
 import { Permission } from "../core/model/permissions";
 import { type Route, routePath } from "../core/routes";
 import { client } from "../core/start";
-import { setReply } from "../features/composer/composer";
+import { setReply } from "../features/composer/reply";
 import { readOnlyReason } from "../features/composer/restrictions";
 import { roomyScreen, wideScreen } from "../ui/media";
 import { navigate } from "../ui/router";

@@ -1,3 +1,5 @@
+import { silentPrefix } from "./silent";
+
 const append = (emoticon: string) => (text: string) => `${text} ${emoticon}`.trim();
 const escapeMarks = (text: string) => text.replace(/\\?(\||`{3,})/g, (_, marks) => marks.replace(/./g, "\\$&"));
 
@@ -10,8 +12,6 @@ export const builtIns = {
   tableflip: append("(╯°□°)╯︵ ┻━┻"),
   unflip: append("┬─┬ノ( º _ ºノ)"),
 };
-
-export const silentPrefix = "@silent ";
 
 /** Expands `@silent` and the built-in slash commands. */
 export function expandBuiltIn(typed: string): { text: string; silent: boolean } {

@@ -21,6 +21,7 @@ import { convertEmoticons } from "./emoticons";
 import { useGlobalInput } from "./global-input";
 import { lengthOf } from "./keys";
 import { mentionablesIn } from "./mentionables";
+import { setReply } from "./reply";
 import { readOnlyReason } from "./restrictions";
 import { TextBox, type TextBoxHandle } from "./text-box";
 import { useSendTyping } from "./typing";
@@ -288,12 +289,6 @@ function actOnLast(channel: Id, content: string): boolean {
   else if (own && edited) client.outbox.edit(own, edited);
   else return false;
   return true;
-}
-
-/** Sets or clears the message that a channel's draft replies to. The text stays. */
-export function setReply(channel: Id, reply: Draft["reply"]): void {
-  const { content, files } = client.drafts.get(channel);
-  client.drafts.set(channel, { content, files, ...(reply && { reply }) });
 }
 
 function ReplyBar({ channel, reply }: { channel: Id; reply: NonNullable<Draft["reply"]> }) {

@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from "react";
 import { isActiveChannel } from "../../core/active-channel";
 import type { Id } from "../../core/model/types";
 import { filesPasted, isCharacter } from "./keys";
+import { hasFiles, isWithin } from "./stray-drops";
 
 /** What the message field takes, wherever on the page it happens. */
 interface Input {
@@ -11,22 +12,8 @@ interface Input {
   onText?(text?: string): void;
 }
 
-const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes("Files") === true;
-const isWithin = ({ target }: Event, selector: string) =>
-  target instanceof Element && target.closest(selector) !== null;
 /** These keep the keys and the clipboard while they have the focus. */
 const others = "input, textarea, select, video, audio, .float";
-
-/** Keeps the browser from leaving the page for a file that is dropped where nothing takes it. */
-export function preventStrayDrops(): void {
-  const refuse = (event: DragEvent) => {
-    if (event.defaultPrevented || !event.dataTransfer || !hasFiles(event) || isWithin(event, "[type=file]")) return;
-    event.preventDefault();
-    event.dataTransfer.dropEffect = "none";
-  };
-  addEventListener("dragover", refuse);
-  addEventListener("drop", refuse);
-}
 
 /**
  * Handles typing, pasting and dropping anywhere, while the channel is active and no dialog is open. Returns whether files are being dragged

@@ -17,7 +17,7 @@ import { VirtualList } from "../../ui/list/list";
 import { useStrings } from "../../ui/strings";
 import { useThrottledValue } from "../../ui/throttled-value";
 import { useValue } from "../../ui/value";
-import { Composer, setReply } from "../composer/composer";
+import { setReply } from "../composer/reply";
 import type { TextBoxHandle } from "../composer/text-box";
 import { EmojiPopover } from "../emoji/popover";
 import { useWatch } from "../message-card/use-watch";
@@ -26,6 +26,7 @@ import { blockedUsers } from "./author";
 import { ChannelContext, type ChannelContextValue } from "./channel-context";
 import { ChannelSession, isHistoryHidden } from "./channel-session";
 import { DateDivider } from "./day";
+import { editors, loadEditors } from "./load-editors";
 import { MessageView } from "./message";
 import { cancelToDraft, PendingView } from "./pending";
 import { isEditable, isText, useMessagePermissions } from "./permissions";
@@ -38,6 +39,7 @@ const Announcer = lazy(() => loadRest().then((module) => module.Announcer));
 const ReadReceipts = lazy(() => loadRest().then((module) => module.ReadReceipts));
 const SlowModeIndicator = lazy(() => loadRest().then((module) => module.SlowModeIndicator));
 const Typing = lazy(() => loadRest().then((module) => module.Typing));
+const LoadEditors = lazy(() => loadEditors().then(() => () => null));
 
 interface ChannelViewProps {
   channel: Id;
@@ -73,6 +75,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
   const [editing, setEditing] = useState<{ key: string; text: string | undefined }>();
   const [reacting, setReacting] = useState<{ message: Message; at: Element }>();
   const composer = useRef<Pick<TextBoxHandle, "focus">>(null);
+  const Composer = useValue(() => editors.get()?.Composer, []);
 
   const { timeline, pending, receipts } = useThrottledValue(
     () => ({
@@ -274,13 +277,19 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
         <UnreadAbove session={session} />
         <UnreadBelow session={session} />
       </div>
-      <Composer
-        ref={composer}
-        channel={channel}
-        name={hasHash ? `#${name}` : name}
-        onSent={goToEnd}
-        onEditLast={editLast}
-      />
+      {Composer ? (
+        <Composer
+          ref={composer}
+          channel={channel}
+          name={hasHash ? `#${name}` : name}
+          onSent={goToEnd}
+          onEditLast={editLast}
+        />
+      ) : (
+        <Boundary fallback={<div className="composer-placeholder" />}>
+          <LoadEditors />
+        </Boundary>
+      )}
       <div className="below">
         <Boundary onError={() => {}}>
           <Typing channel={channel} guild={guild} />

@@ -29,9 +29,9 @@ import { Slot } from "../slots/slots";
 import { authorName, displayAuthor, isBlocked } from "./author";
 import { useChannelContext } from "./channel-context";
 import { useContextMenu } from "./context-menu";
-import { EditField } from "./edit";
 import { Embeds } from "./embeds";
 import { Forwarded } from "./forwarded";
+import { editors } from "./load-editors";
 import { Reactions } from "./reactions";
 import { ReplyPreview } from "./reply-preview";
 import { SystemLine } from "./system";
@@ -117,6 +117,7 @@ function UserMessage({ message, id, isContinued, isEdited, editText }: MessageVi
   const context = useChannelContext();
   const t = useStrings(messageStrings);
   const time = Date.parse(message.timestamp);
+  const EditField = useValue(() => isEdited && editors.get()?.EditField, [isEdited]);
   const hasError = useValue(() => client.outbox.failedAction(message.id) !== null, [message.id]);
   return (
     <>
@@ -149,7 +150,7 @@ function UserMessage({ message, id, isContinued, isEdited, editText }: MessageVi
           </div>
         )}
         <div id={`${id}text`}>
-          {isEdited ? (
+          {EditField ? (
             <EditField message={message} text={editText} />
           ) : (
             message.content && (

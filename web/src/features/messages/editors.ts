@@ -1,0 +1,3 @@
+/** The code for writing, which a channel can be read without. */
+export { Composer } from "../composer/composer";
+export { EditField } from "./edit";
