@@ -90,6 +90,7 @@ ENTRIES = [
         *(entry(103, HISTORY, {"type": kind, "channel_id": "{channel}", "after_seq": 0, "nonce": kind + "{channel}"},
                 answer=f'op:104 ."nonce": "{kind}{{channel}}", "status": 200') for kind in ("messages", "events")),
         entry("POST /channels/events", HISTORY, {"channels": [{"id": "{channel}", "after_seq": 0}]}, filters=True),
+        entry("GET /channels/last-messages", HISTORY, query="channel_id={channel}", filters=True),
         entry(f"GET {C}/pins", HISTORY),
         entry(f"GET {C}/messages/pins", HISTORY),
         entry(f"GET {M}", HISTORY),

@@ -500,7 +500,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /guilds/{guild}/scheduled-events/{event}/users/counts /guilds/{guild}/scheduled-events/{event}/{exception}/users
         /guilds/{guild}/scheduled-events/{event}/calendar.ics /calendars/{feed}/events.ics
         /guilds/{guild}/templates /guilds/{guild}/threads/active /channels/{channel}/threads/active
-        /channels/{channel}/threads/search /channels/{channel}/threads/similar
+        /channels/{channel}/threads/search /channels/{channel}/threads/similar /channels/last-messages
         /guilds/{guild}/member-verification /guilds/{guild}/requests /users/@me/join-request-guilds /guilds/{guild}/onboarding
         /guilds/{guild}/welcome-screen /guilds/{guild}/new-member-welcome
         /guilds/{guild}/vanity-url /guilds/{guild}/voice-states/{user}

@@ -46,6 +46,7 @@ public struct MessageFeature: Feature {
         ) { request in
             try await services.perform(.bulkDelete, on: request.id("channel"), request, body: request.json())
         }
+        LastMessageRoutes(services: services).routes
         PinRoutes(services: services).routes
         ReactionRoutes(services: services).routes
     }
