@@ -30,11 +30,11 @@ def losses(old, new, same, path=""):
 
 def same_value(old, new):
     # Schema 20 gives SEND_POLLS to @everyone, who needed no permission for polls before. Schemas 44 and 61 give the soundboard
-    # and the voice channel status to who may speak.
+    # and the voice channel status to who may speak. Schema 77 gives USE_VAD to @everyone.
     if old == new or not (isinstance(old, str) and old.isdigit()):
         return old == new
     sounds, status = (1 << 42 | 1 << 45, 1 << 48) if int(old) & 1 << 21 else (0, 0)
-    return new in (str(int(old) | voice | polls) for voice in (0, status, sounds | status) for polls in (0, 1 << 49))
+    return new in (str(int(old) | voice | everyone) for voice in (0, status, sounds | status) for everyone in (0, 1 << 25, 1 << 25 | 1 << 49))
 
 
 def test_recorded_requests_and_events_keep_their_fields(recording, person):
