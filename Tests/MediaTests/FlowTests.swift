@@ -194,15 +194,46 @@ import Testing
         let people = try (0...20).map { try join(room, as: $0, on: $0 == 0 ? path : nil, turn: turn) }
         for sequence: UInt16 in 1...3 {
             turn.packets = []
-            for one in people.dropFirst() { speak(one, sequence) }
-            room.chooseVoices(at: 0)
+            for one in people.dropFirst().reversed() { speak(one, sequence) }
         }
-        #expect(turn.packets.compactMap { RTPPacket($0.datagram)?.header.ssrc } == Array(1...12))
+        #expect(turn.packets.compactMap { RTPPacket($0.datagram)?.header.ssrc } == Array((1...12).reversed()))
         turn.signals = []
         for sequence: UInt16 in 4...2_000 { speak(people[1], sequence) }
         #expect(turn.packets.count < 500 && turn.signals.count == 1)
         people.forEach(room.remove)
         #expect(room.feeds.isEmpty && room.bots.isEmpty)
+    }
+
+    @Test func aSoftVoiceGetsAPlaceWithItsFirstPacketAfterACheerOrWithPriority() throws {
+        let (turn, room) = (MediaTurn(start: .now()), Room(Snowflake(1)))
+        let path = Path(socket: 0, remote: try SocketAddress(ipAddress: "127.0.0.1", port: 1))
+        let people = try (0...15).map { try join(room, as: $0, on: path, turn: turn) }
+        defer { people.forEach(room.remove) }
+        func isHeard(_ one: Participant, _ sequence: UInt16) -> Bool {
+            speak(one, sequence, level: 30)
+            return !room.feed(.microphone, of: one.user).layers[0].needsPlace
+        }
+        for one in people[2...] { speak(one, 1, level: 12) }
+        people[0].reviewConnection()
+        people[0].wantsPriority = true
+        #expect(!isHeard(people[0], 1) && !isHeard(people[1], 1))
+        var grant = MediaGrant()
+        grant.mayTakePriority = true
+        people[0].change(to: grant)
+        #expect(isHeard(people[0], 2))
+        // The open microphones go on sending the noise of their rooms.
+        turn.now = 140_000
+        for one in people[2...] { speak(one, 2, level: 50) }
+        #expect(isHeard(people[1], 2))
+    }
+
+    @Test func demandRisesAtOnceAndFallsAfterAWholePeriod() {
+        var demand = VideoDemand()
+        let heights = [0, 0, 0, 720, 180, 180, 180, 0, 0].enumerated().map { second, shown in
+            demand.note(shownHeight: shown)
+            return demand.review(at: second * 1_000_000) ? demand.height : nil
+        }
+        #expect(heights == [nil, nil, 0, 720, nil, nil, 180, nil, 0])
     }
 
     /// A bot, which hears only if it has a path.
@@ -214,11 +245,11 @@ import Testing
         return one
     }
 
-    private func speak(_ one: Participant, _ sequence: UInt16) {
+    private func speak(_ one: Participant, _ sequence: UInt16, level: UInt8? = nil) {
         var packet = ByteBuffer()
         RTPHeader(payloadType: 120, sequence: sequence, timestamp: 0, ssrc: one.ssrc).write(to: &packet)
         packet.writeString("sound")
         one.room.feed(.microphone, of: one.user).layers[0].takeSound(
-            RTPPacket(packet)!, isRedundant: false, level: UInt8(4 * one.ssrc))
+            RTPPacket(packet)!, isRedundant: false, level: level ?? UInt8(4 * one.ssrc))
     }
 }

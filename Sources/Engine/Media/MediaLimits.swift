@@ -22,6 +22,10 @@ enum MediaLimits {
     static let voices = 12
     /// A browser that sends nothing for this long has withdrawn its consent (RFC 7675).
     static let silence: Microseconds = 30_000_000
+    /// A browser that sends nothing for this long is shown as lost. It checks its path at least every six seconds (RFC 7675).
+    static let lostAfter: Microseconds = 7_000_000
+    /// An offer that no STUN check follows for this long counts as not having reached the port.
+    static let firstCheck: Microseconds = 5_000_000
     /// Datagrams that wait for a thread of the engine. More are dropped.
     static let waitingDatagrams = 4_096
     /// TCP connections that have not shown a password yet.

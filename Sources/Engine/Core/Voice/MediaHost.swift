@@ -16,8 +16,12 @@ public struct MediaGrant: Equatable, Sendable {
     /// The others' sound arrives.
     public var hears = true
     public var showsCamera = false
-    /// The screen and its sound are forwarded.
     public var showsScreen = false
+    public var playsScreenSound = false
+    /// The seat may ask to be heard above the others.
+    public var mayTakePriority = false
+    /// The seat only listens, as a stage's audience does.
+    public var isSuppressed = false
     /// The channel's bits a second for a microphone.
     public var bitrate = 64_000
 
@@ -39,6 +43,8 @@ public protocol MediaHost: Sendable {
     /// Takes a client's message of the voice gateway.
     func receive(op: Int, _ body: JSON, from seat: MediaSeat)
     func change(_ seat: MediaSeat, to grant: MediaGrant)
+    /// Answers, on any thread, whether the person has spoken, watched a stream or used their client since the last call.
+    func takeActivity(of seat: MediaSeat, answer: @escaping @Sendable (Bool) -> Void)
     /// Ends a seat's media without a signal.
     func remove(_ seat: MediaSeat)
 }

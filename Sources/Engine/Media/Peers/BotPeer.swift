@@ -9,7 +9,10 @@ final class BotPeer {
     private let description: JSON
     /// Nil for a bot that has not proved its address. It can speak, but does not hear.
     let path: Path?
+    /// A silent bot sends nothing that proves its sender, so it never counts as lost again.
+    private(set) var hasReachedPort: Bool
     private let microphone: Inlet
+    private var restarts = SequenceRestarts()
     private var cipher: BotCipher
     /// The SSRCs whose people it has been told.
     private var introduced: Set<UInt32> = []
@@ -19,6 +22,7 @@ final class BotPeer {
         let key = SecureRandom.bytes(32)
         guard let cipher = BotCipher(mode, key: key) else { throw .noCipher }
         (self.participant, self.path, self.cipher) = (participant, path, cipher)
+        hasReachedPort = path != nil
         description = [
             "mode": .string(mode.rawValue), "secret_key": .array(key.map { JSON(Int($0)) }), "audio_codec": "opus",
             "dave_protocol_version": 0,
@@ -36,9 +40,14 @@ final class BotPeer {
 
     /// False if the packet is not authentic.
     func take(_ datagram: ByteBuffer) -> Bool {
-        guard let packet = cipher.open(datagram) else { return false }
-        if packet.header.payloadType == BotCipher.opusType {
+        guard var packet = cipher.open(datagram) else { return false }
+        hasReachedPort = true
+        guard packet.header.payloadType == BotCipher.opusType else { return true }
+        let now = participant.turn.now
+        if restarts.accept(&packet.header, at: now) {
             microphone.takeSound(packet, isRedundant: false, level: nil)
+        } else {
+            for held in restarts.hold(packet, at: now) { microphone.takeSound(held, isRedundant: false, level: nil) }
         }
         return true
     }

@@ -8,7 +8,7 @@ final class BrowserPeer {
     let turn: MediaTurn
     var bandwidth = BandwidthEstimator()
     /// The heights at which videos are shown, by section.
-    var heights: [String: Int] = [:]
+    var heights: [String: Int] = [:] { didSet { nextChoice = 0 } }
     var redundancy = Redundancy()
     /// Retransmissions get a quarter of the estimate, so that they cannot keep a full line full.
     var retransmissions = BitrateLimit(BandwidthEstimator.range.lowerBound)
@@ -66,7 +66,7 @@ final class BrowserPeer {
     // MARK: Receiving
 
     /// Takes SRTP or SRTCP. False if it is not authentic.
-    func take(_ datagram: ByteBuffer, on path: Path) -> Bool {
+    func take(_ datagram: ByteBuffer, on path: Path, arrival: () -> Microseconds) -> Bool {
         let type: UInt8 = datagram.getInteger(at: datagram.readerIndex + 1) ?? 0
         let isControl = (192...223).contains(type)
         guard let plain = connection.open(datagram, isControl: isControl, on: path) else { return false }
@@ -74,7 +74,7 @@ final class BrowserPeer {
         if isControl {
             for packet in RTCPPacket.all(in: plain) { take(packet) }
         } else if let packet = RTPPacket(plain) {
-            uplink.take(packet)
+            uplink.take(packet, arrival: arrival)
         }
         return true
     }
@@ -129,6 +129,10 @@ final class BrowserPeer {
                 current: layers.firstIndex { $0 === video.outlet.chosen }.map {
                     LayerChoice.Step(layer: $0, dropped: video.outlet.droppedLayers)
                 })
+        }
+        for (video, wish) in zip(videos, wishes) {
+            video.outlet.feed.demand.note(shownHeight: wish.shownHeight)
+            if video.outlet.feed.track.source == .screen, video.outlet.current != nil { participant.wasActive = true }
         }
         let isLimited = bandwidth.isLimited(at: now)
         let choice = LayerChoice(wishes, bandwidth: bandwidth.forVideo, isLimit: isLimited)

@@ -18,6 +18,7 @@ final class SecureConnection {
     private var check: (path: Path, transaction: [UInt8], at: Microseconds)?
     private var senders: Set<UInt32> = []
     private var lastHeard: Microseconds
+    private var awaitsFirstCheck = true
 
     init(with remote: Credentials, username: String, context: DTLSContext, turn: MediaTurn) throws(MediaRefusal) {
         guard let handshake = DTLSConnection(context, peerFingerprint: remote.fingerprint) else { throw .noCipher }
@@ -29,8 +30,20 @@ final class SecureConnection {
 
     var isOpen: Bool { outbound != nil }
 
+    var state: QualityMark.Connection {
+        turn.now - lastHeard > MediaLimits.lostAfter ? .lost : isOpen ? .connected : .connecting
+    }
+
+    /// True once, if the offer has waited too long for its first check.
+    func takeMissedFirstCheck() -> Bool {
+        guard awaitsFirstCheck, turn.now - lastHeard >= MediaLimits.firstCheck else { return false }
+        awaitsFirstCheck = false
+        return true
+    }
+
     /// Answers a request whose signature was checked.
     func answer(_ request: STUNMessage, on path: Path) {
+        awaitsFirstCheck = false
         turn.send(request.success(for: path.remote, password: own.password), on: path)
         if path == self.path || request.nominates { hear(on: path) }
     }

@@ -40,10 +40,10 @@ final class Uplink {
         transportSequenceID = sections.lazy.compactMap { $0.extensions[.transportSequence] }.first
     }
 
-    func take(_ packet: RTPPacket) {
+    func take(_ packet: RTPPacket, arrival: () -> Microseconds) {
         let (header, now) = (packet.header, sender.turn.now)
         if let sequence: UInt16 = packet.value(ofExtension: transportSequenceID)?.peekInteger() {
-            arrivals.note(sequence, of: header.ssrc, at: now)
+            arrivals.note(sequence, of: header.ssrc, at: arrival())
         }
         let known = routes[header.ssrc].flatMap { $0.format.includes(header.payloadType) ? $0 : nil }
         guard let route = known ?? findRoute(of: packet) else { return }

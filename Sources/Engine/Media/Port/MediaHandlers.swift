@@ -5,13 +5,19 @@ final class DatagramHandler: ChannelInboundHandler {
     typealias InboundIn = AddressedEnvelope<ByteBuffer>
 
     private let port: MediaPort
-    private let socket: Int
+    private let socket: DatagramSocket
+    private let number: Int
 
-    init(port: MediaPort, socket: Int) { (self.port, self.socket) = (port, socket) }
+    init(port: MediaPort, socket: DatagramSocket, number: Int) {
+        (self.port, self.socket, self.number) = (port, socket, number)
+    }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         let envelope = Self.unwrapInboundIn(data)
-        port.take(envelope.data, on: Path(socket: socket, remote: envelope.remoteAddress))
+        // NIO passes each datagram on before it reads the next, as long as vector reads are off.
+        port.take(envelope.data, on: Path(socket: number, remote: envelope.remoteAddress)) {
+            socket.ageOfLastDatagram()
+        }
     }
 }
 
@@ -59,7 +65,7 @@ final class StreamHandler: ChannelInboundHandler {
         guard let path, !isChecking else { return }
         let (isFirst, channel) = (worker == nil, context.channel)
         isChecking = isFirst
-        let taker = port.take(Self.unwrapInboundIn(data), on: path)
+        let taker = port.take(Self.unwrapInboundIn(data), on: path) { 0 }
         guard isFirst else { return }
         guard let taker else { return channel.close(promise: nil) }
         worker = taker

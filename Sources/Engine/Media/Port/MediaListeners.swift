@@ -70,7 +70,8 @@ actor MediaListeners {
             .channelOption(.maxMessagesPerRead, value: 32)
             .channelInitializer { [port] channel in
                 channel.eventLoop.makeCompletedFuture {
-                    try channel.pipeline.syncOperations.addHandler(DatagramHandler(port: port.value, socket: number))
+                    try channel.pipeline.syncOperations.addHandler(
+                        DatagramHandler(port: port.value, socket: socket, number: number))
                 }
             }
             .withBoundSocket(socket.duplicate()).get()

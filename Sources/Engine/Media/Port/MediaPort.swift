@@ -16,15 +16,16 @@ final class MediaPort {
         (self.workers, self.shards, self.sockets) = (workers, shards, sockets)
     }
 
+    /// - Parameter age: how long ago the datagram reached the machine.
     /// - Returns: the worker that got the datagram.
     @discardableResult
-    func take(_ datagram: ByteBuffer, on path: Path) -> MediaWorker? {
+    func take(_ datagram: ByteBuffer, on path: Path, age: () -> Microseconds) -> MediaWorker? {
         guard allows(path.remote) else {
             metrics.unproven.increment()
             return nil
         }
         let worker = workers[shards.shard(for: datagram, on: path)]
-        if !worker.deliver(datagram, on: path) { metrics.unsent.increment() }
+        if !worker.deliver(datagram, on: path, age: age) { metrics.unsent.increment() }
         return worker
     }
 

@@ -39,6 +39,9 @@ public final class MediaServer: MediaHost {
     /// The addresses that clients are told.
     public var addresses: [SocketAddress] { shards.addresses.withLockedValue { $0 } }
 
+    /// How many offers since the last call were followed by no packet. A closed port or a wrong address causes that.
+    public func takeUnreachedCount() -> Int { shards.unreached.withLockedValue { exchange(&$0, with: 0) } }
+
     /// False for an address that the system lists but does not serve yet, as IPv6 on a link that is down.
     public static func canListen(on address: SocketAddress) -> Bool { (try? DatagramSocket(boundTo: address)) != nil }
 
@@ -78,7 +81,12 @@ public final class MediaServer: MediaHost {
     }
 
     public func change(_ seat: MediaSeat, to grant: MediaGrant) {
-        worker(of: seat)?.execute { $0[seat]?.grant = grant }
+        worker(of: seat)?.execute { $0[seat]?.change(to: grant) }
+    }
+
+    public func takeActivity(of seat: MediaSeat, answer: @escaping @Sendable (Bool) -> Void) {
+        guard let worker = worker(of: seat) else { return answer(false) }
+        worker.execute { answer($0[seat].map { exchange(&$0.wasActive, with: false) } ?? false) }
     }
 
     public func remove(_ seat: MediaSeat) {

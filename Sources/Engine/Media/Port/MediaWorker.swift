@@ -34,12 +34,18 @@ final class MediaSockets: Sendable {
 
 /// Runs one switchboard on its event loop, with a clock and the port's sockets. Safe from every thread.
 final class MediaWorker: Sendable {
+    private struct Queue {
+        var datagrams: [(datagram: ByteBuffer, path: Path, arrival: Microseconds?)] = []
+        /// Only video needs arrival times, and they cannot be had later.
+        var needsArrivals = false
+    }
+
     let loop: any EventLoop
     private let switchboard: NIOLoopBound<Switchboard>
     private let isTicking: NIOLoopBoundBox<Bool>
     private let sockets: MediaSockets
     private let start = NIODeadline.now()
-    private let waiting = NIOLockedValueBox<[(datagram: ByteBuffer, path: Path)]>([])
+    private let waiting = NIOLockedValueBox(Queue())
 
     /// Must be called on the loop.
     init(_ switchboard: Switchboard, sockets: MediaSockets, loop: any EventLoop) {
@@ -54,32 +60,32 @@ final class MediaWorker: Sendable {
     func execute(_ event: @escaping @Sendable (Switchboard) -> Void) { loop.execute { self.perform(event) } }
 
     /// Takes a datagram that the port has read. False if too many wait already.
-    func deliver(_ datagram: ByteBuffer, on path: Path) -> Bool {
+    func deliver(_ datagram: ByteBuffer, on path: Path, age: () -> Microseconds) -> Bool {
         guard !loop.inEventLoop else {
-            take(datagram, on: path)
+            take(datagram, on: path) { now - age() }
             return true
         }
         let before = waiting.withLockedValue { waiting in
-            defer { if waiting.count < MediaLimits.waitingDatagrams { waiting.append((datagram, path)) } }
-            return waiting.count
+            let count = waiting.datagrams.count
+            if count < MediaLimits.waitingDatagrams {
+                waiting.datagrams.append((datagram, path, waiting.needsArrivals ? now - age() : nil))
+            }
+            return count
         }
         if before == 0 { loop.execute { self.takeWaiting() } }
         return before < MediaLimits.waitingDatagrams
     }
 
     private func takeWaiting() {
-        let datagrams = waiting.withLockedValue { waiting in
-            defer { waiting = [] }
-            return waiting
-        }
-        for (datagram, path) in datagrams { take(datagram, on: path) }
+        let datagrams = waiting.withLockedValue { exchange(&$0.datagrams, with: []) }
+        for (datagram, path, arrival) in datagrams { take(datagram, on: path) { arrival ?? now } }
     }
 
-    private func take(_ datagram: ByteBuffer, on path: Path) {
+    private func take(_ datagram: ByteBuffer, on path: Path, arrival: () -> Microseconds) {
         let turn = switchboard.value.turn
         var hasResults = false
         perform {
-            if !$0.take(datagram, on: path) { turn.metrics.unproven.increment() }
+            if !$0.take(datagram, on: path, arrival: arrival) { turn.metrics.unproven.increment() }
             hasResults = !turn.packets.isEmpty
         }
         turn.metrics.receivedBytes.increment(by: datagram.readableBytes)
@@ -113,6 +119,7 @@ final class MediaWorker: Sendable {
         loop.scheduleTask(in: .microseconds(Int64(Switchboard.tickInterval))) {
             self.isTicking.value = false
             self.perform { $0.tick() }
+            self.waiting.withLockedValue { $0.needsArrivals = self.switchboard.value.hasVideo }
         }
     }
 }

@@ -11,8 +11,8 @@ final class Inlet {
     var ssrc: UInt32?
     /// Known from the first packet too. A sender that changes it gets a new inlet.
     var codec = Codec.opus
-    /// Louder microphones have taken the room's places.
-    var isDrowned = false
+    /// It is a microphone that is not among the room's `Voices`.
+    var needsPlace: Bool
     /// A receiver needs a key frame.
     var wantsKeyFrame = false
     var senderReport: (time: UInt64, timestamp: UInt32, at: Microseconds)?
@@ -25,7 +25,7 @@ final class Inlet {
     private var wasAskedForVP8 = false
     private var nextKeyFrameRequest: Microseconds = 0
     private var soundLimit = BitrateLimit(MediaLimits.soundBitrate)
-    private var peak = (level: 0, at: 0)
+    private var loudness = Loudness()
     /// The last frames of sound, for receivers that get them again.
     private var earlier: [AudioFrame] = []
     /// Frames that were held back on purpose. Receivers must not take them for lost.
@@ -37,16 +37,18 @@ final class Inlet {
         (self.sender, self.feed) = (sender, feed)
         clockRate = feed.track.source.isVideo ? 90_000 : 48_000
         reception = Reception(clockRate: clockRate)
+        needsPlace = feed.track.source == .microphone
     }
 
     var isAllowed: Bool { feed.track.source.isAllowed(by: sender.grant) }
 
     // MARK: Sound
 
-    /// In decibels above silence. It fades slowly, and a voice that is heard has a lead, so that places do not change between words.
-    func loudness(at now: Microseconds) -> Int { fadedPeak(at: now) + (isDrowned ? 0 : 3) }
-
-    private func fadedPeak(at now: Microseconds) -> Int { max(0, peak.level - (now - peak.at) / 100_000) }
+    /// Its claim to a place among the room's voices: its loudness, and above any loudness for a priority speaker.
+    func rank(at now: Microseconds) -> Int {
+        let level = isAllowed ? loudness.level(at: now) : 0
+        return level > Loudness.speech && sender.hasPriority ? level + 128 : level
+    }
 
     /// - Parameters:
     ///   - isRedundant: the payload is RED.
@@ -56,8 +58,9 @@ final class Inlet {
         guard soundLimit.admits(bytes: packet.payload.readableBytes, at: now) else {
             return sender.refuse(bitrateOver: MediaLimits.soundBitrate)
         }
-        let loudness = 127 - Int((level ?? 25) & 0x7F)
-        if loudness > fadedPeak(at: now) { peak = (loudness, now) }
+        // Opus needs at most three bytes for silence.
+        loudness.note(packet.payload.readableBytes > 3 ? 127 - Int((level ?? 25) & 0x7F) : 0, at: now)
+        if needsPlace, isAllowed { sender.room.voices.admit(self, at: now) }
         if !reception.hasAsked(for: header.sequence) { newest = (header.timestamp, now) }
         hasRedundancy = isRedundant
         guard isRedundant else {
@@ -76,7 +79,7 @@ final class Inlet {
             let sequence = reception.take(
                 number, timestamp: frame.timestamp, isRepair: age > 0 || isRetransmission, at: sender.turn.now)
         else { return }
-        guard isAllowed, !isDrowned else {
+        guard isAllowed, !needsPlace else {
             if !isRetransmission { withheld += 1 }
             // An older frame would now get another one's number.
             reception.forgetGaps()
@@ -95,8 +98,11 @@ final class Inlet {
         earlier.append(frame)
     }
 
-    /// Tells bots that speech has ended, if its packets have stopped.
-    func checkSilence(at now: Microseconds) { tellBots(gate.tick(at: now)) }
+    /// Counts speech as activity, and tells bots that it has ended if its packets have stopped.
+    func checkSpeech(at now: Microseconds) {
+        if rank(at: now) > Loudness.speech { sender.wasActive = true }
+        tellBots(gate.tick(at: now))
+    }
 
     func endSpeech() { tellBots(gate.close()) }
 

@@ -11,6 +11,7 @@ struct MediaMetrics {
     let unproven = Counter(label: "flux_voice_dropped_packets_total", dimensions: [("reason", "unproven")])
     let overLimit = Counter(label: "flux_voice_dropped_packets_total", dimensions: [("reason", "limit")])
     let unsent = Counter(label: "flux_voice_dropped_packets_total", dimensions: [("reason", "socket")])
+    let unreached = Counter(label: "flux_voice_unreached_total")
     let retransmissions = Counter(label: "flux_voice_retransmissions_total")
     let keyFrameRequests = Counter(label: "flux_voice_key_frame_requests_total")
     let upwardLoss = Recorder(label: "flux_voice_loss_ratio", dimensions: [("direction", "in")])

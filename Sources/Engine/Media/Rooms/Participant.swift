@@ -9,7 +9,7 @@ final class Participant {
     /// Bots know this participant's voice by it.
     let ssrc: UInt32
     let turn: MediaTurn
-    var grant: MediaGrant
+    private(set) var grant: MediaGrant
     var signal: @Sendable (MediaSignal) -> Void
     var browser: BrowserPeer?
     var bot: BotPeer?
@@ -18,7 +18,11 @@ final class Participant {
     /// When that question is due its answer.
     var discoveryDue: Microseconds?
     var line = LineQuality()
-    private(set) var mark = QualityMark()
+    private(set) var mark = QualityMark(connection: .connecting)
+    /// The person has done something since the channel's owner last asked.
+    var wasActive = false
+    var wantsPriority = false { didSet { reviewPriority() } }
+    private(set) var hasPriority = false
     private var limit = BitrateLimit(MediaLimits.bitrate)
     private var nextWarning: Microseconds = 0
 
@@ -32,6 +36,13 @@ final class Participant {
     var seat: MediaSeat { MediaSeat(room: room.id, user: user) }
 
     func tell(_ op: MediaOpcode, _ body: JSON) { turn.signals.append((signal, .message(op: op.rawValue, body))) }
+
+    func change(to grant: MediaGrant) {
+        let leavesAudience = self.grant.isSuppressed && !grant.isSuppressed
+        self.grant = grant
+        if leavesAudience { room.announceMark(of: self) }
+        reviewPriority()
+    }
 
     /// Counts an authentic packet against the participant's bit rate.
     func admits(bytes: Int) -> Bool {
@@ -48,6 +59,27 @@ final class Participant {
         tell(.limit, ["code": "BITRATE", "message": .string(message), "limit": JSON(limit)])
     }
 
+    func reviewConnection() {
+        let latest = browser?.connection.state ?? (bot?.hasReachedPort == true ? .connected : .connecting)
+        guard latest != line.connection else { return }
+        line.connection = latest
+        reviewMark()
+        reviewPriority()
+    }
+
+    /// Somebody who drops out with the key held must not keep the others quiet.
+    private func reviewPriority() {
+        let latest = wantsPriority && grant.mayTakePriority && grant.speaks && line.connection == .connected
+        guard latest != hasPriority else { return }
+        hasPriority = latest
+        room.announcePriority(of: self)
+    }
+
+    func showPriority(of other: Participant) {
+        let flags = other.hasPriority ? 5 : 0
+        tell(.speaking, ["user_id": JSON(other.user), "ssrc": JSON(Int(other.ssrc)), "speaking": JSON(flags)])
+    }
+
     func reviewMark() {
         let latest = line.mark(after: mark)
         guard latest != mark else { return }
@@ -57,13 +89,21 @@ final class Participant {
 
     func showMark(of other: Participant) {
         let reason = other.mark.reason.map { JSON.string($0.rawValue) } ?? .null
-        tell(.quality, ["user_id": JSON(other.user), "quality": .string(other.mark.grade.rawValue), "reason": reason])
+        tell(
+            .quality,
+            [
+                "user_id": JSON(other.user), "quality": .string(other.mark.grade.rawValue), "reason": reason,
+                "connection": .string(other.mark.connection.rawValue),
+            ])
     }
 
     func disconnect() {
         browser?.close()
         bot?.close()
         (browser, bot, line) = (nil, nil, LineQuality())
+        // Somebody who is removed for their silence stays lost for the others.
+        if mark.connection == .lost { line.connection = .lost }
+        reviewPriority()
         reviewMark()
     }
 }

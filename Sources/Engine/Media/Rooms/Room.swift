@@ -6,6 +6,7 @@ final class Feed {
     /// The sender's streams: one for sound, and one for each size of a video.
     var layers: [Inlet] = []
     var outlets: [Outlet] = []
+    var demand = VideoDemand()
 
     init(_ track: Track) { self.track = track }
 
@@ -15,6 +16,19 @@ final class Feed {
         let live = layers.filter { $0.isAllowed && $0.newest.map { newest - $0.at < 1_500_000 } == true }
         // A larger layer is offered when its cost is known.
         return live.filter { $0 === live.first || $0.bitrates[0] > 0 }
+    }
+
+    func tick(at now: Microseconds) {
+        if !track.source.isVideo {
+            layers.first?.checkSpeech(at: now)
+        } else if demand.review(at: now) {
+            tellDemand()
+        }
+    }
+
+    func tellDemand() {
+        guard let height = demand.height else { return }
+        layers.first?.sender.tell(.demand, ["source": .string(track.source.rawValue), "height": JSON(height)])
     }
 }
 
@@ -28,19 +42,23 @@ final class Room {
     private(set) var feeds: [Track: Feed] = [:]
     /// Bots do not subscribe; they hear every microphone.
     var bots: [BotPeer] = []
-    /// The participants whom the room was told to be on a line that is not good.
-    private var troubled: Set<UserID> = []
+    var voices = Voices()
+    /// The participants whose marks the room was told.
+    private var marked: Set<UserID> = []
 
     init(_ id: ChannelID) { self.id = id }
 
     func add(_ participant: Participant) {
         participants[participant.user] = participant
         for bot in bots { bot.participant.tell(.clientsConnect, ["user_ids": [JSON(participant.user)]]) }
+        announceMark(of: participant)
     }
 
     func remove(_ participant: Participant) {
         participants[participant.user] = nil
+        participant.wantsPriority = false
         participant.disconnect()
+        marked.remove(participant.user)
         for bot in bots { bot.forget(participant) }
     }
 
@@ -53,7 +71,8 @@ final class Room {
 
     func stopSending(_ feed: Feed) {
         feed.layers.first?.endSpeech()
-        feed.layers = []
+        (feed.layers, feed.demand) = ([], VideoDemand())
+        voices.remove(feed)
         for outlet in feed.outlets { outlet.pause() }
         if feed.outlets.isEmpty { feeds[feed.track] = nil }
     }
@@ -65,26 +84,25 @@ final class Room {
     }
 
     func announceMark(of participant: Participant) {
-        let wasTold = troubled.remove(participant.user) != nil
-        guard wasTold || participant.grant.speaks || participants.count < Self.smallRoom else {
+        let isShown = !participant.grant.isSuppressed || participants.count < Self.smallRoom
+        guard marked.remove(participant.user) != nil || isShown else {
             if participant.browser != nil { participant.showMark(of: participant) }
             return
         }
-        if participant.mark.grade != .good { troubled.insert(participant.user) }
+        if isShown || participant.mark.grade != .good { marked.insert(participant.user) }
         for other in participants.values where other.browser != nil { other.showMark(of: participant) }
     }
 
-    func showMarks(to newcomer: Participant) {
-        for user in troubled { participants[user].map(newcomer.showMark) }
+    func announcePriority(of participant: Participant) {
+        for other in participants.values where other.browser != nil { other.showPriority(of: participant) }
     }
 
-    /// Lets only the loudest microphones through, so that the cost of a full room grows with its size, and not with the square.
-    func chooseVoices(at now: Microseconds) {
-        var microphones: [(inlet: Inlet, loudness: Int)] = []
-        for feed in feeds.values where feed.track.source == .microphone {
-            if let inlet = feed.layers.first, inlet.isAllowed { microphones.append((inlet, inlet.loudness(at: now))) }
+    /// Tells a browser what it has missed before its offer, or while its socket was away.
+    func brief(_ newcomer: Participant) {
+        for other in marked.union([newcomer.user]).compactMap({ participants[$0] }) {
+            newcomer.showMark(of: other)
+            if other.hasPriority { newcomer.showPriority(of: other) }
         }
-        if microphones.count > MediaLimits.voices { microphones.sort { $0.loudness > $1.loudness } }
-        for (rank, microphone) in microphones.enumerated() { microphone.inlet.isDrowned = rank >= MediaLimits.voices }
+        for source in [MediaSource.camera, .screen] { feeds[Track(source: source, user: newcomer.user)]?.tellDemand() }
     }
 }

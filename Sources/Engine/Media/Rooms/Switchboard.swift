@@ -7,6 +7,8 @@ final class Switchboard {
     static let tickInterval: Microseconds = 50_000
 
     let turn: MediaTurn
+    /// Whether anybody was asked for video at the last tick.
+    private(set) var hasVideo = false
     private let configuration: MediaConfiguration
     private let shards: Shards
     private let shard: Int
@@ -52,8 +54,10 @@ final class Switchboard {
         guard let participant = self[seat] else {
             return turn.signals.append((signal, MediaRefusal.nothingToResume.signal))
         }
-        (participant.grant, participant.signal) = (grant, signal)
+        participant.signal = signal
         participant.tell(.resumed, nil)
+        participant.change(to: grant)
+        if participant.browser != nil { participant.room.brief(participant) }
         participant.bot?.brief()
     }
 
@@ -94,8 +98,11 @@ final class Switchboard {
             participant.bot = try BotPeer(participant, mode: mode, path: path)
             participant.bot?.brief()
         case .heights(let heights): participant.browser?.heights = heights
-        case .speaking(let flags):
+        case .activity: participant.wasActive = true
+        case .speaking(let asked):
+            participant.wantsPriority = asked & 4 != 0
             guard participant.grant.speaks else { return }
+            let flags = participant.grant.mayTakePriority ? asked : asked & 3
             for bot in participant.room.bots where bot !== participant.bot { bot.introduce(participant, flags: flags) }
         }
     }
@@ -110,14 +117,15 @@ final class Switchboard {
             with: credentials, username: shards.makeUsername(for: shard), context: dtls, turn: turn)
         let peer = BrowserPeer(participant, over: connection)
         (participant.browser, byUsername[peer.connection.own.username]) = (peer, peer)
-        participant.room.showMarks(to: participant)
+        participant.room.brief(participant)
         return peer
     }
 
     // MARK: Datagrams
 
     /// Sorts a datagram by its first byte (RFC 7983). False if it proves nothing; it then gets no answer.
-    func take(_ datagram: ByteBuffer, on path: Path) -> Bool {
+    /// - Parameter arrival: when it reached the machine. Only video asks, because that may cost a system call.
+    func take(_ datagram: ByteBuffer, on path: Path, arrival: () -> Microseconds) -> Bool {
         guard datagram.readableBytes <= MediaLimits.datagramBytes, let first: UInt8 = datagram.peekInteger() else {
             return false
         }
@@ -130,7 +138,7 @@ final class Switchboard {
             do { try peer.connection.take(handshake: datagram, on: path) } catch { refuse(peer.participant, error) }
             return true
         case 128...191:
-            if let peer = byPath[path] { return peer.take(datagram, on: path) }
+            if let peer = byPath[path] { return peer.take(datagram, on: path, arrival: arrival) }
             return datagram.getInteger(at: datagram.readerIndex + 8).flatMap { bySSRC[$0]?.bot?.take(datagram) }
                 ?? false
         default: return false
@@ -189,14 +197,20 @@ final class Switchboard {
     func tick() {
         for participant in bySSRC.values {
             answerDiscovery(of: participant)
+            if participant.browser?.connection.takeMissedFirstCheck() == true {
+                turn.metrics.unreached.increment()
+                shards.unreached.withLockedValue { $0 += 1 }
+            }
+            participant.reviewConnection()
             participant.bot?.tick()
             do { try participant.browser?.tick() } catch { refuse(participant, error) }
         }
         var load = Shards.Load(rooms: rooms.count, participants: bySSRC.count)
+        hasVideo = false
         for room in rooms.values {
-            room.chooseVoices(at: turn.now)
             for feed in room.feeds.values where !feed.layers.isEmpty {
-                feed.layers[0].checkSilence(at: turn.now)
+                feed.tick(at: turn.now)
+                if feed.track.source.isVideo, feed.demand.height != 0 { hasVideo = true }
                 load.incomingStreams += feed.layers.count
                 load.outgoingStreams += feed.outlets.count
             }

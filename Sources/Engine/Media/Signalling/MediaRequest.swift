@@ -25,6 +25,8 @@ enum MediaOpcode: Int {
     case quality = 101
     case limit = 102
     case codec = 103
+    case demand = 104
+    case activity = 105
 }
 
 enum MediaSource: String {
@@ -37,7 +39,8 @@ enum MediaSource: String {
         switch self {
         case .microphone: grant.speaks
         case .camera: grant.showsCamera
-        case .screen, .screenSound: grant.showsScreen
+        case .screen: grant.showsScreen
+        case .screenSound: grant.playsScreenSound
         }
     }
 }
@@ -55,7 +58,9 @@ enum MediaRequest {
     case offer(SDPOffer, tracks: [String: Track])
     case plainUDP(BotCipher.Mode, port: Int?)
     case heights([String: Int])
+    /// The flags are 1 for the microphone, 2 for a stream's sound and 4 for priority.
     case speaking(Int)
+    case activity
 
     /// Nil for an op without meaning here. Discord's libraries send some.
     init?(op: Int, _ body: JSON) throws(MediaRefusal) {
@@ -70,7 +75,8 @@ enum MediaRequest {
             self = .plainUDP(mode, port: body["data"]?["port"]?.coercedInt)
         case .selectProtocol: throw MediaRefusal(code: 4012, reason: "Unknown protocol.")
         case .heights: self = .heights(try Self.heights(body["heights"]))
-        case .speaking: self = .speaking((body["speaking"]?.coercedInt ?? (body["speaking"] == true ? 1 : 0)) & 3)
+        case .speaking: self = .speaking((body["speaking"]?.coercedInt ?? (body["speaking"] == true ? 1 : 0)) & 7)
+        case .activity: self = .activity
         default: return nil
         }
     }

@@ -7,11 +7,14 @@ extension VoiceCoordinator {
     /// Gives a participant a seat, or brings its grant up to date.
     func seat(_ state: VoiceState) {
         guard let channelID = state.channelID, let channel = venue.channel(channelID) else { return }
-        let grant = state.grant(bitrate: channel.bitrate)
+        let rights = try? venue.voiceRights(of: state.userID, in: channelID)
+        var grant = state.grant(bitrate: channel.bitrate)
+        grant.mayTakePriority = rights?.permissions.contains(.prioritySpeaker) == true
         guard let seat = seats[state.userID] else {
             // Swift's default generator is the kernel's secure one.
             seats[state.userID] = VoiceSeat(
-                place: MediaSeat(room: channelID, user: state.userID), secret: .random(in: 0 ... .max), grant: grant)
+                place: MediaSeat(room: channelID, user: state.userID), secret: .random(in: 0 ... .max), grant: grant,
+                mayBeAFK: rights?.isBot == false && channel.kind == .voice)
             return
         }
         seats[state.userID]?.grant = grant

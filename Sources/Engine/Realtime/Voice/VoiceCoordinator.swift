@@ -84,6 +84,7 @@ final class VoiceCoordinator {
             if wish.reconnects || seats[userID]?.awaitsBot == true { unseat(userID) }
             // Libraries repeat op 4 when they have lost their socket, and wait for both events.
             if wish.isBot, seats[userID]?.socket == nil { seats[userID]?.needsInvitation = true }
+            seats[userID]?.idleSince = nil
             set(state)
             claim(state)
             return refusal
@@ -182,6 +183,7 @@ final class VoiceCoordinator {
     /// Every few seconds.
     func makeRound() {
         for state in table.states.values { claim(state) }
+        reviewIdleSeats()
         endDetachedMedia()
         journal.expire(at: loop.now)
         storeSoon()

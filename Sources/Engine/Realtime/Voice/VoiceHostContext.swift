@@ -4,6 +4,9 @@ import FluxCore
 protocol VoiceHostContext: Conversation {
     var voiceHost: VoiceHost { get }
 
+    /// The channel to which idle people are moved, and after how long.
+    var afk: (channelID: ChannelID, seconds: Int)? { get }
+
     /// - Throws: the reason why the user may not be in that channel.
     func voiceRights(of userID: UserID, in channelID: ChannelID) throws(APIError) -> VoiceRights
 

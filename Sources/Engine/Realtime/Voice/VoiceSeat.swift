@@ -14,6 +14,10 @@ struct VoiceSeat {
     /// The secret part of the token.
     let secret: UInt128
     var grant: MediaGrant
+    /// Bots and people on a stage are never moved to the AFK channel.
+    var mayBeAFK = false
+    /// Nil until the round after a join or an op 4.
+    var idleSince: UInt64?
     var needsInvitation = true
     var socket: VoiceSocketID?
     /// Set while the media wait for op 7.

@@ -49,6 +49,7 @@ struct VoiceState: Sendable, Equatable {
         grant.speaks = !(selfMute || mute || suppress)
         grant.hears = !(selfDeaf || deaf)
         (grant.showsCamera, grant.showsScreen, grant.bitrate) = (selfVideo, selfStream, bitrate)
+        (grant.playsScreenSound, grant.isSuppressed) = (selfStream && !mute, suppress)
         return grant
     }
 

@@ -20,7 +20,8 @@ class Caller:
     """Somebody who sends a buzz and a picture, and receives the sources of `other`."""
 
     def __init__(self, client, guild, channel, other, node=None):
-        self.voice = VoiceSocket(Talker(client, guild).join(channel, self_video=True), node).admitted()
+        self.talker = Talker(client, guild)
+        self.voice = VoiceSocket(self.talker.join(channel, self_video=True), node).admitted()
         self.peer = RTCPeerConnection(RTCConfiguration(iceServers=[], bundlePolicy=RTCBundlePolicy.MAX_BUNDLE))
         self.peer.addTransceiver(Buzz(), "sendonly")
         self.peer.addTransceiver(VideoStreamTrack(), "sendonly")

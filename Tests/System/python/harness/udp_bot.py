@@ -18,7 +18,8 @@ SILENCE = b"\xf8\xff\xfe"
 
 class UDPBot:
     def __init__(self, client, guild, channel, node=None):
-        self.voice = VoiceSocket(Talker(client, guild).join(channel), node)
+        self.talker = Talker(client, guild)
+        self.voice = VoiceSocket(self.talker.join(channel), node)
         self.ready = self.voice.expect(2)["d"]
         self.udp, self.sent = socket.socket(type=socket.SOCK_DGRAM), 0
         self.udp.settimeout(TIMEOUT)

@@ -44,8 +44,8 @@ class VoiceSocket:
 
     send = Gateway.send
 
-    def expect(self, op):
-        while (payload := json.loads(self.socket.recv(TIMEOUT)))["op"] != op:
+    def expect(self, op, **fields):
+        while (payload := json.loads(self.socket.recv(TIMEOUT)))["op"] != op or any(payload["d"][key] != fields[key] for key in fields):
             pass
         return payload
 

@@ -5,6 +5,7 @@ import FluxCore
 
 extension DirectConversation: VoiceHostContext {
     var voiceHost: VoiceHost { .direct(value.id) }
+    var afk: (channelID: ChannelID, seconds: Int)? { nil }
 
     func voiceRights(of userID: UserID, in channelID: ChannelID) throws(APIError) -> VoiceRights {
         let permissions = try permissions(of: userID, in: channelID)

@@ -6,6 +6,12 @@ extension GuildHome: VoiceHostContext {
     var voiceHost: VoiceHost { .guild(guildID) }
     var voiceCoordinator: VoiceCoordinator { loop.voice.coordinator(of: self, epoch: epoch) }
 
+    var afk: (channelID: ChannelID, seconds: Int)? {
+        guard let guild = state?.guild, let channelID = guild.afkChannelID else { return nil }
+        // An import may bring a shorter time than the API allows.
+        return (channelID, max(guild.afkTimeout, 60))
+    }
+
     func voiceRights(of userID: UserID, in channelID: ChannelID) throws(APIError) -> VoiceRights {
         guard let rights = try state?.voiceRights(of: userID, in: channelID, at: .now()) else { throw .unknownChannel }
         return rights
