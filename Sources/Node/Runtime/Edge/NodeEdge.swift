@@ -90,6 +90,7 @@ package struct NodeEdge: Sendable {
 
         let adminState = AdminStateCache(store.database) { name, value in
             switch name {
+            case .unreachedMediaPort: break
             case .announcement: realtime.tellPeople(.announcementUpdate, ["announcement": value ?? .null])
             case .logLevel:
                 LogSink.standardError.levelOverride = value?["text"]?.stringValue.flatMap(Logger.Level.init(rawValue:))

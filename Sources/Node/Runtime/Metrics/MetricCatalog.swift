@@ -120,6 +120,8 @@ public enum MetricCatalog {
         MetricDefinition("flux_voice_bytes_total", .counter, "Bytes on the media port, by direction."),
         MetricDefinition(
             "flux_voice_dropped_packets_total", .counter, "Media packets dropped: unproven, limit or socket."),
+        MetricDefinition(
+            "flux_voice_unreached_total", .counter, "Connection attempts that never reached the media port."),
         MetricDefinition("flux_voice_retransmissions_total", .counter, "Video packets sent again."),
         MetricDefinition("flux_voice_key_frame_requests_total", .counter, "Key frames asked of senders."),
         MetricDefinition(

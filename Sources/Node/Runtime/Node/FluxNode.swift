@@ -245,6 +245,9 @@ public final class FluxNode: Sendable {
         await jobs.deferJobs { [admission = edge.admission] in admission.isOverloaded }
         await jobs.start(backups.jobs)
         await jobs.start(edge.jobs + followAddresses(of: engine.media, card, in: directory))
+        if let media = engine.media {
+            await jobs.start([media.reachabilityJob(database: store.database, logger: logger)])
+        }
         let server = try await RunningServer.start(named: "listen \(card.listen)", logger: quietLogger) { onListening in
             try edge.server(quietLogger: self.quietLogger, onListening: onListening)
         }

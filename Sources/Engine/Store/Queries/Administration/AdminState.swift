@@ -6,6 +6,8 @@ public struct AdminState: Sendable {
     public enum Name: String, Sendable {
         case announcement
         case logLevel = "log_level"
+        /// Written by a node: the addresses that a call could not reach, at the time of the id.
+        case unreachedMediaPort = "unreached_media_port"
     }
 
     /// The most banned addresses and networks. Every request is compared with them.

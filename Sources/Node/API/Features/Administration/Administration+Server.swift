@@ -13,11 +13,17 @@ extension Administration {
         }
         admin(
             .get, "/admin/status", "Get the version and the last backup",
-            response: ["version": .text, "last_backup_at": .nullable(.time)]
+            response: [
+                "version": .text, "last_backup_at": .nullable(.time),
+                "unreached_media_port": .nullable(["addresses": .text, "at": .time]),
+            ]
         ) { _ in
             let last = try await LastBackup.read(from: system.database)
             let begun: JSON = last.map { .string($0.begunAt.iso8601) } ?? .null
-            return ["version": .string(FluxVersion.text), "last_backup_at": begun]
+            return [
+                "version": .string(FluxVersion.text), "last_backup_at": begun,
+                "unreached_media_port": try await unreachedMediaPort(),
+            ]
         }
         admin(.get, "/admin/settings", "List server settings", response: .object) { _ in try await settings.list() }
         admin(
@@ -76,6 +82,13 @@ extension Administration {
             try await adminState.refresh()
             return ["deleted": true]
         }
+    }
+
+    private func unreachedMediaPort() async throws -> JSON {
+        guard let entry = try await adminState.store.current()[.unreachedMediaPort],
+            let id = entry["id"]?.snowflakeValue
+        else { return .null }
+        return ["addresses": entry["text"] ?? "", "at": .string(id.timestamp.iso8601)]
     }
 
     private func current(_ name: AdminState.Name) async throws -> JSON {
