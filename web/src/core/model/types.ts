@@ -187,6 +187,9 @@ export interface Guild {
   description: string | null;
   owner_id: Id;
   system_channel_id: Id | null;
+  afk_channel_id?: Id | null;
+  /** Seconds. */
+  afk_timeout?: number;
   system_channel_flags?: number;
   verification_level?: number;
   preferred_locale?: string;

@@ -26,6 +26,12 @@ const figures = [
   "nodes",
 ] as const;
 
+interface Status {
+  version: string;
+  last_backup_at: string | null;
+  unreached_media_port?: { addresses: string; at: string } | null;
+}
+
 const path = "/admin/announcement";
 
 const formatAge = (time: string) => formatRelative(Math.min(Date.parse(time), now.get()));
@@ -51,9 +57,10 @@ export function OverviewPage() {
           </dl>
         )}
       </Query>
-      <Query<{ version: string; last_backup_at: string | null }> path="/admin/status">
-        {({ version, last_backup_at: backup }) => (
+      <Query<Status> path="/admin/status">
+        {({ version, last_backup_at: backup, unreached_media_port: port }) => (
           <ul className="options">
+            {port && <Row title={t.mediaPort} facts={[formatAge(port.at), t.mediaPortHint(port.addresses)]} />}
             <Row title={t.version} facts={[version]} />
             <Row title={t.lastBackup} facts={backup ? [formatAge(backup), formatTimestamp(backup)] : [t.noBackup]} />
           </ul>

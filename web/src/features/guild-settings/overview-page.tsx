@@ -4,6 +4,7 @@ import { notificationStrings } from "strings/notification";
 import { matchLanguage } from "../../core/i18n/catalogue";
 import { languageName } from "../../core/i18n/language-name";
 import { type Language, languages } from "../../core/i18n/strings";
+import { formatDuration } from "../../core/i18n/times";
 import { ChannelType, type Guild } from "../../core/model/types";
 import { allMessagesFeature } from "../../core/notifications/should-notify";
 import { client } from "../../core/start";
@@ -20,6 +21,7 @@ const locales: Partial<Record<Language, string>> = { en: "en-US", es: "es-ES" };
 
 /** The server enforces level 1 like 0, and 4 like 3. */
 const enforcedLevels = ["0", "0", "2", "3", "3"];
+const afkTimeouts = [60, 300, 900, 1800, 3600];
 
 /** The community's name, pictures and greeting. */
 export function OverviewPage({ guild }: { guild: Guild }) {
@@ -30,12 +32,18 @@ export function OverviewPage({ guild }: { guild: Guild }) {
     () => client.store.channelsOf(guild.id).filter(({ type }) => type === ChannelType.text),
     [guild.id],
   );
+  const voiceChannels = useValue(
+    () => client.store.channelsOf(guild.id).filter(({ type }) => type === ChannelType.voice),
+    [guild.id],
+  );
   const edit = useFormEdits(`guild ${guild.id}`, {
     name: guild.name,
     description: guild.description ?? "",
     icon: guild.icon,
     banner: guild.banner,
     system_channel_id: guild.system_channel_id ?? "",
+    afk_channel_id: guild.afk_channel_id ?? "",
+    afk_timeout: guild.afk_timeout ?? 300,
     preferred_locale: guild.preferred_locale ?? "en-US",
     verification_level: guild.verification_level ?? 0,
     default_message_notifications: guild.features.includes(allMessagesFeature) ? 0 : 1,
@@ -56,6 +64,7 @@ export function OverviewPage({ guild }: { guild: Guild }) {
       ...(announcesJoins !== undefined && { system_channel_flags }),
       ...("description" in changes && { description: changes.description?.trim() || null }),
       ...("system_channel_id" in changes && { system_channel_id: changes.system_channel_id || null }),
+      ...("afk_channel_id" in changes && { afk_channel_id: changes.afk_channel_id || null }),
     };
     return saveGuild(t.notSaved, guild, body);
   };
@@ -127,6 +136,21 @@ export function OverviewPage({ guild }: { guild: Guild }) {
           onChange={(announcesJoins) => edit.change({ announcesJoins })}
         />
       </div>
+      <Select
+        label={t.afkChannel}
+        hint={t.afkChannelHint}
+        value={value.afk_channel_id}
+        onChange={(afk_channel_id) => edit.change({ afk_channel_id })}
+        options={[{ value: "", label: t.noAfkChannel }, ...voiceChannels.map(({ id, name }) => ({ value: id, label: name ?? "" }))]}
+      />
+      {value.afk_channel_id && (
+        <Select
+          label={t.afkTimeout}
+          value={String(value.afk_timeout)}
+          onChange={(seconds) => edit.change({ afk_timeout: Number(seconds) })}
+          options={afkTimeouts.map((seconds) => ({ value: String(seconds), label: formatDuration(seconds) }))}
+        />
+      )}
       <Select
         label={notifications.guildDefault}
         hint={notifications.guildDefaultHint}

@@ -19,5 +19,7 @@ export const icons = {
   speakerView: "M3.5 4h13v8.5h-13zM3.5 16h2.5M8.8 16h2.4M14 16h2.5",
   good: "M5 16v-3M10 16V9M15 16V4",
   poor: "M5 16v-3M10 16V9M15 16v-.01",
+  connecting: "M5 16v-.01M10 16v-.01M15 16v-.01",
+  lost: "M5 16v-.01M10 16v-.01M15 16v-.01M7 5l6 6M13 5l-6 6",
   bad: "M5 16v-3M10 16v-.01M15 16v-.01",
 } as const;

@@ -9,7 +9,7 @@ import { useValue } from "../../ui/value";
 import { MemberAvatar } from "../avatars/member-avatar";
 import { playback, qualities } from "./call";
 import { icons } from "./icons";
-import { voiceSession } from "./state";
+import { myId, voiceSession } from "./state";
 
 export function useName({ user_id, guild_id }: VoiceState): string {
   return useValue(() => client.store.nameOf(user_id, guild_id ?? undefined), [user_id, guild_id]);
@@ -57,14 +57,17 @@ export function useQuality({ user_id, channel_id }: Pick<VoiceState, "user_id" |
     () => voiceSession.get()?.channel === channel_id && voiceSession.get()?.status === "connected",
     [channel_id],
   );
-  const { quality = "good", reason } = useValue(() => qualities.get(user_id), [user_id]) ?? {};
+  // An older node tells only of trouble. A newer one tells of everybody who has reached it, oneself included.
+  const untold = useValue(() => (qualities.get(myId())?.connection ? "connecting" : "connected"), []);
+  const { connection = untold, quality: grade = "good", reason } = useValue(() => qualities.get(user_id), [user_id]) ?? {};
+  const quality = connection === "connected" ? grade : connection;
   const label = t.quality[quality] + (reason ? `: ${t.reasons[reason]}` : "");
   return isKnown ? { quality, label } : undefined;
 }
 
 export function QualityIndicator({ state }: { state: Pick<VoiceState, "user_id" | "channel_id"> }) {
   const rated = useQuality(state);
-  return rated ? <Indicator icon={icons[rated.quality]} label={rated.label} tone={rated.quality} /> : null;
+  return rated ? <Indicator icon={icons[rated.quality]} label={rated.label} tone={rated.quality === "lost" ? "bad" : rated.quality} /> : null;
 }
 
 function Indicator({ icon, label, tone }: { icon: IconName; label: string; tone?: string }) {

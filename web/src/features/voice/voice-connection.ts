@@ -25,6 +25,8 @@ export interface Quality {
   readonly user_id: Id;
   readonly quality: "good" | "poor" | "bad";
   readonly reason: "loss" | "delay" | "bandwidth" | null;
+  /** An older node does not say. */
+  readonly connection?: "connecting" | "connected" | "lost";
 }
 
 interface VoiceConnectionDeps extends Pick<PeerDeps, "received" | "connected"> {

@@ -134,6 +134,8 @@ function labelOf(key: string): string {
     icon_hash: t.icon,
     banner_hash: t.banner,
     system_channel_id: t.systemChannel,
+    afk_channel_id: t.afkChannel,
+    afk_timeout: t.afkTimeout,
     verification_level: t.verification,
     preferred_locale: t.language,
     default_message_notifications: getStrings(notificationStrings).guildDefault,
