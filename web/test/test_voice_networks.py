@@ -14,7 +14,7 @@ from support.media_line import MediaLine
 from support.nodes import Cluster, free_port, serve
 from support.people import CHROMIUM, FLAGS
 from support.webdriver import FirefoxWithSpeakers
-from voices import button, gather, grows, guest, hears, hears_only_on_the_left, join, needs_guests, sees, share, stats, total, watch
+from voices import button, gather, grows, guest, hears, hears_only_on_the_left, join, needs_guests, sees, share, stats, total, uploaded_layers, watch
 
 HOST, HOST_V6 = "10.77.0.1", "fd77::1"
 each_browser = pytest.mark.parametrize("browser", ["chromium", "firefox"])
@@ -202,6 +202,20 @@ def test_the_frame_rate_is_halved_before_the_size_changes(call, line):
         ben.until(share_of_large_frames, share_of_frames)
     ben.page.set_viewport_size({"width": 360, "height": 480})
     ben.until(lambda: total(ben, "video", "frameHeight"), 180)
+
+
+@each_browser
+def test_only_the_layers_that_somebody_needs_are_uploaded(call, browser):
+    ada, ben = call({"listen": f"{HOST}:0"}, browsers=(browser, "chromium"), sound="speech", cameraHeight=360)
+    wide = ben.page.viewport_size
+    ben.page.set_viewport_size({"width": 360, "height": 480})
+    ada.until(lambda: uploaded_layers(ada), ["l"])
+    sees(ben)
+    ben.page.set_viewport_size(wide)
+    button(ben, "Disconnect").click()
+    ada.until(lambda: uploaded_layers(ada), [])
+    join(ben)
+    ben.until(lambda: total(ben, "video", "frameHeight"), 360)
 
 
 def codec_of(person):

@@ -206,6 +206,13 @@ def stands_still(person: Person, kind: str = "audio", field: str = "totalAudioEn
     person.until(rests, True)
 
 
+def uploaded_layers(person: Person) -> list[str]:
+    """The rids of the video layers of which frames are sent in the next two seconds."""
+    before = {one["id"]: one.get("framesSent", 0) for one in stats(person, "outbound-rtp", "video")}
+    person.page.evaluate("() => new Promise((done) => setTimeout(done, 2000))")
+    return sorted(one["rid"] for one in stats(person, "outbound-rtp", "video") if one.get("framesSent", 0) > before.get(one["id"], 0))
+
+
 def media_nodes(server: Cluster) -> list[Node]:
     """The running nodes that have a room."""
 

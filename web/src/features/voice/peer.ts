@@ -7,6 +7,7 @@ import {
   kindOf,
   layersOf,
   parseTrackKey,
+  pauseUnwanted,
   type Section,
   type Source,
   type TrackKey,
@@ -47,10 +48,17 @@ export class Peer {
   #sections: Section[] = [];
   /** The sources with a receiver who cannot play H.264. */
   readonly #needsVP8 = new Set<Source>();
-  readonly #statsTimer = setInterval(() => this.#adjustBuffers(), statsIntervalMs);
+  /** The greatest height at which anybody shows each own video. An older node does not say. */
+  readonly #demand = new Map<Source, number>();
+  readonly #statsTimer = setInterval(() => {
+    void this.#adjustBuffers();
+    // No event says that a shared window has changed its size, on which the layers depend.
+    if (this.#latest?.send.screen) void this.update(this.#latest);
+  }, statsIntervalMs);
   /** By SSRC. */
   #targets = new Map<number, JitterTarget>();
   #next: DesiredMedia | undefined;
+  #latest: DesiredMedia | undefined;
   #isBusy = false;
   #offered = "";
   #shown = "{}";
@@ -71,6 +79,7 @@ export class Peer {
 
   async update(desired: DesiredMedia): Promise<void> {
     this.#next = desired;
+    this.#latest = desired;
     if (this.#isBusy) return;
     this.#isBusy = true;
     try {
@@ -94,6 +103,11 @@ export class Peer {
     this.#needsVP8.add(source);
   }
 
+  /** Takes effect with the next update. */
+  setDemand(source: Source, height: number): void {
+    this.#demand.set(source, height);
+  }
+
   close(): void {
     clearInterval(this.#statsTimer);
     clearTimeout(this.#recovery);
@@ -106,7 +120,7 @@ export class Peer {
       const kind = kindOf(source);
       const { width = 0, height = 0 } = track?.getSettings() ?? {};
       const sound = source === "microphone" ? { maxBitrate: bitrate } : {};
-      const sendEncodings = kind === "video" ? layersOf(source, width * height, stream) : [sound];
+      const sendEncodings = kind === "video" ? pauseUnwanted(layersOf(source, width * height, stream), height, this.#demand.get(source)) : [sound];
       // A listener has the microphone's section too, because an offer needs one.
       if (!this.#senders.has(source) && (track || source === "microphone")) {
         this.#senders.set(source, this.#add(kind, { direction: "sendonly", sendEncodings }));
