@@ -1,3 +1,4 @@
+import CPostgres
 import Foundation
 
 /// Runs `pg_dump` and `pg_restore` on one database. Its password stays out of their command lines.
@@ -95,6 +96,13 @@ public struct DumpPrograms: Sendable {
         }
         if let password = connection.values["password"] { command.environment["PGPASSWORD"] = password }
         command.standardOutput = output
+        // A frozen server's kernel still answers keepalives. Three tries allow for a server that is only busy.
+        command.watchdog = { [connection] in
+            let answers = (1...3).contains { _ in
+                connection.withPointers { PQpingParams($0, $1, 0) } != PQPING_NO_RESPONSE
+            }
+            return answers ? nil : "Postgres has stopped answering"
+        }
         try await Self.run(command)
     }
 

@@ -14,6 +14,8 @@ package struct ProgramCall: Sendable {
     var hearsTerminal = false
     /// The descriptor that gets its standard output, in place of `Outcome.output`.
     var standardOutput: Int32?
+    /// Called whenever the program has said nothing for ten seconds. If it returns a reason, the program is killed.
+    var watchdog: (@Sendable () -> String?)?
 
     /// How a program ended and what it wrote to standard output and standard error.
     package struct Outcome: Sendable {
@@ -38,12 +40,16 @@ package struct ProgramCall: Sendable {
         let started = spawn(output: writeEnd)
         close(writeEnd)
         let process = try started.get()
-        let output = CommandOutput.read(from: readEnd)
+        var reason: String?
+        let output = CommandOutput.read(from: readEnd) {
+            reason = reason ?? watchdog?()
+            if reason != nil { kill(process, SIGKILL) }
+        }
         var status: Int32 = 0
         while waitpid(process, &status, 0) == -1, errno == EINTR {}
         // The lower seven bits are the signal that ended it, the next eight the exit code.
         let signal = status & 0x7F
-        return Outcome(status: signal == 0 ? (status >> 8) & 0xFF : 128 + signal, output: output)
+        return Outcome(status: signal == 0 ? (status >> 8) & 0xFF : 128 + signal, output: reason ?? output)
     }
 
     private func spawn(output: Int32) -> Result<pid_t, StoreError> {
@@ -88,10 +94,12 @@ enum CommandOutput {
     /// The last part is what explains a failure; 64 KiB of it are kept.
     private static let bound = 1 << 16
 
-    static func read(from descriptor: Int32) -> String {
+    static func read(from descriptor: Int32, whenSilent: () -> Void) -> String {
         var collected: [UInt8] = []
         var buffer = [UInt8](repeating: 0, count: 4096)
+        var readable = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)
         while true {
+            while poll(&readable, 1, 10_000) <= 0 { whenSilent() }
             let count = Glibc.read(descriptor, &buffer, buffer.count)
             if count == -1, errno == EINTR { continue }
             guard count > 0 else { break }

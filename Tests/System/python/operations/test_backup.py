@@ -13,7 +13,7 @@ from harness.client import Client, until
 from harness.machine import Machine, log_in, new_channel, run, sql, upload
 from harness.messages import file_of
 from harness.pictures import PICTURE
-from nodes import free_port
+from nodes import free_port, process_tree
 
 
 def back_up_under_load(cluster, backup, count):
@@ -179,6 +179,27 @@ def test_a_frozen_first_server_and_an_idle_timeout_stop_no_backup(own_cluster, t
             until(lambda: backup.done() or sql(cluster.database, waiting))
         backup.result()
         machine.flux("restore", tmp_path / "backup", "--database-url", url + "_copy")
+
+
+@pytest.mark.long
+def test_a_server_that_freezes_during_the_dump_fails_the_backup(tmp_path):
+    with Machine() as machine, ThreadPoolExecutor() as pool:
+        machine.start()
+        server = int(sql(machine.database, "SELECT pg_read_file('postmaster.pid')").split()[0])
+        with subprocess.Popen(["psql", "-X", machine.database], stdin=subprocess.PIPE, bufsize=0) as holder:
+            holder.stdin.write(b"BEGIN; LOCK join_tokens;\n")
+            until(lambda: sql(machine.database, "SELECT 1 FROM pg_locks WHERE relation = 'join_tokens'::regclass"))
+            backup = pool.submit(machine.flux, "backup", tmp_path / "backup", status=None)
+            until(lambda: sql(machine.database, "SELECT 1 FROM pg_stat_activity WHERE application_name = 'pg_dump' AND wait_event_type = 'Lock'"))
+            processes = process_tree([server])
+            run("sh", "-c", 'kill -STOP "$@"', "sh", *processes, status=None)
+            try:
+                failed = backup.result(timeout=300)
+            finally:
+                run("sh", "-c", 'kill -CONT "$@"', "sh", *processes, status=None)
+        assert failed.returncode != 0 and "Postgres has stopped answering" in failed.stderr
+        assert not list(tmp_path.iterdir())
+        machine.flux("backup", tmp_path / "backup")
 
 
 @pytest.mark.long
