@@ -51,7 +51,8 @@ final class ChannelActorHost: ChannelHost {
         services.measurements.becameFinal(message.id, at: services.clock.wallMilliseconds)
         // A guild keeps the marks of its former members, and a group does not.
         if movesMark, message.guildID != nil || conversation.participant(message.authorID) != nil {
-            loop.sentMarks.note(SentMark(channelID: message.channelID, messageID: message.id), by: message.authorID)
+            loop.sentMarks.note(
+                SentMark(channelID: message.channelID, messageID: message.id, isStored: true), by: message.authorID)
         }
         services.pushQueue.note(message)
         services.settings.previews?.note(message, in: conversation)

@@ -71,6 +71,7 @@ package final class ChannelWriter<Host: ChannelHost> {
         var row = MessageRow(message, idempotencyKey: key?.idempotencyKey)
         row.scheduled = scheduled
         let movesMark = host.movesMark(message)
+        row.movesMark = movesMark
         try commit(.createMessage(row), sequence: message.seq) { writer, result in
             writer.finishCreate(message, nonce: nonce, key: key, movesMark: movesMark, result)
         }

@@ -139,13 +139,14 @@ extension UserActor {
     private func compare() async {
         isComparisonDeferred = !loop.relays.hasSubscribers(publisher.key)
         guard !isComparisonDeferred else { return }
-        // A count, or an own message's mark, may have been lost with an owner.
-        recountUnreadDirects()
         do {
             for direct in try await services.conversationLists.value(of: userID) ?? [] {
                 perform(conversations.compared(DirectHead(direct.channel), of: direct.channel.id))
             }
             guard !user.isBot, !openDirects.isEmpty else { return }
+            try await loadDirectMarks()
+            // A count may have been lost with an owner.
+            recountUnreadDirects()
             for receipt in try await services.recentReceipts.value(of: userID) ?? []
             where receipt.seq > shownReceipts[receipt.channelID]?[receipt.userID] ?? 0
                 && openDirects.contains(receipt.channelID)

@@ -86,7 +86,7 @@ distributed actor GuildActor: KeyedActor {
         }
         for (channelID, marks) in stored.lostMarks where memory == nil {
             for (author, id) in marks where home.state?.isMember(author) == true {
-                loop.sentMarks.note(SentMark(channelID: channelID, messageID: id), by: author)
+                loop.sentMarks.note(SentMark(channelID: channelID, messageID: id, isStored: true), by: author)
             }
         }
         let (gone, owing) = (stored.deletedMembers, stored.channelsWithVoids)

@@ -8,7 +8,8 @@ package struct ReadMark: Sendable, Equatable {
     /// Mentions marked as unread by hand.
     var markedCount: Int
     /// Grows with each change, so that clients and the store know which is later. It is at least the time of the change in
-    /// milliseconds, so that a session can tell what has changed since it opened.
+    /// milliseconds, so that a session can tell what has changed since it opened. It is also at least the message's time,
+    /// so that it outranks the marks of earlier own messages whatever the clocks say.
     var version: Int64
     /// Whether an own message has set it. Only the sessions that have missed the message are told.
     var isSilent: Bool

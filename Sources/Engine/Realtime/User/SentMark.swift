@@ -6,16 +6,20 @@ import FluxStore
 package struct SentMark: Equatable {
     package var channelID: ChannelID
     package var messageID: MessageID
+    /// Whether the message's own commit has stored the mark. An owner of wire version 15 leaves that to the user's actor.
+    var isStored = false
 }
 
 extension SentMark: WireCodable {
     package func encode(to writer: inout WireWriter) {
         writer.value(channelID)
         writer.value(messageID)
+        if writer.version >= .v16 { writer.bool(isStored) }
     }
 
     package init(from reader: inout WireReader) throws(WireError) {
         self.init(channelID: try reader.value(), messageID: try reader.value())
+        if reader.version >= .v16 { isStored = try reader.bool() }
     }
 }
 

@@ -71,6 +71,18 @@ extension UserActor {
         for id in openDirects where isUnread(id) { recount(id) }
     }
 
+    /// Learns the marks that own messages have stored in DMs, in case their owners died before they told this actor.
+    func loadDirectMarks() async throws(StoreError) {
+        let questions = openDirects.filter { isUnread($0) }.map { MentionQuestion(userID: userID, channelID: $0) }
+        guard !questions.isEmpty, let answers = try await services.mentionCounts.value(of: questions), isCurrent else {
+            return
+        }
+        for case (let id, let answer?) in zip(questions.map(\.channelID), answers)
+        where answer.markVersion > state.readMarks[id]?.version ?? 0 {
+            sent(SentMark(channelID: id, messageID: answer.mark, isStored: true))
+        }
+    }
+
     private func mark(in id: ChannelID) -> MessageID { state.readMarks[id]?.lastMessageID ?? MessageID(0) }
 
     private func isUnread(_ id: ChannelID) -> Bool {

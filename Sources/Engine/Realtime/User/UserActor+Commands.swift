@@ -246,10 +246,14 @@ extension UserActor {
         guard !user.isDeleted, !leftGroups.contains(mark.channelID) else { return }
         guard !isBeingDeleted else { return loop.sentMarks.note(mark, by: userID) }
         if state.isMessageRequest(mark.channelID) { Task { await self.acceptMessageRequest(mark.channelID) } }
-        guard state.readMarks[mark.channelID]?.lastMessageID != mark.messageID else { return }
-        let plan = state.plan(sent: mark.messageID, in: mark.channelID, at: .now())
-        let pending = PendingCounters()
-        for counter in state.writes(for: plan.changes, at: .now()).counters { commit(counter, pending) }
+        let (former, sentAt) = (state.readMarks[mark.channelID], mark.messageID.timestamp)
+        guard mark.isStored || former?.lastMessageID != mark.messageID else { return }
+        // A later ack has overwritten what the message stored.
+        let isStored = mark.isStored && former?.version ?? 0 < sentAt.milliseconds
+        let plan = state.plan(sent: mark.messageID, in: mark.channelID, at: isStored ? sentAt : .now())
+        for counter in isStored ? [] : state.writes(for: plan.changes, at: .now()).counters {
+            commit(counter, PendingCounters())
+        }
         _ = state.apply(plan.changes)
         // Only a session knows whether it has missed the message, or has taken an old one for its mark.
         if let current = state.readMarks[mark.channelID] { repeatMark(current) }

@@ -117,7 +117,8 @@ extension UserState {
         guard isManual || isForward || clears else { return nil }
         return ReadMark(
             channelID: channelID, lastMessageID: messageID, markedCount: markedCount,
-            version: max((former?.version ?? 0) + 1, now.milliseconds), isSilent: isSilent, isManual: isManual)
+            version: max((former?.version ?? 0) + 1, now.milliseconds, messageID.timestampMilliseconds),
+            isSilent: isSilent, isManual: isManual)
     }
 
     /// Returns the receipt for the DM's other recipients, if any of them may see it.

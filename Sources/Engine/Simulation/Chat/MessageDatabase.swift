@@ -103,7 +103,9 @@ struct MessageDatabase {
         }
         let change = mutation.change
         switch change {
-        case .createMessage(let row): create(row.message)
+        case .createMessage(let row):
+            create(row.message)
+            if row.movesMark { setReadState(.setReadState(ofAuthor: row.message)) }
         case .updateMessage(let row, let entry):
             let log = append(entry, change.subject)
             log.rows[row.message.id]?.message = row.message

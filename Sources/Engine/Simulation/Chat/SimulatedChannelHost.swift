@@ -36,8 +36,14 @@ struct SimulatedChannelHost: ChannelHost {
         home.publish(kind, body: body, head, id, mentioned: mentioned, lastMessageID: lastMessageID)
     }
 
-    func movesMark(_ message: Message) -> Bool { true }
-    func committed(_ message: Message, movesMark: Bool) { home.node.noteSent(message) }
+    func movesMark(_ message: Message) -> Bool {
+        message.guildID != nil && home.node.world.clients[ChatClient.number(of: message.authorID)].watch != nil
+    }
+
+    func committed(_ message: Message, movesMark: Bool) {
+        if movesMark { home.node.noteSent(message.id, in: message.channelID, by: message.authorID, isStored: true) }
+    }
+
     func failed(_ message: Message) {}
 
     func read(_ message: MessageID, _ completion: @escaping (Message?) -> Void) {

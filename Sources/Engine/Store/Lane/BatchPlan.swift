@@ -25,6 +25,10 @@ struct BatchPlan {
                 counters[statement.query.name, default: []].append(Step(statement: statement, mutations: [position]))
                 continue
             }
+            if case .createMessage(let row) = mutation.change, row.movesMark {
+                let mark = Statement.setReadState(ofAuthor: row.message)
+                counters[mark.query.name, default: []].append(Step(statement: mark, mutations: [position]))
+            }
             let reached = stageOfSlot[mutation.slot] ?? 0
             // Even stages are of sets, odd ones of control statements.
             let stage = mutation.change.isControl == (reached % 2 == 1) ? reached : reached + 1
@@ -34,7 +38,6 @@ struct BatchPlan {
         }
         for stage in stages { steps += stage.steps }
         for singles in counters.values {
-            // A batch holds each key once, so a joined statement meets no row twice.
             let joined = Statement(joining: singles.map(\.statement))
             steps += joined.map { [Step(statement: $0, mutations: singles.flatMap(\.mutations))] } ?? singles
         }

@@ -46,6 +46,8 @@ public struct MessageRow: Sendable {
     public var idempotencyKey: UInt64?
     /// The scheduled message that it was, which is removed in the same transaction.
     public var scheduled: ScheduledMessage.Attempt?
+    /// Whether the same transaction moves its author's read mark to it.
+    package var movesMark = false
 
     public init(_ message: Message, idempotencyKey: UInt64? = nil) {
         self.message = message

@@ -86,37 +86,29 @@ def test_what_a_guild_asks_of_a_channel_is_done_once(own_cluster, is_stored):
     assert [(one["type"], one["flags"]) for one in owner.get(messages)] == [(12, 0), (7, 0), (0, 32)]
 
 
+def test_own_messages_are_read_after_a_crash_unless_they_were_marked_unread(own_cluster):
+    cluster = own_cluster(1)
+    owner, member, guild, channel = community(cluster.nodes[0])
+    other = owner.post(f"/guilds/{guild}/channels", {"name": "other"})["id"]
+    direct = member.post("/users/@me/channels", {"recipient_id": owner.id})["id"]
+    first = member.send(other, "one")["id"]
+    settle(cluster)
+    second = member.send(other, "two")["id"]
+    restart(cluster.nodes[0])
+    assert sql(cluster, f"SELECT last_message_id FROM read_states WHERE user_id = {member.id} AND channel_id = {other}") == second
+    member.post(f"/channels/{other}/messages/{first}/ack", {"manual": True})
+    last = {place: member.send(place, "three")["id"] for place in (channel, direct)}
+    restart(cluster.nodes[0])
+    marks = {entry["id"]: entry["last_message_id"] for entry in member.connect().ready["read_state"]["entries"]}
+    assert marks == {other: first, **last}
+
+
 @pytest.mark.long
-def test_own_messages_are_read_although_their_author_could_not_be_loaded(own_cluster):
+def test_own_messages_are_read_although_their_author_cannot_be_loaded(own_cluster):
     cluster = own_cluster(1)
     _, member, _, channel = community(cluster.nodes[0])
     settle(cluster)
     restart(cluster.nodes[0])
     sql(cluster, "ALTER TABLE relationships RENAME TO away")
     last = member.send(channel, "one")["id"]
-    # Past the longest backoff, and past any small limit on retries.
-    until(lambda: cluster.nodes[0].log.read_text().count("a user could not be read") >= 10, 400)
-    mark = f"SELECT last_message_id FROM read_states WHERE user_id = {member.id} AND channel_id = {channel}"
-    assert not sql(cluster, mark)
-    sql(cluster, "ALTER TABLE away RENAME TO relationships")
-    until(lambda: sql(cluster, mark) == last, 60)
-
-
-def test_own_messages_are_read_after_a_crash_unless_they_were_marked_unread(own_cluster):
-    cluster = own_cluster(1)
-    owner, member, guild, channel = community(cluster.nodes[0])
-    other = owner.post(f"/guilds/{guild}/channels", {"name": "other"})["id"]
-
-    def mark(place):
-        return sql(cluster, f"SELECT last_message_id FROM read_states WHERE user_id = {member.id} AND channel_id = {place}")
-
-    first, second = (member.send(other, text)["id"] for text in ("one", "two"))
-    until(lambda: mark(other) == second)
-    member.post(f"/channels/{other}/messages/{first}/ack", {"manual": True})
-    hold = Hold(cluster, "INSERT ON read_states")
-    last = member.send(channel, "three")["id"]
-    crash_during(hold, cluster)
-    member.connect()
-    until(lambda: mark(channel) == last)
-    settle(cluster)
-    assert mark(other) == first
+    assert sql(cluster, f"SELECT last_message_id FROM read_states WHERE user_id = {member.id} AND channel_id = {channel}") == last

@@ -17,7 +17,8 @@ extension GuildActor {
             throw error
         }
         let plan = GuildPlan(changes: changes, reply: .nothing)
-        try await commit(home.statements(for: plan))
+        let movesMark = new.message.acksForAuthor && !new.author.user.isBot
+        try await commit(home.statements(for: plan) + (movesMark ? [.setReadState(ofAuthor: new.message)] : []))
         services.channels.learn(post.id, ChannelLocation(guildID: home.guildID))
         home.apply(plan)
         var body = JSONWriter()
@@ -29,8 +30,9 @@ extension GuildActor {
             .messageCreate, body: body.bytes, in: post.id,
             LogMark(sequence: new.message.seq, messageID: post.id, mentioned: Mentioned(new.message)))
         home.accepted(new.message, from: new.command.caller)
-        if new.message.acksForAuthor, !new.author.user.isBot {
-            home.loop.sentMarks.note(SentMark(channelID: post.id, messageID: post.id), by: new.message.authorID)
+        if movesMark {
+            home.loop.sentMarks.note(
+                SentMark(channelID: post.id, messageID: post.id, isStored: true), by: new.message.authorID)
         }
         return post
     }

@@ -16,7 +16,7 @@ extension MessageDatabase {
             if case .intArray(let column) = $0 { column.first } else { nil }
         }
         let ids = values.map { Snowflake(UInt64(bitPattern: $0)) }
-        guard values[4] > readMarks[ids[0]]?[ids[1]]?.version ?? 0 else { return }
+        if let stored = readMarks[ids[0]]?[ids[1]], (stored.version, stored.messageID) >= (values[4], ids[2]) { return }
         readMarks[ids[0], default: [:]][ids[1]] = StoredMark(messageID: ids[2], version: values[4])
     }
 

@@ -46,11 +46,12 @@ extension UserOwner {
 
     /// Moves a mark: only forward, unless by hand. - Returns: whether it has moved.
     @discardableResult
-    func mark(_ ack: ReadAck) -> Bool {
+    func mark(_ ack: ReadAck, isStored: Bool = false) -> Bool {
         let (channel, former) = (ack.channelID, readMarks[ack.channelID])
         guard isActive, ack.isManual || ack.messageID > former?.messageID ?? MessageID(0) else { return false }
-        let mark = StoredMark(
-            messageID: ack.messageID, version: max((former?.version ?? 0) + 1, node.timestamp.milliseconds))
+        let (next, sentAt) = ((former?.version ?? 0) + 1, ack.messageID.timestampMilliseconds)
+        let version = isStored && next <= sentAt ? sentAt : max(next, sentAt, node.timestamp.milliseconds)
+        let mark = StoredMark(messageID: ack.messageID, version: version)
         readMarks[channel] = mark
         unstoredMarks.insert(channel)
         write(mark, in: channel)
@@ -96,14 +97,6 @@ extension UserOwner {
 }
 
 extension ChatNode {
-    /// A message is durable. A moment later it counts as its author's ack.
-    func noteSent(_ message: Message) {
-        guard message.guildID != nil, world.clients[ChatClient.number(of: message.authorID)].watch != nil else {
-            return
-        }
-        noteSent(message.id, in: message.channelID, by: message.authorID)
-    }
-
     /// Sessions report their marks in the order of a hash table. They are sorted, so that a seed repeats.
     func noteLost(_ mark: SentMark, by author: UserID) {
         lostMarks.append((author, mark.channelID, mark.messageID))
@@ -115,11 +108,12 @@ extension ChatNode {
         }
     }
 
-    private func noteSent(_ id: MessageID, in channel: ChannelID, by author: UserID) {
+    /// A moment later, the author's owner learns of a message.
+    func noteSent(_ id: MessageID, in channel: ChannelID, by author: UserID, isStored: Bool = false) {
         schedule(in: 100) { [unowned self] in
             tell(author) { user in
-                guard user.isActive, user.readMarks[channel]?.messageID != id else { return }
-                user.mark(ReadAck(channelID: channel, messageID: id))
+                guard user.isActive, isStored || user.readMarks[channel]?.messageID != id else { return }
+                user.mark(ReadAck(channelID: channel, messageID: id), isStored: isStored)
                 user.repeatMark(in: channel)
             } _: { _ in
             }

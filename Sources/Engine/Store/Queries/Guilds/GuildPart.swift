@@ -154,23 +154,19 @@ extension GuildPart {
         for row in rows { loaded.channelsWithVoids.append(try row.id(0)) }
     }
 
-    /// The messages of each channel's last second that have not moved their author's read mark. Imported ones have neither nonce nor
-    /// key. A mark's version is its time, so one that was moved back by hand stays.
+    /// The read marks that each channel's last messages have just set. Their authors' actors may not have been told.
     static let lostMarks = GuildPart(
         "lostMarks", limit: 10_000,
         """
-        SELECT m.author_id, c.id, max(m.id) FROM channels c
+        SELECT m.author_id, c.id, m.id FROM channels c
         CROSS JOIN LATERAL (
             SELECT id FROM messages WHERE channel_id = c.id AND \(MessageSpans.bound(in: "c.id")) ORDER BY id DESC LIMIT 1) newest
         CROSS JOIN LATERAL (
-            SELECT id, author_id, kind, flags, nonce, idempotency_key FROM messages
+            SELECT id, author_id FROM messages
             WHERE channel_id = c.id AND id BETWEEN newest.id - \(1_000 << 22) AND newest.id ORDER BY id DESC LIMIT 100) m
-        WHERE \(isLoaded) AND (m.nonce IS NOT NULL OR m.idempotency_key IS NOT NULL) AND m.flags & \(MessageLimits.scheduledFlag) = 0
-            AND m.kind NOT IN (\(MessageKind.autoModerationAction.rawValue), \(MessageKind.pollResult.rawValue))
-            AND (SELECT last_message_id >= m.id OR version NOT BETWEEN 1420070400000 AND (m.id >> 22) + 1420070400000
-                FROM read_states WHERE user_id = m.author_id AND channel_id = c.id) IS NOT TRUE
-            AND (SELECT NOT is_bot FROM users WHERE id = m.author_id)
-        GROUP BY 1, 2
+        WHERE \(isLoaded) AND (newest.id >> 22) + 1420070400000 > date_part('epoch', now() - interval '1 minute') * 1000
+            AND (SELECT last_message_id = m.id AND version = (m.id >> 22) + 1420070400000
+                FROM read_states WHERE user_id = m.author_id AND channel_id = c.id)
         """
     ) { rows, loaded throws(StoreError) in
         for row in rows { loaded.lostMarks[try row.id(1), default: [:]][try row.id(0)] = try row.id(2) }

@@ -49,6 +49,14 @@ extension Statement {
             ])
     }
 
+    /// A message counts as read by its author. The mark's version is the message's time.
+    package static func setReadState(ofAuthor message: Message) -> Statement {
+        let state = ReadState(
+            userID: message.authorID, channelID: message.channelID, lastMessageID: message.id, mentionCount: 0,
+            updatedAt: message.id.timestamp)
+        return setReadState(state, version: message.id.timestampMilliseconds)
+    }
+
     /// How far the person lets the others of a DM know that they have read (protocol 10.3). Only ever forward.
     public static func setReceipt(_ receipt: Receipt) -> Statement {
         Statement(
@@ -108,14 +116,18 @@ extension Statement {
             ON CONFLICT (user_id, channel_id) DO UPDATE SET is_open = false, closed_after = excluded.closed_after
             """, [.int8, .int8, .int8])
 
+        // The lanes of a user and of a channel both write a mark. They lock its rows in one order, so they cannot deadlock.
         static let setReadState = PreparedQuery(
             "readStates.set",
             """
             INSERT INTO read_states AS r (user_id, channel_id, last_message_id, mention_count, version)
-            SELECT * FROM unnest($1, $2, $3, $4, $5)
+            SELECT DISTINCT ON (user_id, channel_id) *
+            FROM unnest($1, $2, $3, $4, $5) AS mark (user_id, channel_id, message_id, mention_count, version)
+            WHERE (SELECT is_deleted_person(is_bot, username) FROM users WHERE id = mark.user_id) IS NOT TRUE
+            ORDER BY user_id, channel_id, version DESC, message_id DESC
             ON CONFLICT (user_id, channel_id) DO UPDATE SET last_message_id = excluded.last_message_id,
                 mention_count = excluded.mention_count, version = excluded.version
-            WHERE r.version < excluded.version
+            WHERE (r.version, r.last_message_id) < (excluded.version, excluded.last_message_id)
             """, [.int8Array, .int8Array, .int8Array, .int4Array, .int8Array])
 
         static let setReceipt = PreparedQuery(
