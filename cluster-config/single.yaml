@@ -166,6 +166,10 @@ web:
   # The build of the web client; it is read once, at startup. Default: ../share/flux/web beside the program, or
   # web/dist of the checkout that the program was built or is run in. Allowed: a path, or unset.
   directory:
+  # The name of the installed app. Default: the domain of public_url, or Flux. Allowed: a name, or unset.
+  name:
+  # The icon of the installed app: a square PNG of 192 to 1024 pixels, up to 1 MiB. Allowed: a path, or unset.
+  icon:
 
 # Communities.
 guilds:

@@ -1,78 +1,69 @@
-import FluxCommands
 import FluxCore
 import FluxSecurity
 import FluxStore
+import Foundation
 import Testing
 
 @testable import FluxAPI
 
 struct PushTests {
-    private func push(user: UInt64 = 1, channel: UInt64 = 1, message: UInt64 = 1) -> PushSchedule.Push {
-        .init(user: UserID(user), login: LoginID(user), channel: ChannelID(channel), message: MessageID(message))
-    }
-
-    private func at(_ seconds: Int64) -> Timestamp { Timestamp(milliseconds: seconds * 1_000) }
-
-    private func take(_ schedule: inout PushSchedule, at seconds: Int64) -> [PushSchedule.Push] {
-        schedule.advance(to: at(seconds))
-        var taken: [PushSchedule.Push] = []
-        while let next = schedule.next() { taken.append(next) }
-        return taken
-    }
-
-    @Test func aBurstIsOnePushAndAPersonHasOneAtATime() {
-        var schedule = PushSchedule()
-        _ = schedule.add(push(), at: at(0))
-        for later in [push(message: 2), push(channel: 2), push(user: 2)] { _ = schedule.add(later, at: at(1)) }
-        var rounds = [1, 2, 3].map { take(&schedule, at: $0) }
-        schedule.finish(push())
-        rounds.append(take(&schedule, at: 3))
-        let expected = [[], [push(message: 2)], [push(user: 2)], [push(channel: 2)]]
-        #expect(rounds == expected)
-    }
-
-    @Test func aRingGoesAtOnceAndItsRetryYieldsToItsEnd() {
-        func ring(_ state: RingChange.State, at seconds: Int64) -> PushSchedule.Push {
-            var one = push()
-            let caller = User(id: UserID(2), username: "ada", createdAt: at(0))
-            one.ring = RingChange(
-                state, of: one.user, by: caller, in: one.channel, messageID: one.message, at: at(seconds))
-            return one
+    @Test func onlyAnActiveDeviceHoldsAPushAndNotForTwoMinutes() {
+        #expect(PushTiming.hold(age: 1, isActiveElsewhere: false, audience: 1) == 1)
+        for age: Int64 in [2, -300] { #expect(PushTiming.hold(age: age, isActiveElsewhere: false, audience: 1) == nil) }
+        for audience in [1, 500, 50_000] {
+            var age: Int64 = 2
+            while let wait = PushTiming.hold(age: age, isActiveElsewhere: true, audience: audience) { age += wait }
+            #expect((100..<120).contains(age))
         }
-        var schedule = PushSchedule()
-        for one in [push(), ring(.ringing, at: 0)] { _ = schedule.add(one, at: at(0)) }
-        var rounds = [take(&schedule, at: 0)]
-        _ = schedule.add(ring(.missed, at: 1), at: at(1))
-        schedule.finish(push())
-        _ = schedule.retry(ring(.ringing, at: 0), at: at(1))
-        rounds.append(take(&schedule, at: 5))
-        schedule.finish(push())
-        rounds.append(take(&schedule, at: 5))
-        let expected = [[ring(.ringing, at: 0)], [ring(.missed, at: 1)], [push()]]
-        #expect(rounds == expected)
     }
 
-    @Test func triesAndPlacesAreBounded() {
-        var schedule = PushSchedule()
-        _ = schedule.add(push(), at: at(0))
-        var tries = 0
-        for second: Int64 in 0..<2_000 {
-            for one in take(&schedule, at: second) {
-                tries += 1
-                schedule.finish(one)
-                _ = schedule.retry(one, at: at(second))
+    @Test func onlyADirectMessageIsRetriedWithoutEnd() {
+        #expect(PushTiming.retry(earlierFailures: 9, isDirect: false) != nil)
+        #expect(PushTiming.retry(earlierFailures: 10, isDirect: false) == nil)
+        #expect(PushTiming.retry(earlierFailures: 10_000, isDirect: true) != nil)
+    }
+
+    @Test func aSlowServiceLeavesRoomForOthers() {
+        var limits = PushLimits()
+        func fill(_ service: String, isBulk: Bool) -> Int {
+            (1...1_000).count { (id: UInt64) in
+                limits.begin(.init(service: service, login: LoginID(id), isBulk: isBulk))
             }
         }
-        #expect(tries == PushSchedule.pauseSeconds.count + 1)
-        let added = (0...PushSchedule.limit).count { schedule.add(push(user: UInt64($0)), at: at(0)) }
-        #expect(added == PushSchedule.limit)
+        let begun = [fill("slow", isBulk: true), fill("slow", isBulk: false), fill("other", isBulk: false)]
+        #expect(begun == [128, 128, 256])
+        let device = PushLimits.Request(service: "third", login: LoginID(0), isBulk: false)
+        let ofDevice = (1...10).count { _ in limits.begin(device) }
+        #expect(ofDevice == PushLimits.perDevice)
+        limits.end(device)
+        #expect(limits.hasRoom(for: device))
     }
 
-    @Test func theLongestPayloadFits() throws {
-        let (text, id) = (JSON.string(String(repeating: "\u{1}", count: 4_000)), JSON(Snowflake.maximum))
-        let author: JSON = ["id": id, "username": text, "avatar": .string(String(repeating: "a", count: 34))]
+    @Test func aPushReadsLikeThePage() throws {
+        let file = URL(filePath: #filePath).appending(path: "../../../web/src/core/notifications/examples.json")
+            .standardized
+        let examples = try #require(JSON.parse(Array(Data(contentsOf: file))).arrayValue)
+        let names = PushText.Names(
+            users: [UserID(1): "Ada"], roles: [RoleID(2): "Cooks"], channels: [ChannelID(3): "general"])
+        for example in examples {
+            let text = PushText(PushSummary(example["message"] ?? .null), names: names)
+            let wanted = (example["pushed"] ?? example["shown"])?.stringValue
+            #expect(text.text == wanted)
+            #expect(text.phrases.map(\.json) == example.elements("phrases"))
+        }
+    }
+
+    @Test(arguments: ["\u{1}a", "🔥", "\"", "<t:253402300799:R>"]) func theLongestPayloadFits(piece: String) throws {
+        let (text, id) = (String(repeating: piece, count: 4_000), JSON(Snowflake.maximum))
+        let name = String(repeating: "🔥", count: 200)
+        let author: JSON = ["id": id, "username": .string(name), "avatar": .string(String(repeating: "a", count: 34))]
+        let content = PushContent(
+            message: ["id": id, "channel_id": id, "author": author], guildID: .maximum, channelName: name,
+            summary: PushSummary(text: text + String(repeating: "<t:253402300799:R>", count: 20)),
+            names: .init(guild: name))
         let payload = PushPayload.of(
-            ["id": id, "content": text, "author": author], in: ["id": id, "guild_id": id, "name": text])
+            content, text: PushText(content.summary, names: content.names), count: 100, mentions: 100, badge: 100_000,
+            origin: "https://chat.example")
         let body = try WebPush.encrypt(
             payload.encoded(), for: P256PublicKey(point: P256PrivateKey().point), authSecret: SecureRandom.bytes(16))
         #expect(body.count <= 4_096)

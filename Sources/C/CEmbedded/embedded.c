@@ -83,6 +83,7 @@ static const unsigned char migrations[] = {
 #embed "../../Engine/Store/Migrations/0075_lost_files_and_tokens.sql" suffix(, 0,)
 #embed "../../Engine/Store/Migrations/0076_one_history.sql" suffix(, 0,)
 #embed "../../Engine/Store/Migrations/0077_voice_activity.sql" suffix(, 0,)
+#embed "../../Engine/Store/Migrations/0078_pending_pushes.sql" suffix(, 0,)
     0,
 };
 

@@ -39,7 +39,7 @@ public final class Realtime: SessionService, Sendable {
         }
     }
 
-    /// The DMs and mentions that this node has committed.
+    /// The rings of this node's calls.
     public var pushQueue: PushQueue { services.pushQueue }
     public var lanes: LanePool { services.lanes }
     /// The messages whose links wait for previews; nil where those are off.

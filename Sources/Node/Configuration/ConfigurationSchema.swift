@@ -154,7 +154,13 @@ public enum ConfigurationSchema {
         ConfigurationKey(
             "web.directory", optional: .path, \.web.directory,
             "The build of the web client; it is read once, at startup. Default: ../share/flux/web beside the program, or "
-                + "web/dist of the checkout that the program was built or is run in.")
+                + "web/dist of the checkout that the program was built or is run in."),
+        ConfigurationKey(
+            "web.name", optional: .text("a name"), \.web.name,
+            "The name of the installed app. Default: the domain of public_url, or Flux."),
+        ConfigurationKey(
+            "web.icon", optional: .path, \.web.icon,
+            "The icon of the installed app: a square PNG of 192 to 1024 pixels, up to 1 MiB."),
     ]
 
     private static let guilds: [ConfigurationKey] = [

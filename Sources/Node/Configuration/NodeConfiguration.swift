@@ -169,6 +169,10 @@ extension NodeConfiguration {
     public struct Web: Sendable, Equatable {
         /// The directory of its build; nil: where an installation or a checkout has it.
         public var directory: String?
+        /// The name of the installed app; nil: the server's domain.
+        public var name: String?
+        /// The path of its icon; nil: that of the build.
+        public var icon: String?
 
         /// The defaults.
         public init() {}

@@ -54,7 +54,6 @@ final class ChannelActorHost: ChannelHost {
             loop.sentMarks.note(
                 SentMark(channelID: message.channelID, messageID: message.id, isStored: true), by: message.authorID)
         }
-        services.pushQueue.note(message)
         services.settings.previews?.note(message, in: conversation)
     }
 

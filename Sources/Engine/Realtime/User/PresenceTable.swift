@@ -33,10 +33,13 @@ struct PresenceTable {
     var sessionCount: Int { sessions.count }
     var references: [SessionReference] { sessions.values.compactMap(\.reference) }
 
-    var reach: UserReach {
+    /// - Parameter login: its sessions do not count as active.
+    func reach(except login: LoginID?) -> UserReach {
         UserReach(
             hasSessions: !sessions.isEmpty,
-            isActive: sessions.values.contains { !$0.isAbsent && $0.presence.status != .idle },
+            isActive: sessions.values.contains {
+                !$0.isAbsent && $0.presence.status != .idle && (login == nil || $0.reference?.loginID != login)
+            },
             wantsQuiet: chosenStatus == .dnd)
     }
 

@@ -24,7 +24,7 @@ extension UserActor {
             fallthrough
         case .reach:
             refreshChosenPresence()
-            return presence.reach.reply
+            return presence.reach(except: command.body["except_login"]?.snowflakeValue).reply
         default: return try await decide(command)
         }
     }

@@ -101,5 +101,6 @@ public struct Migration: Sendable {
         Migration(75, "lost_files_and_tokens", oldestReader: 11),
         Migration(76, "one_history", oldestReader: 11),
         Migration(77, "voice_activity", oldestReader: 11),
+        Migration(78, "pending_pushes", oldestReader: 11),
     ]
 }

@@ -6,7 +6,7 @@ import NIOPosix
 
 /// The HTTP client for calls to other servers. Its copies share their idle connections.
 ///
-/// Only requests that read reuse a connection. If that fails before a response, the request is sent once more on a new one. Any other
+/// Only idempotent requests reuse a connection. If that fails before a response, the request is sent once more on a new one. Any other
 /// request has a connection of its own and is never repeated. Only `download` follows redirects. Callers limit how many requests
 /// they run at once.
 public struct OutgoingHTTP: Sendable {

@@ -20,8 +20,8 @@ public struct OutgoingRequest: Sendable {
     public var timeLimit: Duration
     /// The most bytes of the response's body.
     public var sizeLimit: Int
-    /// Marks a request that only reads although its method is neither GET nor HEAD.
-    var isQuery = false
+    /// Marks a request that may be repeated although its method is neither GET nor HEAD.
+    var isIdempotent = false
 
     public init(
         _ method: HTTPMethod = .GET, _ address: WebAddress, headers: [(String, String)] = [], body: [UInt8] = [],
@@ -37,7 +37,7 @@ public struct OutgoingRequest: Sendable {
     }
 
     /// Whether sending it twice does no harm.
-    var isRepeatable: Bool { method == .GET || method == .HEAD || isQuery }
+    var isRepeatable: Bool { method == .GET || method == .HEAD || isIdempotent }
 
     var head: HTTPRequestHead {
         var fields = HTTPHeaders(headers)

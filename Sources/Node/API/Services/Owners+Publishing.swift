@@ -12,6 +12,11 @@ extension Owners {
     /// Whether an event would reach the user. Fails like `publish`.
     public func reach(of userID: UserID) async throws -> UserReach { try await reach(of: userID, by: .reach, .null) }
 
+    /// The same, but the sessions of one login do not count as active. An older owner counts them.
+    func reach(of userID: UserID, except login: LoginID) async throws -> UserReach {
+        try await reach(of: userID, by: .reach, ["except_login": JSON(login)])
+    }
+
     private func reach(of userID: UserID, by operation: UserOperation, _ body: JSON) async throws -> UserReach {
         // Without an idempotency key, an event is not sent again after a failover.
         let command = UserCommand(caller: Caller(userID: userID, isBot: false), operation: operation, body: body)

@@ -77,7 +77,7 @@ extension NodeEdge {
                 mail: try configuration.mailServer(on: group).map { AccountMail(system: accounts, server: $0) },
                 homes: homes),
             HomeFeature(homes, signer: engine.proxySigner),
-            PushFeature(services: services, queue: engine.realtime.pushQueue, client: push, logger: logger),
+            PushFeature(services: services, queue: engine.realtime.pushQueue, client: push, publicOrigin: origin),
             ReminderFeature(
                 services: services, database: database, client: push, sources: [.event: events.reminderSource]),
             ScheduledMessageFeature(services: services, database: database),

@@ -101,6 +101,12 @@ package struct NodeEdge: Sendable {
             connectedUsers: realtime.users)
         operatorResponder = administration.operatorResponder()
         var webClient = try WebClientLocation(configuration.web).read(publicOrigin: address.origin, logger: logger)
+        do throws(WebClientError) {
+            try webClient.setApp(
+                name: configuration.web.name, iconPath: configuration.web.icon, publicOrigin: address.origin)
+        } catch {
+            throw CommandFailure(.configuration, "web.icon: \(error)")
+        }
         let features = try Self.features(
             configuration, engine: engine, store: store, services: services, accounts: accounts,
             administration: administration, copier: copier, readiness: readiness, webClient: webClient,

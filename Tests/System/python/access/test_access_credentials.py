@@ -143,7 +143,7 @@ CREDENTIALS = {
 }
 
 EXEMPT = {
-    "It works only while its login does.": "refresh_tokens push_subscriptions reminder_pushes",
+    "It works only while its login does.": "refresh_tokens push_subscriptions pending_pushes reminder_pushes",
     "It is the remote's half of remote_logins, which test_a_derived_login_ends_with_its_login_at_home tries.": "home_logins",
     "It lets a ban follow an identity, and opens nothing.": "former_identities",
     "It is what the person logs in with, or has applied with.": "passwords second_factors registrations",

@@ -10,7 +10,7 @@ import http_ece
 import pytest
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
-from harness.client import TIMEOUT
+from harness.client import TIMEOUT, Client
 
 PATH = "/users/@me/push"
 
@@ -21,6 +21,13 @@ def encode(data):
 
 def decode(text):
     return base64.urlsafe_b64decode(text + "==")
+
+
+def log_in_again(person):
+    """The same person on another device."""
+    other = Client(person.url)
+    other.token = other.post("/auth/login", {"login": person.name, "password": person.password, "return_token": True})["token"]
+    return other
 
 
 class Service(BaseHTTPRequestHandler):

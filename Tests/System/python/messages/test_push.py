@@ -8,8 +8,9 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.asymmetric.utils import encode_dss_signature
 from cryptography.hazmat.primitives.hashes import SHA256
 from harness.client import Client, until
+from harness.machine import sql
 from harness.operating import metric
-from harness.push import PATH, decode, encode
+from harness.push import PATH, decode, encode, log_in_again
 
 
 @pytest.mark.quick
@@ -17,6 +18,7 @@ def test_only_wanted_messages_are_pushed(club, person, device):
     ada, ben, blocked, guild = club.owner, club.member, person(), f"/guilds/{club.guild}"
     ada.invite(blocked, club.channel)
     ben.put(f"/users/@me/relationships/{blocked.id}", {"type": 2})
+    direct = ada.direct(ben)
     ben.put(PATH, device.subscription)
     role = ada.post(f"{guild}/roles", {"name": "cooks"})["id"]
     ada.put(f"{guild}/members/{ben.id}/roles/{role}")
@@ -42,9 +44,8 @@ def test_only_wanted_messages_are_pushed(club, person, device):
 
     ada.send(was_muted, f"{call} it was ||the butler||")
     ada.send(channel(), f"<@&{role}>")
-    direct = ada.direct(ben)
     ada.send(direct, "🔥" * 2000)
-    assert {device.receive()["text"] for _ in range(3)} == {f"@{ben.name} it was ▮▮▮", f"<@&{role}>", "🔥" * 299 + "…"}
+    assert {device.receive()["text"] for _ in range(3)} == {f"@{ben.name} it was ▮▮▮", "@cooks", "🔥" * 299 + "…"}
 
     # An unwanted or doubled push would arrive before this one.
     last = ada.send(direct, "the last word")
@@ -101,7 +102,7 @@ def test_quiet_elsewhere_and_repeated_after_a_failure(cluster, club, device):
     def call():
         return ada.send(club.channel, "@everyone")["id"]
 
-    session = ben.connect()
+    session = log_in_again(ben).connect()
     read = wait_for("held", call)
     wait_for("unwanted", lambda: ben.post(f"/channels/{club.channel}/messages/{read}/ack", {}))
     unread = wait_for("held", call)
@@ -114,7 +115,8 @@ def test_quiet_elsewhere_and_repeated_after_a_failure(cluster, club, device):
     wait_for("unwanted", call)
     ben.patch("/users/@me/settings", {"status": "online"})
     ben.post("/auth/logout")
-    wait_for("unwanted", call)
+    last = call()
+    until(lambda: sql(cluster.database, f"SELECT 1 FROM pending_pushes WHERE message_id = {last} AND due IS NULL").strip())
     assert device.arrived.empty()
 
 

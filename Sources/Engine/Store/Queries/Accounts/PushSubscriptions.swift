@@ -13,27 +13,8 @@ public struct PushSubscription: Sendable {
     }
 }
 
-/// Push subscriptions, one for each login, and the questions that decide whom a message is pushed to.
+/// Push subscriptions, one for each login.
 public struct PushSubscriptions: Sendable {
-    /// The way in which a message calls somebody.
-    public enum Calling: String, Sendable {
-        /// By a DM, or by a mention of the person.
-        case person
-        case role, everyone
-    }
-
-    /// A subscribed person, and the newest message of a channel that calls them in one way.
-    public struct Candidate: Sendable {
-        public let user: UserID
-        public let logins: [LoginID]
-        /// The channel, then its parent and that one's parent.
-        public let channels: [ChannelID]
-        public let message: MessageID
-        public let calling: Calling
-        /// The person's notification settings for the guild, or for DMs.
-        public let settings: JSON
-    }
-
     /// A person whom somebody rings.
     package struct Callee: Sendable {
         /// The place of the ring in the question.
@@ -77,24 +58,13 @@ public struct PushSubscriptions: Sendable {
         try await database.run(Statement(Queries.remove, [.id(login), .storedForms(of: endpoint, in: .pushEndpoint)]))
     }
 
-    /// A login's subscription; nil if the login has ended, or if its person has read the message.
-    public func find(
-        of login: LoginID, unlessRead message: MessageID? = nil, in channel: ChannelID? = nil
-    ) async throws(StoreError) -> PushSubscription? {
-        guard let row = try await database.run(Statement(Queries.find, [.id(login), .id(channel), .id(message)])).first
+    /// A login's subscription; nil if the login has ended.
+    public func find(of login: LoginID) async throws(StoreError) -> PushSubscription? {
+        guard let row = try await database.run(Statement(Queries.find, [.id(login)])).first
         else { return nil }
         return PushSubscription(
             endpoint: try row.secretText(0, of: .pushEndpoint), publicKey: try row.bytes(1),
             authSecret: try row.secretBytes(2, of: .pushSecret))
-    }
-
-    /// The subscribed people whom these messages call, but for authors, those who have blocked them, and recipients of
-    /// message requests. Access is not checked.
-    public func candidates(
-        for places: [(channel: ChannelID, message: MessageID)], limit: Int
-    ) async throws(StoreError) -> [Candidate] {
-        let values: [SQLValue] = [.ids(places.map(\.channel)), .ids(places.map(\.message)), .int(limit)]
-        return try await database.run(Statement(Queries.candidates, values)).map(Self.columns.read)
     }
 
     /// Those among the rung people who have a subscription, or a remote that shows their rings. Access is not checked.
@@ -107,19 +77,6 @@ public struct PushSubscriptions: Sendable {
                 index: try row.integer(0), logins: try row.ids(1), isWelcome: try row.bool(2),
                 settings: try row.parsed(3))
         }
-    }
-
-    static let columns = Columns<Candidate> { row in
-        let channels =
-            "array_remove(ARRAY[n.id, n.parent_id, (SELECT parent_id FROM channels WHERE id = n.parent_id)], NULL)"
-        let settings =
-            "(SELECT settings FROM user_guild_settings WHERE user_id = n.user_id AND guild_id = coalesce(n.guild_id, 0))"
-        return Candidate(
-            user: row["n.user_id"],
-            logins: row["ARRAY(SELECT login_id FROM push_subscriptions WHERE user_id = n.user_id)"],
-            channels: row[channels], message: row["n.message_id"],
-            calling: Calling(rawValue: row["n.calling"]) ?? .person,
-            settings: (row[settings] as [UInt8]?).flatMap { try? JSON.parse($0) } ?? [:])
     }
 
     enum Queries {
@@ -147,9 +104,8 @@ public struct PushSubscriptions: Sendable {
             "push.find",
             """
             SELECT s.endpoint, s.public_key, s.auth_secret FROM push_subscriptions s JOIN logins l ON l.id = s.login_id
-            WHERE s.login_id = $1 AND l.ended_at IS NULL AND NOT EXISTS (
-                SELECT FROM read_states WHERE user_id = s.user_id AND channel_id = $2 AND last_message_id >= $3)
-            """, [.int8, .int8, .int8])
+            WHERE s.login_id = $1 AND l.ended_at IS NULL
+            """, [.int8])
         static let callees = PreparedQuery(
             "push.callees",
             """
@@ -161,30 +117,5 @@ public struct PushSubscriptions: Sendable {
             WHERE EXISTS (SELECT FROM push_subscriptions WHERE user_id = ring.user_id OFFSET 0)
                 OR EXISTS (SELECT FROM remotes WHERE user_id = ring.user_id AND shares_unread OFFSET 0)
             """, [.int8Array, .int8Array, .int8Array])
-        // A guild's members are read only for a mention of a role or of everyone, and once for an author's burst of those.
-        static let candidates = PreparedQuery(
-            "push.candidates",
-            """
-            WITH sent AS MATERIALIZED (
-                SELECT m.channel_id, max(m.id) AS id, m.author_id, m.mentions, m.mention_roles, m.mention_everyone
-                FROM unnest($1, $2) AS place (channel_id, id) CROSS JOIN LATERAL (
-                    SELECT * FROM messages WHERE channel_id = place.channel_id AND id = place.id LIMIT 1) m
-                WHERE m.deleted_at IS NULL AND EXISTS (SELECT FROM push_subscriptions) GROUP BY 1, 3, 4, 5, 6
-            ), newest AS (
-                SELECT called.user_id, called.calling, c.id, c.guild_id, c.parent_id, max(m.id) AS message_id
-                FROM sent m JOIN channels c ON c.id = m.channel_id CROSS JOIN LATERAL (
-                    SELECT unnest(CASE WHEN c.guild_id IS NULL THEN c.recipients ELSE m.mentions END), 'person'
-                    UNION ALL SELECT user_id, 'role' FROM members
-                    WHERE m.mention_roles IS NOT NULL AND guild_id = c.guild_id AND roles && m.mention_roles
-                    UNION ALL SELECT user_id, 'everyone' FROM members WHERE m.mention_everyone AND guild_id = c.guild_id
-                ) AS called (user_id, calling)
-                WHERE called.user_id <> m.author_id AND EXISTS (SELECT FROM push_subscriptions WHERE user_id = called.user_id)
-                    AND \(ReadStates.Queries.isWelcome("m", "called.user_id"))
-                    AND (c.guild_id IS NOT NULL
-                        OR NOT EXISTS (SELECT FROM message_requests WHERE user_id = called.user_id AND channel_id = c.id))
-                GROUP BY 1, 2, c.id LIMIT $3
-            )
-            SELECT \(columns) FROM newest n
-            """, [.int8Array, .int8Array, .int4])
     }
 }

@@ -34,8 +34,10 @@ package struct UnreadChannels: Sendable {
     }
 
     /// The number of each person's unread messages in DMs and groups.
-    package func directMentions(of userIDs: [UserID]) async throws(StoreError) -> [UserID: Int] {
-        try await database.lookUp(Statement(Queries.direct, [.ids(userIDs)])).byID { try $0.integer(1) }
+    package func directMentions(of userIDs: [UserID], without channel: ChannelID? = nil) async throws(StoreError)
+        -> [UserID: Int]
+    {
+        try await database.lookUp(Statement(Queries.direct, [.ids(userIDs), .id(channel)])).byID { try $0.integer(1) }
     }
 
     // OFFSET 0 keeps each lookup a probe of its index.
@@ -73,7 +75,7 @@ package struct UnreadChannels: Sendable {
             SELECT wanted.id, sum(\(ReadStates.Queries.directBadge(of: "wanted.id", after: "mark.id")))::bigint
             FROM unnest($1) AS wanted (id)
             CROSS JOIN LATERAL (
-                SELECT channel_id FROM dm_members WHERE user_id = wanted.id AND is_open
+                SELECT channel_id FROM dm_members WHERE user_id = wanted.id AND is_open AND channel_id IS DISTINCT FROM $2
                 ORDER BY active_at DESC LIMIT \(directLimit)) d
             CROSS JOIN LATERAL (SELECT * FROM channels WHERE id = d.channel_id AND deleted_at IS NULL OFFSET 0) c
             CROSS JOIN LATERAL (
@@ -81,6 +83,6 @@ package struct UnreadChannels: Sendable {
                 OFFSET 0) AS mark (id)
             WHERE (SELECT true FROM message_requests WHERE user_id = wanted.id AND channel_id = c.id) IS NULL
             GROUP BY wanted.id
-            """, [.int8Array])
+            """, [.int8Array, .int8])
     }
 }

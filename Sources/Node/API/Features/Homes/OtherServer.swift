@@ -37,7 +37,7 @@ struct OtherServer: Sendable {
         var request = OutgoingRequest(
             body == nil ? .GET : .POST, address, headers: [("Content-Type", "application/json")],
             body: body?.encoded() ?? [], chosenBy: .user, timeLimit: timeLimit, sizeLimit: sizeLimit)
-        request.isQuery = isQuery
+        request.isIdempotent = isQuery
         let response = try await http.send(request)
         guard response.status == 200 else { return nil }
         var limits = JSONLimits.request

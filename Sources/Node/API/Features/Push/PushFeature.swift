@@ -2,23 +2,36 @@ import FluxCommands
 import FluxCore
 import FluxSecurity
 import FluxStore
-import Logging
 
 /// The push subscription of the calling login, for browsers and UnifiedPush apps alike (docs/api/push.md).
 public struct PushFeature: Feature {
     public let tag = "Accounts"
     private let client: WebPushClient
+    private let reader: PushReader
+    private let pending: PendingPushes
     private let sender: PushSender
+    private let rings: RingSender
+    private let tasks = PushTasks()
 
-    public init(services: Services, queue: PushQueue, client: WebPushClient, logger: Logger) {
+    public init(services: Services, queue: PushQueue, client: WebPushClient, publicOrigin: String) {
+        reader = PushReader(services: services, database: client.subscriptions.database)
         self.client = client
-        sender = PushSender(queue, client: client, services: services, logger: logger)
+        pending = PendingPushes(reader.database)
+        sender = PushSender(pending, delivery: PushDelivery(client: client, reader: reader, origin: publicOrigin))
+        rings = RingSender(queue, client: client, services: services)
     }
 
     public var jobs: [Job] {
         [
-            Job("push.plan", every: .milliseconds(500)) { try await sender.plan() },
-            Job("push.send") { await sender.run() },
+            Job("push.plan", every: .milliseconds(500)) { try await sender.plan(start: tasks.start) },
+            Job("push.ring", every: .milliseconds(500)) { try await rings.plan(start: tasks.start) },
+            Job("push.maintain", every: .seconds(3_600)) { try await pending.maintain() },
+            Job("push.send") {
+                // Prometheus misses the first growth of a series that did not begin at 0.
+                WebPushClient.count("sent", 0)
+                await tasks.run()
+                try await sender.stop()
+            },
         ]
     }
 
@@ -26,11 +39,15 @@ public struct PushFeature: Feature {
         let subscriptions = client.subscriptions
         Route(
             .get, "/users/@me/push", "Get the push subscription", access: .person,
-            response: ["public_key": .text, "endpoint": .nullable(.text)]
+            query: ["badge_without?": .id],
+            response: ["public_key": .text, "endpoint": .nullable(.text), "app_badge?": .integer]
         ) { request in
             let endpoint = try await subscriptions.find(of: login(request))?.endpoint
             let key = Base64URL.encode(try await client.key().point)
-            return .json(["public_key": .string(key), "endpoint": endpoint.map(JSON.string) ?? .null])
+            let state: JSON = ["public_key": .string(key), "endpoint": endpoint.map(JSON.string) ?? .null]
+            guard let read = try request.query.snowflake("badge_without") else { return .json(state) }
+            let badge = try await reader.badge(of: request.caller.userID, without: read)
+            return .json(state.overlaid(with: ["app_badge": JSON(badge)]))
         }
         Route(
             .put, "/users/@me/push", "Subscribe to push messages", access: .person,

@@ -2,6 +2,7 @@ import FluxCore
 import FluxSecurity
 import FluxStore
 import Logging
+import Metrics
 
 /// Encrypts a payload for a device and posts it to the device's push service (RFC 8030).
 public actor WebPushClient {
@@ -10,13 +11,15 @@ public actor WebPushClient {
         case sent
         /// The person has read the message, may not read it, or wants quiet.
         case unwanted
-        /// The person is at another device, and may read it there.
-        case held
+        /// The person may yet read it elsewhere, or the push service has too many open requests.
+        case held(seconds: Int64)
         /// The push service has forgotten the subscription.
         case gone
         case refused(String)
         /// Another try may work, after so many seconds or more.
         case failed(String, backoff: Int64 = 0)
+
+        static let busy = failed("the push service has not answered earlier requests")
     }
 
     let subscriptions: PushSubscriptions
@@ -25,6 +28,7 @@ public actor WebPushClient {
     private let logger: Logger
     /// The push services whose failure was logged in the current minute.
     private var logged: (minute: Int, services: Set<String>) = (0, [])
+    private var limits = PushLimits()
     private var knownKey: P256PrivateKey?
     /// By push service.
     private var authorizations = GenerationCache<String, (text: String, renewal: Timestamp)>(generationLimit: 128)
@@ -45,14 +49,43 @@ public actor WebPushClient {
         return key
     }
 
+    static func count(_ outcome: String, _ number: Int = 1) {
+        Counter(label: "flux_pushes_total", dimensions: [("outcome", outcome)]).increment(by: number)
+    }
+
+    /// Makes a try, and logs and counts its outcome.
+    nonisolated func record(for user: UserID, _ attempt: @Sendable () async throws -> Outcome) async -> Outcome {
+        let outcome: Outcome
+        do { outcome = try await unlessHidden(attempt) ?? .unwanted } catch { outcome = .failed("\(error)") }
+        logger.debug("push", metadata: ["user": "\(user)", "outcome": "\(outcome)"])
+        switch outcome {
+        case .sent: Self.count("sent")
+        case .unwanted: Self.count("unwanted")
+        case .gone: Self.count("gone")
+        case .refused: Self.count("refused")
+        case .held: Self.count("held")
+        case .failed: Self.count("failed")
+        }
+        return outcome
+    }
+
+    /// Whether `send` would make a request now, and not return `busy`.
+    func hasRoom(for device: PushSubscription, of login: LoginID, isBulk: Bool) -> Bool {
+        limits.hasRoom(for: .init(service: WebAddress(device.endpoint)?.origin ?? "", login: login, isBulk: isBulk))
+    }
+
     /// Sends a payload, and removes a subscription that is gone.
     /// - Parameters:
     ///   - topic: a waiting message of the same topic is replaced. The service sees only a keyed hash of it.
     ///   - seconds: how long the service keeps it for a device that is offline; nil for a day.
     func send(
-        _ payload: JSON, topic: String, keptFor seconds: Int64? = nil, to device: PushSubscription, of login: LoginID
+        _ payload: JSON, topic: String, keptFor seconds: Int64? = nil, to device: PushSubscription, of login: LoginID,
+        isBulk: Bool = false
     ) async throws -> Outcome {
         guard let address = WebAddress(device.endpoint) else { return .refused("the endpoint is no URL") }
+        let counted = PushLimits.Request(service: address.origin, login: login, isBulk: isBulk)
+        guard limits.begin(counted) else { return .busy }
+        defer { limits.end(counted) }
         let body = try WebPush.encrypt(
             payload.encoded(), for: P256PublicKey(point: device.publicKey), authSecret: device.authSecret)
         let hidden = Base64URL.encode(HMAC.sha256(key: device.authSecret, message: topic.utf8).prefix(24))
@@ -61,10 +94,13 @@ public actor WebPushClient {
             ("Content-Type", "application/octet-stream"), ("TTL", String(seconds ?? 86_400)), ("Urgency", "high"),
             ("Topic", hidden),
         ]
+        var request = OutgoingRequest(
+            .POST, address, headers: headers, body: body, chosenBy: .user, sizeLimit: 64 << 10)
+        // A repeated push replaces the first, so it may reuse a connection.
+        request.isIdempotent = true
         let response: OutgoingResponse
         do throws(OutgoingError) {
-            response = try await http.send(
-                OutgoingRequest(.POST, address, headers: headers, body: body, chosenBy: .user, sizeLimit: 64 << 10))
+            response = try await http.send(request)
         } catch {
             warn("\(error)", of: address)
             switch error {

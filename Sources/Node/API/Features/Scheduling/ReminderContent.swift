@@ -28,6 +28,24 @@ public struct ReminderContent: Sendable {
 }
 
 extension ReminderContent {
+    /// A message's Markdown, with the names of the users that it mentions.
+    private static func markdown(of message: JSON) -> String {
+        var text = message["content"]?.stringValue ?? ""
+        if text.isEmpty { text = Message.text(ofComponents: message["components"] ?? .null) }
+        for user in message["mentions"]?.arrayValue ?? [] {
+            guard let id = user["id"]?.stringValue else { continue }
+            for tag in ["<@\(id)>", "<@!\(id)>"] { text = text.replacing(tag, with: "@" + PushPayload.name(of: user)) }
+        }
+        text = PushText.withoutSpoilers(text)
+        if text.isEmpty {
+            let names = [("sticker_items", "name"), ("attachments", "filename"), ("embeds", "title")]
+            text = names.compactMap { message.elements($0).first?[$1]?.stringValue }.first ?? ""
+            // The server does not know the device's language.
+            if message.elements("attachments").first?["waveform"] != nil { text = "🎤" }
+        }
+        return text
+    }
+
     /// A bookmarked message, unless the person has blocked its author.
     static func ofMessage(_ services: Services, _ database: Database) -> ReminderSource {
         { reminder, user in
@@ -37,7 +55,7 @@ extension ReminderContent {
                 return nil
             }
             return ReminderContent(
-                title: PushPayload.name(of: message.json["author"] ?? .null), text: PushPayload.text(of: message.json),
+                title: PushPayload.name(of: message.json["author"] ?? .null), text: markdown(of: message.json),
                 guildID: try await services.owners.guild(of: reminder.scopeID), channelID: reminder.scopeID)
         }
     }
@@ -50,7 +68,7 @@ extension ReminderContent {
             else { return nil }
             return ReminderContent(
                 title: failure["message"]?.stringValue ?? "",
-                text: PushPayload.text(of: ["content": message.body["content"] ?? .null]), guildID: nil,
+                text: markdown(of: ["content": message.body["content"] ?? .null]), guildID: nil,
                 channelID: message.channelID)
         }
     }

@@ -111,11 +111,9 @@ public struct ReminderFeature: Feature {
         if let device = try await client.subscriptions.find(of: login), var shown = try await show(reminder, to: user),
             try await !services.reach(of: user).wantsQuiet
         {
-            if reminder.kind == .message,
-                try await !MessageSearch(database).ageRestricted(among: [reminder.scopeID]).isEmpty
-            {
-                shown["text"] = PushPayload.ageRestrictedText
-            }
+            let text = try await pushText(of: reminder, shown, for: user)
+            shown["text"] = JSON.string(text.text)
+            if !text.phrases.isEmpty { shown["phrases"] = JSON.array(text.phrases.map(\.json)) }
             let outcome = try await client.send(
                 ["type": "reminder", "reminder": .object(shown)], topic: "reminder \(reminder.id)", to: device,
                 of: login)
@@ -125,5 +123,17 @@ public struct ReminderFeature: Feature {
             }
         }
         try await reminders.finishPush(item)
+    }
+
+    private func pushText(of reminder: Reminder, _ shown: JSONObject, for user: UserID) async throws -> PushText {
+        var summary = PushSummary(text: shown["text"]?.stringValue ?? "")
+        if reminder.kind == .message,
+            try await !MessageSearch(database).ageRestricted(among: [reminder.scopeID]).isEmpty
+        {
+            summary = .phrase(.ageRestricted)
+        }
+        let reader = PushReader(services: services, database: database)
+        let names = try await reader.names(in: summary, of: shown["guild_id"]?.snowflakeValue, for: user)
+        return await reader.text(of: summary, names: names, for: user)
     }
 }

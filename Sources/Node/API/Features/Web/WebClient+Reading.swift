@@ -46,7 +46,7 @@ extension WebClient {
     }
 
     /// The bytes of a file; nil for a directory.
-    private static func content(of path: String, atMost limit: Int) throws(WebClientError) -> ByteBuffer? {
+    static func content(of path: String, atMost limit: Int) throws(WebClientError) -> ByteBuffer? {
         var isDirectory: ObjCBool = false
         guard FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory), !isDirectory.boolValue else {
             return nil

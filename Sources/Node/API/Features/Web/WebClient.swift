@@ -19,7 +19,7 @@ public struct WebClient: Sendable {
         "", "login", "register", "channels", "invite", "settings", "friends", "scheduled", "move", "proof", "template",
     ]
 
-    let files: [String: WebFile]
+    var files: [String: WebFile]
     /// Where hashed files of other versions are found; nil: nowhere.
     public var archive: WebArchive?
     /// Describes invites in their pages; nil: they get the plain page.

@@ -162,7 +162,7 @@ struct InlineParser {
             return Snowflake(source.text(range.lowerBound + prefix.utf8.count..<range.upperBound))
         }
         if let id = id(after: "@") ?? id(after: "@!") { return .user(id) }
-        if id(after: "@&") != nil { return .role }
+        if let id = id(after: "@&") { return .role(id) }
         if let id = id(after: "#") { return .channel(id) }
         let parts = source.bytes[range].split(separator: 0x3A, maxSplits: 3, omittingEmptySubsequences: false)
             .map { String(decoding: $0, as: UTF8.self) }
@@ -170,7 +170,8 @@ struct InlineParser {
         if parts.first == "t", (2...3).contains(parts.count), let seconds = Int64(parts[1]),
             (0...253_402_300_799).contains(seconds)
         {
-            return .time(Timestamp(milliseconds: seconds * 1_000))
+            let style = parts.count == 3 && parts[2].utf8.count == 1 ? parts[2] : "f"
+            return .time(Timestamp(milliseconds: seconds * 1_000), style: style)
         }
         guard parts.count == 3, parts[0] == "" || parts[0] == "a", (1...64).contains(parts[1].utf8.count),
             let id = Snowflake(parts[2])

@@ -11,8 +11,6 @@ struct MarkdownRenderer {
     /// Whether a style sheet covers spoilers. Without one they are left out.
     var coversSpoilers = true
 
-    private static let spoiler = "▒▒▒"
-
     static func tokens(of text: String, words: PageWords) -> [MarkdownToken] {
         BlockParser.parse(UploadLinks.replacing(in: text, with: words[.privateFile]))
     }
@@ -43,7 +41,7 @@ struct MarkdownRenderer {
             case .emoji(_, let id, let isAnimated):
                 let file = "\(origin)/emojis/\(id).\(isAnimated ? "gif" : "png")"
                 html += #"<img class="emoji" src="\#(file)" alt="\#(plain(token))" width="22" height="22"/>"#
-            case .time(let time): html += .time(time)
+            case .time(let time, _): html += .time(time)
             }
         }
         return html
@@ -80,7 +78,7 @@ struct MarkdownRenderer {
         case .channel(let id):
             "#" + (mentions[id].map { $0.postTitle.map(words.title) ?? $0.channelName } ?? words[.privateChannel])
         case .emoji(let name, _, _): ":\(name):"
-        case .time(let time): time.minuteText
+        case .time(let time, _): time.minuteText
         case .close(.paragraph), .close(.heading), .close(.subtext), .close(.item), .open(.list): "\n"
         case .open, .close: ""
         }
@@ -92,7 +90,7 @@ struct MarkdownRenderer {
         return mention.postTitle.map { PagePath.of(item: id, titled: $0, in: channel) } ?? channel
     }
 
-    private static func withoutSpoilers(_ tokens: [MarkdownToken]) -> [MarkdownToken] {
+    static func withoutSpoilers(_ tokens: [MarkdownToken], shownAs spoiler: String = "▒▒▒") -> [MarkdownToken] {
         var depth = 0
         return tokens.compactMap { token in
             switch token {

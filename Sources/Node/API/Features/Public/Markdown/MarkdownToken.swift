@@ -20,10 +20,11 @@ enum MarkdownToken: Equatable {
     /// A link that shows its own address.
     case url(String)
     case user(UserID)
-    case role
+    case role(RoleID)
     case channel(ChannelID)
     case emoji(name: String, id: EmojiID, isAnimated: Bool)
-    case time(Timestamp)
+    /// The style is one of Discord's letters.
+    case time(Timestamp, style: String)
 }
 
 /// Text in UTF-8 that can be read beyond its ends, where it is blank. Parsers cut it only between characters.
