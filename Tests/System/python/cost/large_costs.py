@@ -12,7 +12,11 @@ from benchmarks.large_guild import LargeGuild, audit, cpu, latency
 from harness.client import Client
 from harness.machine import sql
 from large_demo import Workshop, large_demo
+from large_phones import measure_phones
 from nodes import megabytes, wait_for
+
+# Messages a second for each member who is online.
+RATE = 1 / 10 / 20
 
 
 def thread_times(cluster):
@@ -30,16 +34,20 @@ def cost_of(cluster, action, *arguments):
     return sum(spent - before.get(thread, 0) for thread, spent in thread_times(cluster).items())
 
 
-def sign_in_members(workshop):
-    """Tokens for a tenth of the members, those with the most read states first. Provisioning finds people by their names."""
+def sign_in_members(workshop, more=0):
+    """Tokens for a tenth of the members and `more`, those with the most read states first. Provisioning finds people by their names."""
     count, = workshop.column(f"""WITH chosen AS (
             SELECT user_id, row_number() OVER (ORDER BY (SELECT count(*) FROM read_states WHERE user_id = m.user_id) DESC) - 1 AS n
             FROM members m WHERE guild_id = {workshop.id} AND roles <> '{{}}' AND {workshop.roles["Muted"]} <> ALL (roles)
                 AND user_id NOT IN (SELECT user_id FROM passwords)),
         renamed AS (UPDATE users SET username = 'user' || n FROM chosen
-            WHERE id = user_id AND n < (SELECT count(*) / 10 FROM members WHERE guild_id = {workshop.id}) RETURNING 1)
+            WHERE id = user_id AND n < (SELECT count(*) / 10 + {more} FROM members WHERE guild_id = {workshop.id}) RETURNING 1)
         SELECT count(*) FROM renamed""")
-    return [json.loads(line) for line in Path(workshop.cluster.provision(int(count), 0, 1)).read_text().splitlines()]
+    return provision(workshop, int(count))
+
+
+def provision(workshop, count):
+    return [json.loads(line) for line in Path(workshop.cluster.provision(count, 0, 1)).read_text().splitlines()]
 
 
 def measure_actions(workshop, people):
@@ -81,15 +89,18 @@ def measure_failover(workshop, people):
         return runs.failover()
 
 
-def measure_evening(workshop, people):
+def evening_command(workshop, people, seconds):
     """A tenth of those online look, and each of them writes every 20 s."""
-    cluster, rate = workshop.cluster, len(people) / 10 / 20
+    cluster = workshop.cluster
+    return [f"{cluster.program}-bench", "community", "--people", write_roster(workshop, people, 20), "--url", cluster.nodes[0].url,
+            "--member-list", "--rate", str(len(people) * RATE), "--pid", f"{cluster.nodes[0].process.pid}:flux",
+            "--pid", f"{cluster.postmaster()}:postgres", "--children", "--duration", str(seconds), "--connect-rate", "100", "--json"]
+
+
+def measure_evening(workshop, people):
+    cluster, rate, samples = workshop.cluster, len(people) * RATE, []
     processes = cluster.nodes[0].process.pid, cluster.postmaster()
-    file, samples = write_roster(workshop, people, 20), []
-    with (cluster.home / "report").open("w+") as output, subprocess.Popen(
-            [f"{cluster.program}-bench", "community", "--people", file, "--url", cluster.nodes[0].url, "--member-list", "--rate", str(rate),
-             *(word for process, name in zip(processes, ("flux", "postgres")) for word in ("--pid", f"{process}:{name}")), "--children",
-             "--duration", "20", "--connect-rate", "100", "--json"], stdout=output) as load:
+    with (cluster.home / "report").open("w+") as output, subprocess.Popen(evening_command(workshop, people, 20), stdout=output) as load:
         while load.poll() is None:
             samples.append(sum(map(megabytes, processes)))
             time.sleep(2)
@@ -107,15 +118,22 @@ def main():
     parser.add_argument("flux", help="the path of the binary")
     parser.add_argument("--tenth", action="store_true", help="a tenth of the size")
     parser.add_argument("--failover", action="store_true", help="kill the guild's owner among three nodes instead")
+    parser.add_argument("--phones", type=int, default=0, help="compare the evening with and without so many phones instead")
     arguments, begun = parser.parse_args(), time.monotonic()
-    with large_demo(arguments.flux, *["--tenth"] * arguments.tenth, count=3 if arguments.failover else 1) as cluster:
+    options = ["--set", "outgoing.allowed_networks=127.0.0.1"] if arguments.phones else []
+    with large_demo(arguments.flux, *["--tenth"] * arguments.tenth, count=3 if arguments.failover else 1, options=options) as cluster:
         workshop = Workshop(cluster)
         size, = workshop.column("SELECT pg_database_size(current_database()) / 1000000")
         print(f"made and started in {time.monotonic() - begun:.0f} s; {size} MB in Postgres", flush=True)
-        people = sign_in_members(workshop)
+        people = sign_in_members(workshop, arguments.phones)
         wait_for("the jobs of a starting node to end", lambda: cost_of(cluster, time.sleep, 2) < 200, 300)
         if arguments.failover:
             return measure_failover(workshop, people)
+        if arguments.phones:
+            # Each run lasts from one fan-out to the next.
+            online, seconds = len(people) - arguments.phones, max(10, arguments.phones // 50)
+            print(f"{online} other members online, {seconds} s for each run", flush=True)
+            return measure_phones(workshop, people[online:], lambda: evening_command(workshop, provision(workshop, online), seconds))
         measure_actions(workshop, people)
         return measure_evening(workshop, people)
 
