@@ -74,6 +74,7 @@ extension WireSample {
             .delete(a), .bulkDelete, .history(.around(a), limit: 5), .message(a), .typing, .addReaction(a, emoji),
             .removeReaction(a, emoji, b), .clearReactions(a, emoji), .listReactions(a, emoji, after: b, limit: 5),
             .pins(before: time, limit: 5, legacy: true), .pin(a), .unpin(a), .changeGroup(.edit), .setRinging(true),
+            .streamPreview(a), .setStreamPreview,
             .events(after: 5, limit: 9, epoch: 3), .onBehalf(sender, .edit(a, attachments: files)), .vote(a),
             .voters(a, answer: 2, after: b, limit: 5), .closePoll(a), .crosspost(.publish(a)), .expunge(a, file: b),
             .expungeMany([a, b]), .expire([a, b]), .showPreviews(a, editedAt: time, links: ["l"]),

@@ -42,6 +42,8 @@ extension ChannelOperation: WireCodable {
         case .listReactions(let id, let emoji, let after, let limit): writer.variant(12, id, emoji, after, limit)
         case .pins(let before, let limit, let legacy): writer.variant(13, before, limit, legacy)
         case .setRinging(let rings): writer.variant(70, rings, since: .voice)
+        case .streamPreview(let userID): writer.variant(71, userID, since: .v16)
+        case .setStreamPreview: writer.variant(72, since: .v16)
         case .crosspost(let operation): writer.variant(50, operation)
         case .changeGroup(let change): writer.variant(40, change)
         case .pin(let id): writer.variant(14, id)
@@ -102,6 +104,8 @@ extension ChannelOperation: WireCodable {
         case 61: self = .posts(try reader.list())
         case 80: self = .imports(try reader.numbered(), try reader.value())
         case 70: self = .setRinging(try reader.bool())
+        case 71: self = .streamPreview(try reader.value())
+        case 72: self = .setStreamPreview
         case let other: throw .unknownCase(UInt64(other))
         }
     }

@@ -37,6 +37,10 @@ public enum ChannelOperation: Sendable, Equatable {
     case changeGroup(GroupOperation)
     /// Rings recipients of a call, or stops that. Body: `recipients`.
     case setRinging(Bool)
+    /// Reads the still picture of somebody's stream.
+    case streamPreview(UserID)
+    /// Sets that of the caller's stream. Body: `image`, which the edge has checked.
+    case setStreamPreview
 
     /// Reads the events after a number that the caller holds; `epoch` is that number's.
     case events(after: SequenceNumber, limit: Int, epoch: Epoch?)
@@ -77,7 +81,7 @@ extension ChannelOperation: CommandOperation {
         // The channel knows a message by its key, also the one that tells of a pin.
         case .send, .pin, .onBehalf: true
         case .changeGroup: true
-        case .setRinging, .crosspost, .imports: false
+        case .setRinging, .streamPreview, .setStreamPreview, .crosspost, .imports: false
         // Its row goes with the commit of the message.
         case .sendScheduled: false
         // A post is known by its id.

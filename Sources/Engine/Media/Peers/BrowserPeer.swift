@@ -10,6 +10,7 @@ final class BrowserPeer {
     /// The heights at which videos are shown, by section.
     var heights: [String: Int] = [:] { didSet { nextChoice = 0 } }
     var redundancy = Redundancy()
+    var viewers = StreamViewers()
     /// Retransmissions get a quarter of the estimate, so that they cannot keep a full line full.
     var retransmissions = BitrateLimit(BandwidthEstimator.range.lowerBound)
     private let uplink: Uplink
@@ -173,7 +174,14 @@ final class BrowserPeer {
         return []
     }
 
+    private func reportViewers() {
+        var feeds = videos.map(\.outlet.feed)
+        if let own = participant.room.feeds[Track(source: .screen, user: participant.user)] { feeds.append(own) }
+        for body in viewers.changes(in: feeds) { participant.tell(.viewers, body) }
+    }
+
     private func report() {
+        reportViewers()
         nextReport = turn.now + 1_000_000
         connection.send(outlets.values.compactMap(\.report) + uplink.reports(at: turn.now))
         if reported.count > 0 {

@@ -38,6 +38,8 @@ final class Outlet {
         transportSequenceID = section.extensions[.transportSequence]
     }
 
+    var receiver: UserID { peer.participant.user }
+
     func pause() { (current, chosen, kept) = (nil, nil, RetransmissionBuffer()) }
 
     /// Lets the browser keep sound and picture in step, and the server measure the round trip.

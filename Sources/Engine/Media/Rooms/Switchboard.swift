@@ -55,6 +55,7 @@ final class Switchboard {
             return turn.signals.append((signal, MediaRefusal.nothingToResume.signal))
         }
         participant.signal = signal
+        participant.browser?.viewers = StreamViewers()
         participant.tell(.resumed, nil)
         participant.change(to: grant)
         if participant.browser != nil { participant.room.brief(participant) }

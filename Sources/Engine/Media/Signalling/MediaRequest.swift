@@ -27,6 +27,7 @@ enum MediaOpcode: Int {
     case codec = 103
     case demand = 104
     case activity = 105
+    case viewers = 106
 }
 
 enum MediaSource: String {

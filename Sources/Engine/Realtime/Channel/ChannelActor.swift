@@ -117,6 +117,8 @@ distributed actor ChannelActor: KeyedActor {
             try await pins(before: before, limit: limit, legacy: legacy, command)
         case .changeGroup(let change): try await changeGroup(change, command)
         case .setRinging(let rings): try await setRinging(rings, command)
+        case .streamPreview(let userID): try streamPreview(of: userID, command)
+        case .setStreamPreview: try setStreamPreview(command)
         case .pin(let id): try await setPinned(true, id, command)
         case .unpin(let id): try await setPinned(false, id, command)
         case .onBehalf(let sender, let operation): try await act(as: sender, operation, command)

@@ -13,11 +13,15 @@ struct VoiceSeat {
     let place: MediaSeat
     /// The secret part of the token.
     let secret: UInt128
-    var grant: MediaGrant
+    var grant: MediaGrant {
+        didSet { if !grant.showsScreen { preview = nil } }
+    }
     /// Bots and people on a stage are never moved to the AFK channel.
     var mayBeAFK = false
     /// Nil until the round after a join or an op 4.
     var idleSince: UInt64?
+    /// A still picture of the participant's stream, as a data URI.
+    var preview: String?
     var needsInvitation = true
     var socket: VoiceSocketID?
     /// Set while the media wait for op 7.

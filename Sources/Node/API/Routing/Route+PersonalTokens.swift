@@ -37,7 +37,7 @@ extension Route {
         "PUT /channels/{channel}/messages/{message}/reactions/{emoji}/{user}",
         "PUT /channels/{channel}/polls/{message}/answers/@me", "POST /channels/{channel}/polls/{message}/expire",
         "POST /channels/{channel}/threads", "POST /channels/{channel}/messages/{message}/threads",
-        "POST /channels/{channel}/send-soundboard-sound",
+        "POST /channels/{channel}/send-soundboard-sound", "PUT /channels/{channel}/stream-preview",
         "POST /channels/{channel}/call/ring", "POST /channels/{channel}/call/stop-ringing",
         "POST /interactions", "POST /invites/{code}", "PUT /guilds/{guild}/onboarding-responses",
         "PUT /guilds/{guild}/requests/@me", "DELETE /guilds/{guild}/requests/@me",

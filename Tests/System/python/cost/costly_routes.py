@@ -16,6 +16,7 @@ from harness.conversations import befriend
 from harness.dashboard import REDIRECT, Dashboard
 from harness.homes import link_of
 from harness.moving import bring
+from harness.pictures import grey_jpeg
 from harness.scheduling import SCHEDULED, schedule
 from harness.sounds import SILENCE
 from harness.times import later
@@ -122,10 +123,10 @@ class World:
     def sound(self):
         return self.owner.post(f"/guilds/{self.guild}/soundboard-sounds", {"name": "hush", "sound": SILENCE})["sound_id"]
 
-    def joined_room(self):
+    def joined_room(self, **flags):
         """A voice channel in which the owner is."""
         session = self.owner.connect()
-        session.send(4, {"guild_id": self.guild, "channel_id": self.room})
+        session.send(4, {"guild_id": self.guild, "channel_id": self.room, **flags})
         session.expect("VOICE_SERVER_UPDATE", channel_id=self.room)
         return self.room
 
@@ -449,6 +450,7 @@ BODIES = {
     "PUT /users/@me/relationships/{user}": lambda w: Valid({"type": 1}, path={"user": w.friend}),
     "PATCH /users/@me/relationships/{user}": lambda w: Valid({"nickname": "Nick"}, path={"user": w.friend}),
     "PATCH /guilds/{guild}/voice-states/{user}": lambda w: Valid({"channel_id": w.stage, "suppress": True}, path={"user": w.speaker}),
+    "PUT /channels/{channel}/stream-preview": lambda w: Valid({"image": grey_jpeg()}, path={"channel": w.joined_room(self_stream=True)}),
     "PUT /channels/{channel}/voice-status": lambda w: Valid({"status": fresh()}, path={"channel": w.room}),
     "POST /stage-instances": lambda w: {"channel_id": w.stage, "topic": "Bread"},
     "PATCH /stage-instances/{channel}": lambda w: Valid({"topic": "Cake"}, path={"channel": w.live_stage}),
@@ -503,7 +505,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /channels/{channel}/threads/search /channels/{channel}/threads/similar /channels/last-messages
         /guilds/{guild}/member-verification /guilds/{guild}/requests /users/@me/join-request-guilds /guilds/{guild}/onboarding
         /guilds/{guild}/welcome-screen /guilds/{guild}/new-member-welcome
-        /guilds/{guild}/vanity-url /guilds/{guild}/voice-states/{user}
+        /guilds/{guild}/vanity-url /guilds/{guild}/voice-states/{user} /channels/{channel}/stream-previews/{user}
         /guilds/{guild}/import /guilds/{guild}/proof /proofs/{code} /moves /guilds/{guild}/bridge /guilds/templates/{code}
         /guilds/{guild}/webhooks /invites/{code} /oauth2/applications/@me /oauth2/authorize /openapi.json /soundboard-default-sounds
         /oauth2/@me /oauth2/tokens /oauth2/remote/authorize /users/@me/remotes /users/@me/home /admin/homes
@@ -593,4 +595,4 @@ VOICE = {
     "selectProtocol": (1, lambda w: offer(1)), "speaking": (5, lambda w: {"speaking": 1}), "heights": (100, lambda w: {"heights": {"0": 1}}),
     "heartbeat": (3, lambda w: {"t": 1}),
 }
-VOICE_DOWN = {"ready", "sessionDescription", "resumed", "clientsConnect", "clientDisconnect", "quality", "limit", "codec"}
+VOICE_DOWN = {"ready", "sessionDescription", "resumed", "clientsConnect", "clientDisconnect", "quality", "limit", "codec", "viewers"}

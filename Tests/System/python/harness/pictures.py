@@ -1,5 +1,19 @@
-"""The smallest picture."""
+"""The smallest pictures."""
 import base64
+import math
+import struct
 
 PICTURE = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg=="
 PNG = base64.b64decode(PICTURE)
+
+
+def grey_jpeg(width=8, height=8):
+    """A data URI. Each Huffman table has one code, so a block takes two zero bits."""
+    def segment(marker, body):
+        return bytes([0xFF, marker]) + struct.pack("!H", len(body) + 2) + body
+
+    blocks = math.ceil(width / 8) * math.ceil(height / 8)
+    parts = [b"\xff\xd8", segment(0xDB, b"\0" + b"\1" * 64), segment(0xC0, struct.pack("!BHH4B", 8, height, width, 1, 1, 0x11, 0)),
+             *(segment(0xC4, bytes([table, 1]) + bytes(16)) for table in (0, 0x10)), segment(0xDA, bytes([1, 1, 0, 0, 63, 0])),
+             bytes(math.ceil(blocks / 4)), b"\xff\xd9"]
+    return "data:image/jpeg;base64," + base64.b64encode(b"".join(parts)).decode()

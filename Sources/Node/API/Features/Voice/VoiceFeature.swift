@@ -1,7 +1,7 @@
 import FluxCommands
 import FluxCore
 
-/// Voice states, channel statuses, live stages and ringing (protocol 9.6).
+/// Voice states, channel statuses, stream previews, live stages and ringing (protocol 9.6).
 public struct VoiceFeature: Feature {
     public let tag = "Voice"
     let services: Services
@@ -22,6 +22,19 @@ public struct VoiceFeature: Feature {
             .put, "/channels/{channel}/voice-status", "Set a voice channel's status", access: .user,
             limit: .guildChange, body: ["status?": .nullable(.string(0, 500))]
         ) { try await perform(onChannel: .setStatus, $0) }
+        Route(
+            .get, "/channels/{channel}/stream-previews/{user}", "Get a stream's preview", access: .person,
+            response: ["image": .nullable(.text)]
+        ) { request in
+            try await services.perform(.streamPreview(request.id("user")), on: request.id("channel"), request)
+        }
+        Route(
+            .put, "/channels/{channel}/stream-preview", "Set the preview of one's stream", access: .person,
+            body: ["image?": .nullable(.matching("^" + StreamPreview.prefix))]
+        ) { request in
+            let body = try StreamPreview.checked(await request.json())
+            return try await services.perform(.setStreamPreview, on: request.id("channel"), request, body: body)
+        }
         Route(
             .post, "/stage-instances", "Open a stage", access: .user, limit: .guildChange,
             body: ["channel_id": .id, "topic": .string(1, 120), "guild_scheduled_event_id?": .nullable(.id)],
