@@ -1,4 +1,4 @@
-"""The client over TLS, where Chromium speaks HTTP/2 and puts its WebSocket on the same connection."""
+"""The client over TLS, where Chromium speaks HTTP/2. A WebSocket on that connection could not be replaced when it dies."""
 
 import os
 
@@ -7,7 +7,7 @@ from support.nodes import ROOT, Cluster
 from support.people import CHROMIUM, PASSWORD
 
 
-def test_the_page_and_the_gateway_share_one_connection(chromium_type, request):
+def test_the_gateway_has_a_connection_of_its_own(chromium_type, request):
     cluster = Cluster(1, ["--set", f"web.directory={ROOT}/web/dist"], tls=True, program=os.environ["FLUX"])
     request.addfinalizer(cluster.stop)
     browser = chromium_type.launch(**{**CHROMIUM, "args": [*CHROMIUM["args"], "--ignore-certificate-errors", "--no-proxy-server"]})
@@ -33,5 +33,5 @@ def test_the_page_and_the_gateway_share_one_connection(chromium_type, request):
     for text in ("first", "second"):
         post(f"/channels/{channel}/messages", {"content": text})
         expect(page.get_by_text(text, exact=True)).to_be_visible()
-    # Over HTTP/1.1 the handshake's status is 101.
-    assert handshakes[-1] == 200
+    # Over HTTP/2 the handshake's status is 200.
+    assert set(handshakes) == {101}

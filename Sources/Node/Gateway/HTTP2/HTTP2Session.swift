@@ -30,6 +30,11 @@ final class HTTP2Session {
     /// Control frames that may wait for a client that does not read.
     private static let queueLimit = 1_000
 
+    /// The first two settings of Chromium and Firefox: a header table of 64 KiB, and no push.
+    private static let browserSettings: [UInt8] = [0, 1, 0, 1, 0, 0, 0, 2, 0, 0, 0, 0]
+    /// A client's settings follow the preface and their frame's header.
+    private static let settingsOffset = 24 + 9
+
     private struct Body {
         var parts: Deque<ByteBuffer> = []
         var byteCount = 0
@@ -42,6 +47,7 @@ final class HTTP2Session {
     /// The head that is arriving. Heads never interleave (RFC 9113, 4.3).
     private var fields: Fields = []
     private var fieldBytes = 0
+    private var hasSentSettings = false
     private let headLimit: (bytes: Int, fields: Int)
 
     /// - Returns: nil when there is no memory.
@@ -60,22 +66,32 @@ final class HTTP2Session {
         // Unretained is safe: the library calls back only from within this object's methods.
         guard nghttp2_session_server_new2(&session, callbacks, Unmanaged.passUnretained(self).toOpaque(), options) == 0
         else { return nil }
-        let settings = [
-            (NGHTTP2_SETTINGS_MAX_CONCURRENT_STREAMS, UInt32(Self.streamLimit)),
-            (NGHTTP2_SETTINGS_INITIAL_WINDOW_SIZE, Self.window),
-            (NGHTTP2_SETTINGS_MAX_HEADER_LIST_SIZE, UInt32(clamping: headBytes)),
-            (NGHTTP2_SETTINGS_ENABLE_CONNECT_PROTOCOL, 1),
-        ].map { nghttp2_settings_entry(settings_id: Int32($0.0.rawValue), value: $0.1) }
-        nghttp2_submit_settings(session, 0, settings, settings.count)
-        nghttp2_session_set_local_window_size(session, 0, 0, 4 * Int32(Self.window))
     }
 
     deinit { nghttp2_session_del(session) }
 
     // MARK: The connection
 
+    private func sendSettings(offersWebSockets: Bool) {
+        hasSentSettings = true
+        let settings = [
+            (NGHTTP2_SETTINGS_MAX_CONCURRENT_STREAMS, UInt32(Self.streamLimit)),
+            (NGHTTP2_SETTINGS_INITIAL_WINDOW_SIZE, Self.window),
+            (NGHTTP2_SETTINGS_MAX_HEADER_LIST_SIZE, UInt32(clamping: headLimit.bytes)),
+            (NGHTTP2_SETTINGS_ENABLE_CONNECT_PROTOCOL, offersWebSockets ? 1 : 0),
+        ].map { nghttp2_settings_entry(settings_id: Int32($0.0.rawValue), value: $0.1) }
+        nghttp2_submit_settings(session, 0, settings, settings.count)
+        nghttp2_session_set_local_window_size(session, 0, 0, 4 * Int32(Self.window))
+    }
+
     /// Takes in bytes from the client. - Returns: false if the connection cannot go on.
     func receive(_ bytes: ByteBuffer) -> Bool {
+        if !hasSentSettings {
+            // A browser would put the replacement of a dead WebSocket on the same dead connection, and a page cannot prevent that.
+            // The offer cannot be taken back (RFC 8441, 3), so it cannot wait for a request's User-Agent.
+            let isBrowser = bytes.readableBytesView.dropFirst(Self.settingsOffset).starts(with: Self.browserSettings)
+            sendSettings(offersWebSockets: !isBrowser)
+        }
         // The library keeps no pointer to its input.
         let taken = bytes.withUnsafeReadableBytes {
             nghttp2_session_mem_recv(session, $0.baseAddress?.assumingMemoryBound(to: UInt8.self), $0.count)
@@ -105,6 +121,7 @@ final class HTTP2Session {
 
     /// Tells the client to open no more streams. Open ones go on.
     func goAway() {
+        if !hasSentSettings { sendSettings(offersWebSockets: false) }
         nghttp2_submit_goaway(session, 0, nghttp2_session_get_last_proc_stream_id(session), 0, nil, 0)
     }
 
