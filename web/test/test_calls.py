@@ -95,6 +95,9 @@ def test_a_closed_app_is_rung(server, people):
     for one in ben, ada:
         keys.press(button(one, "Disconnect"))
     ben.until(released, [True, True])
-    expect(page.get_by_role("article")).to_contain_text([f"You missed a call from {ada.name} that lasted", "started a call that lasted"])
+    keys.press(ada.page.get_by_role("button", name="Start a call"))
+    expect(page.get_by_role("article")).to_have_count(3)
+    keys.press(button(ada, "Disconnect"))
+    expect(page.get_by_role("article")).to_contain_text([*["started a call that lasted"] * 2, f"You missed a call from {ada.name} that lasted"])
     for one in ada, ben:
         look(one, "call-messages")

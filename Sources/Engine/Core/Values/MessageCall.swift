@@ -5,6 +5,8 @@ package struct MessageCall: Sendable, Equatable {
 
     /// Everybody who has been in the call, in the order of their first joining.
     package private(set) var participants: [UserID] = []
+    /// Everybody who has declined a ring. They may have joined later.
+    package private(set) var declined: [UserID] = []
     /// Nil while the call goes on.
     package var endedAt: Timestamp?
 
@@ -12,12 +14,19 @@ package struct MessageCall: Sendable, Equatable {
 
     package init(json: JSON) {
         participants = json.elements("participants").compactMap(\.snowflakeValue)
+        declined = json.elements("declined").compactMap(\.snowflakeValue)
         endedAt = json["ended_timestamp"]?.stringValue.flatMap { Timestamp(iso8601: $0) }
     }
 
     package var json: JSON {
         let ended: JSON = endedAt.map { JSON.string($0.iso8601) } ?? .null
-        return ["participants": .array(participants.map { JSON($0) }), "ended_timestamp": ended]
+        let joined: JSON = .array(participants.map { JSON($0) })
+        guard !declined.isEmpty else { return ["participants": joined, "ended_timestamp": ended] }
+        return ["participants": joined, "ended_timestamp": ended, "declined": .array(declined.map { JSON($0) })]
+    }
+
+    package mutating func add(declined userIDs: [UserID]) {
+        for id in userIDs where declined.count < Self.participantLimit && !declined.contains(id) { declined.append(id) }
     }
 
     package mutating func add(_ userIDs: [UserID]) {

@@ -52,6 +52,21 @@ def test_a_call_leaves_a_message(cluster, person):
     until(lambda: sql(cluster, f"SELECT count(*) FROM voice_states WHERE user_id = {group}") == "0")
 
 
+def test_a_calls_message_names_who_declined(person):
+    ada, ben, cy = person(), person(), person()
+    group, path = begin(ada, ben, cy)
+    adas = Talker(ada)
+    adas.join(group)
+    message = adas.expect("MESSAGE_CREATE", type=3)
+    ring(ada, group)
+    ada.post(f"{path}/call/stop-ringing", {"recipients": [cy.id]})
+    for one in ben, cy:
+        one.post(f"{path}/call/stop-ringing", {})
+    adas.wish(None)
+    assert end_of(adas, message)["call"]["declined"] == [ben.id]
+    assert calls(cy, group)[0]["call"]["declined"] == [ben.id]
+
+
 def test_a_ring_is_pushed_and_replaced(person, device):
     ada, ben = person(), person()
     channel, adas = ada.direct(ben), Talker(ada)

@@ -314,7 +314,7 @@ export interface Message {
     >;
   }[];
   /** Of a call's message. An older node leaves it out. */
-  call?: { participants: Id[]; ended_timestamp: string | null };
+  call?: { participants: Id[]; declined?: Id[]; ended_timestamp: string | null };
   /** The command that a bot answers. */
   interaction?: { name: string; user: User };
   seq?: number;

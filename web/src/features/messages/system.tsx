@@ -81,6 +81,6 @@ function callSentence({ call, timestamp }: Message, name: string): string {
   const seconds = (Date.parse(call.ended_timestamp) - Date.parse(timestamp)) / 1000;
   const unit = seconds < 60 ? 1 : seconds < 7200 ? 60 : 3600;
   const length = formatDuration(Math.max(1, Math.round(seconds / unit)) * unit);
-  const isMissed = !call.participants.includes(client.store.me.get()?.id ?? "");
+  const isMissed = ![...call.participants, ...(call.declined ?? [])].includes(client.store.me.get()?.id ?? "");
   return (isMissed ? t.missedCall : t.endedCall)({ name, length });
 }

@@ -62,6 +62,10 @@ struct CallJournal {
         if let index = ongoing { entries[index].call.add(userIDs) }
     }
 
+    mutating func noteDecline(by userID: UserID) {
+        if let index = ongoing { entries[index].call.add(declined: [userID]) }
+    }
+
     mutating func noteRing(_ state: RingChange.State, of userID: UserID, by callerID: UserID) {
         if let index = ongoing { entries[index].unpushed[userID] = Ring(state: state, callerID: callerID) }
     }

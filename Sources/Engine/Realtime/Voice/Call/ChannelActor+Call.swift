@@ -38,8 +38,10 @@ extension ChannelActor {
         }
         if rings {
             try direct.voiceCall.ring(userIDs, by: callerID, blockedBy: blocking, at: loop.now)
+        } else if userIDs == [callerID] {
+            direct.voiceCall.decline(by: callerID)
         } else {
-            direct.voiceCall.stopRinging(userIDs, as: userIDs == [callerID] ? .stopped : .missed)
+            direct.voiceCall.stopRinging(userIDs, as: .missed)
         }
         if !direct.voiceCall.states.isEmpty { direct.announceCall() }
         return .nothing

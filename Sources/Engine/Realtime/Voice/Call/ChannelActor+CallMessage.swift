@@ -85,6 +85,7 @@ extension ChannelActor {
             try await withMessage(id) { channel, entry, message in
                 guard var merged = message.call, merged.endedAt == nil else { return }
                 merged.add(call.participants)
+                merged.add(declined: call.declined)
                 // Ids may run ahead of the clock.
                 merged.endedAt = call.endedAt.map { max($0, message.createdAt) }
                 var changed = message

@@ -47,6 +47,11 @@ struct DirectCall {
         }
     }
 
+    mutating func decline(by userID: UserID) {
+        if rings[userID] != nil { journal.noteDecline(by: userID) }
+        stopRinging([userID], as: .stopped)
+    }
+
     mutating func stopRinging(_ userIDs: [UserID], as state: RingChange.State) {
         for id in userIDs {
             silentRings[id] = nil

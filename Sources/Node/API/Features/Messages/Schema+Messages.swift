@@ -67,7 +67,7 @@ extension Schema {
             [
                 "id": .id, "channel_id": .id, "guild_id?": .id, "author": .user, "tts": .bool, "pinned": .bool,
                 "mention_everyone": .bool, "poll?": .poll,
-                "call?": ["participants": .list(.id), "ended_timestamp": .nullable(.time)],
+                "call?": ["participants": .list(.id), "ended_timestamp": .nullable(.time), "declined?": .list(.id)],
                 "reactions?": .list(["emoji": .emoji, "count": .integer, "me": .bool]), "nonce?": .nonce,
                 "message_reference?": .messageReference, "referenced_message?": .nullable(.reference("Message")),
                 "message_snapshots?": .list(["message": .messageContent]), "webhook_id?": .id, "application_id?": .id,
