@@ -33,7 +33,7 @@ export type MemberFilter = { users: readonly Id[] } | { query: string } | { onli
 /** The state and actions available to every feature. Made once, in core/start.ts, and imported from there as `client`. */
 export interface Client {
   readonly phase: Value<Phase>;
-  /** Whether this browser had a log-in stored when the page loaded. */
+  /** Whether this browser had a log-in stored when the page loaded, and has not logged out since. */
   readonly hasLogin: boolean;
   readonly connection: Value<ConnectionStatus>;
   /** Whether READY has arrived. Until then the store holds the last visit's snapshot. */
@@ -76,8 +76,10 @@ export interface Client {
   applyOptimistic(event: string, data: unknown): void;
   /** Sends a gateway payload, if connected. */
   send(payload: Payload): void;
-  /** Tests the connection or reconnects at once, as after a sleep. */
-  wake(): void;
+  /** Tests the connection or reconnects at once, as after a sleep. The latest `onAlive` runs if this socket answers, after its earlier events. */
+  wake(onAlive?: () => void): void;
+  /** Renews the access cookie if it is about to expire. */
+  refreshLogin(): Promise<void>;
   /** Brings members of a large guild into `store.members`. */
   loadMembers(guild: Id, which: MemberFilter): Promise<void>;
   /** Loads the members that the store may lack, in batches and each only once. */

@@ -43,7 +43,7 @@ const loginKey = "flux.login";
 /** Joins the parts of core: what one of them tells goes to the others from here. */
 export class FluxClient implements Client {
   readonly phase = new Cell<Phase>("starting");
-  readonly hasLogin = readLogin() !== undefined;
+  hasLogin = readLogin() !== undefined;
   readonly isSynced = new Cell(false);
   readonly limits = new Cell<Limits>({ fileSize: 25 << 20, files: 10, text: defaultMessageLength });
   readonly hasStorage = new Cell(true);
@@ -210,8 +210,12 @@ export class FluxClient implements Client {
     this.#gateway.send(payload);
   }
 
-  wake(): void {
-    this.#gateway.wake();
+  wake(onAlive?: () => void): void {
+    this.#gateway.wake(onAlive);
+  }
+
+  refreshLogin(): Promise<void> {
+    return this.#auth.ensureFresh();
   }
 
   loadMembers(guild: Id, which: MemberFilter): Promise<void> {
@@ -285,6 +289,7 @@ export class FluxClient implements Client {
   /** Clears all state. Drafts and unsent messages stay in the user's database. */
   #endSession(): void {
     writeLogin(undefined);
+    this.hasLogin = false;
     this.#gateway.stop();
     this.#otherTabs?.close();
     this.#database = undefined;

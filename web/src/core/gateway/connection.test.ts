@@ -128,10 +128,45 @@ test("after a sleep the line is tried at once, and given up soon", () => {
   line.open();
   line.now += 3_600_000;
   line.take({ type: "timeout" });
-  assert.deepEqual([line.sent, line.pause], [[Op.heartbeat], 4000]);
-  line.due();
+  assert.deepEqual([line.sent, line.pause], [[Op.heartbeat], 600]);
+  assert.deepEqual([line.due(), line.pause], [[{ type: "openSpare", socket: 2 }], 3400]);
+  assert.deepEqual(line.due(), [{ type: "close", code: 4000 }, { type: "closeSpare" }]);
   line.due();
   assert.deepEqual(line.deeds, [{ type: "connect", socket: line.socket, renew: false }]);
+});
+
+const hello = { op: Op.hello, d: { heartbeat_interval: 40_000 } };
+
+test("a spare socket that answers first takes over the session", () => {
+  const line = new Line();
+  line.open();
+  line.take({ type: "wake" });
+  line.due();
+  line.take({ type: "payload", socket: 2, payload: hello });
+  assert.deepEqual(line.deeds.slice(0, 2), [{ type: "close", code: 4000 }, { type: "switchToSpare" }]);
+  assert.deepEqual(line.sent, [Op.resume]);
+  assert.deepEqual(line.payload(Op.dispatch, { t: "MESSAGE_CREATE", s: 2, d: {} }), []);
+});
+
+test("a socket that was only slow is kept", () => {
+  const line = new Line();
+  line.open();
+  line.take({ type: "wake" });
+  line.due();
+  assert.deepEqual(line.payload(Op.heartbeatAck)[0], { type: "closeSpare" });
+  assert.deepEqual(line.take({ type: "payload", socket: 2, payload: hello }), []);
+  assert.equal(line.connection.state.at, "open");
+});
+
+test("a wake-up replaces a socket that never opened, but not one that waits for READY", () => {
+  const line = new Line();
+  line.take({ type: "start" });
+  assert.deepEqual(line.take({ type: "wake" }), []);
+  line.now += 3000;
+  assert.deepEqual(line.take({ type: "wake" })[1], { type: "connect", socket: 2, renew: false });
+  line.payload(hello.op, hello);
+  line.now += 3000;
+  assert.deepEqual(line.take({ type: "wake" }), []);
 });
 
 test("what an old socket says late means nothing", () => {

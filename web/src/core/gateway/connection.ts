@@ -19,6 +19,11 @@ export type Input =
 export type Action =
   /** `renew`: the server rejected the access cookie. */
   | { type: "connect"; socket: number; renew: boolean }
+  /** Opens a second socket beside one that may be dead. */
+  | { type: "openSpare"; socket: number }
+  | { type: "closeSpare" }
+  /** The spare socket replaces the one that was just closed. */
+  | { type: "switchToSpare" }
   | { type: "send"; payload: Payload }
   | { type: "close"; code: number }
   /** An event. READY starts a new session, so known state may be stale; RESUMED continues the previous one. */
@@ -40,6 +45,10 @@ const connectTimeoutMs = 30_000;
 const heartbeatTimeoutMs = 15_000;
 /** After a sleep the connection is more likely dead than slow. */
 const wakeTimeoutMs = 4000;
+/** Without an ack this long after a wake-up, a spare socket is opened. Whichever of the two answers first is kept. */
+const spareAfterMs = 600;
+/** A wake-up replaces a socket that has waited this long for HELLO, because it may have been opened on a network that is gone. */
+const helloTimeoutMs = 3000;
 /** A timer that fires this late means that the machine has slept. */
 const sleepThresholdMs = 10_000;
 /** A connection that lasted this long resets the backoff. */
@@ -66,6 +75,13 @@ const sessionLostCloseCodes = new Set([4003, 4005, 4007]);
 export class Connection {
   #state: State = { at: "idle" };
   #socket = 0;
+  #spare = 0;
+  #spareAt = noDeadline;
+  #lastSocket = 0;
+  #connectedAt = 0;
+  #beatAt = 0;
+  /** On a slow network, the spare socket waits for two of these. */
+  #roundTripMs = 0;
   #session: { id: string; s: number } | undefined;
   #takesRequests = false;
   #failures = 0;
@@ -101,10 +117,12 @@ export class Connection {
     const state = this.#state;
     if (state.at === "idle") return noDeadline;
     if (state.at === "waiting") return state.until;
-    return Math.min(state.at === "opening" ? state.by : noDeadline, at, answerBy);
+    return Math.min(state.at === "opening" ? state.by : noDeadline, at, answerBy, this.#spareAt);
   }
 
   handle(input: Input, now: number): Action[] {
+    if (input.type === "payload" && input.socket === this.#spare) return this.#switchToSpare(input.payload, now);
+    if (input.type === "closed" && input.socket === this.#spare) return this.#closeSpare();
     if ("socket" in input && input.socket !== this.#socket) return [];
     switch (input.type) {
       case "start":
@@ -165,7 +183,8 @@ export class Connection {
         return this.#sendHeartbeat(now, heartbeatTimeoutMs);
       case Op.heartbeatAck:
         this.#heartbeat.answerBy = noDeadline;
-        return [];
+        this.#roundTripMs = Math.min(now - this.#beatAt, 1000);
+        return [...this.#closeSpare(), { type: "forward", payload }];
       case Op.queued:
         if (this.#state.at === "opening") this.#state = { at: "opening", by: now + connectTimeoutMs, isQueued: true };
         return [];
@@ -201,6 +220,11 @@ export class Connection {
     if (state.at === "open" && now - this.deadline > sleepThresholdMs) return this.#wake(now);
     if (now >= this.#heartbeat.answerBy || (state.at === "opening" && now >= state.by))
       return this.#onDisconnect(0, now);
+    if (now >= this.#spareAt) {
+      this.#spareAt = noDeadline;
+      this.#spare = ++this.#lastSocket;
+      return [{ type: "openSpare", socket: this.#spare }];
+    }
     return now >= this.#heartbeat.at ? this.#sendHeartbeat(now, heartbeatTimeoutMs) : [];
   }
 
@@ -208,17 +232,39 @@ export class Connection {
   #sendHeartbeat(now: number, timeoutMs: number): Action[] {
     const outstanding = this.#heartbeat.answerBy > now ? this.#heartbeat.answerBy : noDeadline;
     this.#heartbeat.answerBy = Math.min(outstanding, now + timeoutMs);
+    this.#beatAt = now;
     this.#heartbeat.at = now + this.#heartbeat.every;
     return [{ type: "send", payload: { op: Op.heartbeat, d: this.#session?.s ?? null } }];
   }
 
   #wake(now: number): Action[] {
-    if (this.#state.at === "waiting") return this.#connect(now);
-    return this.#state.at === "open" ? this.#sendHeartbeat(now, wakeTimeoutMs) : [];
+    const { at } = this.#state;
+    if (at === "waiting" || (at === "opening" && !this.#heartbeat.every && now - this.#connectedAt >= helloTimeoutMs))
+      return [...this.#close({ at: "idle" }, resumableCloseCode), ...this.#connect(now)];
+    if (at !== "open") return [];
+    const spareAt = now + Math.max(spareAfterMs, 2 * this.#roundTripMs);
+    if (!this.#spare) this.#spareAt = Math.max(now, Math.min(this.#spareAt, spareAt));
+    return this.#sendHeartbeat(now, wakeTimeoutMs);
+  }
+
+  #switchToSpare(hello: Payload, now: number): Action[] {
+    const spare = this.#spare;
+    this.#spare = 0;
+    const closing = this.#close({ at: "opening", by: now + connectTimeoutMs }, resumableCloseCode);
+    this.#socket = spare;
+    return [...closing, { type: "switchToSpare" }, ...this.#onPayload(hello, now)];
+  }
+
+  #closeSpare(): Action[] {
+    const hadSpare = this.#spare;
+    this.#spare = 0;
+    this.#spareAt = noDeadline;
+    return hadSpare ? [{ type: "closeSpare" }] : [];
   }
 
   #connect(now: number): Action[] {
-    this.#socket += 1;
+    this.#socket = ++this.#lastSocket;
+    this.#connectedAt = now;
     this.#state = { at: "opening", by: now + connectTimeoutMs };
     this.#heartbeat = { at: noDeadline, every: 0, answerBy: noDeadline };
     const renew = this.#needsRefresh;
@@ -248,7 +294,7 @@ export class Connection {
     const hadSocket = this.#state.at === "opening" || this.#state.at === "open";
     this.#state = state;
     if (!hadSocket) return [];
-    this.#socket += 1;
-    return [{ type: "close", code }];
+    this.#socket = 0;
+    return [{ type: "close", code }, ...this.#closeSpare()];
   }
 }

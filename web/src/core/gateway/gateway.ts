@@ -40,6 +40,8 @@ export class Gateway {
   #socket: WebSocket | undefined;
   /** The current socket's number, or 0. */
   #currentSocket = 0;
+  #spare: { number: number; socket?: WebSocket } | undefined;
+  #onAlive: (() => void) | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #events: { t: string; d: unknown }[] = [];
   #deadline = 0;
@@ -70,7 +72,8 @@ export class Gateway {
     this.#handle({ type: "stop" });
   }
 
-  wake(): void {
+  wake(onAlive?: () => void): void {
+    if (onAlive && this.isOpen) this.#onAlive = onAlive;
     this.#handle({ type: "wake" });
   }
 
@@ -153,6 +156,19 @@ export class Gateway {
         this.#currentSocket = action.socket;
         void this.#connect(action.socket, action.renew);
         return;
+      case "openSpare":
+        this.#spare = { number: action.socket };
+        void this.#connect(action.socket, false);
+        return;
+      case "closeSpare":
+        this.#spare?.socket?.close();
+        this.#spare = undefined;
+        return;
+      case "switchToSpare":
+        this.#currentSocket = this.#spare?.number ?? 0;
+        this.#socket = this.#spare?.socket;
+        this.#spare = undefined;
+        return;
       case "send": {
         const { op, d } = action.payload;
         this.#post(op === Op.identify ? { op, d: { ...(d as object), watch: this.#deps.onIdentify() } } : { op, d });
@@ -161,7 +177,7 @@ export class Gateway {
       case "close":
         this.#currentSocket = 0;
         this.#socket?.close(action.code);
-        this.#socket = undefined;
+        this.#socket = this.#onAlive = undefined;
         for (const pending of [...this.#pending.values()]) pending.reject(networkError());
         return;
       case "dispatch":
@@ -171,9 +187,18 @@ export class Gateway {
         const response = action.payload.d as { nonce: string };
         if (action.payload.op === Op.sent) this.#onSendAck(response);
         if (action.payload.op === Op.response) this.#pending.get(response.nonce)?.resolve(response);
+        if (action.payload.op === Op.heartbeatAck) this.#onHeartbeatAck();
         return;
       }
     }
+  }
+
+  #onHeartbeatAck(): void {
+    const onAlive = this.#onAlive;
+    if (!onAlive || !this.isOpen) return;
+    this.#onAlive = undefined;
+    this.#flushNow();
+    onAlive();
   }
 
   async #connect(number: number, renew: boolean): Promise<void> {
@@ -186,13 +211,14 @@ export class Gateway {
       else this.#handle({ type: "closed", socket: number, code: 0 });
       return;
     }
-    if (this.#currentSocket !== number) return;
+    const spare = this.#spare?.number === number && this.#spare;
+    if (!spare && this.#currentSocket !== number) return;
     const socket = new WebSocket(
       `${location.origin.replace(/^http/, "ws")}/gateway?v=10&encoding=json&batch=1&requests=1`,
     );
-    this.#socket = socket;
+    if (spare) spare.socket = socket;
+    else this.#socket = socket;
     socket.onmessage = ({ data }) => {
-      if (this.#currentSocket !== number) return;
       for (const payload of parsePayloads(String(data))) this.#handle({ type: "payload", socket: number, payload });
       this.#deliver();
     };
