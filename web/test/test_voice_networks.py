@@ -14,7 +14,7 @@ from support.media_line import MediaLine
 from support.nodes import Cluster, free_port, serve
 from support.people import CHROMIUM, FLAGS
 from support.webdriver import FirefoxWithSpeakers
-from voices import button, gather, grows, guest, hears, hears_only_on_the_left, join, needs_guests, sees, share, stats, total, uploaded_layers, watch
+from voices import button, gather, grows, guest, hears, hears_only_on_the_left, join, needs_guests, sees, share, stands_still, stats, total, uploaded_layers, watch
 
 HOST, HOST_V6 = "10.77.0.1", "fd77::1"
 each_browser = pytest.mark.parametrize("browser", ["chromium", "firefox"])
@@ -319,6 +319,57 @@ def test_media_follow_a_browser_to_a_new_address(call, line):
     line.change_ports()
     grows(ben, "video", "framesDecoded", 40)
     assert ben.page.evaluate("peers.length") == 1
+
+
+def test_chromium_and_firefox_stay_through_dead_sockets_a_new_network_and_a_reload(node, come, line):
+    started = node(line.keys)
+    both = ada, ben = come("ada", started, "chromium"), come("ben", started, "firefox")
+    gather(ada, ben, sound="speech")
+    for one in both:
+        join(one)
+
+    def toggle_mute(person):
+        button(person, "Mute").click() if person is ada else person.press("Mute")
+
+    def connections():
+        return [one.page.evaluate("() => peers.length") for one in both]
+
+    def hear_each_other(fault, wanted_connections):
+        ada.until(connections, wanted_connections)
+        for one in both:
+            hears(one)
+        print(f"{fault}: they heard each other after {time.monotonic() - start:.1f} s; load {os.getloadavg()[0]:.1f}")
+
+    for one, other in both, both[::-1]:
+        hears(other)
+        toggle_mute(one)
+        stands_still(other)
+    first, start = connections(), time.monotonic()
+    for one in both:
+        one.line.forget()
+        toggle_mute(one)
+    hear_each_other("dead sockets", first)
+    # The media stay, and the resumed voice sockets carry the next offers.
+    button(ada, "Camera").click()
+    sees(ben)
+    button(ada, "Camera").click()
+    assert connections() == first
+
+    start = time.monotonic()
+    line.change_network()
+    for one in both:
+        one.line.forget()
+    hear_each_other("a new network", [count + 1 for count in first])
+
+    for one, other in both, both[::-1]:
+        toggle_mute(one)
+        # The browser's idle connections are dead too.
+        one.line.cut_forgotten()
+        one.page.reload()
+        one.until(lambda: one.page.evaluate("() => document.querySelector('.voice-where b')?.textContent"), "Connected")
+        stands_still(other)
+        toggle_mute(one)
+        hears(other)
 
 
 def test_tcp_carries_the_media_where_udp_is_closed(call, line):

@@ -19,6 +19,7 @@ class Line:
         self._open = True
         self._flowing = asyncio.Event()
         self._writers: set[asyncio.StreamWriter] = set()
+        self._forgotten: set[asyncio.StreamWriter] = set()
         if Line._loop is None:
             Line._loop = asyncio.new_event_loop()
             threading.Thread(target=Line._loop.run_forever, daemon=True).start()
@@ -65,19 +66,36 @@ class Line:
         try:
             while data := await reader.read(65536):
                 await self._flowing.wait()
-                writer.write(data)
-                await writer.drain()
+                if writer not in self._forgotten:
+                    writer.write(data)
+                    await writer.drain()
         except OSError:
             pass
-        writer.close()
+        if writer not in self._forgotten:
+            writer.close()
 
     def cut(self) -> None:
         """Breaks every connection, and lets none through."""
 
         async def cut() -> None:
             self._open = False
-            for writer in self._writers:
+            for writer in self._writers | self._forgotten:
                 writer.transport.abort()
+
+        self._do(cut())
+
+    def forget(self) -> None:
+        """The open connections silently carry nothing any more, as behind a router that has restarted. New ones work."""
+
+        async def forget() -> None:
+            self._forgotten |= self._writers
+
+        self._do(forget())
+
+    def cut_forgotten(self) -> None:
+        async def cut() -> None:
+            while self._forgotten:
+                self._forgotten.pop().transport.abort()
 
         self._do(cut())
 

@@ -22,6 +22,7 @@ class MediaLine:
         self.loss, self.delay, self.bitrate = 0.0, 0.0, 1e9
         self._chance, self._selector = random.Random(1), selectors.DefaultSelector()
         self._inner, self._queues, self._is_open = {}, {}, True
+        self._gone = set()
         self._outer = self._listen(self.port, None)
         self._thread = threading.Thread(target=self._run, daemon=True)
         self._thread.start()
@@ -29,6 +30,11 @@ class MediaLine:
     def change_ports(self) -> None:
         """Gives every browser a new address, as a router does that has restarted."""
         self._inner = {}
+
+    def change_network(self) -> None:
+        """The sockets that the browsers have used reach nothing any more. New ones work."""
+        self._gone |= set(self._inner)
+        self.change_ports()
 
     def close(self) -> None:
         self._is_open = False
@@ -55,6 +61,8 @@ class MediaLine:
             due = min((queue[0][0] for queue in self._queues.values() if queue), default=time.monotonic() + 0.1)
             for key, _ in self._selector.select(due - time.monotonic()):
                 data, sender = key.fileobj.recvfrom(2048)
+                if sender in self._gone:
+                    continue
                 if key.fileobj is self._outer:
                     inner[sender] = inner.get(sender) or self._listen(0, sender)
                     self._carry(data, (inner[sender], ("127.0.0.1", self.target)), 1e9)

@@ -110,6 +110,9 @@ class Firefox(Engine):
     def goto(self, address: str) -> None:
         self._driver.navigate(urljoin(ORIGIN, address))
 
+    def reload(self) -> None:
+        self._driver.refresh()
+
     def screenshot(self) -> bytes:
         return self._driver.screenshot(format="binary", full=False)
 

@@ -9,20 +9,30 @@ import { client } from "../../core/start";
 import { Table } from "../../core/store/table";
 import { currentPath, navigate } from "../../ui/router";
 import { toast, tryOrToast } from "../../ui/toast";
+import { playCue } from "./call-sounds";
 import { findEfficientCodec, type VideoCodec } from "./codecs";
+import { type DroppedCall, droppedCall } from "./dropped-call";
 import { camera, microphone, screen, stopVideo, voice, voiceFlags, voicePermissions } from "./local-media";
 import { listenToMediaKeys } from "./media-keys";
-import { type Action, type Input, Membership, type VoiceChannel } from "./membership";
+import {
+  type Action,
+  type EndReason,
+  type Input,
+  Membership,
+  reconnectTimeoutMs,
+  type Seat,
+  type VoiceChannel,
+} from "./membership";
 import type { DesiredMedia } from "./peer";
 import { Playback, type Sound } from "./playback";
 import { updateVoiceSettings, voiceSettings, volumes } from "./preferences";
-import { myId, voiceSession, voiceStatesIn } from "./state";
+import { myId, myVoiceStates, voiceSession, voiceStatesIn } from "./state";
 import { listenToTalkKey } from "./talk-key";
 import { type TrackKey, wantedTracks } from "./tracks";
 import { type Quality, VoiceConnection } from "./voice-connection";
 import { keepScreenOn } from "./wake-lock";
 import { watch } from "./watch";
-import { followTracks, poppedOut, watched } from "./watching";
+import { followTracks, opened, poppedOut, watched } from "./watching";
 
 // The I/O around `Membership`: it performs the actions, and ties the voice connection to devices and components.
 
@@ -50,17 +60,35 @@ let link: VoiceConnection | undefined;
 let timer: ReturnType<typeof setTimeout> | undefined;
 /** A call that this page began, and that has not rung yet. */
 let pendingRing: Id | undefined;
+/** The media port, from the server's answer until the media connect. */
+let unreachedPort: number | undefined;
+/** The gateway sessions through which this page has asked for its seat, the latest last. */
+let ownSessions: string[] = [];
+/** Who joins is announced on the main gateway, so a call tests that this often. */
+const gatewayCheckMs = 2000;
+let gatewayTimer: ReturnType<typeof setInterval> | undefined;
 
-export function join({ id, guild_id: guild }: Channel): void {
+export function join({ id, guild_id: guild }: Channel, { rings = true } = {}): void {
   if (!("RTCPeerConnection" in globalThis)) toast(getStrings(voiceStrings).unsupported);
   else if (voiceSession.get()?.channel !== id) {
-    pendingRing = !guild && voiceStatesIn(id).length === 0 ? id : undefined;
+    droppedCall.set(undefined);
+    unreachedPort = undefined;
+    pendingRing = rings && !guild && voiceStatesIn(id).length === 0 ? id : undefined;
     dispatch({ type: "joined", place: { guild: guild ?? null, channel: id } });
   }
 }
 
 export function leave(): void {
   dispatch({ type: "left" });
+}
+
+/** Leaves because the page goes away. A page that has lost the server may have missed a moderator's disconnect. */
+export function leaveWithPage(): void {
+  const { session } = membership;
+  if (!session) return;
+  const isLost = session.status === "reconnecting" || (session.status === "connected" && !link?.socket.isAnswering);
+  noteDropped(session, isLost ? "lost" : "unloaded");
+  leave();
 }
 
 export function ring(channel: Id): Promise<boolean> {
@@ -77,6 +105,7 @@ function dispatch(input: Input): void {
     const isMoved = previous && next && previous.channel !== next.channel && input.type !== "joined";
     // A listener has never opened their microphone, and a moderator's move must not do it for them.
     if (isMoved && !microphone.track.get() && input.type !== "refused") updateVoiceSettings({ isMuted: true });
+    for (const action of actions) if (previous && action.type === "end") announceEnd(previous, action.why);
     voiceSession.set(next);
     if (previous && previous.channel !== next?.channel) {
       hangUp();
@@ -95,17 +124,61 @@ export function voicePath({ guild, channel }: VoiceChannel): string {
 }
 
 function perform(action: Action): void {
-  if (action.type === "request") {
-    // The main gateway may have died with the media, and its own pauses are too long for a conversation.
-    if (client.connection.get().state === "reconnecting") client.wake();
-    sendVoiceState(action.place.guild, action.place.channel, action.reconnect);
-  } else if (action.type === "leave") sendVoiceState(action.guild, null);
+  if (action.type === "probe") client.wake(() => dispatch({ type: "alive", seat: seat() }));
+  else if (action.type === "request") sendVoiceState(action.place.guild, action.place.channel, action.reconnect);
+  else if (action.type === "leave") sendVoiceState(action.guild, null);
   else if (action.type === "connect") connect(action.place, action.token);
-  else if (action.why !== "left" && action.why !== "refused") toast(getStrings(voiceStrings).ended[action.why]);
 }
 
 function sendVoiceState(guild_id: Id | null, channel_id: Id | null, reconnect = false): void {
+  ownSessions = [...new Set([...ownSessions, client.store.session.get()])].slice(-8);
   client.send({ op: Op.voiceState, d: { guild_id, channel_id, ...voiceFlags(), reconnect } });
+  // If the socket is dead, RESUMED follows, and the state is sent again.
+  client.wake();
+}
+
+function seat(): Seat {
+  if (!membership.session) return "nowhere";
+  const { guild, channel } = membership.session;
+  const states = myVoiceStates();
+  const own = states.find((one) => (one.guild_id ?? null) === guild && ownSessions.includes(one.session_id));
+  if (guild && client.store.guilds.peek(guild)?.unavailable) return "unavailable";
+  if (own?.channel_id) return { channel: own.channel_id };
+  if (states.length > 0) return "elsewhere";
+  // A restarted node tells of a DM's call only once somebody returns to it.
+  const isRecent = link && Date.now() - link.socket.heardAt < reconnectTimeoutMs;
+  return !guild && voiceStatesIn(channel).length === 0 && isRecent ? { channel } : "nowhere";
+}
+
+/** Runs while the call's devices and streams are still there. */
+function announceEnd(place: VoiceChannel, why: EndReason): void {
+  if (why === "lost" || why === "unreachable") noteDropped(place, why);
+  else if (why === "removed" || why === "elsewhere") toast(getStrings(voiceStrings).ended[why]);
+  if (why !== "left" && why !== "elsewhere") void playCue("dropped");
+  else if (!voicePermissions.get().isAudience && !droppedCall.get()) void playCue("disconnected");
+}
+
+function noteDropped({ channel }: VoiceChannel, why: DroppedCall["why"]): void {
+  const { isMuted, isDeaf } = voiceSettings.get();
+  droppedCall.set({
+    user: myId(),
+    sessions: ownSessions,
+    channel,
+    why,
+    at: Date.now(),
+    port: why !== "unloaded" && client.connection.get().state === "open" ? unreachedPort : undefined,
+    // A microphone that did not work showed as muted, and may work after the rejoin.
+    isMuted: isMuted || (!isDeaf && voiceFlags().self_mute),
+    isDeaf,
+    wasSharing: Boolean(screen.get()),
+    watched: opened.get(),
+  });
+}
+
+function checkGateway(): void {
+  if (!voicePermissions.get().isAudience || membership.session?.status !== "connected") client.wake();
+  // A new socket needs a valid cookie, and by then a request for one may hang on a dead connection.
+  if (client.connection.get().state === "open") client.refreshLogin().catch(() => {});
 }
 
 function connect({ guild, channel }: VoiceChannel, token: string): void {
@@ -121,7 +194,16 @@ function connect({ guild, channel }: VoiceChannel, token: string): void {
         toast(code === "CODEC" ? t.noCodec(client.store.nameOf(user_id, guild ?? undefined)) : t.tooMuch);
       },
       onRefused: (reason) => giveUp(getStrings(voiceStrings).refused(reason)),
-      connected: () => dispatch({ type: "connected" }),
+      isAudience: () => voicePermissions.get().isAudience,
+      onSilent: () => client.wake(),
+      onDialing(port) {
+        unreachedPort = port;
+      },
+      connected() {
+        unreachedPort = undefined;
+        dispatch({ type: "connected" });
+      },
+      onInterrupted: () => dispatch({ type: "interrupted" }),
       onLost: (code) => dispatch({ type: "lost", code }),
     },
   );
@@ -197,7 +279,14 @@ watch(() => Boolean(voiceSession.get()) && isVisible.get(), keepScreenOn);
 watch(sounds, (all) => playback.set(all, voiceSettings.get().speaker));
 watch(
   () => JSON.stringify(voiceFlags()),
-  () => membership.session && sendVoiceState(membership.session.guild, membership.session.channel),
+  () => dispatch({ type: "flags" }),
+);
+watch(
+  () => Boolean(voiceSession.get()),
+  (isInCall) => {
+    clearInterval(gatewayTimer);
+    if (isInCall) gatewayTimer = setInterval(checkGateway, gatewayCheckMs);
+  },
 );
 
 subscribe({
@@ -226,4 +315,3 @@ listenToMediaKeys(leave);
 listenToTalkKey();
 void findEfficientCodec().then((codec) => efficientCodec.set(codec));
 document.addEventListener("visibilitychange", () => isVisible.set(!document.hidden));
-addEventListener("pagehide", leave);

@@ -3,20 +3,24 @@ import { voiceStrings } from "strings/voice";
 import { optimistic } from "../../core/actions";
 import { callTag } from "../../core/call-notifications";
 import type { Channel } from "../../core/model/types";
-import { playChime } from "../../core/notifications/sound";
 import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
-import { Dialog } from "../../ui/dialog";
 import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { join } from "./call";
+import { playCue } from "./call-sounds";
 import { icons } from "./icons";
 import { VoiceAvatar } from "./indicators";
 import { incomingCall, myId, voiceStatesIn } from "./state";
 
+const ringIntervalMs = 2500;
+/** A caller can prolong a ring without end. Its sound stops after the length of one. */
+const ringTimeoutMs = 35_000;
+
+/** A card above the page. It never takes the focus, so somebody who is typing loses nothing and answers nothing by accident. */
 export function IncomingCall() {
   const channel = useValue(() => client.store.channels.get(incomingCall() ?? ""), []);
   return channel ? <Ringing key={channel.id} channel={channel} /> : null;
@@ -27,11 +31,10 @@ function Ringing({ channel }: { channel: Channel }) {
   const { id } = channel;
   const title = t.callFrom(useValue(() => client.store.titleOf(channel), [channel]));
   const callers = useValue(() => voiceStatesIn(id).slice(0, 3), [id]);
-  const isMuted = useValue(() => client.store.isMuted(channel), [channel]);
-  useEffect(() => (isMuted ? undefined : alertOf(title, callTag(id))), [isMuted, title, id]);
+  useEffect(() => alertOf(title, callTag(id)), [title, id]);
   const decline = () => {
     const ringing = client.store.ringing.peek(id)?.filter((user) => user !== myId());
-    // No undo: the dialog must close also without a connection.
+    // No undo: the card must close also without a connection.
     void tryOrToast(t.notDone, () =>
       optimistic(ringing ? [["CALL_UPDATE", { channel_id: id, ringing }]] : [], [], () =>
         client.api.post(`/channels/${id}/call/stop-ringing`, { recipients: null }),
@@ -43,12 +46,20 @@ function Ringing({ channel }: { channel: Channel }) {
     navigate(channelPath(channel));
   };
   return (
-    <Dialog title={title} ignoreBackdrop onClose={decline}>
-      {/* No button has the focus, so that somebody who is typing does not answer by accident. */}
-      <div className="voice-callers" tabIndex={-1} data-autofocus>
+    <div
+      ref={show}
+      popover="manual"
+      role="dialog"
+      aria-label={title}
+      className="voice-incoming"
+      onMouseDown={(event) => event.preventDefault()}
+      onKeyDown={({ key }) => key === "Escape" && decline()}
+    >
+      <div className="voice-incoming-from">
         {callers.map((state) => (
-          <VoiceAvatar key={state.user_id} state={state} size="big" />
+          <VoiceAvatar key={state.user_id} state={state} size="normal" />
         ))}
+        <b role="alert">{title}</b>
       </div>
       <div className="answers">
         <Button kind="plain" icon={icons.hangUp} onClick={decline}>
@@ -58,16 +69,21 @@ function Ringing({ channel }: { channel: Channel }) {
           {t.answer}
         </Button>
       </div>
-    </Dialog>
+    </div>
   );
 }
 
+function show(card: HTMLElement | null): void {
+  card?.showPopover();
+}
+
 /** Rings as the person's notification choices allow, until the returned function is called. */
-function alertOf(title: string, tag: string): (() => void) | undefined {
-  if (client.store.settings.get().status === "dnd") return undefined;
+function alertOf(title: string, tag: string): () => void {
   const { sound, desktop } = client.notifications.preferences.get();
-  if (sound) playChime();
-  const timer = sound ? setInterval(playChime, 1500) : undefined;
+  const until = Date.now() + ringTimeoutMs;
+  const ring = () => sound && Date.now() < until && void playCue("ring");
+  ring();
+  const timer = setInterval(ring, ringIntervalMs);
   let notice: Notification | undefined;
   try {
     if (desktop && !document.hasFocus() && client.notifications.permission.get() === "granted") {

@@ -5,6 +5,7 @@ import { voiceFlags, voicePermissions, wantsCamera } from "./local-media";
 import { toggleMute, voiceSettings } from "./preferences";
 import { voiceSession } from "./state";
 import { watch } from "./watch";
+import { wavUrl } from "./wav";
 
 // The call's switches outside the window: the browser's call controls, and the buttons of headsets and keyboards (Media Session).
 
@@ -20,12 +21,7 @@ let silence: HTMLAudioElement | undefined;
 /** Browsers give the play key only to a page that plays a file of over five seconds. */
 function silentFile(): string {
   const [rate, seconds] = [8000, 10];
-  const size = 2 * rate * seconds;
-  const numbers = (...values: number[]) => new Uint32Array(values);
-  // Uncompressed, one channel, 16 bits a sample.
-  const format = numbers(16, 0x1_0001, rate, 2 * rate, 0x10_0002);
-  const parts = ["RIFF", numbers(36 + size), "WAVEfmt ", format, "data", numbers(size), new Uint8Array(size)];
-  return URL.createObjectURL(new Blob(parts, { type: "audio/wav" }));
+  return wavUrl(new Int16Array(rate * seconds), rate);
 }
 
 /** Nobody sees the page, so an open microphone must be heard of. */

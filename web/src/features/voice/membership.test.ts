@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { type Input, Membership } from "./membership";
+import { type Input, Membership, type Seat } from "./membership";
 
 const place = (channel: string) => ({ guild: "g", channel });
 const state = (channel: string | null, isOurs = true): Input => ({ type: "state", guild: "g", channel, isOurs });
@@ -9,6 +9,11 @@ const lost = (code = 0): Input => ({ type: "lost", code });
 
 /** Returns the actions for a user connected to channel "a". Only `timeout` inputs advance the clock. */
 function after(...signals: Input[]): string[] {
+  return withSeat({ channel: "a" }, ...signals);
+}
+
+/** The same, with a main gateway that answers each probe with this seat, or not at all. */
+function withSeat(seat: Seat | undefined, ...signals: Input[]): string[] {
   const membership = new Membership();
   const start: Input[] = [{ type: "joined", place: place("a") }, state("a"), server("a"), { type: "connected" }];
   for (const input of start) membership.handle(input, 0);
@@ -16,7 +21,8 @@ function after(...signals: Input[]): string[] {
   return signals
     .flatMap((input) => {
       if (input.type === "timeout") now = membership.deadline;
-      return membership.handle(input, now);
+      const actions = membership.handle(input, now);
+      return seat && actions[0]?.type === "probe" ? membership.handle({ type: "alive", seat }, now) : actions;
     })
     .map((action) =>
       "place" in action ? `${action.type} ${action.place.channel}` : action.type === "end" ? action.why : action.type,
@@ -64,5 +70,40 @@ test("leaving is repeated until the server has heard it", () => {
 });
 
 test("an unreachable server is given up after few tries", () => {
-  assert.deepEqual(after(lost(), ...Array<Input>(25).fill({ type: "timeout" })).slice(-2), ["leave", "unreachable"]);
+  assert.deepEqual(after(lost(), ...Array<Input>(25).fill({ type: "timeout" })).slice(-2), ["leave", "lost"]);
+  const joined: Input = { type: "joined", place: place("b") };
+  assert.equal(after(joined, ...Array<Input>(15).fill({ type: "timeout" })).at(-1), "unreachable");
+});
+
+test("nothing is asked for until the gateway has shown what happened meanwhile", () => {
+  const alive: Input = { type: "alive", seat: { channel: "a" } };
+  assert.deepEqual(withSeat(undefined, lost(), state(null), alive), ["probe", "removed"]);
+  assert.deepEqual(withSeat(undefined, lost(), state("a", false), alive), ["probe", "elsewhere"]);
+  assert.deepEqual(withSeat(undefined, lost(), server("a", "u"), alive), ["probe", "connect a"]);
+  assert.deepEqual(after(lost(4006), state(null)), ["removed"]);
+});
+
+test("a new session takes only a seat that is still this page's", () => {
+  const ready: Input = { type: "gateway", isNew: true };
+  assert.deepEqual(withSeat("nowhere", ready), ["lost"]);
+  assert.deepEqual(withSeat("elsewhere", ready), ["elsewhere"]);
+  assert.deepEqual(withSeat({ channel: "b" }, ready), ["request b"]);
+  assert.deepEqual(
+    withSeat("unavailable", ready, { type: "connected" }, { type: "flags" }, { type: "gateway", isNew: false }),
+    [],
+  );
+});
+
+test("a state that ends during a long outage is a lost call", () => {
+  const outage = Array<Input>(8).fill({ type: "timeout" });
+  assert.equal(withSeat(undefined, lost(), ...outage, state(null)).at(-1), "lost");
+});
+
+test("a delayed request does not undo a moderator's disconnect", () => {
+  assert.deepEqual(after(state(null), state("a"), server("a")), ["removed", "leave"]);
+});
+
+test("media that are replaced in place need the gateway only if that fails", () => {
+  assert.deepEqual(after({ type: "interrupted" }, { type: "connected" }), []);
+  assert.deepEqual(after({ type: "interrupted" }, { type: "timeout" }), ["request a"]);
 });

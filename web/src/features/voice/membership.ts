@@ -6,23 +6,38 @@ export interface VoiceChannel {
   readonly channel: Id;
 }
 
+/**
+ * Where the server has the person: in a channel through this page, "elsewhere" through another tab or device, or "nowhere". It is
+ * "unavailable" while their guild is.
+ */
+export type Seat = { readonly channel: Id } | "elsewhere" | "nowhere" | "unavailable";
+
 export type Input =
   | { type: "joined"; place: VoiceChannel }
   | { type: "left" }
+  /** The person has muted, or changed another flag of their voice state. */
+  | { type: "flags" }
   /** The main gateway is back. `isNew`: with another session. */
   | { type: "gateway"; isNew: boolean }
+  /** The main gateway has answered a `probe`. */
+  | { type: "alive"; seat: Seat }
   /** The person's own voice state. `isOurs`: it belongs to this page's session. */
   | { type: "state"; guild: Id | null; channel: Id | null; isOurs: boolean }
   | { type: "server"; place: VoiceChannel; token: string }
   | { type: "refused"; channel: Id }
   | { type: "connected" }
+  /** The voice connection is replacing its media by itself. */
+  | { type: "interrupted" }
   /** `code`: the voice socket's close code, or 0. */
   | { type: "lost"; code: number }
   | { type: "timeout" };
 
-export type EndReason = "left" | "removed" | "elsewhere" | "refused" | "unreachable";
+/** "unreachable": the call never connected. "lost": it did, and could not be restored. */
+export type EndReason = "left" | "removed" | "elsewhere" | "refused" | "unreachable" | "lost";
 
 export type Action =
+  /** Tests the main gateway. A page that has missed events must not ask for a seat that a moderator or another device has taken. */
+  | { type: "probe" }
   /** Sends the wanted voice state. `reconnect` also asks for a server. */
   | { type: "request"; place: VoiceChannel; reconnect: boolean }
   | { type: "leave"; guild: Id | null }
@@ -35,14 +50,16 @@ export interface VoiceSession extends VoiceChannel {
 
 const noDeadline = Number.POSITIVE_INFINITY;
 /** The main gateway will say what follows. Asking for the old channel at once could undo a moderator's move. */
-const disconnectedCloseCode = 4014;
+const disconnectedCloseCodes = [4006, 4014];
 const disconnectGraceMs = 3000;
 /** The backoff is short while a channel finds its next owner, then long enough for the gateway's rate limit. */
 const backoffMs = [400, 400, 600, 1000, 2000];
 const maxBackoffMs = 4000;
 const connectTimeoutMs = 12_000;
 /** Nobody expects their microphone to come back by itself after longer. */
-const reconnectTimeoutMs = 60_000;
+export const reconnectTimeoutMs = 60_000;
+/** After an outage of this length, the server may have ended the voice state by itself. */
+const longOutageMs = 10_000;
 
 /** Decides when this page joins, connects, retries and gives up. It has no I/O and no clock. */
 export class Membership {
@@ -51,6 +68,12 @@ export class Membership {
   deadline = noDeadline;
   /** Whether the server has confirmed this session's voice state. */
   #isConfirmed = false;
+  /** Whether it has done so for any session since the person joined. */
+  #wasConfirmed = false;
+  /** The session is new and has not asked for the seat. Any voice state from it would join anew. */
+  #isNewSession = false;
+  /** A request waits for `alive`. */
+  #isProbing = false;
   /** The channel to return to if a switch is rejected. */
   #previous: VoiceChannel | undefined;
   /** A place that was left, until the server confirms it. */
@@ -67,7 +90,9 @@ export class Membership {
       return this.#join(input.place, now);
     }
     if (!session) {
-      if (input.type === "state" && !(input.channel && input.isOurs)) this.#leaving = undefined;
+      // A delayed request has arrived after the call's end.
+      if (input.type === "state" && input.channel && input.isOurs) return [{ type: "leave", guild: input.guild }];
+      if (input.type === "state") this.#leaving = undefined;
       return input.type === "gateway" && !input.isNew && this.#leaving
         ? [{ type: "leave", guild: this.#leaving.guild }]
         : [];
@@ -75,20 +100,27 @@ export class Membership {
     switch (input.type) {
       case "left":
         return this.#leave(session, "left");
+      case "flags":
+        return this.#isNewSession ? [] : [{ type: "request", place: session, reconnect: false }];
       case "gateway":
         if (input.isNew) this.#isConfirmed = false;
-        if (!input.isNew && (session.status === "connected" || this.#connectingToken))
+        this.#isNewSession ||= input.isNew;
+        if (!this.#isNewSession && (session.status === "connected" || this.#connectingToken))
           return [{ type: "request", place: session, reconnect: false }];
         this.#tries = 0;
         return this.#request(session, now);
+      case "alive":
+        return this.#isProbing ? this.#onAlive(session, this.#wasConfirmed ? input.seat : session) : [];
       case "state":
         if (!this.#isConfirmed) {
           this.#isConfirmed = input.isOurs && input.channel === session.channel;
+          this.#wasConfirmed ||= this.#isConfirmed;
           return [];
         }
         if (!input.isOurs) return input.channel ? this.#end("elsewhere") : [];
         if (input.guild !== session.guild || input.channel === session.channel) return [];
-        if (!input.channel) return this.#end("removed");
+        if (!input.channel) return this.#end(this.#isLongOutage(session, now) ? "lost" : "removed");
+        this.#isProbing = false;
         this.session = { guild: session.guild, channel: input.channel, status: "connecting" };
         this.deadline = now + 1000;
         return [];
@@ -98,6 +130,7 @@ export class Membership {
         if (isSame ? token === this.#connectingToken : !this.#isConfirmed || place.guild !== session.guild) return [];
         this.#interrupt({ ...session, ...place }, now);
         this.#connectingToken = token;
+        this.#isProbing = false;
         this.#previous = undefined;
         this.deadline = now + connectTimeoutMs;
         return [{ type: "connect", place, token }];
@@ -111,17 +144,26 @@ export class Membership {
       }
       case "connected":
         this.session = { ...session, status: "connected" };
-        this.#isConfirmed = true;
+        // These are the media of a former session.
+        if (this.#isNewSession) return [];
+        this.#isConfirmed = this.#wasConfirmed = true;
+        this.#isProbing = false;
         this.#connectingToken = undefined;
         this.#tries = 0;
         this.deadline = this.#giveUpAt = noDeadline;
         return [];
-      case "lost":
+      case "interrupted":
+        this.#interrupt(session, now);
+        this.deadline = Math.min(this.deadline, now + connectTimeoutMs);
+        return [];
+      case "lost": {
+        const isDisconnected = disconnectedCloseCodes.includes(input.code);
         this.#interrupt(session, now);
         this.#connectingToken = undefined;
-        if (input.code !== disconnectedCloseCode && session.status === "connected") return this.#request(session, now);
-        this.deadline = now + (input.code === disconnectedCloseCode ? disconnectGraceMs : this.#backoff());
+        if (!isDisconnected && session.status === "connected") return this.#request(session, now);
+        this.deadline = now + (isDisconnected ? disconnectGraceMs : this.#backoff());
         return [];
+      }
       case "timeout":
         return this.#request(session, now);
     }
@@ -129,11 +171,26 @@ export class Membership {
 
   #join({ guild, channel }: VoiceChannel, now: number): Action[] {
     this.session = { guild, channel, status: "connecting" };
-    this.#isConfirmed = false;
-    this.#leaving = undefined;
-    this.#tries = 0;
+    this.#isConfirmed = this.#wasConfirmed = this.#isNewSession = this.#isProbing = false;
+    this.#leaving = this.#connectingToken = undefined;
+    this.#tries = 1;
+    this.deadline = now + this.#backoff();
     this.#giveUpAt = now + reconnectTimeoutMs / 2;
-    return this.#request(this.session, now);
+    return [{ type: "request", place: this.session, reconnect: true }];
+  }
+
+  #onAlive(session: VoiceSession, seat: Seat): Action[] {
+    this.#isProbing = false;
+    if (seat === "unavailable") return [];
+    if (seat === "elsewhere") return this.#end("elsewhere");
+    if (seat === "nowhere") return this.#end("lost");
+    this.#isNewSession = false;
+    this.session = seat.channel === session.channel ? session : { ...session, ...seat, status: "connecting" };
+    return [{ type: "request", place: this.session, reconnect: true }];
+  }
+
+  #isLongOutage({ status }: VoiceSession, now: number): boolean {
+    return status === "reconnecting" && now >= this.#giveUpAt - reconnectTimeoutMs + longOutageMs;
   }
 
   #interrupt(session: VoiceSession, now: number): void {
@@ -141,12 +198,13 @@ export class Membership {
     this.#giveUpAt = Math.min(this.#giveUpAt, now + reconnectTimeoutMs);
   }
 
-  #request(place: VoiceChannel, now: number): Action[] {
-    if (now >= this.#giveUpAt) return this.#leave(place, "unreachable");
+  #request(session: VoiceSession, now: number): Action[] {
+    if (now >= this.#giveUpAt) return this.#leave(session, session.status === "connecting" ? "unreachable" : "lost");
     this.#connectingToken = undefined;
     this.deadline = now + this.#backoff();
     this.#tries += 1;
-    return [{ type: "request", place, reconnect: true }];
+    this.#isProbing = true;
+    return [{ type: "probe" }];
   }
 
   #backoff(): number {

@@ -2,7 +2,7 @@ import { voiceEntryStrings } from "strings/voiceEntry";
 import { subscribe } from "../../core/event-bus";
 import { getStrings } from "../../core/i18n/strings";
 import { Permission } from "../../core/model/permissions";
-import { type Channel, type Id, isVoice } from "../../core/model/types";
+import { type Channel, type Id, isVoice, type Message } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Boundary, lazy } from "../../ui/boundary";
 import { IconButton } from "../../ui/button";
@@ -10,11 +10,13 @@ import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { contribute, mount } from "../slots/slots";
 import { joinAnsweredCalls } from "./answered";
+import { droppedCall, savedCall } from "./dropped-call";
 import { icons } from "./icons";
 import { RecordButton } from "./record-button";
-import { incomingCall, voiceSession, voiceStatesIn } from "./state";
+import { incomingCall, myId, voiceSession, voiceStatesIn } from "./state";
 
 const load = () => import("./lazy");
+const DroppedNotice = lazy(async () => (await load()).DroppedNotice);
 const IncomingCall = lazy(async () => (await load()).IncomingCall);
 const Panel = lazy(async () => (await load()).Panel);
 const PhonePanel = lazy(async () => (await load()).PhonePanel);
@@ -43,16 +45,26 @@ function StartCall({ channel }: { channel: Id }) {
   );
 }
 
+/** A call that the person has declined is no news. Its message stays unread only behind other unread ones. */
+function readIfDeclined({ id, channel_id: channel, call }: Message): void {
+  if (!call?.declined?.includes(myId()) || client.store.lastMessage(channel) !== id) return;
+  if (client.store.unread({ channel }).mentions <= 1) client.histories.markRead(channel, id);
+}
+
 subscribe({
+  MESSAGE_CREATE: readIfDeclined,
+  MESSAGE_UPDATE: readIfDeclined,
   CHANNEL_PRESSED: (channel: Channel) => isVoice(channel) && !client.store.isAgeGated(channel) && join(channel),
 });
 joinAnsweredCalls(join);
+if (savedCall()) void tryOrToast(getStrings(voiceEntryStrings).notJoined, async () => (await load()).restoreCall());
 mount("header", StartCall, ({ channel, guild }) => !guild && !isLive(channel));
 mount("composer-tool", RecordButton, mayRecord);
 mount("room", Room, ({ channel }) => isVoice(channel) || isLive(channel.id));
 mount("channel-link", VoiceMembers, ({ channel }) => isVoice(channel) && voiceStatesIn(channel.id).length);
 mount("side", Panel, () => voiceSession.get());
 mount("strip", PhonePanel, () => voiceSession.get());
+mount("strip", DroppedNotice, () => droppedCall.get());
 mount("over", IncomingCall, incomingCall);
 mount("over", StreamPlayer, () => voiceSession.get());
 contribute("guild-settings", ({ guild }) => [

@@ -108,6 +108,12 @@ export class Peer {
     this.#demand.set(source, height);
   }
 
+  /** Waits for this long, and tells whether anything has come from the server meanwhile. */
+  async receivesWithin(ms: number): Promise<boolean> {
+    const [before] = await Promise.all([this.#receivedCount(), new Promise((done) => setTimeout(done, ms))]);
+    return (await this.#receivedCount()) > before;
+  }
+
   close(): void {
     clearInterval(this.#statsTimer);
     clearTimeout(this.#recovery);
@@ -179,14 +185,19 @@ export class Peer {
     return stats;
   }
 
-  /** Firefox calls a connection disconnected after one lost check, while its media still flow. */
-  async #awaitRecovery(formerBytes?: number): Promise<void> {
+  /** Grows with all that arrives. In a silent room, that is only the responses to ICE checks. */
+  async #receivedCount(): Promise<number> {
     const pairs = (await this.#stats()).filter(({ type }) => type === "candidate-pair") as RTCIceCandidatePairStats[];
-    const bytes = pairs.reduce((sum, { bytesReceived = 0 }) => sum + bytesReceived, 0);
+    return pairs.reduce((sum, pair) => sum + (pair.bytesReceived ?? 0) + (pair.responsesReceived ?? 0), 0);
+  }
+
+  /** Firefox calls a connection disconnected after one lost check, while its media still flow. */
+  async #awaitRecovery(formerCount?: number): Promise<void> {
+    const count = await this.#receivedCount();
     if (this.#connection.connectionState !== "disconnected") return;
     clearTimeout(this.#recovery);
-    if (formerBytes !== undefined && bytes <= formerBytes) this.#deps.failed();
-    else this.#recovery = setTimeout(() => this.#awaitRecovery(bytes), recoveryTimeoutMs);
+    if (formerCount !== undefined && count <= formerCount) this.#deps.failed();
+    else this.#recovery = setTimeout(() => this.#awaitRecovery(count), recoveryTimeoutMs);
   }
 
   async #adjustBuffers(): Promise<void> {

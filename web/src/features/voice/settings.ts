@@ -15,6 +15,7 @@ export const defaultVoiceSettings = {
   autoSensitivity: true,
   threshold: -45,
   mediaKeys: false,
+  callSounds: true,
   soundboardVolume: 1,
   /** "motion" or "text". */
   streamMode: "motion",

@@ -25,18 +25,25 @@ export function myId(): Id {
   return client.store.me.get()?.id ?? "";
 }
 
+/** The person's voice states, through whichever tab or device. */
+export function myVoiceStates(): VoiceState[] {
+  const me = myId();
+  return [...client.store.voiceStates.values()].filter(({ user_id }) => user_id === me);
+}
+
 export function ownState(): VoiceState | undefined {
   const here = voiceSession.get();
   const state = here && client.store.voiceStates.get(`${here.guild ?? ""} ${myId()}`);
   return state?.channel_id === here?.channel ? state : undefined;
 }
 
-/** The channel of a call that rings for the person. A group's call with only blocked people in it does not. */
+/** The channel of a call that rings for the person. None does during Do not disturb, when muted, or with only blocked people in it. */
 export function incomingCall(): Id | undefined {
-  const isWelcome = ({ user_id }: VoiceState) =>
-    client.store.relationships.get(user_id)?.type !== RelationshipType.blocked;
-  return [...client.store.ringing.entries()].find(
-    ([channel, people]) =>
-      people.includes(myId()) && channel !== voiceSession.get()?.channel && voiceStatesIn(channel).some(isWelcome),
-  )?.[0];
+  const { store } = client;
+  if (store.settings.get().status === "dnd") return undefined;
+  const isWelcome = ({ user_id }: VoiceState) => store.relationships.get(user_id)?.type !== RelationshipType.blocked;
+  return [...store.ringing.entries()].find(([id, people]) => {
+    const channel = people.includes(myId()) && id !== voiceSession.get()?.channel && store.channels.get(id);
+    return channel && !store.isMuted(channel) && voiceStatesIn(id).some(isWelcome);
+  })?.[0];
 }

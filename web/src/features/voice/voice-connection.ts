@@ -1,16 +1,14 @@
-import { type Payload, parsePayloads } from "../../core/gateway/payloads";
+import type { Payload } from "../../core/gateway/payloads";
 import type { Id } from "../../core/model/types";
 import { hasOnlyLoopback } from "./codecs";
 import { type DesiredMedia, Peer, type PeerDeps } from "./peer";
 import type { Source } from "./tracks";
+import { type VoiceIdentity, VoiceSocket } from "./voice-socket";
 
 const Op = {
-  identify: 0,
   offer: 1,
   ready: 2,
-  heartbeat: 3,
   answer: 4,
-  hello: 8,
   gone: 13,
   heights: 100,
   quality: 101,
@@ -18,6 +16,8 @@ const Op = {
   codec: 103,
 } as const;
 const answerTimeoutMs = 15_000;
+/** How long the media may be silent too, once the socket is. It lets them follow a router's new address by themselves. */
+const mediaTimeoutMs = 1700;
 /** The server cannot use what this browser sent, so a retry would fail the same way. */
 const refusedCloseCode = 4002;
 
@@ -29,8 +29,21 @@ export interface Quality {
   readonly connection?: "connecting" | "connected" | "lost";
 }
 
+interface Ready {
+  readonly ice_servers?: RTCIceServer[];
+  readonly bitrate: number;
+  readonly port: number;
+}
+
 interface VoiceConnectionDeps extends Pick<PeerDeps, "received" | "connected"> {
   desiredMedia(): DesiredMedia;
+  isAudience(): boolean;
+  /** The socket does not answer, so the main gateway may be dead too. */
+  onSilent(): void;
+  /** The server has answered the offer, and the media try to reach this port. */
+  onDialing(port: number): void;
+  /** The media are being replaced. `connected` or `onLost` follows. */
+  onInterrupted(): void;
   onQuality(quality: Quality): void;
   onLimit(limit: { code: string; user_id?: Id }): void;
   /** Instead of `onLost`. */
@@ -39,28 +52,35 @@ interface VoiceConnectionDeps extends Pick<PeerDeps, "received" | "connected"> {
   onLost(code: number): void;
 }
 
-/** One connection to the voice gateway, with its media. A lost one is replaced, never resumed. */
+/** One connection to the voice gateway, with its media. Both outlast a dead socket and a change of network. */
 export class VoiceConnection {
   /** The server has named no address but the loopback. */
   isOnLoopback = false;
-  // Every node relays, and the page's own origin is the one that is known to be reachable.
-  readonly #socket = new WebSocket(`${location.origin.replace(/^http/, "ws")}/voice/?v=8`);
+  readonly socket: VoiceSocket;
   readonly #deps: VoiceConnectionDeps;
+  #ready: Ready | undefined;
   #peer: Peer | undefined;
-  #answer: ((sdp: string) => void) | undefined;
+  /** The offers that wait for their answers. All but the last are those of replaced peers. */
+  #offers: { d: object; answer(sdp: string): void }[] = [];
   #answerTimer: ReturnType<typeof setTimeout> | undefined;
-  #heartbeatTimer: ReturnType<typeof setInterval> | undefined;
-  #seq = -1;
-  #isAlive = true;
+  #heights: object | undefined;
+  #resumes = 0;
+  #isCheckingMedia = false;
+  #isConnected = false;
   #isClosed = false;
 
-  constructor(identity: { server_id: Id; user_id: Id; session_id: string; token: string }, deps: VoiceConnectionDeps) {
+  constructor(identity: VoiceIdentity, deps: VoiceConnectionDeps) {
     this.#deps = deps;
-    this.#socket.onopen = () => (this.#isClosed ? this.#socket.close() : this.#post(Op.identify, identity));
-    this.#socket.onclose = ({ code, reason }) => this.#fail(code, reason);
-    this.#socket.onmessage = ({ data }) => {
-      if (!this.#isClosed) for (const payload of parsePayloads(String(data))) this.#onPayload(payload);
-    };
+    this.socket = new VoiceSocket(identity, {
+      isAudience: deps.isAudience,
+      onPayload: (payload) => this.#onPayload(payload),
+      onSilent: () => {
+        deps.onSilent();
+        void this.#checkMedia();
+      },
+      onResumed: () => this.#onResumed(),
+      onClosed: (code, reason) => this.#fail(code, reason),
+    });
   }
 
   /** The wishes have changed. */
@@ -73,21 +93,10 @@ export class VoiceConnection {
     this.#peer?.close();
   }
 
-  #onPayload({ op, d, seq }: Payload & { seq?: number }): void {
-    this.#seq = seq ?? this.#seq;
-    this.#isAlive = true;
-    if (op === Op.hello)
-      this.#heartbeatTimer = setInterval(
-        () => this.#sendHeartbeat(),
-        (d as { heartbeat_interval: number }).heartbeat_interval,
-      );
-    else if (op === Op.ready) this.#start(d as { bitrate: number });
-    else if (op === Op.answer) {
-      clearTimeout(this.#answerTimer);
-      const { sdp } = d as { sdp: string };
-      this.isOnLoopback = hasOnlyLoopback(sdp);
-      this.#answer?.(sdp);
-    } else if (op === Op.quality) this.#deps.onQuality(d as Quality);
+  #onPayload({ op, d }: Payload): void {
+    if (op === Op.ready) this.#start(d as Ready);
+    else if (op === Op.answer) this.#onAnswer((d as { sdp: string }).sdp);
+    else if (op === Op.quality) this.#deps.onQuality(d as Quality);
     else if (op === Op.gone) this.#deps.onQuality({ ...(d as { user_id: Id }), quality: "good", reason: null });
     else if (op === Op.limit) this.#deps.onLimit(d as { code: string });
     else if (op === Op.codec) {
@@ -96,31 +105,63 @@ export class VoiceConnection {
     }
   }
 
-  #start({ ice_servers = [], bitrate }: { ice_servers?: RTCIceServer[]; bitrate: number }): void {
+  #start(ready: Ready): void {
+    this.#ready = ready;
+    this.#isConnected = false;
+    this.#heights = undefined;
     this.#peer?.close();
-    this.#peer = new Peer(ice_servers, bitrate, {
+    this.#peer = new Peer(ready.ice_servers ?? [], ready.bitrate, {
       offer: (sdp, tracks) =>
         new Promise((answer) => {
-          this.#answer = answer;
+          const d = { protocol: "webrtc", sdp, tracks };
+          this.#offers.push({ d, answer });
+          clearTimeout(this.#answerTimer);
           this.#answerTimer = setTimeout(() => this.#fail(0), answerTimeoutMs);
-          this.#post(Op.offer, { protocol: "webrtc", sdp, tracks });
+          this.socket.send(Op.offer, d);
         }),
-      show: (heights) => this.#post(Op.heights, { heights }),
+      show: (heights) => {
+        this.#heights = { heights };
+        this.socket.send(Op.heights, this.#heights);
+      },
       received: (tracks) => this.#isClosed || this.#deps.received(tracks),
-      connected: () => this.#isClosed || this.#deps.connected(),
+      connected: () => {
+        this.#isConnected = true;
+        if (!this.#isClosed) this.#deps.connected();
+      },
       failed: () => this.#fail(0),
     });
     this.update();
   }
 
-  #sendHeartbeat(): void {
-    if (this.#isAlive) this.#post(Op.heartbeat, { t: Date.now(), seq_ack: this.#seq });
-    else this.#fail(0);
-    this.#isAlive = false;
+  #onAnswer(sdp: string): void {
+    this.isOnLoopback = hasOnlyLoopback(sdp);
+    this.#offers.shift()?.answer(sdp);
+    if (this.#offers.length === 0) clearTimeout(this.#answerTimer);
+    if (!this.#isConnected && this.#ready) this.#deps.onDialing(this.#ready.port);
   }
 
-  #post(op: number, d: object): void {
-    if (this.#socket.readyState === WebSocket.OPEN) this.#socket.send(JSON.stringify({ op, d }));
+  /** Repeats what the dead socket may have swallowed. */
+  #onResumed(): void {
+    this.#resumes += 1;
+    this.#offers = this.#offers.slice(-1);
+    for (const { d } of this.#offers) this.socket.send(Op.offer, d);
+    if (this.#heights) this.socket.send(Op.heights, this.#heights);
+  }
+
+  /** Finds out whether the media have died with the socket. A browser takes five seconds or more to notice. */
+  async #checkMedia(): Promise<void> {
+    const [peer, ready, resumes] = [this.#peer, this.#ready, this.#resumes];
+    if (!peer || !ready || this.#isCheckingMedia) return;
+    this.#isCheckingMedia = true;
+    const isReceiving = await peer.receivesWithin(mediaTimeoutMs);
+    this.#isCheckingMedia = false;
+    if (this.#isClosed || isReceiving) return;
+    if (!this.socket.isAnswering) this.#fail(0);
+    else if (this.#resumes > resumes) {
+      // A browser uses only the networks that were up when its connection began.
+      this.#deps.onInterrupted();
+      this.#start(ready);
+    }
   }
 
   #fail(code: number, reason = ""): void {
@@ -132,8 +173,7 @@ export class VoiceConnection {
 
   #hangUp(): void {
     this.#isClosed = true;
-    clearInterval(this.#heartbeatTimer);
     clearTimeout(this.#answerTimer);
-    this.#socket.close();
+    this.socket.close();
   }
 }

@@ -1,21 +1,23 @@
-import type { Id } from "../../core/model/types";
+import type { Id, VoiceState } from "../../core/model/types";
 import { Cell, Computed, shallowEqual } from "../../core/reactive";
 import { voiceSession, voiceStatesIn } from "./state";
 import { reportedHeight, type TrackKey } from "./tracks";
 import { watch } from "./watch";
 
-/** The people whose streams the person has opened, the latest last. No other stream is received. */
-export const watched = new Cell<readonly Id[]>([]);
+/** The people whose streams the person has opened, the latest last. Somebody whose state is missing stays, as they may be reconnecting. */
+export const opened = new Cell<readonly Id[]>([]);
+/** Those of them who are streaming now. No other stream is received. */
+export const watched = new Computed(() => opened.get().filter((user) => stateOf(user)?.self_stream), shallowEqual);
 /** The stream in the browser's own picture-in-picture window, which stays in sight while the page is hidden. */
 export const poppedOut = new Cell<{ key: TrackKey; height: number } | undefined>(undefined);
 let popOutVideo: HTMLVideoElement | undefined;
 
 export function startWatching(user: Id): void {
-  watched.update((all) => [...all.filter((one) => one !== user), user]);
+  opened.update((all) => [...all.filter((one) => one !== user), user]);
 }
 
 export function stopWatching(user: Id): void {
-  watched.update((all) => all.filter((one) => one !== user));
+  opened.update((all) => all.filter((one) => one !== user));
 }
 
 /** The element is no part of the page, so the window outlasts a change of channels. */
@@ -48,17 +50,23 @@ export function followTracks(tracks: ReadonlyMap<TrackKey, MediaStreamTrack>): v
   popOutVideo.play().catch(() => {});
 }
 
-const streamers = new Computed(
-  () => voiceStatesIn(voiceSession.get()?.channel ?? "").flatMap((one) => (one.self_stream ? one.user_id : [])),
-  shallowEqual,
-);
+function stateOf(user: Id): VoiceState | undefined {
+  return voiceStatesIn(voiceSession.get()?.channel ?? "").find(({ user_id }) => user_id === user);
+}
 
 // Somebody's next stream is not opened by itself.
 watch(
-  () => streamers.get(),
-  (all) => watched.update((now) => now.filter((user) => all.includes(user))),
+  () => opened.get().filter((user) => stateOf(user) && !stateOf(user)?.self_stream),
+  (ended) => ended.length > 0 && opened.update((all) => all.filter((user) => !ended.includes(user))),
 );
 watch(
-  () => Boolean(poppedOut.get()) && !watched.get().some((user) => poppedOut.get()?.key === `${user} screen`),
+  () => voiceSession.get()?.channel,
+  (_, previous) => previous && opened.set([]),
+);
+watch(
+  () =>
+    Boolean(poppedOut.get()) &&
+    voiceSession.get()?.status !== "reconnecting" &&
+    !watched.get().some((user) => poppedOut.get()?.key === `${user} screen`),
   (isOver) => isOver && document.exitPictureInPicture().catch(() => {}),
 );

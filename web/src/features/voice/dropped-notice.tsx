@@ -1,0 +1,33 @@
+import { droppedCallStrings } from "strings/droppedCall";
+import { uiStrings } from "strings/ui";
+import { client } from "../../core/start";
+import { Button, IconButton } from "../../ui/button";
+import { useStrings } from "../../ui/strings";
+import { useValue } from "../../ui/value";
+import { droppedCall } from "./dropped-call";
+import { rejoin } from "./rejoin";
+
+/** Says why a call has ended, until the person rejoins or closes it. */
+export function DroppedNotice() {
+  const t = useStrings(droppedCallStrings);
+  const { close } = useStrings(uiStrings);
+  const call = useValue(() => droppedCall.get(), []);
+  const name = useValue(() => {
+    const channel = client.store.channels.get(call?.channel ?? "");
+    return channel && client.store.titleOf(channel);
+  }, [call]);
+  if (!call || name === undefined) return null;
+  const isUnreachable = call.why === "unreachable";
+  return (
+    <div className="strip voice-dropped">
+      <p>
+        <b>{isUnreachable ? t.unreachable(name) : t.lost(name)}</b>{" "}
+        {call.port ? t.closedPort(String(call.port)) : isUnreachable && t.checkNetwork}
+      </p>
+      <Button kind="quiet" onClick={() => rejoin(call)}>
+        {t.rejoin}
+      </Button>
+      <IconButton icon="close" label={close} onClick={() => droppedCall.set(undefined)} />
+    </div>
+  );
+}
