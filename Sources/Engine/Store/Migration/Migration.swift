@@ -102,5 +102,6 @@ public struct Migration: Sendable {
         Migration(76, "one_history", oldestReader: 11),
         Migration(77, "voice_activity", oldestReader: 11),
         Migration(78, "pending_pushes", oldestReader: 11),
+        Migration(79, "resumable_uploads", oldestReader: 11),
     ]
 }

@@ -73,6 +73,8 @@ public struct APIResponder: Sendable {
         var head = request.head
         let path = RequestPath(head.path ?? "/")
         head.path = path.canonical
+        let isUpload = Tus.handles(path.canonical)
+        if isUpload { head.method = Tus.method(of: head) }
         let address = configuration.trustedProxies.client(
             of: peer, forwardedFor: head.headerFields[values: .forwardedFor])
         var response: Response
@@ -100,7 +102,8 @@ public struct APIResponder: Sendable {
             }
         }
         if let version = path.version { response.downgrade(to: version, for: head) }
-        if head.method == .head { response = response.createHeadResponse() }
+        if isUpload { Tus.mark(&response.headers) }
+        if request.method == .head { response = response.createHeadResponse() }
         response.headers[.via] = "1.1 flux"
         response.headers[.date] = date.text(at: Int(Date().timeIntervalSince1970))
         return response

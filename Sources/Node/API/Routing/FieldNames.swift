@@ -22,5 +22,13 @@ extension HTTPField.Name {
     static let rateLimitGlobal = known("X-RateLimit-Global")
     static let rateLimitPrecision = known("X-RateLimit-Precision")
     static let retryAfter = known("Retry-After")
+    static let methodOverride = known("X-HTTP-Method-Override")
+    static let tusExtension = known("Tus-Extension")
+    static let tusResumable = known("Tus-Resumable")
+    static let tusVersion = known("Tus-Version")
+    static let uploadExpires = known("Upload-Expires")
+    static let uploadLength = known("Upload-Length")
+    static let uploadMetadata = known("Upload-Metadata")
+    static let uploadOffset = known("Upload-Offset")
     static let via = known("Via")
 }

@@ -11,7 +11,7 @@ extension Route {
         "/soundboard-default-sounds", "/stage-instances", "/sticker-packs", "/stickers", "/users/{user}", "/voice",
         "/users/@me/channels", "/users/@me/connections", "/users/@me/guilds", "/users/@me/join-request-guilds",
         "/users/@me/mentions", "/users/@me/notes", "/users/@me/relationships", "/users/@me/reminders",
-        "/users/@me/saved-messages", "/users/@me/settings",
+        "/users/@me/saved-messages", "/users/@me/settings", "/users/@me/uploads",
     ]
 
     /// The exceptions within those. Webhooks and followers outlast the token, and a move hands out roles and authors' messages.
@@ -31,7 +31,7 @@ extension Route {
     private static let chatting: Set<String> = [
         "PATCH /channels/{channel}", "DELETE /channels/{channel}",
         "PATCH /channels/{channel}/messages/{message}", "DELETE /channels/{channel}/messages/{message}",
-        "POST /channels/{channel}/messages", "POST /channels/{channel}/typing",
+        "POST /channels/{channel}/messages", "POST /channels/{channel}/typing", "POST /channels/{channel}/uploads",
         "POST /channels/{channel}/messages/{message}/ack", "POST /read-states/ack-bulk",
         "POST /channels/{channel}/messages/{message}/reports",
         "PUT /channels/{channel}/messages/{message}/reactions/{emoji}/{user}",

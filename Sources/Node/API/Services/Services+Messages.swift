@@ -1,5 +1,6 @@
 import FluxCommands
 import FluxCore
+import FluxStore
 
 extension Services {
     /// Reads the body of a message, JSON or a form with files, and passes it to `write`. Check the caller's access first.
@@ -32,13 +33,39 @@ extension Services {
             { body, files in try await write(body, files, channel()) })
     }
 
-    /// The same for a body that names its channel. - Parameter channel: finds it in a form's body, before the files are kept.
+    /// The same for a body that names its channel.
+    /// - Parameters:
+    ///   - channel: finds it in a body with files, before those are kept.
+    ///   - earlier: finds the result of an earlier request with this body, which has used up its resumable uploads.
     func withMessageBody<Value>(
         of request: APIRequest, channel: (JSON) async throws -> ChannelID, author: UserID? = nil,
-        message: (JSON) -> JSON? = { $0 }, _ write: (JSON, [Attachment]) async throws -> Value
+        message: (JSON) -> JSON? = { $0 }, earlier: (JSON) async throws -> Value? = { _ in nil },
+        _ write: (JSON, [Attachment]) async throws -> Value
     ) async throws -> Value {
-        guard request.contentType == "multipart/form-data" else { return try await write(request.json(), []) }
-        let form = try await MultipartForm.read(request.http, limits: multipart(), spool: spool)
+        if request.contentType == "multipart/form-data" {
+            let form = try await MultipartForm.read(request.http, limits: multipart(), spool: spool)
+            return try await withFiles(of: form, request, channel: channel, author: author, message: message, write)
+        }
+        let body = try await request.json()
+        guard let named = NamedUploads(in: message(body), of: body), let uploads, let user = request.credential?.userID
+        else { return try await write(body, []) }
+        do {
+            let form = try await named.form(of: user, in: uploads, limits: multipart())
+            let value = try await withFiles(
+                of: form, request, channel: channel, author: author, message: message, write)
+            // The message stands. If this fails, the uploads expire.
+            try? await uploads.rows.delete(named.ids)
+            return value
+        } catch let missing as NamedUploads.Missing {
+            guard let value = try await earlier(body) else { throw missing.refusal }
+            return value
+        }
+    }
+
+    private func withFiles<Value>(
+        of form: MultipartForm, _ request: APIRequest, channel: (JSON) async throws -> ChannelID, author: UserID?,
+        message: (JSON) -> JSON?, _ write: (JSON, [Attachment]) async throws -> Value
+    ) async throws -> Value {
         if let author = author ?? request.credential?.userID {
             try await attachments.checkQuota(of: author, adding: form.files)
         }

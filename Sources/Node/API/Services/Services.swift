@@ -14,6 +14,8 @@ public struct Services: Sendable {
     public let attachments: AttachmentStore
     /// Keeps uploads while they arrive.
     public let spool: UploadSpool
+    /// Nil without a list of files.
+    let uploads: UploadStore?
     /// The most that a message with files may hold; read at each request, as it may change.
     public let multipart: @Sendable () -> MultipartLimits
     /// Characters of a message, for clients that ask.
@@ -46,6 +48,7 @@ public struct Services: Sendable {
         images = ImageStore(storage: storage, files: files)
         attachments = AttachmentStore(storage: storage, files: files)
         self.spool = spool
+        uploads = files.map { UploadStore(storage: storage, files: $0, spool: spool) }
         self.multipart = multipart
         mediaBase = MediaBase(publicOrigin)
         gatewayURL = publicOrigin.replacing(/^http/, with: "ws") + "/"

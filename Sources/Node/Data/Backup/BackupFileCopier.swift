@@ -29,7 +29,7 @@ struct BackupFileCopier {
         do { try await storage.list { paths.formUnion($0.map(\.description)) } } catch { failure = error }
         for path in paths.sorted() {
             try Task.checkCancellation()
-            guard let key = ObjectKey(path: path), key.segments[0] != ObjectKey.probeFolder else { continue }
+            guard let key = ObjectKey(path: path), key.belongsInBackup else { continue }
             if let earlier, let entry = known[BackupEntry.name(of: key)], try folder.link(entry, from: earlier) {
                 entries.append(entry)
             } else if failuresInARow < Self.failureLimit {

@@ -93,7 +93,7 @@ struct FileBackup: Sendable {
         }
         try await source.list { keys in
             var new: [ObjectKey] = []
-            for key in keys where key.segments[0] != ObjectKey.probeFolder {
+            for key in keys where key.belongsInBackup {
                 let storedKey = try target.storedKey(of: key)
                 needed.insert(storedKey)
                 if stored.insert(storedKey).inserted { new.append(key) }

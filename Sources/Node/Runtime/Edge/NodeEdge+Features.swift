@@ -54,6 +54,7 @@ extension NodeEdge {
             VoiceFeature(services: services),
             events,
             MessageFeature(services: services),
+            UploadFeature(services: services, database: database),
             PollFeature(services: services, database: database),
             AnnouncementFeature(services: services, database: database),
             GIFFeature(

@@ -43,7 +43,7 @@ final class ClusterStorage: ObjectStorage {
     @discardableResult
     func store(_ content: UploadedContent, at key: ObjectKey, contentType: String) async throws(StorageError) -> Bool {
         try await own.put(content, at: key, contentType: contentType)
-        await backup?.add(key)
+        if key.belongsInBackup { await backup?.add(key) }
         do { return try await copies.offer([key.description]) } catch { throw .unavailable("\(error)") }
     }
 

@@ -42,6 +42,7 @@ class Entry:
     need: set
     body: object = None
     query: str = ""
+    headers: dict | None = None
     names: dict = field(default_factory=dict)  # Other attributes for the route's segments.
     by: str = "person"  # Or their "bot". With "owner", everybody else is refused.
     filters: bool = False  # It changes nothing shared, and may leave out what is lost instead of refusing.
@@ -112,6 +113,7 @@ ENTRIES = [
         entry("POST /users/@me/scheduled-messages/{scheduled}/send", WRITE),
         entry(f"POST {M}/reports", HISTORY, {"category": "spam"}),
         entry(f"POST {C}/typing", WRITE),
+        entry(f"POST {C}/uploads", {"time-out"}, headers={"Upload-Length": "1"}),
         entry(f"POST {C}/messages", WRITE, SAY),
         entry(f"POST {C}/messages", WRITE | HISTORY, {**SAY, "message_reference": {"message_id": "{message}"}}),
         entry(f"POST {C}/messages", HISTORY, {"message_reference": {"type": 1, "channel_id": "{channel}", "message_id": "{message}"}},
@@ -369,7 +371,7 @@ EXEMPT = {
         /users/@me/server /users/@me/settings /users/@me/guilds/{guild}/settings DELETE:/users/@me/relationships/{user}
         PATCH:/users/@me/relationships/{user} POST:/guilds /users/@me/mentions/{message} /users/@me/saved-messages/ids
         DELETE:/users/@me/saved-messages/{channel}/{message} RECENT_MENTION_DELETE SAVED_MESSAGE_CREATE SAVED_MESSAGE_DELETE
-        GET:/users/@me/scheduled-messages /users/@me/scheduled-messages/{scheduled} /users/@me/reminders/{reminder}
+        GET:/users/@me/scheduled-messages /users/@me/scheduled-messages/{scheduled} /users/@me/reminders/{reminder} /users/@me/uploads/{upload}
         SCHEDULED_MESSAGE_UPDATE REMINDER_CREATE REMINDER_DELETE
         /oauth2/tokens /oauth2/tokens/{application} /users/@me/calendar /users/@me/passkeys /users/@me/passkeys/*
         /users/@me/tokens /users/@me/tokens/{login} /users/@me/home /users/@me/home/* /oauth2/remote/* /users/@me/remotes/{remote}

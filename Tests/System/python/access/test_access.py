@@ -58,7 +58,7 @@ class Request:
 
     def make(self):
         if self.method:
-            return self.client.request(self.method, self.path, self.body)
+            return self.client.request(self.method, self.path, self.body, self.entry.headers)
         self.client.session.send(self.entry.route, self.body)
 
 

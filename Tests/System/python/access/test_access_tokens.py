@@ -19,7 +19,7 @@ NEEDS = {
     "read": "GET:* POST:/auth/logout POST:/channels/events POST:/guilds/1/permissions/*",
     "chat": """*:/users/* *:/channels/1 */messages */messages/1 */typing */ack */ack-bulk POST:*/reports */reactions/1/@me */polls/* */threads
         */thread-members/@me */recipients/@me */call/* */send-soundboard-sound POST:/interactions POST:/invites/1 */onboarding-responses
-        */requests/@me */scheduled-events/1/users/@me PATCH:*/members/@me* */voice-states/@me */stream-preview""",
+        */requests/@me */scheduled-events/1/users/@me */uploads PATCH:*/members/@me* */voice-states/@me */stream-preview""",
     None: "DELETE:/guilds/1 POST:/guilds/1/delete",
 }
 

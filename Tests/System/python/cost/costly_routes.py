@@ -512,7 +512,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /stage-instances/{channel} /sticker-packs /users/@me /users/@me/archive/{code} /users/@me/channels /users/@me/connections
         /users/@me/guilds /users/@me/guilds/{guild}/member /users/@me/mentions /users/@me/notes/{user} /users/@me/push
         /users/@me/relationships /users/@me/security /users/@me/server /users/@me/settings /users/{user} /users/{user}/profile
-        /users/@me/saved-messages /users/@me/saved-messages/ids /users/@me/scheduled-messages /users/@me/reminders
+        /users/@me/saved-messages /users/@me/saved-messages/ids /users/@me/scheduled-messages /users/@me/reminders /users/@me/uploads/{upload}
         /voice/regions /webhooks/{webhook} /webhooks/{webhook}/{token} /webhooks/{webhook}/{token}/messages/{message}
         /admin/registrations /admin/registrations/{registration} /users/@me/tokens /users/@me/passkeys
     """,
@@ -522,8 +522,10 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /auth/verify/resend /channels/{channel}/polls/{message}/expire /channels/{channel}/thread-members/{user} /channels/{channel}/typing
         /guilds/{guild}/delete /guilds/{guild}/imported-authors/{author}/claims/{user}/confirm /invites/{code} /users/@me/push/test
         /applications/{application}/secret /users/@me/scheduled-messages/{scheduled}/send /channels/{channel}/messages/{message}/crosspost
-        /users/@me/calendar /proofs/{code} /moves/{guild}/check /users/@me/home/confirm /users/@me/home/watch
+        /users/@me/calendar /proofs/{code} /moves/{guild}/check /users/@me/home/confirm /users/@me/home/watch /channels/{channel}/uploads
     """,
+    # Its body is stored unread. test_resumable_uploads.py tries its limits.
+    "PATCH": "/users/@me/uploads/{upload}",
     "DELETE": """
         /admin/registrations /admin/registrations/{registration}
         /guilds/{guild}/imported-authors/{author}/claim /moves/{guild} /guilds/{guild}/bridge /guilds/{guild}/templates/{code}
@@ -545,7 +547,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /stage-instances/{channel} /users/@me/guilds/{guild} /users/@me/notices/{notice} /users/@me/push /users/@me/relationships/{user}
         /users/@me/mentions/{message} /users/@me/saved-messages/{channel}/{message} /oauth2/tokens/{application}
         /users/@me/remotes/{remote} /users/@me/home/recovery
-        /users/@me/tokens/{login} /users/@me/scheduled-messages/{scheduled} /users/@me/reminders/{reminder}
+        /users/@me/tokens/{login} /users/@me/scheduled-messages/{scheduled} /users/@me/reminders/{reminder} /users/@me/uploads/{upload}
         /webhooks/{webhook} /webhooks/{webhook}/{token} /webhooks/{webhook}/{token}/messages/{message}
     """,
     "PUT": """

@@ -16,6 +16,7 @@ EXEMPT = {
     "What it changes is in no READY: clients fetch it when they show it.": """
         /applications/{application}/emojis* PUT:/applications/*/commands POST:/applications/*/guilds/{guild}/commands
         /applications/*/commands/{command} /users/@me/notices/{notice} /admin/announcement /admin/address-bans /admin/log-level
+        /channels/{channel}/uploads /users/@me/uploads/*
         /admin/settings /admin/files/quota /admin/reports/{report} /channels/{channel}/stream-preview""",
     "The scene gives four people a home, whose counts are compared with their rails. test_homes.py tries the event of a change.":
         "/auth/home/finish /users/@me/home/unlink /users/@me/home/recovery /admin/homes/rename",

@@ -20,6 +20,7 @@ public struct StoredFiles: Sendable {
 
     /// The attachments that messages show, and their quotas.
     public var uploads: Uploads { Uploads(database) }
+    package var resumable: ResumableUploads { ResumableUploads(database) }
 
     /// Notes that a file is about to be stored: unless a message, profile or guild shows it within a day, it goes.
     /// - Returns: false if the same picture is being removed at this moment; it can be stored when that is over.

@@ -73,8 +73,20 @@ public struct MessageFeature: Feature {
         if request.contentType == "multipart/form-data" {
             _ = try await services.channelReply(.get, on: channel, request)
         }
-        return try await services.withMessageBody(of: request, in: channel) { body, files in
+        func perform(_ body: JSON, _ files: [Attachment]) async throws -> APIResponse {
             try await services.perform(operation(files), on: channel, request, body: body)
         }
+        // The channel answers a known nonce with its message, and otherwise refuses this one as empty.
+        func earlier(_ body: JSON) async throws -> APIResponse? {
+            guard request.http.method == .post, body["enforce_nonce"] == true, let nonce = body["nonce"] else {
+                return nil
+            }
+            do {
+                return try await perform(["nonce": nonce, "enforce_nonce": true], [])
+            } catch let error as APIError where error.status == 400 {
+                return nil
+            }
+        }
+        return try await services.withMessageBody(of: request, channel: { _ in channel }, earlier: earlier, perform)
     }
 }

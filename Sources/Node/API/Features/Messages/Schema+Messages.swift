@@ -89,7 +89,8 @@ extension Schema {
             "flags?": .range(0, 0x7FFF_FFFF),
             "attachments?": .list(
                 [
-                    "id": .id, "filename?": .string(1, MessageLimits.filename),
+                    "id": .either(.id, .matching("/users/@me/uploads/[0-9]+$")),
+                    "filename?": .string(1, MessageLimits.filename),
                     "description?": .string(0, MessageLimits.attachmentDescription),
                     "title?": .string(0, MessageLimits.attachmentDescription), "is_spoiler?": .bool,
                     "duration_secs?": .number, "waveform?": .string(4, VoiceRecording.waveformLimit),

@@ -1,0 +1,79 @@
+import FluxCore
+import FluxStore
+
+/// Keeps the chunks of resumable uploads in the cluster's storage, so that any node can add the next one or join them.
+struct UploadStore: Sendable {
+    typealias Upload = ResumableUploads.Upload
+
+    private static let uploadsPerUser = 100
+    /// Each attempt copies the file, so small requests must not cause that without end.
+    private static let sendLimit = 10
+
+    let storage: any ObjectStorage
+    let files: StoredFiles
+    let spool: UploadSpool
+
+    var rows: ResumableUploads { files.resumable }
+
+    func create(for user: UserID, size: Int, metadata: String, limits: MultipartLimits) async throws -> Upload {
+        guard size <= limits.fileBytes else { throw APIError.tooLarge(["Upload-Length"], limit: limits.fileBytes) }
+        let room = try await files.uploads.room(of: user).map { Int($0) } ?? Int.max
+        guard size <= room else { throw APIError.quotaReached }
+        let most = (count: Self.uploadsPerUser, bytes: min(room, 2 * limits.files * limits.fileBytes))
+        let id = AttachmentStore.unguessableID()
+        guard let upload = try await rows.create(id, of: user, size: size, metadata: metadata, within: most) else {
+            throw APIError(
+                status: 413, code: 910_152,
+                message: "You may have \(most.count) unsent uploads of \(most.bytes) bytes in all. Send or cancel some."
+            )
+        }
+        return upload
+    }
+
+    /// Each chunk costs a file and two rows, however small it is.
+    static func checkChunkCount(of upload: Upload) throws(APIError) {
+        guard upload.chunkCount < 256 + upload.offset / (16 << 10) else {
+            throw APIError(
+                status: 400, code: 910_153,
+                message: "An upload may have 256 chunks, and one more for each 16 KiB. Begin again with larger ones.")
+        }
+    }
+
+    /// Returns nil if the upload is no longer at its offset.
+    func append(_ chunk: UploadedContent, to upload: Upload) async throws -> Upload? {
+        guard chunk.size > 0 else { return upload }
+        // Two requests may race for one offset, so each has a key of its own.
+        guard let key = ObjectKey([ObjectKey.chunkFolder, "\(AttachmentStore.unguessableID())"]) else {
+            throw APIError.internalFailure
+        }
+        _ = try await files.beginUpload("\(key)", at: "\(key)")
+        do {
+            try await storage.put(chunk, at: key, contentType: MediaType.unknown)
+        } catch {
+            try? await files.abandonUpload("\(key)") {}
+            throw error
+        }
+        let grown = try await rows.append("\(key)", size: chunk.size, to: upload)
+        if grown == nil { try await files.abandonUpload("\(key)") {} }
+        return grown
+    }
+
+    /// Joins the chunks of a complete upload. One that cannot be sent any more, as after a restore, is deleted and gives nil.
+    func content(of upload: Upload) async throws -> UploadedContent? {
+        if let keys = try await rows.beginSend(upload.id, limit: Self.sendLimit) {
+            let content = try await join(keys.compactMap(ObjectKey.init(path:)))
+            if content.size == upload.size { return content }
+        }
+        try await rows.delete([upload.id])
+        return nil
+    }
+
+    private func join(_ keys: [ObjectKey]) async throws -> UploadedContent {
+        var writer = try spool.begin()
+        for key in keys {
+            guard let chunk = try await storage.open(key, range: nil) else { break }
+            while let piece = try await chunk.reader.next() { try await writer.append(piece) }
+        }
+        return try await writer.finish()
+    }
+}
