@@ -51,7 +51,7 @@ export interface Client {
   readonly queries: Queries;
   /** Calls to the REST API; they fail with an `ApiError`. */
   readonly api: Api;
-  /** Posts a form with files, without a timeout. Messages go through the outbox instead. */
+  /** Sends a request of `sendFiles` (core/uploads). Messages go through the outbox instead. */
   readonly upload: Upload;
   readonly notifications: Notifications;
   readonly limits: Value<Limits>;

@@ -16,6 +16,8 @@ class Line:
         self.target = target
         # The port for connections that ask for this machine's address, as media over TCP do. Without it they go to `target`, and fail.
         self.media: int | None = None
+        # The bytes that the browser has sent, and after how many of them all connections are reset each time.
+        self.sent = self.reset_every = 0
         self._open = True
         self._flowing = asyncio.Event()
         self._writers: set[asyncio.StreamWriter] = set()
@@ -50,7 +52,7 @@ class Line:
             return
         writer.write(b"\x05\0\0\x01" + bytes(6))
         self._writers |= {writer, far_writer}
-        await asyncio.gather(self._carry(reader, far_writer), self._carry(far_reader, writer))
+        await asyncio.gather(self._carry(reader, far_writer, is_up=True), self._carry(far_reader, writer))
         self._writers -= {writer, far_writer}
 
     async def _greet(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> bytes:
@@ -62,17 +64,25 @@ class Line:
         length = {1: 4, 4: 16}.get(kind) or (await reader.readexactly(1))[0]
         return (await reader.readexactly(length + 2))[:-2]
 
-    async def _carry(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    async def _carry(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter, is_up: bool = False) -> None:
         try:
             while data := await reader.read(65536):
                 await self._flowing.wait()
                 if writer not in self._forgotten:
                     writer.write(data)
                     await writer.drain()
+                if is_up:
+                    self._count(len(data))
         except OSError:
             pass
         if writer not in self._forgotten:
             writer.close()
+
+    def _count(self, size: int) -> None:
+        self.sent += size
+        if self.reset_every and self.sent % self.reset_every < size:
+            for writer in self._writers:
+                writer.transport.abort()
 
     def cut(self) -> None:
         """Breaks every connection, and lets none through."""

@@ -2,37 +2,48 @@ import { ApiError } from "./api";
 import type { Auth } from "./http";
 import { parseApiError } from "./parse-error";
 
-/** Sends a form, telling how many bytes have gone out. Fails as `Api` does; when given up, with the signal's reason. */
-export type Upload = <T>(
-  path: string,
-  form: FormData,
-  onProgress: (bytes: number) => void,
-  signal: AbortSignal,
-) => Promise<T>;
+export interface UploadRequest {
+  readonly method: string;
+  readonly path: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: FormData | Blob | string;
+  /** It fails as a lost connection after this long without progress. */
+  readonly timeoutMs: number;
+  readonly signal?: AbortSignal | undefined;
+  /** Gets the share of the body that has gone out, from 0 to 1. */
+  readonly onProgress?: ((share: number) => void) | undefined;
+}
+
+/** Fails as `Api` does; when given up, with the signal's reason. */
+export type Upload = <T>(request: UploadRequest) => Promise<T>;
 
 /** Uploads use XMLHttpRequest, because `fetch` reports no upload progress. */
 export function createUploader(auth: Auth): Upload {
-  return async <T>(path: string, form: FormData, onProgress: (bytes: number) => void, signal: AbortSignal) => {
+  return async ({ method, path, headers = {}, body, timeoutMs, signal, onProgress }) => {
     await auth.ensureFresh();
-    signal.throwIfAborted();
-    return new Promise<T>((resolve, reject) => {
-      const request = new XMLHttpRequest();
-      const stop = () => request.abort();
-      signal.addEventListener("abort", stop);
-      request.onloadend = () => signal.removeEventListener("abort", stop);
-      request.upload.onprogress = ({ loaded }) => onProgress(loaded);
-      request.onload = () => {
-        if (request.status < 300) {
-          resolve(JSON.parse(request.responseText) as T);
-          return;
-        }
-        if (request.status === 401) auth.invalidate();
-        reject(parseApiError(request.status, request.responseText, request.getResponseHeader("Retry-After")));
-      };
-      request.onerror = () => reject(new ApiError(0, 0, "No answer came from the server."));
-      request.onabort = () => reject(signal.reason);
-      request.open("POST", `/api/v10${path}`);
-      request.send(form);
+    signal?.throwIfAborted();
+    const request = new XMLHttpRequest();
+    const stop = () => request.abort();
+    let timer = setTimeout(stop, timeoutMs);
+    signal?.addEventListener("abort", stop);
+    request.upload.onprogress = ({ loaded, total }) => {
+      clearTimeout(timer);
+      timer = setTimeout(stop, timeoutMs);
+      if (total) onProgress?.(loaded / total);
+    };
+    request.open(method, `/api/v10${path}`);
+    for (const header of Object.entries(headers)) request.setRequestHeader(...header);
+    await new Promise((done) => {
+      request.onloadend = done;
+      request.send(body);
     });
+    clearTimeout(timer);
+    signal?.removeEventListener("abort", stop);
+    signal?.throwIfAborted();
+    const { status, responseText } = request;
+    if (status === 0) throw new ApiError(0, 0, "No answer came from the server.");
+    if (status < 300) return JSON.parse(responseText || "null");
+    if (status === 401) auth.invalidate();
+    throw parseApiError(status, responseText, request.getResponseHeader("Retry-After"));
   };
 }

@@ -69,7 +69,7 @@ export class DatabaseDraftStorage implements DraftStorage {
   async #read({ key: channel, files: metadata, ...draft }: StoredDraft): Promise<Draft> {
     const written = new Map<string, File>();
     const files: DraftFile[] = [];
-    for (const { key, name, type, description } of metadata) {
+    for (const { key, name, type, size, ...about } of metadata) {
       let file = this.#written.get(channel)?.get(key);
       if (!file) {
         const stored = await this.#database.get<{ bytes: ArrayBuffer }>("files", key);
@@ -78,7 +78,7 @@ export class DatabaseDraftStorage implements DraftStorage {
       }
       this.#keys.set(file, key);
       written.set(key, file);
-      files.push(description === undefined ? { file } : { file, description });
+      files.push({ file, ...about });
     }
     this.#written.set(channel, written);
     return { ...draft, files };

@@ -3,6 +3,7 @@ import type { Upload } from "../api/upload";
 import type { SendAck } from "../gateway/gateway";
 import { type LogResponse, logPageSize } from "../history/log";
 import { type Emoji, type Message, type OwnUser, silentFlag, voiceFlag } from "../model/types";
+import { sendFiles } from "../uploads/send-files";
 import type { Job } from "./queue";
 
 /** A finished job's result, in the form of its gateway event. */
@@ -30,8 +31,8 @@ export class JobSender {
 
   async deliver(
     job: Job,
-    files: readonly Blob[],
-    onProgress: (bytes: number) => void,
+    files: readonly File[],
+    onProgress: (share: number) => void,
     signal: AbortSignal,
   ): Promise<JobResult> {
     const { api } = this.#deps;
@@ -74,8 +75,8 @@ export class JobSender {
 
   async #send(
     job: SendJob,
-    files: readonly Blob[],
-    onProgress: (bytes: number) => void,
+    files: readonly File[],
+    onProgress: (share: number) => void,
     signal: AbortSignal,
   ): Promise<Message> {
     if (job.forward) {
@@ -101,16 +102,16 @@ export class JobSender {
     if (files.length === 0) {
       return this.#stored(job, await this.#deps.send({ ...body, channel_id: job.channel }));
     }
-    const form = new FormData();
-    const attachments = job.files.map(({ name, description, recording }, id) => ({
-      id,
-      filename: name,
-      description,
-      ...recording,
-    }));
-    form.append("payload_json", JSON.stringify({ ...body, attachments }));
-    for (const [index, file] of files.entries()) form.append(`files[${index}]`, file, job.files[index]?.name);
-    return this.#deps.upload<Message>(`/channels/${job.channel}/messages`, form, onProgress, signal);
+    return sendFiles(this.#deps.upload, {
+      channel: job.channel,
+      path: `/channels/${job.channel}/messages`,
+      nonce: job.key,
+      // A job of an earlier version was promised its originals.
+      files: files.map((file, index) => ({ shrinks: false, ...job.files[index], file })),
+      body: (attachments) => ({ ...body, attachments }),
+      onProgress,
+      signal,
+    });
   }
 
   /** The message as the event will bring it, but for what the server finds in its text. */

@@ -20,7 +20,7 @@ class FakeSender {
   async deliver(
     job: Job,
     _: readonly Blob[],
-    onProgress: (bytes: number) => void,
+    onProgress: (share: number) => void,
     signal: AbortSignal,
   ): Promise<JobResult> {
     const text = job.deed === "send" || job.deed === "edit" ? job.content : job.deed;
@@ -28,7 +28,7 @@ class FakeSender {
     const trouble = this.errors.shift();
     if (trouble instanceof Error) throw trouble;
     if (trouble === "slow") {
-      onProgress(1);
+      onProgress(0.1);
       await new Promise<void>((done, failed) => {
         this.go = done;
         signal.addEventListener("abort", () => failed(signal.reason));
@@ -259,7 +259,7 @@ test("a file that is too large is refused before a byte of it goes anywhere; one
   first.send("1", { content: "small", files: [{ file: file(10) }] });
   await rest();
   const small = first.pending("1")[1];
-  assert.deepEqual([small?.state, small?.files[0]?.progress], ["sending", 0.1]);
+  assert.deepEqual([small?.state, small?.progress], ["sending", 0.1]);
   assert.equal(first.cancel(small?.key ?? "")?.files[0]?.blob?.size, 10);
   await rest();
   assert.deepEqual([sender.stored, first.pending("1").length], [[], 1]);

@@ -45,7 +45,7 @@ export interface OutboxBroadcast {
 
 interface InFlight {
   readonly controller: AbortController;
-  readonly sent: Cell<number>;
+  readonly progress: Cell<number>;
 }
 
 const maxBackoffMs = 30_000;
@@ -62,7 +62,7 @@ export class LocalOutbox implements Outbox {
   readonly #echoed = new Cell<ReadonlySet<string>>(new Set());
   /** The jobs that the database will hold in a moment; null for those that will be gone. */
   readonly #unwritten = new Map<string, Job | null>();
-  readonly #blobs = new Map<string, Blob>();
+  readonly #blobs = new Map<string, File>();
   /** The lanes that are backing off after transient failures. */
   readonly #backoffs = new Map<string, { failures: number; until: number }>();
   /** Lanes whose upload has used up its head start. */
@@ -92,10 +92,13 @@ export class LocalOutbox implements Outbox {
   }
 
   send(channel: Id, draft: Draft, silent = false): void {
-    const files = draft.files.map(({ file, ...about }) => {
+    // A voice message has nothing but its sound. Beside anything else, that is a plain file.
+    const isAlone = draft.files.length === 1 && !draft.content;
+    const files = draft.files.map(({ file, recording, ...about }) => {
       const key = newKey();
       this.#blobs.set(key, file);
-      return { key, name: file.name, size: file.size, type: file.type, ...about };
+      const { name, size, type } = file;
+      return { key, name, size, type, shrinks: true, ...about, ...(isAlone && recording && { recording }) };
     });
     this.#add(channel, {
       deed: "send",
@@ -138,9 +141,8 @@ export class LocalOutbox implements Outbox {
     const job = this.#find(key);
     if (job?.deed !== "send") return undefined;
     const inFlight = this.#inFlight.get().get(key);
-    const size = job.files.reduce((sum, file) => sum + file.size, 0);
     // Once all is on its way the message may be stored, whatever we do.
-    if (inFlight && (size === 0 || inFlight.sent.get() >= size)) return undefined;
+    if (inFlight && (job.files.length === 0 || inFlight.progress.get() >= 1)) return undefined;
     const pending = this.#pendingOf(job);
     inFlight?.controller.abort();
     this.#drop(job);
@@ -355,7 +357,7 @@ export class LocalOutbox implements Outbox {
   }
 
   async #runJob(job: Job): Promise<void> {
-    const inFlight: InFlight = { controller: new AbortController(), sent: new Cell(0) };
+    const inFlight: InFlight = { controller: new AbortController(), progress: new Cell(0) };
     const { signal } = inFlight.controller;
     this.#inFlight.update((working) => new Map([...working, [job.key, inFlight]]));
     const { sender } = this.#deps;
@@ -365,7 +367,7 @@ export class LocalOutbox implements Outbox {
       const files = job.deed === "send" && !found ? await this.#filesOf(job) : [];
       const outcome = found
         ? { t: "MESSAGE_CREATE", d: found }
-        : await sender.deliver(job, files, (bytes) => inFlight.sent.set(bytes), signal);
+        : await sender.deliver(job, files, (share) => inFlight.progress.set(share), signal);
       this.#backoffs.delete(laneOf(job));
       this.#slow.delete(laneOf(job));
       batch(() => {
@@ -408,7 +410,7 @@ export class LocalOutbox implements Outbox {
     }
   }
 
-  #filesOf(job: Job & { deed: "send" }): Promise<Blob[]> {
+  #filesOf(job: Job & { deed: "send" }): Promise<File[]> {
     return Promise.all(
       job.files.map(async ({ key, name, type }) => {
         const blob = this.#blobs.get(key);
@@ -423,7 +425,8 @@ export class LocalOutbox implements Outbox {
           return blob;
         const bytes = await this.#storage.file(key).catch(() => undefined);
         if (!bytes) throw new ApiError(-1, unreadableFileCode, "The file cannot be read.");
-        return new File([bytes], name, { type });
+        // `#loadFiles` may have been faster, and a photo is decoded once for each object.
+        return (!blob && this.#blobs.get(key)) || new File([bytes], name, { type });
       }),
     );
   }
@@ -439,12 +442,9 @@ export class LocalOutbox implements Outbox {
 
   #pendingOf(job: Job & { deed: "send" }): PendingMessage {
     const inFlight = this.#inFlight.get().get(job.key);
-    let sent = inFlight?.sent.get() ?? 0;
     const files = job.files.map((file) => {
-      const progress = file.size === 0 ? 1 : Math.min(1, Math.max(0, sent / file.size));
-      sent -= file.size;
       const blob = this.#blobs.get(file.key);
-      return { ...file, progress, ...(blob && { blob }) };
+      return { ...file, ...(blob && { blob }) };
     });
     const repliedTo = job.reply?.message;
     return {
@@ -460,6 +460,7 @@ export class LocalOutbox implements Outbox {
           }
         : null,
       files,
+      progress: inFlight?.progress.get() ?? 0,
       ...(job.forward && { forward: job.forward }),
       ...(job.sticker && { sticker: job.sticker }),
       ...(job.silent && { silent: true }),

@@ -1,13 +1,8 @@
 import type { Id, Message, Recording, StickerItem } from "../model/types";
+import type { StoredFile } from "./queue";
 
-/** A file that goes with a message. `progress`: the share that has been sent, 0 to 1. */
-export interface OutgoingFile {
-  readonly key: string;
-  readonly name: string;
-  readonly size: number;
-  readonly type: string;
-  readonly description?: string;
-  readonly progress: number;
+/** A file that goes with a message. */
+export interface OutgoingFile extends StoredFile {
   /** The bytes, as long as they are in memory: for a preview. */
   readonly blob?: Blob;
 }
@@ -20,6 +15,8 @@ export interface PendingMessage {
   readonly content: string;
   readonly reply: { message: Id; author: string; content: string; mention: boolean } | null;
   readonly files: readonly OutgoingFile[];
+  /** The share of the files that has been sent, from 0 to 1. */
+  readonly progress: number;
   /** The message that this one passes on; then it has nothing of its own. */
   readonly forward?: Message;
   readonly sticker?: StickerItem;
@@ -36,8 +33,10 @@ export interface DraftFile {
   readonly file: File;
   /** A description of the file, for those who cannot see it. */
   readonly description?: string;
-  /** Makes the message a voice message, which has nothing but this file. */
+  /** Makes the message a voice message, if it has nothing but this file. */
   readonly recording?: Recording;
+  /** False sends a photo as it is. */
+  readonly shrinks?: boolean;
 }
 
 export interface Draft {

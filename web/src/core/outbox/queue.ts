@@ -10,6 +10,7 @@ export interface StoredFile {
   readonly type: string;
   readonly description?: string;
   readonly recording?: Recording;
+  readonly shrinks?: boolean;
 }
 
 /** An action that the server has not confirmed. It is stored in IndexedDB and read by other versions, so the field names must stay. */

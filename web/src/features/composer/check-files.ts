@@ -11,7 +11,7 @@ export function checkFiles(
   channel: Id,
   files: readonly File[],
   [folder]: readonly string[] = [],
-): { fitting: DraftFile[]; refused: string | undefined } {
+): { fitting: DraftFile[]; refused: string | undefined; tooLarge?: File[] } {
   const t = getStrings(composerStrings);
   const fitting: DraftFile[] = [];
   if (!(client.store.permissions({ channel }) & Permission.attachFiles)) return { fitting, refused: t.noFiles };
@@ -24,5 +24,5 @@ export function checkFiles(
     else if (fitting.length >= room) refused = t.tooMany(limits.files);
     else fitting.push({ file });
   }
-  return { fitting, refused };
+  return { fitting, refused, tooLarge: files.filter(({ size }) => size > limits.fileSize) };
 }

@@ -29,6 +29,7 @@ import { fromWire, toWire } from "./wire";
 
 const Picker = lazy(() => import("./picker").then((view) => view.Picker));
 const DraftFiles = lazy(() => import("../files/draft-files").then((view) => view.DraftFiles));
+const CompressButton = lazy(() => import("../files/compress").then((view) => view.CompressButton));
 
 interface ComposerProps {
   channel: Id;
@@ -77,7 +78,7 @@ function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps)
   const typed = (from: Draft) => fromWire(from.content, mentionables.get().names);
   const [text, setText] = useState(() => typed(draft));
   const [known, setKnown] = useState(draft);
-  const [problem, setProblem] = useState<string>();
+  const [problem, setProblem] = useState<{ text: string | undefined; tooLarge?: File[] | undefined }>();
   const [pickerTab, setPickerTab] = useState<string>();
   const pickerButton = useRef<HTMLButtonElement>(null);
   const box = useRef<TextBoxHandle>(null);
@@ -91,6 +92,7 @@ function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps)
   if (draft !== known) {
     setKnown(draft);
     setText(typed(draft));
+    setProblem(undefined);
   }
 
   const change = (next: Partial<Draft>) => {
@@ -106,9 +108,9 @@ function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps)
   };
 
   const add = (files: readonly File[], folders?: readonly string[]) => {
-    const { fitting, refused } = checkFiles(channel, files, folders);
-    setProblem(refused);
-    if (fitting.length > 0) change({ files: [...draft.files, ...fitting] });
+    const { fitting, refused, tooLarge } = checkFiles(channel, files, folders);
+    setProblem({ text: refused, tooLarge });
+    if (fitting.length > 0) change({ files: [...client.drafts.get(channel).files, ...fitting] });
     box.current?.focus();
   };
   const isDropping = useGlobalInput(channel, {
@@ -145,13 +147,14 @@ function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps)
     const { content, silent, left } = outgoing();
     const { reply, files } = draft;
     if (content === "" && files.length === 0) return;
-    if (left < 0) return setProblem(t.tooLong(-left));
+    if (left < 0) return setProblem({ text: t.tooLong(-left) });
     if (reply || files.length > 0 || !actOnLast(channel, content)) {
       client.outbox.send(channel, { content, files, ...(reply && { reply }) }, silent);
     }
     client.drafts.set(channel, emptyDraft);
     setKnown(client.drafts.get(channel));
     setText("");
+    setProblem(undefined);
     sendTyping.stop();
     box.current?.focus();
     onSent();
@@ -191,12 +194,23 @@ function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps)
       {draft.reply && <ReplyBar channel={channel} reply={draft.reply} />}
       {draft.files.length > 0 && (
         <Boundary>
-          <DraftFiles files={draft.files} onChange={(files) => change({ files })} />
+          <DraftFiles
+            files={draft.files}
+            onChange={(files) => {
+              if (files.length < draft.files.length) setProblem(undefined);
+              change({ files });
+            }}
+          />
         </Boundary>
       )}
-      {problem && (
+      {problem?.text && (
         <p className="problem" role="alert">
-          <span>{problem}</span>
+          <span>{problem.text}</span>
+          {problem.tooLarge?.[0] && (
+            <Boundary>
+              <CompressButton files={problem.tooLarge} onDone={add} />
+            </Boundary>
+          )}
           {left < 0 && mayAddFiles && (
             <Button kind="quiet" onClick={sendAsFile}>
               {t.asFile}

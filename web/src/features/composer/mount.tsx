@@ -1,18 +1,37 @@
 import { useRef } from "react";
 import { composerStrings } from "strings/composer";
+import { uploadStrings } from "strings/upload";
 import { Permission } from "../../core/model/permissions";
 import { client } from "../../core/start";
+import { isTouch } from "../../ui/media";
 import { MenuButton } from "../../ui/menu";
 import { useStrings } from "../../ui/strings";
+import { useValue } from "../../ui/value";
 import { mount, type Slots, useContributions } from "../slots/slots";
+
+const camera = "M3 6.5h3l1.5-2h5l1.5 2h3v9H3zM12.5 10.8a2.5 2.5 0 1 1-5 0 2.5 2.5 0 0 1 5 0";
 
 /** Uploads and what features add, behind one button. Without additions the plain upload button stays. */
 function AddMenu({ channel, guild }: Slots["composer-tool"]) {
   const t = useStrings(composerStrings);
+  const upload = useStrings(uploadStrings);
   const added = useContributions("add-menu", { channel, guild });
   const marker = useRef<HTMLSpanElement>(null);
-  if (added.length === 0) return null;
-  const upload = () => marker.current?.closest("form")?.querySelector<HTMLElement>(".line > [type=file]")?.click();
+  const mayAttach = useValue(() => Boolean(client.store.permissions({ channel }) & Permission.attachFiles), [channel]);
+  const hasCamera = mayAttach && isTouch();
+  if (added.length === 0 && !hasCamera) return null;
+  /** The input's attributes decide whether a phone opens its files, its gallery or its camera. */
+  const choose = (attributes: { accept?: string; capture?: string }) => {
+    const input = marker.current?.closest("form")?.querySelector<HTMLElement>(".line > [type=file]");
+    const reset = () => {
+      input?.removeAttribute("accept");
+      input?.removeAttribute("capture");
+    };
+    reset();
+    for (const attribute of Object.entries(attributes)) input?.setAttribute(...attribute);
+    for (const type of ["change", "cancel"]) input?.addEventListener(type, reset, { once: true });
+    input?.click();
+  };
   return (
     <span ref={marker} className="add-menu">
       <MenuButton
@@ -20,11 +39,13 @@ function AddMenu({ channel, guild }: Slots["composer-tool"]) {
         side="start"
         label={t.addMenu}
         items={() => [
-          Boolean(client.store.permissions({ channel }) & Permission.attachFiles) && {
-            label: t.addFile,
-            icon: "file",
-            run: upload,
+          hasCamera && { label: upload.photos, icon: "image", run: () => choose({ accept: "image/*,video/*" }) },
+          hasCamera && {
+            label: upload.camera,
+            icon: camera,
+            run: () => choose({ accept: "image/*", capture: "environment" }),
           },
+          mayAttach && { label: t.addFile, icon: "file", run: () => choose({}) },
           ...added,
         ]}
       />

@@ -37,7 +37,7 @@ export function Attachments({ files: named }: { files: readonly Attachment[] }) 
   return (
     <>
       {pictures.length > 0 && (
-        <div className={pictures.length > 1 ? "pictures several" : "pictures"}>
+        <div className={pictures.length > 1 ? "pictures several" : "pictures"} data-count={pictures.length}>
           {pictures.map((file, index) => (
             <Picture key={file.id} file={file} isAlone={pictures.length === 1} onOpen={() => view(index)} />
           ))}
@@ -109,6 +109,7 @@ function Other({ file }: { file: Attachment }) {
   const t = useStrings(fileStrings);
   const [isShown, setShown] = useState(false);
   const isHidden = isCovered(file) && !isShown;
+  const [isUnplayable, setUnplayable] = useState(false);
   const kind = kindOf(file);
   const { width, height } = fitWithin(file.width || 16, file.height || 9, maxSize);
   const size = file.width ? { width, aspectRatio: `${width} / ${height}` } : { aspectRatio: "16 / 9" };
@@ -134,13 +135,18 @@ function Other({ file }: { file: Attachment }) {
       </div>
     );
   }
+  if (isUnplayable) return <FileCard file={file} note={t.unplayable} />;
   if (kind === "video") {
     return (
       // biome-ignore lint/a11y/useMediaCaption: people send films without captions
       <video
         className="film"
         controls
+        playsInline
         preload="metadata"
+        // Without the picture's codec, a browser plays the sound and reports no error.
+        onLoadedMetadata={({ currentTarget }) => setUnplayable(!currentTarget.videoWidth)}
+        onError={() => setUnplayable(true)}
         src={file.url}
         style={size}
         aria-label={file.description || file.filename}
@@ -154,14 +160,20 @@ function Other({ file }: { file: Attachment }) {
           <b>{file.filename}</b> <small>{formatBytes(file.size)}</small>
         </figcaption>
         {/* biome-ignore lint/a11y/useMediaCaption: people send sounds without captions */}
-        <audio controls preload="metadata" src={file.url} aria-label={file.description || file.filename} />
+        <audio
+          onError={() => setUnplayable(true)}
+          controls
+          preload="metadata"
+          src={file.url}
+          aria-label={file.description || file.filename}
+        />
       </figure>
     );
   }
   return <FileCard file={file} />;
 }
 
-function FileCard({ file }: { file: Attachment }) {
+function FileCard({ file, note }: { file: Attachment; note?: string }) {
   const t = useStrings(fileStrings);
   return (
     <div className="file">
@@ -170,7 +182,7 @@ function FileCard({ file }: { file: Attachment }) {
         <a href={file.url} target="_blank" rel="noopener noreferrer" download={file.filename} dir="auto">
           {file.filename}
         </a>
-        <small>{file.description ?? file.title ?? (file.size >= 0 && formatBytes(file.size))}</small>
+        <small>{note ?? file.description ?? file.title ?? (file.size >= 0 && formatBytes(file.size))}</small>
       </div>
       <a className="tool" href={file.url} download={file.filename} {...tooltip(t.download(file.filename))}>
         <Icon name="download" />

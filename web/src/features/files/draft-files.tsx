@@ -1,13 +1,14 @@
-import { useEffect, useState } from "react";
+import { useState } from "react";
 import { uploadStrings } from "strings/upload";
 import type { DraftFile } from "../../core/outbox/outbox";
+import { mayShrink } from "../../core/uploads/photos";
 import { Button, IconButton } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
 import { openDialog } from "../../ui/dialog-host";
 import { Switch, TextField } from "../../ui/field";
-import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
-import { byType, isSpoiler, withSpoilerPrefix } from "./kind";
+import { isSpoiler, withSpoilerPrefix } from "./kind";
+import { Preview, useCopies } from "./preview";
 import { formatBytes } from "./size";
 
 interface DraftFilesProps {
@@ -25,51 +26,51 @@ export function DraftFiles({ files, onChange }: DraftFilesProps) {
         onSave={(next) => onChange(files.map((other) => (other === chosen ? next : other)))}
       />
     ));
+  const photos = files.filter(({ file }) => mayShrink(file));
   return (
-    <ul className="chosen">
-      {files.map((chosen, index) => {
-        const { name, size } = chosen.file;
-        return (
-          // biome-ignore lint/suspicious/noArrayIndexKey: the same file may be chosen twice
-          <li key={`${name} ${size} ${index}`}>
-            <Preview file={chosen.file} />
-            <p dir="auto" title={name}>
-              {name}
-            </p>
-            <p>
-              <small>{formatBytes(size)}</small>
-            </p>
-            <div className="tools">
-              <IconButton icon="edit" label={t.describe(name)} onClick={() => describe(chosen)} />
-              <IconButton
-                icon="close"
-                label={t.remove(name)}
-                onClick={() => onChange(files.filter((other) => other !== chosen))}
-              />
-            </div>
-          </li>
-        );
-      })}
-    </ul>
+    <>
+      <ul className="chosen">
+        {files.map((chosen, index) => {
+          const { name, size } = chosen.file;
+          return (
+            // biome-ignore lint/suspicious/noArrayIndexKey: the same file may be chosen twice
+            <li key={`${name} ${size} ${index}`}>
+              <Preview file={chosen.file} />
+              <p dir="auto" title={name}>
+                {name}
+              </p>
+              <p>
+                <Size {...chosen} />
+              </p>
+              <div className="tools">
+                <IconButton icon="edit" label={t.describe(name)} onClick={() => describe(chosen)} />
+                <IconButton
+                  icon="close"
+                  label={t.remove(name)}
+                  onClick={() => onChange(files.filter((other) => other !== chosen))}
+                />
+              </div>
+            </li>
+          );
+        })}
+      </ul>
+      {photos.length > 0 && (
+        <div className="chosen-quality">
+          <Switch
+            label={t.original}
+            checked={photos.every(({ shrinks }) => shrinks === false)}
+            onChange={(isOn) => onChange(files.map((one) => ({ ...one, shrinks: !isOn })))}
+          />
+        </div>
+      )}
+    </>
   );
 }
 
-/** A picture as it will look; other files are an icon. */
-export function Preview({ file }: { file: Blob }) {
-  const [url, setUrl] = useState<string>();
-  const isPicture = byType(file.type) === "picture";
-  useEffect(() => {
-    if (!isPicture) return;
-    const made = URL.createObjectURL(file);
-    setUrl(made);
-    return () => URL.revokeObjectURL(made);
-  }, [file, isPicture]);
-  if (url) return <img className="preview" src={url} alt="" onError={() => setUrl(undefined)} />;
-  return (
-    <span className="preview">
-      <Icon name={isPicture ? "image" : "file"} />
-    </span>
-  );
+/** The size that will be sent. */
+function Size({ file, shrinks = true }: DraftFile) {
+  const { smaller } = useCopies(file);
+  return <small>{formatBytes(((shrinks && smaller) || file).size)}</small>;
 }
 
 interface DescriptionDialogProps {
@@ -78,14 +79,14 @@ interface DescriptionDialogProps {
   onClose(): void;
 }
 
-function DescriptionDialog({ chosen: { file, description = "" }, onSave, onClose }: DescriptionDialogProps) {
+function DescriptionDialog({ chosen: { file, description = "", ...rest }, onSave, onClose }: DescriptionDialogProps) {
   const t = useStrings(uploadStrings);
   const [text, setText] = useState(description);
   const [covered, setCovered] = useState(isSpoiler(file.name));
   const save = () => {
     const name = withSpoilerPrefix(file.name, covered);
     const named = name === file.name ? file : new File([file], name, { type: file.type });
-    onSave({ file: named, ...(text.trim() && { description: text.trim() }) });
+    onSave({ ...rest, file: named, ...(text.trim() && { description: text.trim() }) });
     onClose();
   };
   return (

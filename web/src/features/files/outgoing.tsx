@@ -1,35 +1,29 @@
 import { uploadStrings } from "strings/upload";
 import type { OutgoingFile } from "../../core/outbox/outbox";
-import { Icon } from "../../ui/icon";
+// Loaded with this view, so that it is there before the connection gets bad.
+import "../../core/uploads/resumable";
 import { useStrings } from "../../ui/strings";
-import { Preview } from "./draft-files";
-import { formatBytes } from "./size";
+import { Preview } from "./preview";
 
-export function UploadProgress({ files, isSending }: { files: readonly OutgoingFile[]; isSending: boolean }) {
+/** The files of a pending message, in the mosaic that its pictures will have. Without `progress` there is no ring. */
+export function UploadProgress({ files, progress }: { files: readonly OutgoingFile[]; progress: number | undefined }) {
   const t = useStrings(uploadStrings);
+  const percent = Math.round((progress ?? 0) * 100);
   return (
-    <>
-      {files.map((file) => (
-        <div className="file" key={file.key}>
-          {file.blob?.type.startsWith("image/") ? <Preview file={file.blob} /> : <Icon name="file" />}
-          <div>
-            <b dir="auto">{file.name}</b>
-            <small>{isSending ? formatBytes(file.size) : `${formatBytes(file.size)}, ${t.waits}`}</small>
-            {isSending && (
-              <div
-                className="bar"
-                role="progressbar"
-                aria-label={file.name}
-                aria-valuenow={Math.round(file.progress * 100)}
-                aria-valuemin={0}
-                aria-valuemax={100}
-              >
-                <i style={{ width: `${file.progress * 100}%` }} />
-              </div>
-            )}
-          </div>
+    <div className="pictures several outgoing-files" data-count={files.length}>
+      {files.map(({ key, blob, name }) => (
+        <div className="picture" key={key}>
+          <Preview file={blob} name={name} />
         </div>
       ))}
-    </>
+      {progress !== undefined && (
+        <div className="upload-ring" role="progressbar" aria-label={t.uploading(files.length)} aria-valuenow={percent}>
+          <svg viewBox="0 0 48 48" aria-hidden="true">
+            <circle cx="24" cy="24" r="17" />
+            <circle cx="24" cy="24" r="17" pathLength="100" strokeDasharray={`${percent} 100`} />
+          </svg>
+        </div>
+      )}
+    </div>
   );
 }

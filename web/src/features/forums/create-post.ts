@@ -2,6 +2,7 @@ import type { Channel, Id, Message } from "../../core/model/types";
 import type { Draft } from "../../core/outbox/outbox";
 import { newKey } from "../../core/outbox/queue";
 import { client } from "../../core/start";
+import { sendFiles } from "../../core/uploads/send-files";
 import { cacheThread } from "../threads/actions";
 
 export const emptyDraft: Draft = { content: "", files: [] };
@@ -18,22 +19,15 @@ export async function createPost(
   const nonce = written.post?.nonce ?? newKey();
   const draft = { ...written, post: { title: name, tags, nonce } };
   client.drafts.set(forum, draft);
-  const attachments = draft.files.map(({ file, description }, id) => ({
-    id: `${id}`,
-    filename: file.name,
-    description,
-  }));
-  const body = { name, applied_tags: tags, message: { content, attachments, nonce, enforce_nonce: true } };
-  const form = new FormData();
-  form.append("payload_json", JSON.stringify(body));
-  for (const [index, { file }] of draft.files.entries()) form.append(`files[${index}]`, file, file.name);
-  const size = draft.files.reduce((sum, { file }) => sum + file.size, 0);
+  const first = { content, nonce, enforce_nonce: true };
+  const fields = { name, applied_tags: tags, message: first };
+  const body = (attachments: readonly object[]) => ({ ...fields, message: { ...first, attachments } });
 
   type Created = Channel & { message?: Message };
   const path = `/channels/${forum}/threads` as const;
-  const { message, ...post } = await (size > 0
-    ? client.upload<Created>(path, form, (bytes) => onProgress(Math.min(1, bytes / size)), signal)
-    : client.api.post(path, body));
+  const { message, ...post } = await (draft.files.length > 0
+    ? sendFiles<Created>(client.upload, { channel: forum, path, nonce, files: draft.files, body, onProgress, signal })
+    : client.api.post(path, fields));
   cacheThread(post);
   // One's own post is no news.
   client.histories.markRead(forum, post.id);

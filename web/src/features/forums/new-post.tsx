@@ -23,6 +23,7 @@ import { TextBox, type TextBoxHandle } from "../composer/text-box";
 import { fromWire, toWire } from "../composer/wire";
 import { whenEmojiLoaded } from "../emoji/load";
 import { EmojiPopover } from "../emoji/popover";
+import { CompressButton } from "../files/compress";
 import { DraftFiles } from "../files/draft-files";
 import { Markdown } from "../markdown/markdown";
 import { Slot } from "../slots/slots";
@@ -57,6 +58,7 @@ export function NewPost({ forum, onClose, onPosted }: NewPostProps) {
   const [text, setText] = useState(() => fromWire(draft.content, mentionables.get().names));
   const [known, setKnown] = useState(draft);
   const [problems, setProblems] = useState<Problems>({});
+  const [oversized, setOversized] = useState<readonly File[]>([]);
   const [sending, setSending] = useState<{ abort: AbortController; share: number }>();
   const [picking, setPicking] = useState<Element>();
   const form = useRef<HTMLFormElement>(null);
@@ -81,9 +83,10 @@ export function NewPost({ forum, onClose, onPosted }: NewPostProps) {
     return true;
   };
   const addFiles = (files: readonly File[], folders?: readonly string[]) => {
-    const { fitting, refused } = checkFiles(id, files, folders);
+    const { fitting, refused, tooLarge = [] } = checkFiles(id, files, folders);
     change({ files: [...draft.files, ...fitting] }, "message");
     setProblems((now) => ({ ...now, message: refused }));
+    setOversized(tooLarge);
   };
   const isDropping = useGlobalInput(id, { onFiles: addFiles });
 
@@ -99,6 +102,7 @@ export function NewPost({ forum, onClose, onPosted }: NewPostProps) {
       tags: requiresTag(forum) && tags.length === 0 ? words.tagMissing : undefined,
     };
     setProblems(found);
+    setOversized([]);
     if (found.title) return titleField.current?.focus();
     if (found.message) return box.current?.focus();
     if (found.tags) return form.current?.querySelector<HTMLElement>(".forum-chip")?.focus();
@@ -209,6 +213,7 @@ export function NewPost({ forum, onClose, onPosted }: NewPostProps) {
           {problems.message && (
             <p className="problem" role="alert">
               {problems.message}
+              <CompressButton files={oversized} onDone={addFiles} />
             </p>
           )}
         </div>

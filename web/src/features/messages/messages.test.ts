@@ -29,6 +29,7 @@ const pending = (key: string): PendingMessage => ({
   content: key,
   reply: null,
   files: [],
+  progress: 0,
   writtenAt: new Date(2026, 11, 17, 12, 5).getTime(),
   state: "sending",
   until: null,

@@ -58,7 +58,10 @@ export const PendingView = memo(function PendingView({
           {pending.sticker && <Stickers items={[pending.sticker]} />}
           {pending.files.length > 0 && (
             <Boundary>
-              <UploadProgress files={pending.files} isSending={pending.state === "sending"} />
+              <UploadProgress
+                files={pending.files}
+                progress={pending.state === "failed" ? undefined : pending.progress}
+              />
             </Boundary>
           )}
         </div>
@@ -130,8 +133,8 @@ export function cancelToDraft({ key, channel }: PendingMessage): boolean {
   client.drafts.set(channel, {
     content: (taken.silent ? silentPrefix : "") + [taken.content, content].filter(Boolean).join("\n"),
     files: [
-      ...taken.files.flatMap(({ blob, name, type, description }) =>
-        blob ? { file: new File([blob], name, { type }), ...(description && { description }) } : [],
+      ...taken.files.flatMap(({ blob, key, name, type, size, ...about }) =>
+        blob ? { file: new File([blob], name, { type }), ...about } : [],
       ),
       ...files,
     ],

@@ -7,6 +7,7 @@ import { type Id, silentFlag } from "../../core/model/types";
 import { expandBuiltIn } from "../../core/outbox/built-in";
 import type { Draft } from "../../core/outbox/outbox";
 import { client } from "../../core/start";
+import { sendFiles } from "../../core/uploads/send-files";
 import { TextField } from "../../ui/field";
 import { useStrings } from "../../ui/strings";
 import { TimeDialog } from "../../ui/time-dialog";
@@ -27,8 +28,8 @@ async function outgoing(typed: string, channel: Id): Promise<{ content: string; 
   return { content: toWire(text, mentionablesIn(channel).get().names), ...(silent && { flags: silentFlag }) };
 }
 
-/** The request's body: the message with the draft's reply and files. */
-function bodyOf(message: Exclude<BodyOf<"POST", typeof path>, FormData>, { reply, files }: Draft) {
+/** Posts the message with the draft's reply and files. */
+function post(message: Exclude<BodyOf<"POST", typeof path>, FormData> & { nonce: string }, { reply, files }: Draft) {
   const body = {
     ...message,
     ...(reply && {
@@ -36,12 +37,10 @@ function bodyOf(message: Exclude<BodyOf<"POST", typeof path>, FormData>, { reply
       allowed_mentions: { parse: ["users", "roles", "everyone"] as const, replied_user: reply.mention },
     }),
   };
-  if (files.length === 0) return body;
-  const form = new FormData();
-  const attachments = files.map(({ file, description }, id) => ({ id, filename: file.name, description }));
-  form.append("payload_json", JSON.stringify({ ...body, attachments }));
-  for (const [index, { file }] of files.entries()) form.append(`files[${index}]`, file, file.name);
-  return form;
+  if (files.length === 0) return client.api.post(path, body);
+  const { channel_id: channel, nonce } = message;
+  const withFiles = (attachments: readonly object[]) => ({ ...body, attachments });
+  return sendFiles<Scheduled>(client.upload, { channel, path, nonce, files, body: withFiles });
 }
 
 /** Schedules a channel's draft. The draft stays until the server has it. */
@@ -53,7 +52,7 @@ export function ScheduleDialog({ channel, onClose }: { channel: Id; onClose(): v
   const typed = typedOf(draft.content, channel);
   const schedule = async (scheduled_timestamp: string) => {
     const message = { ...(await outgoing(typed, channel)), channel_id: channel, scheduled_timestamp, nonce };
-    const { send_at_timestamp } = await client.api.post(path, bodyOf(message, draft));
+    const { send_at_timestamp } = await post(message, draft);
     // Its author may have closed the dialog during an upload, and written on.
     if (client.drafts.get(channel).content === draft.content) client.drafts.set(channel, { content: "", files: [] });
     refresh();

@@ -3,6 +3,7 @@ import { voiceMessageStrings } from "strings/voiceMessage";
 import { getStrings } from "../../core/i18n/strings";
 import type { Id } from "../../core/model/types";
 import { sendAlone } from "../../core/outbox/send-alone";
+import { holdWakeLock } from "../../core/page/wake-lock";
 import { client } from "../../core/start";
 import { useCloseOnBack } from "../../ui/back";
 import { IconButton } from "../../ui/button";
@@ -46,9 +47,9 @@ export function RecordBar({ channel, onSent, onClose }: RecordBarProps) {
         if (!made || isDecided.current || made.recording.duration_secs < minSeconds) return;
         // After a log-out the drafts are the next person's.
         if (client.store.me.get()?.id !== speaker) return;
-        // Leaving the channel loses nothing: the sound waits in its draft.
+        // Back or leaving the channel loses nothing: the sound waits in the draft.
         const draft = client.drafts.get(channel);
-        client.drafts.set(channel, { ...draft, files: [...draft.files, { file: made.file }] });
+        client.drafts.set(channel, { ...draft, files: [...draft.files, made] });
       });
     };
   }, [channel, onClose]);
@@ -62,7 +63,8 @@ export function RecordBar({ channel, onSent, onClose }: RecordBarProps) {
     sendAlone(channel, { files: [await recorder.stop()] });
     onSent();
   };
-  useCloseOnBack(close);
+  useCloseOnBack(onClose);
+  useEffect(holdWakeLock, []);
   const recent = progress?.levels.slice(-barCount) ?? [];
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset is for fields

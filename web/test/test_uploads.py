@@ -1,0 +1,158 @@
+"""Photos, videos and voice messages from a phone on a bad line."""
+
+import base64
+import os
+import re
+import struct
+from pathlib import Path
+from urllib.parse import urlsplit
+from urllib.request import urlopen
+
+from playwright.sync_api import expect
+from support import scenes
+from support.chat import log
+from support.phone import PHONE
+from support.pictures import as_from_a_camera, png
+
+scene = scenes.scene
+
+PHOTO = """() => {
+    const canvas = Object.assign(document.createElement("canvas"), { width: 4032, height: 3024 });
+    const pixels = new ImageData(4032, 3024);
+    for (let at = 0; at < pixels.data.length; at += 4) {
+        const grain = Math.random() * 24;
+        pixels.data[at] = (at % 16128) / 80 + grain;
+        pixels.data[at + 1] = at / 250000 + grain;
+        pixels.data[at + 2] = 90 + grain;
+        pixels.data[at + 3] = 255;
+    }
+    canvas.getContext("2d").putImageData(pixels, 0, 0);
+    return canvas.toDataURL("image/jpeg", 0.9).split(",")[1];
+}"""
+VIDEO = """async () => {
+    const recorder = new MediaRecorder(await navigator.mediaDevices.getUserMedia({ video: true, audio: true }), { mimeType: "video/mp4" });
+    recorder.start();
+    setTimeout(() => recorder.stop(), 3000);
+    const { data } = await new Promise((done) => { recorder.ondataavailable = done; });
+    for (const track of recorder.stream.getTracks()) track.stop();
+    return btoa(Array.from(new Uint8Array(await data.arrayBuffer()), (byte) => String.fromCharCode(byte)).join(""));
+}"""
+
+
+def attach(person, folder, files):
+    for name, content in files.items():
+        (folder / name).write_bytes(content)
+    person.page.locator(".composer [type=file]").set_input_files([folder / name for name in files])
+
+
+def send(person):
+    person.page.get_by_role("button", name="Send", exact=True).tap()
+
+
+def arrived(reader, place):
+    reader.until(lambda: bool(reader.stored(place["channel"])[-1]["attachments"]), True)
+    return reader.stored(place["channel"])[-1]["attachments"]
+
+
+def content(server, file):
+    return urlopen(server.nodes[0].url + urlsplit(file["url"]).path).read()
+
+
+def pages_of(browser):
+    processes = browser.new_browser_cdp_session().send("SystemInfo.getProcessInfo")["processInfo"]
+    return [Path(f"/proc/{one['id']}") for one in processes if one["type"] == "renderer"]
+
+
+def test_ten_photos_are_small_and_pass_a_line_that_keeps_breaking(scene, chromium, tmp_path):
+    with chromium.new_context() as camera:
+        photo = as_from_a_camera(base64.b64decode(camera.new_page().evaluate(PHOTO)), b"47.3 N\0")
+    assert len(photo) > 3e6
+    ada, ben, place = scene(**PHONE)
+    attach(ada, tmp_path, {f"{number}.jpg": photo for number in range(11)})
+    expect(ada.page.get_by_role("alert")).to_contain_text("only upload 10 files")
+    expect(ada.page.locator(".chosen img")).to_have_count(10)
+    ada.line.sent, ada.line.reset_every = 0, 500_000
+    send(ada)
+    expect(ada.page.get_by_role("progressbar")).to_have_count(1)
+    expect(ada.page.locator(".composer .problem")).to_have_count(0)
+    assert [(file["width"], file["height"]) for file in arrived(ben, place)] == [(1536, 2048)] * 10
+    expect(log(ada.page).get_by_role("button", name="Open image")).to_have_count(10)
+    assert log(ada.page).locator(".pictures").bounding_box()["height"] < 400
+    peak = max(int(re.search(r"VmHWM:\s+(\d+)", (page / "status").read_text())[1]) * 1024 for page in pages_of(chromium))
+    print(f"{ada.line.sent} bytes sent for {10 * len(photo)}; the page's peak is {peak}")
+    assert 1e6 < ada.line.sent < 6e6 and peak < 300e6
+
+
+def test_originals_and_pictures_that_are_no_photos_stay(scene, tmp_path):
+    ada, ben, place = scene(**PHONE)
+    attach(ada, tmp_path, {"hut.jpg": base64.b64decode(ben.page.evaluate(PHOTO))})
+    ada.page.get_by_role("switch", name="Original quality").tap()
+    ada.until(lambda: [file.get("shrinks") for draft in ada.kept("drafts") for file in draft["files"]], [False])
+    ada.page.reload()
+    expect(ada.page.get_by_role("switch", name="Original quality")).to_be_checked()
+    screen = png(2400, 1800) + bytes(600_000)
+    attach(ada, tmp_path, {"screen.png": screen, "misnamed.jpg": screen, "broken.jpg": b"\xff\xd8\xff" + bytes(600_000)})
+    ada.check_access("draft with photos")
+    send(ada)
+    assert [file.get("width") for file in arrived(ben, place)] == [4032, 2400, 2400, None]
+
+
+def test_an_upload_continues_after_silence_and_after_a_reload(scene, server, tmp_path):
+    ada, ben, place = scene(**PHONE, service_workers="block")
+    offsets, data = [], os.urandom(1_000_000)
+
+    def swallow_two(route):
+        if route.request.method == "PATCH":
+            offsets.append(int(route.request.headers["upload-offset"]))
+            if len(offsets) in (2, 3):
+                return
+        route.continue_()
+
+    ada.page.route("**/uploads/*", swallow_two)
+    attach(ada, tmp_path, {"map.bin": data})
+    send(ada)
+    ada.until(lambda: len(offsets), 3)
+    ada.check_access("pending upload")
+    ada.page.reload()
+    assert content(server, arrived(ben, place)[0]) == data
+    assert offsets[:4] == [0] + [256 << 10] * 3
+
+
+def test_a_large_video_is_compressed_and_an_unplayable_one_says_so(scene, tmp_path):
+    ada, ben, place = scene(**PHONE)
+    padding = struct.pack(">I4s", 8 + (26 << 20), b"free") + bytes(26 << 20)
+    attach(ada, tmp_path, {"odd.mov": b"no video", "clip.mp4": base64.b64decode(ben.page.evaluate(VIDEO)) + padding})
+    ada.page.get_by_role("button", name="Compress").tap()
+    expect(ada.page.locator(".chosen li")).to_have_count(2)
+    expect(ada.page.locator(".composer .problem")).to_have_count(0)
+    send(ada)
+    assert arrived(ben, place)[1]["size"] < 2e6
+    expect(log(ada.page).locator(".file")).to_contain_text("cannot be played here")
+    expect(ada.page.get_by_role("link", name="Download odd.mov")).to_be_visible()
+    ada.until(lambda: log(ada.page).locator("video").evaluate("(video) => video.videoWidth > 0 && video.duration > 1"), True)
+
+
+def test_the_add_menu_opens_the_gallery_and_the_camera(scene):
+    page = scene(**PHONE)[0].page
+    for name, wanted in ("Photos", ["image/*,video/*", None]), ("Camera", ["image/*", "environment"]), ("Upload a file", [None, None]):
+        page.get_by_role("button", name="Add to message").tap()
+        with page.expect_file_chooser() as chooser:
+            page.get_by_role("menuitem", name=name).tap()
+        assert [chooser.value.element.get_attribute(one) for one in ("accept", "capture")] == wanted
+        chooser.value.set_files({"name": "hut.png", "mimeType": "image/png", "buffer": png(60, 40)})
+    expect(page.locator(".chosen img")).to_have_count(3)
+
+
+def test_back_keeps_a_recording_as_a_voice_message(scene):
+    locks = "window.locks = 0; if (navigator.wakeLock) navigator.wakeLock.request = async () => (locks++, { release: () => locks-- })"
+    ada, ben, place = scene(locks, **PHONE)
+    ada.page.get_by_role("button", name="Record a voice message").tap()
+    expect(ada.page.get_by_role("timer")).not_to_have_text("0:00")
+    assert ada.page.evaluate("locks") == 1
+    ada.page.go_back()
+    ada.until(lambda: len(ada.kept("drafts")), 1)
+    assert ada.page.evaluate("locks") == 0
+    ada.page.reload()
+    expect(ada.page.locator(".composer")).to_contain_text("voice-message")
+    send(ada)
+    assert arrived(ben, place)[0]["waveform"]
