@@ -129,6 +129,7 @@ function BackLink({ to, channel }: { to: string; channel: Id }) {
     <Link
       className="tool only-phone back-link"
       to={to}
+      isBack
       {...tooltip(count > 0 ? `${t.back}, ${mentions(count)}` : t.back)}
     >
       <Icon name="back" />

@@ -6,7 +6,7 @@ import { client } from "../core/start";
 import { setReply } from "../features/composer/reply";
 import { readOnlyReason } from "../features/composer/restrictions";
 import { roomyScreen, wideScreen } from "../ui/media";
-import { navigate } from "../ui/router";
+import { goBack, navigate } from "../ui/router";
 import { type Swipe, type SwipeStarter, watchDoubleTaps, watchSwipes } from "../ui/swipe";
 import { backRoute, lastChannel } from "./last-visited";
 
@@ -56,7 +56,9 @@ function starterFor({ route, showsList, showsMembers, setMembers }: SwipesProps)
     if ((direction === "right") !== isMirrored) {
       if (showsMembers && overlaysMembers) return slide("out", ".people", (isComplete) => setMembers(!isComplete));
       const back = backRoute(guild, route.at === "channel" ? route.channel : undefined);
-      return isPhone && !showsList ? slide("out", ".page", goTo(back)) : undefined;
+      return isPhone && !showsList
+        ? slide("out", ".page", (isComplete) => isComplete && goBack(routePath(back)))
+        : undefined;
     }
     if (route.at !== "channel" || (showsMembers && overlaysMembers)) return;
     if (showsList) {

@@ -1,21 +1,23 @@
 import type { AnchorHTMLAttributes, MouseEvent, ReactNode, Ref } from "react";
-import { navigate } from "./router";
+import { goBack, navigate } from "./router";
 
 interface LinkProps extends Omit<AnchorHTMLAttributes<HTMLAnchorElement>, "href"> {
   /** A path within the app, from core/routes.ts. */
   to: string;
+  /** It closes the page, as a back arrow does. */
+  isBack?: boolean;
   children: ReactNode;
   ref?: Ref<HTMLAnchorElement>;
 }
 
 /** A real `<a>` that navigates without a page load. */
-export function Link({ to, onClick, children, ...rest }: LinkProps) {
+export function Link({ to, isBack, onClick, children, ...rest }: LinkProps) {
   const press = (event: MouseEvent<HTMLAnchorElement>) => {
     onClick?.(event);
     const elsewhere = event.ctrlKey || event.metaKey || event.shiftKey || event.altKey || event.button !== 0;
     if (event.defaultPrevented || elsewhere) return;
     event.preventDefault();
-    navigate(to);
+    (isBack ? goBack : navigate)(to);
   };
   return (
     <a {...rest} href={to} onClick={press}>

@@ -1,3 +1,5 @@
+import { isTouch } from "./media";
+
 interface SearchFieldProps {
   label: string;
   value: string;
@@ -17,6 +19,8 @@ export function SearchField({ label, value, onChange }: SearchFieldProps) {
       value={value}
       onChange={(event) => onChange(event.target.value)}
       onKeyDown={(event) => {
+        // The keyboard covers the list.
+        if (event.key === "Enter" && isTouch()) event.currentTarget.blur();
         if (event.key !== "Escape" || !value) return;
         event.preventDefault();
         onChange("");

@@ -6,7 +6,7 @@ import { IconButton } from "./button";
 import { Icon, type IconName } from "./icon";
 import { Link } from "./link";
 import { useMediaQuery, wideScreen } from "./media";
-import { navigate } from "./router";
+import { goBack, navigate } from "./router";
 import { SearchField } from "./search-field";
 import { useStrings } from "./strings";
 import { useTitle } from "./title";
@@ -83,7 +83,7 @@ export function SettingsLayout({ title, head, search, groups, open, pathOf, home
     <div className="pages" data-open={open ? "page" : undefined}>
       <List className="pages-list" aria-label={title}>
         <div className="pages-head">
-          <Link className="tool" to={home} {...tooltip(t.close, "Esc")}>
+          <Link className="tool" to={home} isBack={isList} {...tooltip(t.close, "Esc")}>
             <Icon name="close" />
           </Link>
           {head}
@@ -126,7 +126,7 @@ export function SettingsLayout({ title, head, search, groups, open, pathOf, home
           {page && (
             <>
               <header>
-                <IconButton className="only-phone" icon="back" label={t.back} onClick={() => navigate(pathOf())} />
+                <IconButton className="only-phone" icon="back" label={t.back} onClick={() => goBack(pathOf())} />
                 <h1>{page.heading ?? page.label}</h1>
               </header>
               <Boundary of={page.id}>{page.view()}</Boundary>

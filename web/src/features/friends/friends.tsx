@@ -36,7 +36,7 @@ export function Friends({ back }: { back: string }) {
   return (
     <>
       <header>
-        <Link className="tool only-phone" to={back} {...tooltip(t.friends)}>
+        <Link className="tool only-phone" to={back} isBack {...tooltip(t.friends)}>
           <Icon name="back" />
         </Link>
         <Icon name="members" />

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef } from "react";
+import { useEffect, useMemo, useRef, useState } from "react";
 import { inboxStrings } from "strings/inbox";
 import { inboxEntryStrings } from "strings/inboxEntry";
 import { subscribe } from "../../core/event-bus";
@@ -19,7 +19,7 @@ import { MessageList } from "./list";
 import { ReminderList } from "./reminder-list";
 import { dueCount } from "./reminders";
 import { bookmarks, type MentionFilter, mentions, type Source } from "./sources";
-import { inboxAnchor, openTab, setBookmark } from "./state";
+import { icons, inboxAnchor, leaveInbox, openTab, setBookmark } from "./state";
 import { Unreads } from "./unreads";
 
 // It stays for when the inbox opens again, because Jump closes it.
@@ -34,6 +34,11 @@ export function Inbox() {
   const at = useValue(() => inboxAnchor.get(), []);
   const tab = useValue(() => openTab.get(), []);
   const due = useValue(dueCount, []);
+  // A filter that hides mentions must not be hidden itself.
+  const [showsFilters, setShowsFilters] = useState(() => {
+    const { guild, everyone, roles } = mentionFilter.get();
+    return guild !== "" || !everyone || !roles;
+  });
   if (!at) return null;
   return (
     <Popover className="inbox" label={inbox} at={at} onClose={close}>
@@ -41,6 +46,15 @@ export function Inbox() {
         <h2 tabIndex={-1} data-autofocus>
           {inbox}
         </h2>
+        {tab === "mentions" && (
+          <IconButton
+            className="only-phone"
+            icon={icons.filter}
+            label={t.filters}
+            aria-expanded={showsFilters}
+            onClick={() => setShowsFilters(!showsFilters)}
+          />
+        )}
         <IconButton icon="close" label={t.close} onClick={close} />
       </div>
       <Tabs
@@ -54,7 +68,7 @@ export function Inbox() {
         ]}
         onChange={(value) => openTab.set(value)}
       >
-        {tab === "mentions" && <Mentions />}
+        {tab === "mentions" && <Mentions showsFilters={showsFilters} />}
         {tab === "unreads" && <Unreads />}
         {tab === "reminders" && <ReminderList />}
         {tab === "bookmarks" && (
@@ -70,7 +84,7 @@ export function Inbox() {
   );
 }
 
-function Mentions() {
+function Mentions({ showsFilters }: { showsFilters: boolean }) {
   const t = useStrings(inboxStrings);
   const chosen = useValue(() => mentionFilter.get(), []);
   const guilds = useValue(() => client.store.guildOrder.get().flatMap((id) => client.store.guilds.get(id) ?? []), []);
@@ -81,7 +95,7 @@ function Mentions() {
   const dismiss = ({ id }: Message) => tryOrToast(t.notDismissed, () => client.api.delete(`/users/@me/mentions/${id}`));
   return (
     <>
-      <div className="inbox-filters">
+      <div className={showsFilters ? "inbox-filters" : "inbox-filters folded"}>
         <select aria-label={t.community} value={guild} onChange={(event) => change({ guild: event.target.value })}>
           <option value="">{t.allCommunities}</option>
           {guilds.map(({ id, name }) => (
@@ -184,7 +198,7 @@ function Row({ message, removeLabel, onRemove }: RowProps) {
           <small dir="auto">{guildName}</small>
         </p>
         {channel && (
-          <Link className="button quiet" to={channelPath(channel, message.id)} onClick={close}>
+          <Link className="button quiet" to={channelPath(channel, message.id)} onClick={leaveInbox}>
             {t.jump}
           </Link>
         )}

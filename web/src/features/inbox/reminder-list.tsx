@@ -17,7 +17,7 @@ import { useChannel } from "../message-card/card";
 import { RemindDialog } from "./remind-dialog";
 import { dueReminders, refreshReminders, textOfReminder, upcomingReminders } from "./reminders";
 import { accessEvents } from "./sources";
-import { inboxAnchor } from "./state";
+import { leaveInbox } from "./state";
 
 /** The reminders that have fired, then those to come. */
 export function ReminderList() {
@@ -89,7 +89,7 @@ function Row({ reminder, isDue, onRemove }: { reminder: Reminder; isDue: boolean
             <time dateTime={due_at}>{formatDateTime(time)}</time>
           </small>
         </p>
-        <Link className="button quiet" to={reminderPath(reminder)} onClick={() => inboxAnchor.set(undefined)}>
+        <Link className="button quiet" to={reminderPath(reminder)} onClick={leaveInbox}>
           {jump}
         </Link>
         {type === "message" && channel_id && (

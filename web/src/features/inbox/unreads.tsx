@@ -16,13 +16,11 @@ import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { MessageCard } from "../message-card/card";
 import { useWatch } from "../message-card/use-watch";
-import { inboxAnchor } from "./state";
+import { leaveInbox } from "./state";
 
 /** Each channel's preview is a request to the server. */
 const pageSize = 10;
 const previewSize = 3;
-
-const close = () => inboxAnchor.set(undefined);
 
 /** In the order of the sidebars, those with mentions first. Muted and hidden channels count only with a mention. */
 function unreadChannels(): Channel[] {
@@ -90,7 +88,7 @@ function Row({ channel }: { channel: Channel }) {
           <small dir="auto">{guildName}</small>
         </p>
         <Badge of={mentions} />
-        <Link className="button quiet" to={channelPath(channel)} onClick={close}>
+        <Link className="button quiet" to={channelPath(channel)} onClick={leaveInbox}>
           {t.jump}
         </Link>
         <IconButton icon="check" label={t.markRead} onClick={() => client.histories.markAllRead([id])} />
@@ -132,7 +130,7 @@ function Preview({ channel }: { channel: Channel }) {
         <MessageCard key={message.id} message={message} guild={channel.guild_id} />
       ))}
       {hasMore && (
-        <Link to={channelPath(channel)} onClick={close}>
+        <Link to={channelPath(channel)} onClick={leaveInbox}>
           {t.moreUnread}
         </Link>
       )}

@@ -9,6 +9,7 @@ import { IconButton } from "../../ui/button";
 import { Link } from "../../ui/link";
 import { Popover } from "../../ui/popover";
 import { useQuery } from "../../ui/query";
+import { reopenOnBack } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { MessageCard } from "../message-card/card";
@@ -40,6 +41,10 @@ export function Pins({ channel: id, at, onClose }: { channel: Id; at: Element; o
   const channel = useValue(() => client.store.channels.get(id), [id]);
   const { data, error } = useQuery(`pins/${id}/${channel?.last_pin_timestamp}`, (signal) => loadPins(id, signal));
   const pins = useValue(() => current(data ?? [], id), [data, id]);
+  const leave = () => {
+    reopenOnBack(() => at instanceof HTMLElement && at.click());
+    onClose();
+  };
   if (!channel) return null;
   return (
     <Popover className="pins" label={t.pinned} at={at} side="end" onClose={onClose}>
@@ -52,7 +57,7 @@ export function Pins({ channel: id, at, onClose }: { channel: Id; at: Element; o
         {pins.map((message) => (
           <li key={message.id}>
             <MessageCard message={message} guild={channel.guild_id} />
-            <Link className="button quiet" to={channelPath(channel, message.id)} onClick={onClose}>
+            <Link className="button quiet" to={channelPath(channel, message.id)} onClick={leave}>
               {t.show}
             </Link>
             {mayUnpin && (

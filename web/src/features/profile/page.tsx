@@ -44,7 +44,7 @@ export function UserPage({ user: id, back }: { user: Id; back: string }) {
   }
   return (
     <article className="profile whole">
-      <Link className="tool only-phone" to={back} {...tooltip(t.back)}>
+      <Link className="tool only-phone" to={back} isBack {...tooltip(t.back)}>
         <Icon name="back" />
       </Link>
       <Banner user={user} banner={data?.user_profile.banner} color={data?.user_profile.accent_color} />

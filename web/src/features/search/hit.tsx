@@ -15,14 +15,16 @@ interface HitProps {
   guild: Id | undefined;
   /** The search. */
   text: string;
-  onClose(): void;
+  /** The person comes back from this hit. */
+  isReturnedTo: boolean;
+  onOpen(): void;
 }
 
 /** The flag of a message at which a thread was started. The thread has the message's id. */
 const hasThread = 32;
 
 /** One message that was found, and the link to its place. */
-export function Hit({ message, guild, text, onClose }: HitProps) {
+export function Hit({ message, guild, text, isReturnedTo, onOpen }: HitProps) {
   const t = useStrings(searchStrings);
   const id = message.channel_id;
   const channel = useChannel(id);
@@ -34,16 +36,19 @@ export function Hit({ message, guild, text, onClose }: HitProps) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the title arrives later, and is marked too
   useEffect(() => (body.current ? mark(body.current, text) : undefined), [text, title]);
   const isGone = useIsGone(message, isThread(channel) ? channel?.parent_id : undefined);
+  const link = useRef<HTMLAnchorElement>(null);
+  useEffect(() => {
+    if (isReturnedTo) link.current?.focus();
+  }, [isReturnedTo]);
   if (isGone) return null;
-  // On a narrow screen the panel would cover the message.
-  const reveal = () => matchMedia("(max-width: 1100px)").matches && onClose();
   return (
     <li className="search-hit">
       <MessageCard message={message} guild={guild} title={title} bodyRef={body} />
       <Link
         className="button quiet"
         to={channelPath(guild ? { id, guild_id: guild } : { id }, message.id)}
-        onClick={reveal}
+        onClick={onOpen}
+        ref={link}
       >
         {guild && channel?.name ? t.showIn(place) : t.show}
       </Link>

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from "react";
 import { searchStrings } from "strings/search";
 import { subscribe } from "../../core/event-bus";
 import { errorMessage } from "../../core/i18n/error-messages";
-import type { Message } from "../../core/model/types";
+import type { Id, Message } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { useStrings } from "../../ui/strings";
@@ -74,10 +74,24 @@ function useFound(text: string, { guild, channel }: Scope, order: Order, offset:
   return state;
 }
 
+/** A hit, and the page of results that has it. */
+export interface HitPosition {
+  order: Order;
+  offset: number;
+  message?: Id;
+}
+
+interface ResultsProps {
+  text: string;
+  scope: Scope;
+  start: HitPosition | undefined;
+  onOpen(hit: HitPosition): void;
+}
+
 /** The hits of one search, page by page. */
-export function Results({ text, scope, onClose }: { text: string; scope: Scope; onClose(): void }) {
+export function Results({ text, scope, start, onOpen }: ResultsProps) {
   const t = useStrings(searchStrings);
-  const [{ order, offset }, setPage] = useState({ order: "newest" as Order, offset: 0 });
+  const [{ order, offset, message: opened }, setPage] = useState<HitPosition>(start ?? { order: "newest", offset: 0 });
   const { found, error, isBuilding } = useFound(text, scope, order, offset);
   const isCutShort = found?.exact_total === false;
   const counted = useTotal(text, scope, isCutShort);
@@ -123,7 +137,14 @@ export function Results({ text, scope, onClose }: { text: string; scope: Scope; 
       {found?.doing_deep_historical_index && <p className="search-note">{t.behind}</p>}
       <ol aria-label={t.results}>
         {found?.messages.flat().map((message) => (
-          <Hit key={message.id} message={message} guild={scope.guild} text={text} onClose={onClose} />
+          <Hit
+            key={message.id}
+            message={message}
+            guild={scope.guild}
+            text={text}
+            isReturnedTo={message.id === opened}
+            onOpen={() => onOpen({ order, offset, message: message.id })}
+          />
         ))}
       </ol>
       {(reach > pageSize || offset > 0) && (

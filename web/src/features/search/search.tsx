@@ -2,26 +2,39 @@ import { useEffect, useRef, useState } from "react";
 import { searchStrings } from "strings/search";
 import { client } from "../../core/start";
 import { IconButton } from "../../ui/button";
+import { isTouch, roomyScreen } from "../../ui/media";
 import { useQuery } from "../../ui/query";
+import { reopenOnBack } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
+import { panel } from "../slots/slots";
 import { choicesOf, type Scope } from "./choices";
 import { filters, termsOf } from "./query";
-import { Results } from "./results";
+import { type HitPosition, Results } from "./results";
 
 /** The last search, for when the panel opens again. On a phone it closes for every hit. */
 let last = { place: "", text: "" };
 
 /** The panel with the field, its filters and the results. */
-export function Search({ scope, onClose }: { scope: Scope; onClose(): void }) {
+export function Search({ scope, start, onClose }: { scope: Scope; start?: HitPosition; onClose(): void }) {
   const t = useStrings(searchStrings);
   const place = `${client.store.me.get()?.id}/${scope.guild ?? scope.channel}`;
   const [text, setText] = useState(last.place === place ? last.text : "");
   const [asked, setAsked] = useState({ text, round: 0 });
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
+    if (start) return;
     field.current?.focus();
     field.current?.select();
-  }, []);
+  }, [start]);
+  const reveal = (hit: HitPosition) => {
+    // On a narrow screen the panel would cover the message.
+    if (matchMedia(roomyScreen).matches) return;
+    reopenOnBack(() => {
+      last = { place, text: asked.text };
+      panel.set(<Search scope={scope} start={hit} onClose={onClose} />);
+    });
+    onClose();
+  };
   const complete = (whole: string) => {
     setText(whole);
     field.current?.focus();
@@ -30,6 +43,7 @@ export function Search({ scope, onClose }: { scope: Scope; onClose(): void }) {
     <aside
       className="panel search-panel"
       aria-label={t.search}
+      tabIndex={-1}
       onKeyDown={(event) => {
         if (event.key !== "Escape") return;
         event.stopPropagation();
@@ -41,6 +55,8 @@ export function Search({ scope, onClose }: { scope: Scope; onClose(): void }) {
           event.preventDefault();
           last = { place, text };
           setAsked({ text, round: asked.round + 1 });
+          // The keyboard would cover the results.
+          if (isTouch()) event.currentTarget.parentElement?.focus();
         }}
       >
         <input
@@ -57,7 +73,13 @@ export function Search({ scope, onClose }: { scope: Scope; onClose(): void }) {
       </form>
       <Completions text={text} scope={scope} onChoose={complete} />
       {asked.text.trim() ? (
-        <Results key={asked.round} text={asked.text} scope={scope} onClose={onClose} />
+        <Results
+          key={asked.round}
+          text={asked.text}
+          scope={scope}
+          start={asked.round ? undefined : start}
+          onOpen={reveal}
+        />
       ) : (
         <p className="search-note">{t.hint}</p>
       )}
