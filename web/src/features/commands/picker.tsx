@@ -1,6 +1,7 @@
 import { useEffect, useId, useLayoutEffect, useState } from "react";
 import { commandStrings } from "strings/command";
 import { Avatar } from "../../ui/avatar";
+import { fitList } from "../../ui/fit-list";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import type { Slots } from "../slots/slots";
@@ -98,6 +99,7 @@ export function CommandPicker({ channel, guild, text, setText, field, onSent }: 
   if (!current) return null;
   return (
     <div
+      ref={fitList}
       className="suggestions command-list"
       role="listbox"
       tabIndex={0}

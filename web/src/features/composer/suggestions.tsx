@@ -14,6 +14,7 @@ import type { Id } from "../../core/model/types";
 import type { Computed } from "../../core/reactive";
 import { client } from "../../core/start";
 import { Avatar } from "../../ui/avatar";
+import { fitList } from "../../ui/fit-list";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { EmojiGlyph } from "../emoji/glyph";
@@ -61,6 +62,9 @@ export function Suggestions({ id, channel, mentionables, text, caret, onMark, on
   const current = options.find(({ key }) => key === markedKey) ?? options[0];
   const currentId = current && `${id}${current.key}`;
   useLayoutEffect(() => onMark(currentId), [onMark, currentId]);
+  useEffect(() => {
+    if (currentId) document.getElementById(currentId)?.scrollIntoView({ block: "nearest" });
+  }, [currentId]);
   const memberQuery = sign === "@" ? query : "";
   useEffect(
     () => searchMembers(client.store.channels.peek(channel)?.guild_id, memberQuery, 150),
@@ -98,7 +102,7 @@ export function Suggestions({ id, channel, mentionables, text, caret, onMark, on
 
   if (!isOpen || !current) return null;
   return (
-    <div className="suggestions" role="listbox" id={id} aria-label={t.suggestions}>
+    <div ref={fitList} className="suggestions" role="listbox" id={id} aria-label={t.suggestions}>
       {options.map((option) => (
         // biome-ignore lint/a11y/useKeyWithClickEvents: the keys of the field choose
         // biome-ignore lint/a11y/useFocusableInteractive: the focus stays in the field

@@ -1,3 +1,4 @@
+import { isTouch } from "../media";
 import { type RowRange, type ScrollAnchor, ScrollPosition, type ScrollTarget, type Viewport } from "./scroll-position";
 
 /** Scrolling has ended after this long without a scroll event. */
@@ -136,18 +137,27 @@ export class ListDriver<Row> {
       const key = this.#observed.get(target);
       const height = borderBoxSize[0]?.blockSize;
       if (key !== undefined && height !== undefined) sizes.push([key, height]);
-      else if (target === this.#scroller) this.position.setView(target.clientHeight);
+      else if (target === this.#scroller) this.#setView(target.clientHeight);
     }
     this.position.measure(sizes);
     // Rows that come in here would be observed too late for this frame, and the browser calls that an error. There are spare ones.
     this.#sync(false);
   }
 
+  /** On a touch screen the keyboard takes the room, and must cover neither the lowest rows nor an edit. Returns whether rows were moved. */
+  #setView(height: number): boolean {
+    const keepsBottom = isTouch();
+    if (!this.position.setView(height, keepsBottom) || !keepsBottom) return false;
+    const edited = this.rowOf(document.querySelector("textarea:focus"));
+    if (edited) this.position.reveal(edited);
+    return true;
+  }
+
   #scrolled(): void {
     if (!this.#scroller) return;
     const { scrollTop, scrollHeight, clientHeight } = this.#scroller;
     // When the view grows, this comes before the observer tells of it.
-    this.position.setView(clientHeight);
+    if (this.#setView(clientHeight)) return;
     if (!this.position.scrolled(scrollTop, scrollHeight - clientHeight - scrollTop <= 1)) return;
     this.position.hold();
     this.#awaitScrollEnd();

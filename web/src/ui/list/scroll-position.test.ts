@@ -258,3 +258,19 @@ test("whatever happens in whatever order, the row that holds the place stays whe
     if (onTop && !atEdge) assert.ok(Math.abs(page.y(row) - before) < 0.01, `round ${round}, deed ${action}`);
   }
 });
+
+test("a keyboard that comes and goes leaves the lowest rows in place", () => {
+  for (const above of [8, 150, 900]) {
+    const page = new Page(range(0, 100));
+    page.scroll(-above);
+    const row = page.list.viewport().read;
+    const y = page.y(row);
+    for (const height of [200, 500]) {
+      page.list.setView(height, true);
+      page.draw();
+      assert.equal(height - page.y(row), 500 - y);
+      assert.equal(page.list.viewport().atEnd, false);
+    }
+    if (above === 8) assert.equal(row, 99);
+  }
+});

@@ -24,6 +24,8 @@ export interface Viewport {
 
 /** Who moves down and comes so close to the end is at the end. */
 const nearEnd = 16;
+/** A row's last line can still be read when so much of the row is cut off. */
+const readableCut = 10;
 /** Scrollers round to the pixels of the screen. */
 const rounding = 1.5;
 export const maxRows = 200;
@@ -98,9 +100,16 @@ export class ScrollPosition<Row> {
     this.#layout();
   }
 
-  setView(height: number): void {
+  /** Returns whether the height has changed. `keepsBottom` leaves the rows at the lower edge in place, and not those at the upper one. */
+  setView(height: number, keepsBottom = false): boolean {
+    const growth = height - this.#viewHeight;
+    const anchor = this.#anchor;
+    const shifts = keepsBottom && growth !== 0 && anchor !== "end";
+    if (shifts) this.#anchor = { key: anchor.key, offset: anchor.offset + growth };
     this.#viewHeight = height;
     this.#layout();
+    if (shifts) this.#anchor = this.#currentAnchor();
+    return growth !== 0;
   }
 
   /**
@@ -203,7 +212,7 @@ export class ScrollPosition<Row> {
     const bottom = this.#top + this.#viewHeight;
     let read = this.rows.at(bottom);
     const start = this.rows.start(read);
-    const isRead = start + this.rows.height(read) <= bottom + 1 || bottom - start >= this.#viewHeight / 2;
+    const isRead = start + this.rows.height(read) <= bottom + readableCut || bottom - start >= this.#viewHeight / 2;
     if (!isRead) read -= 1;
     return { first, read, atEnd: this.#anchor === "end" };
   }
