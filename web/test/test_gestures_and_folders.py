@@ -7,42 +7,11 @@ from playwright.sync_api import Locator, Page, expect
 from support import scenes
 from support.chat import field, link, log, message, say, story
 from support.menus import item
-from support.phone import PHONE, hold, is_sheet
+from support.phone import PHONE, Finger, hold, is_sheet
 from support.pictures import png
 from support.themes import look
 
 scene = scenes.scene
-
-
-class Finger:
-    """Touches the screen. Its events carry their own times, so a slow machine makes no other gesture of them."""
-
-    def __init__(self, page: Page):
-        self._page, self._browser = page, page.context.new_cdp_session(page)
-
-    def drag(self, start: tuple[float, float], x: float = 0, y: float = 0, steps: int = 4) -> None:
-        self._time = self._page.evaluate("Date.now() / 1000")
-        self._touch("touchStart", start)
-        for share in (step / steps for step in range(2, steps + 1)):
-            self._touch("touchMove", (start[0] + x * share, start[1] + y * share))
-
-    def lift(self) -> None:
-        self._touch("touchEnd")
-
-    def swipe(self, start: tuple[float, float], x: float = 0, y: float = 0) -> None:
-        self.drag(start, x, y)
-        self.lift()
-
-    def double_tap(self, point: tuple[float, float]) -> None:
-        self._time = self._page.evaluate("Date.now() / 1000")
-        for _ in range(2):
-            self._touch("touchStart", point)
-            self.lift()
-
-    def _touch(self, kind: str, *points: tuple[float, float]) -> None:
-        self._time += 0.15
-        touches = [{"x": x, "y": y} for x, y in points]
-        self._browser.send("Input.dispatchTouchEvent", {"type": kind, "touchPoints": touches, "timestamp": self._time})
 
 
 def on(target: Locator, x: float) -> tuple[float, float]:
@@ -112,6 +81,7 @@ def test_sheets(scene):
 
     def from_menu(name: str) -> None:
         hold(page, said.get_by_text("good evening"))
+        item(page, "More").tap()
         item(page, name).tap()
 
     openers = {

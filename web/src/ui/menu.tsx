@@ -15,6 +15,7 @@ export interface MenuItem {
   /** For a choice that is on or off. */
   checked?: boolean;
   disabled?: boolean;
+  keepsOpen?: boolean;
   run(press: { readonly shiftKey: boolean }): void;
 }
 
@@ -82,7 +83,7 @@ export function Menu({ label, at, side, head, items, onClose }: MenuProps) {
               data-autofocus={index === 0 || undefined}
               onClick={(event) => {
                 if (item.disabled) return;
-                onClose();
+                if (!item.keepsOpen) onClose();
                 item.run(event);
               }}
             >

@@ -12,19 +12,20 @@ let hasFired = false;
 const cancel = () => clearTimeout(timer);
 
 /** Handlers for a long press, for which iOS has no event. The innermost element gets it, and no click follows. */
-export function longPress(onPress: (at: { x: number; y: number }) => void) {
+export function longPress(onPress: (at: { x: number; y: number; target: Element }) => void) {
   return {
     onTouchStart(event: TouchEvent) {
       const [finger, second] = Array.from(event.touches);
       event.stopPropagation();
       cancel();
       hasFired = false;
-      // A menu or picker may stand within the element that opened it.
-      if (!finger || second || (event.target as Element).closest(".float")) return;
+      const target = event.target as Element;
+      // A menu or picker may stand within the element that opened it, and a field needs the press for pasting.
+      if (!finger || second || target.closest(".float, input, textarea")) return;
       start = { x: finger.clientX, y: finger.clientY };
       timer = setTimeout(() => {
         hasFired = true;
-        onPress(start);
+        onPress({ ...start, target });
       }, longPressMs);
     },
     onTouchMove({ touches }: TouchEvent) {

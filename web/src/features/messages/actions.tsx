@@ -13,7 +13,7 @@ import { copyIdItem } from "../../ui/copy-id";
 import { ConfirmDialog } from "../../ui/dialog";
 import { openDialog } from "../../ui/dialog-host";
 import { isTouch } from "../../ui/media";
-import { Menu, type MenuItems } from "../../ui/menu";
+import { compactItems, Menu, type MenuItems } from "../../ui/menu";
 import type { Anchor } from "../../ui/popover";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
@@ -26,6 +26,7 @@ import { type ChannelContextValue, useChannelContext } from "./channel-context";
 import { JumpToDate } from "./jump-to-date";
 import { isEditable, isText, useMessagePermissions } from "./permissions";
 import { togglePin } from "./pin";
+import { pressedItems } from "./pressed-items";
 import { QuickReactions } from "./quick-reactions";
 import { confirmClear, Reactors } from "./reactors";
 import { RemoveAttachment } from "./remove-attachment";
@@ -37,7 +38,7 @@ interface ActionsProps {
   isOver: boolean;
   hasFocus: boolean;
   /** Where a press has opened the menu. */
-  at: { x: number; y: number } | undefined;
+  at: { x: number; y: number; target?: Element } | undefined;
   onClose(): void;
 }
 
@@ -95,7 +96,14 @@ export function Actions({ message, isOwn, isOver, hasFocus, at, onClose }: Actio
         />
       </div>
       {anchor && (
-        <MessageMenu message={message} isOwn={isOwn} at={anchor} onReact={() => react(anchor)} onClose={closeMenu} />
+        <MessageMenu
+          message={message}
+          isOwn={isOwn}
+          at={anchor}
+          pressed={at?.target}
+          onReact={() => react(anchor)}
+          onClose={closeMenu}
+        />
       )}
       {reacting && (
         <EmojiPopover
@@ -110,17 +118,26 @@ export function Actions({ message, isOwn, isOver, hasFocus, at, onClose }: Actio
   );
 }
 
+/** A touch screen shows this many items, and the others behind "More". */
+const shortMenuLength = 6;
+
 function MessageMenu({
   message,
   isOwn,
   at,
+  pressed,
   onReact,
   onClose,
-}: Pick<ActionsProps, "message" | "isOwn" | "onClose"> & { at: Anchor; onReact(): void }) {
+}: Pick<ActionsProps, "message" | "isOwn" | "onClose"> & {
+  at: Anchor;
+  pressed: Element | undefined;
+  onReact(): void;
+}) {
   const context = useChannelContext();
   const t = useStrings(messageMenuStrings);
   const permissions = useMessagePermissions(context.channel);
   const contributed = useContributions("message-menu", { message, guild: context.guild });
+  const [isShort, setShort] = useState(isTouch);
   const link = () =>
     location.origin +
     channelPath({ id: context.channel, ...(context.guild && { guild_id: context.guild }) }, message.id);
@@ -134,7 +151,10 @@ function MessageMenu({
     danger: true,
     run: ({ shiftKey }) => (shiftKey ? client.outbox.remove(message) : confirmDelete(message)),
   };
+  const own = pressedItems(pressed, message);
   const items: MenuItems = [
+    ...own,
+    "separator",
     permissions.write && { label: t.answer, icon: "answer", shortcut: "R", run: () => context.reply(message) },
     permissions.react && { label: t.react, icon: "emoji", shortcut: "+", run: onReact },
     hasReactions && {
@@ -155,8 +175,6 @@ function MessageMenu({
         icon: "pin",
         run: () => togglePin(message),
       },
-    // A phone shows only the first half of the menu.
-    isTouch() && remove,
     "separator",
     message.content !== "" && {
       label: t.copyText,
@@ -164,7 +182,6 @@ function MessageMenu({
       run: () => copyToClipboard(message.content, t.copied),
     },
     { label: t.copyLink, icon: "link", run: () => copyToClipboard(link(), t.copied) },
-    copyIdItem(message.id),
     { label: t.unread, icon: "bell", run: () => markUnread(message, context) },
     {
       label: t.toDay,
@@ -173,6 +190,7 @@ function MessageMenu({
     },
     "separator",
     ...contributed.filter((item) => !dangerous.includes(item)),
+    copyIdItem(message.id),
     "separator",
     hasReactions &&
       permissions.manage && { label: t.clearReactions, icon: "close", danger: true, run: () => confirmClear(message) },
@@ -183,10 +201,29 @@ function MessageMenu({
       run: () => openDialog((close) => <RemoveAttachment message={message} onClose={close} />),
     },
     ...dangerous,
-    !isTouch() && remove,
+    remove,
+  ];
+  const common = [t.answer, t.react, t.edit, t.forward, t.copyText, t.viewReactions, t.copyLink, t.unread].map(
+    (label) => items.find((item) => item && item !== "separator" && item.label === label),
+  );
+  const short: MenuItems = [
+    ...compactItems([...own, ...common]).slice(0, shortMenuLength - (remove ? 1 : 0)),
+    { label: t.more, icon: "more", keepsOpen: true, run: () => setShort(false) },
+    "separator",
+    remove,
   ];
   const quick = permissions.react && <QuickReactions message={message} count={5} onCloseMenu={onClose} />;
-  return <Menu label={t.message} at={at} side="end" head={quick} items={items} onClose={onClose} />;
+  return (
+    <Menu
+      key={String(isShort)}
+      label={t.message}
+      at={at}
+      side="end"
+      head={quick}
+      items={isShort ? short : items}
+      onClose={onClose}
+    />
+  );
 }
 
 /** Sets the read state to just before the message. */
