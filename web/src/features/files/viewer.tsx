@@ -40,16 +40,27 @@ export function Lightbox({ pictures, start, onClose }: LightboxProps) {
   /** The path of a single finger on a picture that is not zoomed. */
   const swipe = useRef<Sample[] | undefined>(undefined);
   const pointers = useRef(new Map<number, { x: number; y: number }>());
+  const [view, setView] = useState({ width: innerWidth, height: innerHeight });
+  /** Where a press began beside the picture, until it turns into a gesture. */
+  const tap = useRef<Sample | undefined>(undefined);
   useRestoreFocus(dialog);
   useCloseOnBack(onClose);
   useLayoutEffect(() => {
     const element = dialog.current;
-    element?.showModal();
-    return () => element?.close();
+    if (!element) return;
+    element.showModal();
+    const observer = new ResizeObserver(() => {
+      setView({ width: element.clientWidth, height: element.clientHeight });
+      setZoom(noZoom);
+    });
+    observer.observe(element);
+    return () => {
+      observer.disconnect();
+      element.close();
+    };
   }, []);
 
   const picture = pictures[at];
-  const view = { width: window.innerWidth, height: window.innerHeight };
   const size = fitWithin(picture?.width ?? 1, picture?.height ?? 1, {
     width: view.width * 0.94,
     height: view.height * 0.84,
@@ -89,11 +100,22 @@ export function Lightbox({ pictures, start, onClose }: LightboxProps) {
     event.preventDefault();
   };
 
+  const press = (event: PointerEvent) => {
+    const target = event.target as Element;
+    if (event.button !== 0 || target.closest("a, button")) return;
+    target.setPointerCapture(event.pointerId);
+    const point = { x: event.clientX, y: event.clientY, time: event.timeStamp };
+    pointers.current.set(event.pointerId, point);
+    const isAlone = pointers.current.size === 1;
+    tap.current = isAlone && target === event.currentTarget ? point : undefined;
+    swipe.current = isAlone && event.pointerType === "touch" && zoom.scale === 1 ? [point] : undefined;
+  };
   const drag = (event: PointerEvent) => {
     const before = pointers.current.get(event.pointerId);
     if (!before) return;
-    const now = { x: event.clientX, y: event.clientY };
-    swipe.current?.push({ ...now, time: event.timeStamp });
+    const now = { x: event.clientX, y: event.clientY, time: event.timeStamp };
+    swipe.current?.push(now);
+    if (tap.current && directionOf(tap.current, now)) tap.current = undefined;
     const other = [...pointers.current].find(([id]) => id !== event.pointerId)?.[1];
     pointers.current.set(event.pointerId, now);
     if (other) {
@@ -129,8 +151,12 @@ export function Lightbox({ pictures, start, onClose }: LightboxProps) {
         onClose();
       }}
       onKeyDown={key}
+      onPointerDown={press}
+      onPointerMove={drag}
+      onPointerUp={lift}
+      onPointerCancel={lift}
       onClick={(event) => {
-        if (event.target === event.currentTarget) onClose();
+        if (tap.current && event.target === event.currentTarget) onClose();
       }}
     >
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the keys do all that a pointer does here */}
@@ -138,16 +164,6 @@ export function Lightbox({ pictures, start, onClose }: LightboxProps) {
         className="shown"
         key={picture.id}
         style={{ ...size, transform: `translate(${zoom.x}px, ${zoom.y}px) scale(${zoom.scale})` }}
-        onPointerDown={(event) => {
-          event.currentTarget.setPointerCapture(event.pointerId);
-          const point = { x: event.clientX, y: event.clientY };
-          pointers.current.set(event.pointerId, point);
-          const maySwipe = event.pointerType === "touch" && pointers.current.size === 1 && zoom.scale === 1;
-          swipe.current = maySwipe ? [{ ...point, time: event.timeStamp }] : undefined;
-        }}
-        onPointerMove={drag}
-        onPointerUp={lift}
-        onPointerCancel={lift}
         onDoubleClick={(event) => (zoom.scale > 1 ? setZoom(noZoom) : resize(3, fromMiddle(event)))}
       >
         <Blur hash={picture.placeholder} />
