@@ -1,35 +1,44 @@
-import { useEffect } from "react";
+import { useEffect, useRef } from "react";
+import { fetchAuthMethods } from "../core/account/auth-methods";
 import { markFirstPaint } from "../core/page/first-paint";
 import type { Route } from "../core/routes";
 import { AuthForm } from "../features/account/account";
-import { Boundary, lazy } from "../ui/boundary";
+import { Invitation, useInvite } from "../features/invites/invitation";
 import { Logo } from "../ui/logo";
-
-const Invitation = lazy(() => import("./lazy").then((module) => module.Invitation));
+import { useQuery } from "../ui/query";
 
 /** The URL stays the same while logged out, so that its route opens after the log-in. */
 export function AuthScreen({ route }: { route: Route }) {
-  const code = route.at === "invite" ? route.code : undefined;
   const isForm = route.at === "login" || route.at === "register";
   useEffect(() => markFirstPaint(), []);
   return (
     <main className="door">
       <Logo />
-      <div className="card">
-        {code && (
-          <Boundary of={code}>
-            <Invitation code={code} />
-          </Boundary>
-        )}
-        <AuthForm
-          key={isForm ? route.at : ""}
-          start={
-            route.at === "login" || !(code || route.at === "home" || route.at === "register") ? "login" : "register"
-          }
-          stay={!isForm}
-          {...(code ? { invite: code } : {})}
-        />
-      </div>
+      {route.at === "invite" ? (
+        <InviteCard code={route.code} />
+      ) : (
+        <div className="card">
+          <AuthForm
+            key={isForm ? route.at : ""}
+            start={route.at === "home" || route.at === "register" ? "register" : "login"}
+            stay={!isForm}
+          />
+        </div>
+      )}
     </main>
+  );
+}
+
+/** It waits for all that stands above the form, which would otherwise move under the person's finger. */
+function InviteCard({ code }: { code: string }) {
+  const results = [useInvite(code), useQuery("methods", fetchAuthMethods)];
+  const isLoaded = useRef(false);
+  isLoaded.current ||= results.every(({ data, error }) => data || error);
+  if (!isLoaded.current) return <div className="page-waits" aria-busy="true" />;
+  return (
+    <div className="card">
+      <Invitation code={code} />
+      <AuthForm start="register" invite={code} stay />
+    </div>
   );
 }

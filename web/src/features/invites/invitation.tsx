@@ -17,13 +17,16 @@ import { useValue } from "../../ui/value";
 
 const bannedCode = 40007;
 
+export function useInvite(code: string) {
+  const path = `/invites/${encodeURIComponent(code)}` as const;
+  return useQuery(`invites/${code}`, (signal) => client.api.getPublic(path, { with_counts: true }, signal));
+}
+
 /** An invite's preview, shown above the registration form when logged out. `joins` accepts it without asking. */
 export function Invitation({ code, joins }: { code: string; joins?: boolean }) {
   const t = useStrings(inviteStrings);
   const me = useValue(() => client.store.me.get(), []);
-  const key = `invites/${code}`;
-  const path = `/invites/${encodeURIComponent(code)}` as const;
-  const { data: invite, error } = useQuery(key, (signal) => client.api.getPublic(path, { with_counts: true }, signal));
+  const { data: invite, error } = useInvite(code);
   const isMember = useValue(() => Boolean(invite && client.store.guilds.get(invite.guild.id)), [invite]);
   useTitle(invite?.guild.name);
 
@@ -53,7 +56,7 @@ export function Invitation({ code, joins }: { code: string; joins?: boolean }) {
         <h1>{ended ? t.ended : t.failed}</h1>
         <p>{ended ? t.endedText : errorMessage(error)}</p>
         {!ended && (
-          <Button kind="plain" onClick={() => client.queries.invalidate(key)}>
+          <Button kind="plain" onClick={() => client.queries.invalidate(`invites/${code}`)}>
             {t.again}
           </Button>
         )}
