@@ -3,7 +3,19 @@ import { readdirSync, readFileSync } from "node:fs";
 import test from "node:test";
 
 /** The features that display a message, each of which may use those before it. The first three are for every feature. */
-const ofMessages = ["markdown", "emoji", "files", "composer", "messages", "pins", "threads", "forums", "scheduled"];
+const ofMessages = [
+  "markdown",
+  "emoji",
+  "files",
+  "composer",
+  "messages",
+  "pins",
+  "threads",
+  "forums",
+  "scheduled",
+  "direct",
+  "message-requests",
+];
 const forAll = [
   ...ofMessages.slice(0, 3),
   "access-preview",

@@ -130,6 +130,7 @@ export interface Routes {
   "GET /channels/{}/messages": { query: { before?: Snowflake; after?: Snowflake; around?: Snowflake; limit?: number }; response: Message[] };
   "POST /channels/{}/messages": { body: (NewMessage) & ({ message_reference?: MessageReference }) | FormData; response: Message };
   "POST /channels/{}/messages/bulk-delete": { body: { messages: Snowflake[] }; response: undefined };
+  "GET /channels/last-messages": { query: { channel_id?: Snowflake[] }; response: Message[] };
   "GET /channels/{}/messages/pins": { query: { before?: string; limit?: number }; response: { items: Array<{ pinned_at: string; message: Message }>; has_more: boolean } };
   "DELETE /channels/{}/messages/pins/{}": { response: undefined };
   "PUT /channels/{}/messages/pins/{}": { response: undefined };

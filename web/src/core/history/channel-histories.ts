@@ -11,7 +11,7 @@ import { Ephemeral } from "./ephemeral";
 import type { Histories, Timeline } from "./histories";
 import { HistoryLoader, type LoaderDeps, pageSize } from "./history-loader";
 import { HistoryRequests, type SocketRequest } from "./history-requests";
-import { type HistoryStorage, noopHistoryStorage } from "./history-storage";
+import { type CachedHistory, type HistoryStorage, noopHistoryStorage } from "./history-storage";
 import { asLogEvent, isImport } from "./log";
 import { ReadAcks } from "./read-acks";
 
@@ -92,6 +92,12 @@ export class ChannelHistories implements Histories {
     // What is known to be missing need not wait for the WATCH_ACK.
     const isEarly = !this.#deps.subscription(channel) && !history.isBusy && this.#lacksNewest(channel, history);
     await (isEarly ? this.#loader.catchUp([channel]) : this.#loader.sync([channel]));
+  }
+
+  async cached(channel: Id): Promise<CachedHistory | undefined> {
+    const history = this.#histories.get(channel);
+    if (history?.block?.hasNewer === false) return { ...history.block, place: history.position };
+    return this.#storage.get(channel).catch(() => undefined);
   }
 
   async loadOlder(channel: Id): Promise<void> {

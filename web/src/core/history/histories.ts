@@ -1,5 +1,6 @@
 import type { Id, Message } from "../model/types";
 import type { Value } from "../reactive";
+import type { CachedHistory } from "./history-storage";
 
 /**
  * One gapless piece of a channel's messages, oldest first. `hasOlder` and `hasNewer` say whether the server has more at either end; a new
@@ -24,6 +25,8 @@ export interface Histories {
   timeline(channel: Id): Value<Timeline | undefined>;
   /** Loads the newest page, or the page around a message or a moment (any snowflake). */
   open(channel: Id, around?: Id): Promise<void>;
+  /** The end of the channel as this browser last saw it. It makes no request. */
+  cached(channel: Id): Promise<CachedHistory | undefined>;
   loadOlder(channel: Id): Promise<void>;
   loadNewer(channel: Id): Promise<void>;
   /** Loads the newest page in place of the loaded messages. */

@@ -17,6 +17,7 @@ import type {
 } from "../model/types";
 import type { Value } from "../reactive";
 import type { LiveTables } from "./live-tables";
+import type { Head } from "./memory-store";
 import type { Table } from "./table";
 
 /** The permissions of a set of roles, as the server has computed them. */
@@ -38,6 +39,7 @@ export interface Store extends LiveTables {
   readonly guilds: Table<Guild>;
   /** Of guilds and direct messages alike. */
   readonly channels: Table<Channel>;
+  readonly heads: Table<Head>;
   /** The number of messages in each thread. Kept apart from the thread, because it changes often. */
   readonly threadSizes: Table<number>;
   /** The entries of the guild rail, and its guilds in that order. */

@@ -1,3 +1,4 @@
+import { useId, useRef } from "react";
 import { directStrings } from "strings/direct";
 import { groupStrings } from "strings/group";
 import { type Channel, ChannelType, type Id } from "../../core/model/types";
@@ -19,6 +20,7 @@ import { statusText } from "../avatars/status-text";
 import { ChooseFriends } from "./choose-friends";
 import { GroupAvatar } from "./group-avatar";
 import { hasOlder, loadOlder } from "./older";
+import { usePreview } from "./preview";
 
 const friendsAddress = routePath({ at: "friends" });
 
@@ -99,12 +101,18 @@ function Conversation({ channel, isOpen }: { channel: Channel; isOpen: boolean }
   const presence = useValue(() => client.store.presences.get(peer?.id ?? ""), [peer?.id]);
   const hasDraft = useValue(() => client.drafts.has(channel.id), [channel.id]) && !isOpen;
   const isMuted = useValue(() => client.store.notificationSettings(channel).some(isMuteActive), [channel]);
+  const row = useRef<HTMLAnchorElement>(null);
+  const id = useId();
+  // The open conversation's messages are right beside it.
+  const preview = usePreview(channel, row, !isOpen);
   const below = peer ? statusText(presence) : t.people((channel.recipients?.length ?? 0) + 1);
   return (
     <Link
       to={channelPath(channel)}
       className={`person ${unread && !isMuted ? "unread" : ""}`}
       aria-current={isOpen ? "page" : undefined}
+      ref={row}
+      aria-describedby={preview && `${id}text ${id}time`}
       draggable={false}
     >
       {user ? (
@@ -114,7 +122,18 @@ function Conversation({ channel, isOpen }: { channel: Channel; isOpen: boolean }
       )}
       <span className="who-name">
         <span dir="auto">{name}</span>
-        {below && <small dir="auto">{below}</small>}
+        {preview ? (
+          <>
+            <time id={`${id}time`} dateTime={preview.timestamp} aria-hidden="true">
+              {preview.time}
+            </time>
+            <small id={`${id}text`} dir="auto" aria-hidden="true">
+              {preview.text}
+            </small>
+          </>
+        ) : (
+          below && <small dir="auto">{below}</small>
+        )}
       </span>
       {hasDraft && <Icon name="edit" />}
       {hasDraft && <span className="hidden">, {t.draft}</span>}

@@ -13,6 +13,8 @@ import { tooltip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
 import { mount } from "../slots/slots";
 import { GroupAvatar } from "./group-avatar";
+// It collects the messages that arrive before the list is first shown.
+import "./last-message-loader";
 import { isOlderOpen, LoadOlder } from "./older";
 
 /** More would push the communities out of sight. The count on the link above covers all. */

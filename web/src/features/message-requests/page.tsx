@@ -1,7 +1,6 @@
-import { useState } from "react";
+import { useRef, useState } from "react";
 import { directStrings } from "strings/direct";
 import { messageRequestStrings } from "strings/messageRequest";
-import { summaryOf } from "../../core/model/summary";
 import type { Channel } from "../../core/model/types";
 import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
@@ -9,16 +8,13 @@ import { Avatar } from "../../ui/avatar";
 import { Button } from "../../ui/button";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
-import { useQuery } from "../../ui/query";
 import { useStrings } from "../../ui/strings";
 import { useTitle } from "../../ui/title";
 import { tooltip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
-import { excerpt } from "../markdown/excerpt";
-import { namesIn } from "../markdown/names";
+import { usePreview } from "../direct/preview";
 import { Answers } from "./answers";
 
-/** Each preview is a request to the server. */
 const pageSize = 20;
 
 /** The DMs of strangers. */
@@ -31,7 +27,7 @@ export function MessageRequests({ back }: { back: string }) {
   return (
     <>
       <header>
-        <Link className="tool only-phone" to={back} {...tooltip(messages)}>
+        <Link className="tool only-phone" to={back} isBack {...tooltip(messages)}>
           <Icon name="back" />
         </Link>
         <Icon name="direct" />
@@ -65,23 +61,19 @@ export function MessageRequests({ back }: { back: string }) {
 
 /** The preview is plain text, so that no picture or link of a stranger shows unasked. */
 function Request({ channel }: { channel: Channel }) {
-  const t = useStrings(messageRequestStrings);
   const sender = channel.recipients?.[0];
   const name = useValue(() => client.store.titleOf(channel), [channel]);
-  const seq = useValue(() => client.store.lastSeq(channel.id), [channel.id]);
-  const { data } = useQuery(`request/${channel.id}/${seq}`, (signal) =>
-    client.api.get(`/channels/${channel.id}/messages`, { limit: 1 }, signal),
-  );
-  const last = data?.[0];
+  const row = useRef<HTMLLIElement>(null);
+  const preview = usePreview(channel, row);
   return (
-    <li>
+    <li ref={row}>
       <Link className="person" to={channelPath(channel)}>
         {sender && <Avatar user={sender} />}
         <span className="who-name">
           <b dir="auto">
             {name} <small>@{sender?.username}</small>
           </b>
-          <span dir="auto">{last && (excerpt(summaryOf(last), namesIn(undefined)) || t.file)}</span>
+          <span dir="auto">{preview?.text}</span>
         </span>
       </Link>
       <Answers channel={channel} isOpen={false} />
