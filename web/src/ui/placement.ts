@@ -55,9 +55,15 @@ export function computePosition(
 }
 
 export function positionElement(element: HTMLElement, box: Rect, side: Placement): void {
-  const space = { width: document.documentElement.clientWidth, height: window.innerHeight };
+  const root = document.documentElement;
+  const style = getComputedStyle(root);
+  const inset = (edge: string) => Number.parseFloat(style.getPropertyValue(`--safe-${edge}`)) || 0;
+  const [left, top] = [inset("left"), inset("top")];
+  const height = Number.parseFloat(root.style.getPropertyValue("--seen-height")) || innerHeight;
+  const space = { width: root.clientWidth - left - inset("right"), height: height - top - inset("bottom") };
   const size = { width: element.offsetWidth, height: element.offsetHeight };
-  const at = computePosition(size, box, side, space, document.documentElement.dir === "rtl");
-  element.style.left = `${Math.round(at.left)}px`;
-  element.style.top = `${Math.round(at.top)}px`;
+  const anchor = { left: box.left - left, top: box.top - top, width: box.width, height: box.height };
+  const at = computePosition(size, anchor, side, space, root.dir === "rtl");
+  element.style.left = `${Math.round(at.left + left)}px`;
+  element.style.top = `${Math.round(at.top + top)}px`;
 }

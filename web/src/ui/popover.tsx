@@ -53,9 +53,11 @@ export function Popover({
     const observer = new ResizeObserver(put);
     observer.observe(popover);
     window.addEventListener("resize", put);
+    window.visualViewport?.addEventListener("resize", put);
     return () => {
       observer.disconnect();
       window.removeEventListener("resize", put);
+      window.visualViewport?.removeEventListener("resize", put);
     };
   }, [at, beside, side]);
 
@@ -95,9 +97,10 @@ export function Popover({
       aria-label={label}
       tabIndex={-1}
       // Only a sheet has a backdrop to press (sheet.css).
-      onClick={(event) =>
-        event.target === event.currentTarget && event.clientY < event.currentTarget.offsetTop && onClose()
-      }
+      onClick={({ target, currentTarget, clientX, clientY }) => {
+        const { top, left, right } = currentTarget.getBoundingClientRect();
+        if (target === currentTarget && (clientY < top || clientX < left || clientX > right)) onClose();
+      }}
       onBlur={(event) => {
         // By Tab beyond its end; a press elsewhere has its own way, and a window that loses the focus keeps it open. What opened it gets
         // the focus when it is pressed, and closes it by its own click.

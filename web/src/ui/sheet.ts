@@ -1,8 +1,9 @@
 import { type RefObject, useEffect, useRef } from "react";
+import { phoneScreen } from "./media";
 import { watchSwipes } from "./swipe";
 
 /** Where an element of the class `sheet` is one; sheet.css has the same query. */
-const phone = "(max-width: 720px) and (pointer: coarse)";
+const phone = `(${phoneScreen}) and (pointer: coarse)`;
 
 /** Lets a finger pull a sheet down to close it. */
 export function usePullToClose(element: RefObject<HTMLElement>, onClose: () => void, isEnabled: boolean): void {

@@ -12,10 +12,11 @@ export function syncViewportHeight(): void {
     // Who has zoomed in sees a part, and wants it so.
     const isCovered = view.scale < 1.01 && window.innerHeight - view.height > minKeyboardHeight;
     const { style } = document.documentElement;
-    if (isCovered) {
-      style.setProperty("--seen-height", `${view.height}px`);
-      window.scrollTo(0, 0);
-    } else style.removeProperty("--seen-height");
+    style.setProperty("--seen-height", isCovered ? `${view.height}px` : "");
+    style.setProperty("--safe-bottom", isCovered ? "0px" : "");
+    if (!isCovered) return;
+    document.activeElement?.scrollIntoView({ block: "nearest" });
+    window.scrollTo(0, 0);
   };
   view.addEventListener("resize", update);
 }

@@ -7,6 +7,7 @@ import type { Id, Member } from "../../core/model/types";
 import { client } from "../../core/start";
 import { IconButton } from "../../ui/button";
 import { Icon } from "../../ui/icon";
+import { phoneScreen } from "../../ui/media";
 import { SizedList } from "../../ui/sized-list";
 import { useStrings } from "../../ui/strings";
 import { roleColorProps } from "../../ui/tint";
@@ -103,7 +104,7 @@ function GuildMembers({ guild, channel: open, onClose }: MemberListProps) {
   );
 }
 
-const touch = globalThis.matchMedia?.("(max-width: 720px)").matches;
+const touch = globalThis.matchMedia?.(phoneScreen).matches;
 const heightOf = (row: MemberRow) => (typeof row !== "number" ? 36 : touch ? 48 : 40);
 
 /** Beside a thread stands the list of its channel. */
