@@ -118,7 +118,7 @@ export function Actions({ message, isOwn, isOver, hasFocus, at, onClose }: Actio
   );
 }
 
-/** A touch screen shows this many items, and the others behind "More". */
+/** A long press shows this many items, and the others behind "More". */
 const shortMenuLength = 6;
 
 function MessageMenu({
@@ -137,7 +137,7 @@ function MessageMenu({
   const t = useStrings(messageMenuStrings);
   const permissions = useMessagePermissions(context.channel);
   const contributed = useContributions("message-menu", { message, guild: context.guild });
-  const [isShort, setShort] = useState(isTouch);
+  const [isShort, setShort] = useState(pressed !== undefined);
   const link = () =>
     location.origin +
     channelPath({ id: context.channel, ...(context.guild && { guild_id: context.guild }) }, message.id);
