@@ -1,4 +1,5 @@
 import { createRoot } from "react-dom/client";
+import "../core/page/install-prompt";
 import { client } from "../core/start";
 import { preventStrayDrops } from "../features/composer/stray-drops";
 import { excerpt } from "../features/markdown/excerpt";

@@ -27,7 +27,7 @@ export function reminderPath({ id, type, guild_id, channel_id }: Reminder): stri
 
 export const reminderTag = (id: string): string => `reminder ${id}`;
 
-/** The page and a push show the same notification, so one replaces the other. The worker knows no language, hence the signs. */
+/** The page and a push show the same notification, so one replaces the other. */
 export function reminderNotification(reminder: Reminder): [string, NotificationOptions] {
   const { id, type, title, text } = reminder;
   return [

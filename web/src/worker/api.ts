@@ -1,3 +1,7 @@
+import { recall, remember } from "../core/notifications/worker-state";
+
+const dayMs = 86_400_000;
+
 function send(method: string, route: string, body?: unknown): Promise<Response> {
   const content = body ? { headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) } : {};
   return fetch(`/api/v10${route}`, { method, ...content });
@@ -10,4 +14,10 @@ export async function request(method: string, route: string, body?: unknown): Pr
   // The pages take the same lock, because a refresh spends the cookie.
   await navigator.locks.request("flux refresh", () => send("POST", "/auth/refresh", {}));
   return send(method, route, body);
+}
+
+/** Uses the login once a day, because it would expire for somebody who only reads notifications. */
+export async function keepLoggedIn(): Promise<void> {
+  if (Math.abs(Date.now() - ((await recall("renewedAt")) ?? 0)) < dayMs) return;
+  if ((await request("GET", "/users/@me/push")).ok) await remember("renewedAt", Date.now());
 }

@@ -1,4 +1,5 @@
-import { callTag, callTexts, englishCallTexts } from "../core/call-notifications";
+import { callTag, callWords } from "../core/call-notifications";
+import { statusIcon } from "../core/notifications/wording";
 import { request } from "./api";
 
 declare const self: ServiceWorkerGlobalScope;
@@ -10,11 +11,10 @@ let handOver: ((page: Pick<Client, "postMessage">) => void) | undefined;
 
 /** Shows a ring, or replaces it by its end (docs/api/push.md). */
 export async function showCall(title: string, icon: string, channel: string, state: string): Promise<void> {
-  const stored = await caches.match(callTexts).then((found) => found?.json());
-  const t: typeof englishCallTexts = { ...englishCallTexts, ...stored };
+  const t = callWords();
   const { registration } = self;
   const tag = callTag(channel);
-  const options = { icon, tag, data: `/channels/@me/${channel}` };
+  const options = { icon, badge: statusIcon, tag, data: `/channels/@me/${channel}` };
   if (state === "ringing") {
     const actions = [
       { action: "answer", title: t.answer },

@@ -1,6 +1,9 @@
 import { answeredQuestion } from "../core/call-notifications";
-import { reminderNotification } from "../core/reminders";
-import { actOnCall, showCall, tellAnswered } from "./calls";
+import { saveShare, sharePath } from "../core/shares";
+import { keepLoggedIn } from "./api";
+import { actOnCall, tellAnswered } from "./calls";
+import { markRead, reply } from "./message-actions";
+import { receivePush } from "./pushes";
 import { resubscribe } from "./resubscribe";
 
 declare const self: ServiceWorkerGlobalScope;
@@ -21,7 +24,7 @@ const hashed = "/assets/";
 const uploads =
   /^\/(attachments|external|avatars|banners|splashes|icons|emojis|stickers|guilds|guild-events|embed|role-icons|app-icons|channel-icons)\//;
 const servers =
-  /^\/(api|gateway|downloads|soundboard-sounds|metrics|livez|readyz|public|licences\.txt|robots\.txt|sitemap\.xml)(\/|$)/;
+  /^\/(api|gateway|downloads|soundboard-sounds|metrics|livez|readyz|public|manifest\.webmanifest|licences\.txt|robots\.txt|sitemap\.xml)(\/|$)/;
 
 self.addEventListener("install", (event) => event.waitUntil(install()));
 self.addEventListener("activate", (event) => event.waitUntil(activate()));
@@ -38,35 +41,18 @@ self.addEventListener("notificationclick", (event) => {
   const { action, notification } = event;
   const path = String(notification.data);
   notification.close();
+  // Where the system has no field in notifications, Reply opens the conversation.
+  const typed = (event as { reply?: string | null }).reply?.trim();
+  if (action === "reply" && typed) return event.waitUntil(reply(path, typed));
+  if (action === "read") return event.waitUntil(markRead(path));
   if (action === "answer" || action === "decline") event.waitUntil(actOnCall(action, path));
   if (action !== "decline") event.waitUntil(open(path));
 });
 
-self.addEventListener("push", (event) => {
-  const push = event.data?.json() ?? {};
-  event.waitUntil(
-    push.reminder ? self.registration.showNotification(...reminderNotification(push.reminder)) : notify(push),
-  );
-});
+self.addEventListener("push", (event) =>
+  event.waitUntil(receivePush(event).then(() => keepLoggedIn().catch(() => {}))),
+);
 self.addEventListener("pushsubscriptionchange", (event) => event.waitUntil(resubscribe(self.registration.pushManager)));
-
-/** Shows a push (docs/api/push.md). Each one shows something, because browsers end the subscriptions of silent workers. */
-function notify(push: Readonly<Record<string, string | null>>): Promise<void> {
-  const icon = push.author_avatar ? `/avatars/${push.author_id}/${push.author_avatar}.png?size=256` : "/icon-192.png";
-  if (push.type !== "message") return self.registration.showNotification("Flux", { body: "✓", icon, data: "/" });
-  const place = push.channel_name ? ` · ${push.guild_id ? "#" : ""}${push.channel_name}` : "";
-  const title = `${push.author_name}${place}`;
-  if (push.call) return showCall(title, icon, `${push.channel_id}`, push.call);
-  const options = {
-    body: push.text ?? "",
-    icon,
-    // The page uses the same tag, so a channel has one notification.
-    tag: `${push.channel_id}`,
-    renotify: true,
-    data: `/channels/${push.guild_id ?? "@me"}/${push.channel_id}/${push.message_id}`,
-  };
-  return self.registration.showNotification(title, options);
-}
 
 async function install(): Promise<void> {
   const cache = await caches.open(shell);
@@ -89,6 +75,7 @@ async function activate(): Promise<void> {
 
 function respond(request: Request): Promise<Response> | undefined {
   const { origin, pathname } = new URL(request.url);
+  if (request.method === "POST" && pathname === sharePath) return receiveShare(request);
   if (request.method !== "GET" || origin !== self.location.origin) return undefined;
   if (servers.test(pathname)) return undefined;
   const isUpload = uploads.test(pathname);
@@ -96,6 +83,13 @@ function respond(request: Request): Promise<Response> | undefined {
   if (pathname.startsWith(hashed)) return fromAnywhere(request);
   if (FILES.includes(pathname)) return fromShell(pathname, request);
   return isUpload && request.destination === "image" ? fromPictures(request) : undefined;
+}
+
+/** Another app shares to this one. Nothing reaches the server until the person sends it. */
+async function receiveShare(request: Request): Promise<Response> {
+  const headers = { "Content-Type": request.headers.get("Content-Type") ?? "" };
+  const saved = request.blob().then((form) => saveShare(new Response(form, { headers })));
+  return Response.redirect(await saved.catch(() => `${sharePath}/failed`), 303);
 }
 
 async function fromShell(path: string, request: Request): Promise<Response> {

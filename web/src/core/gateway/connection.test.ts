@@ -210,6 +210,16 @@ test("somebody who is away for long counts as such, in a new session, too", () =
   assert.ok(action?.type === "send" && JSON.stringify(action.payload.d).includes('"status":"idle"'));
 });
 
+test("a change of activity without a connection is sent after RESUMED", () => {
+  const line = new Line();
+  line.open();
+  line.close(1006);
+  line.take({ type: "activity", present: false });
+  line.due();
+  line.payload(Op.dispatch, { t: "RESUMED", s: 2 });
+  assert.deepEqual(line.sent, [Op.presence]);
+});
+
 test("who does not want it any more ends the session", () => {
   const line = new Line();
   line.open();

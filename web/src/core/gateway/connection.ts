@@ -89,6 +89,8 @@ export class Connection {
   #online = true;
   #visible = true;
   #present = true;
+  /** Since IDENTIFY. The change may have been lost with its socket, so each new one repeats it. */
+  #hasPresenceChanged = false;
   /** The next heartbeat's time, the interval, and the deadline for the last one's ack. */
   #heartbeat = { at: noDeadline, every: 0, answerBy: noDeadline };
   readonly #random: () => number;
@@ -143,6 +145,7 @@ export class Connection {
       case "activity":
         if (input.present === this.#present) return [];
         this.#present = input.present;
+        this.#hasPresenceChanged = true;
         return this.#state.at === "open" ? [{ type: "send", payload: { op: Op.presence, d: this.#presence } }] : [];
     }
   }
@@ -177,6 +180,11 @@ export class Connection {
         if (t === "READY") this.#session = { id: (d as { session_id: string }).session_id, s: s ?? 0 };
         else if (this.#session && typeof s === "number") this.#session.s = s;
         if (t === "READY" || t === "RESUMED") this.#state = { at: "open", since: now };
+        if (this.#hasPresenceChanged && (t === "READY" || t === "RESUMED"))
+          return [
+            { type: "send", payload: { op: Op.presence, d: this.#presence } },
+            { type: "dispatch", t, d },
+          ];
         return [{ type: "dispatch", t, d }];
       }
       case Op.heartbeat:
@@ -207,6 +215,7 @@ export class Connection {
       const d = { token: null, session_id: session.id, seq: session.s, queue: true };
       return { type: "send", payload: { op: Op.resume, d } };
     }
+    this.#hasPresenceChanged = false;
     const properties = { os: "web", browser: "Flux", device: "" };
     const extensions = { lazy_members: true, rollbacks: true };
     const d = { token: null, properties, large_threshold: 250, ...extensions, presence: this.#presence };

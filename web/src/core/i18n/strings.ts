@@ -27,9 +27,9 @@ const loaded = new Map<Language, Readonly<Record<string, Catalogue>>>();
 const compiled = new Map<string, unknown>();
 
 /** Loads a language's catalogue. Fails without a connection. */
-export async function loadLanguage(wanted: Language): Promise<void> {
+export async function loadLanguage(wanted: Language, get: (path: string) => Promise<Response> = fetch): Promise<void> {
   if (wanted === "en" || loaded.has(wanted)) return;
-  loaded.set(wanted, await (await fetch(catalogues[wanted])).json());
+  loaded.set(wanted, await (await get(catalogues[wanted])).json());
 }
 
 /** Returns the table's strings in the user's language. */

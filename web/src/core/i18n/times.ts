@@ -111,3 +111,19 @@ export function formatRelative(time: number): string {
   const [unit, length] = units.find(([, length]) => Math.abs(away) >= length) ?? ["second", Infinity];
   return new Intl.RelativeTimeFormat(locale(), { numeric: "auto" }).format(Math.round(away / length), unit);
 }
+
+const styles: Readonly<Record<string, (time: number) => string>> = {
+  t: formatTime,
+  T: formatTimeWithSeconds,
+  d: formatShortDate,
+  D: formatLongDate,
+  f: formatDateTime,
+  F: formatFullDate,
+  R: formatRelative,
+};
+
+/** Formats a time in one of Discord's styles. An invalid date stays a number. */
+export function formatTimestamp(seconds: number, style: string): string {
+  const time = seconds * 1000;
+  return Number.isNaN(new Date(time).getTime()) ? String(seconds) : (styles[style] ?? formatDateTime)(time);
+}

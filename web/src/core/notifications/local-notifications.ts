@@ -33,7 +33,14 @@ export class LocalNotifications implements Notifications {
     }
   }
 
+  refreshPermission(): boolean {
+    const former = this.permission.get();
+    this.permission.set(currentPermission());
+    return former !== this.permission.get();
+  }
+
   async requestPermission(): Promise<void> {
+    this.refreshPermission();
     if (this.permission.get() === "default") this.permission.set(await Notification.requestPermission());
   }
 
@@ -56,13 +63,10 @@ export class LocalNotifications implements Notifications {
     this.#navigate(path);
   }
 
-  /** Shows the number of mentions in the title and on the installed app's icon. */
+  /** Shows the number of mentions in the title. */
   setBadge(mentions: number): void {
-    if (mentions === this.#count) return;
     this.#count = mentions;
     this.setTitle(this.#title);
-    const page = navigator as { setAppBadge?: (count: number) => Promise<void> };
-    page.setAppBadge?.(mentions).catch(() => {});
   }
 }
 

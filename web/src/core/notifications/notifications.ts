@@ -13,6 +13,8 @@ export interface Notifications {
   setPreferences(change: Partial<NotificationPreferences>): void;
   /** The browser's notification permission: "missing" where it knows no notifications, as on plain HTTP. */
   readonly permission: Value<"granted" | "denied" | "default" | "missing">;
+  /** Reads the permission again, which the person may have changed in the browser. True if it has changed. */
+  refreshPermission(): boolean;
   /** Must be called from a click. */
   requestPermission(): Promise<void>;
   /** Sets the page's title; the number of unread mentions goes in front of it. */

@@ -1,12 +1,15 @@
 import { noticeStrings } from "strings/notice";
 import { serverNow } from "../clock";
 import { getStrings } from "../i18n/strings";
-import { summaryOf } from "../model/summary";
 import type { Id, Message } from "../model/types";
 import type { MemoryStore } from "../store/memory-store";
+import { shownMessage } from "../store/shown-message";
+import { isMobile, isPushOn } from "./device";
 import type { LocalNotifications } from "./local-notifications";
+import { messageBody } from "./message-body";
 import { recentUnread, shouldNotify } from "./should-notify";
 import { playChime } from "./sound";
+import { messageActions, notificationTitle, statusIcon } from "./wording";
 
 /** The delay lets a read ack from another device arrive, and makes one sound for many messages. */
 const batchDelayMs = 1500;
@@ -69,39 +72,48 @@ export class Notifier {
     this.#batch = [];
     if (!isLeader || unread.length === 0) return;
     const { desktop, sound } = this.#notifications.preferences.get();
-    if (sound) playChime();
-    if (!desktop || this.#notifications.permission.get() !== "granted") return;
+    const mayShow = desktop && this.#notifications.permission.get() === "granted";
+    // A phone may stop a hidden page at any moment, so the push notifies there. Without push, the system's sound and vibration do.
+    const isPutAway = document.hidden && isMobile();
+    if (isPutAway && isPushOn.get()) return;
+    if (sound && !(isPutAway && mayShow)) playChime();
+    if (!mayShow) return;
     const byChannel = new Map<Id, Message[]>();
     for (const message of unread) {
       byChannel.set(message.channel_id, [...(byChannel.get(message.channel_id) ?? []), message]);
     }
-    for (const messages of byChannel.values()) this.#show(messages);
+    for (const messages of byChannel.values()) this.#show(messages, !(isPutAway && sound));
   }
 
-  #show(messages: readonly Message[]): void {
+  #show(messages: readonly Message[], silent: boolean): void {
     const last = messages.at(-1) as Message;
     const channel = this.#store.channels.peek(last.channel_id);
     const guild = channel?.guild_id;
     const author = last.webhook_id ? last.author : this.#store.displayUser(last.author, guild);
     const name = last.webhook_id ? author.username : this.#store.nameOf(author.id, guild);
-    const path = `/channels/${guild ?? "@me"}/${last.channel_id}/${messages[0]?.id}`;
+    const path = `/channels/${guild ?? "@me"}/${last.channel_id}/${last.id}`;
     const folder = author.avatar_guild ? `/guilds/${guild}/users/${author.id}/avatars` : `/avatars/${author.id}`;
-    const options: NotificationOptions = {
+    const options = {
       body:
         messages.length > 1
           ? getStrings(noticeStrings).more(messages.length)
           : this.#store.isAgeGated(channel)
             ? getStrings(noticeStrings).ageRestricted
-            : this.#notifications.describe(summaryOf(last), guild) || getStrings(noticeStrings).file,
+            : messageBody(shownMessage(this.#store, last), (text) => this.#notifications.describe(text, guild)),
       // A later one of the same channel takes the place of this one.
       tag: last.channel_id,
       data: path,
-      silent: true,
+      badge: statusIcon,
+      silent,
+      renotify: !silent,
       ...(author.avatar && { icon: `${folder}/${author.avatar}.png` }),
     };
-    const title = guild ? `${name} · #${this.#store.titleOf(channel)}` : name;
+    const place = guild ? [`#${this.#store.titleOf(channel)}`, this.#store.guilds.peek(guild)?.name] : [channel?.name];
+    const count = Math.max(messages.length, this.#store.readStates.peek(last.channel_id)?.mention_count ?? 0);
+    const title = notificationTitle([name, ...place], count);
+    const withButtons = { ...options, actions: messageActions() };
     this.#shown.set(last.channel_id, { message: last.id });
-    if (this.#worker.notify(title, options)) return;
+    if (this.#worker.notify(title, withButtons)) return;
     const notification = new Notification(title, options);
     notification.onclick = () => this.#notifications.open(path);
     this.#shown.set(last.channel_id, { message: last.id, notification });

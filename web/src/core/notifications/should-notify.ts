@@ -28,7 +28,7 @@ export function shouldNotify(store: MemoryStore, message: Message): boolean {
   if (!guild) return true;
   const settings = store.guildSettings.peek(guild);
   const chosen = [...store.notificationSettings(channel), settings].map((one) => one?.message_notifications ?? 3);
-  const level = chosen.find((one) => one !== 3) ?? defaultLevel(store.guilds.peek(guild));
+  const level = chosen.find((one) => one !== 3) ?? (channel.member ? 0 : defaultLevel(store.guilds.peek(guild)));
   if (level === 2) return false;
   // A thread that one has not joined notifies only by a mention.
   if (level === 0 && (!channel.thread_metadata || channel.member)) return true;

@@ -1,8 +1,13 @@
 let context: AudioContext | undefined;
+let pause: ReturnType<typeof setTimeout> | undefined;
 
 /** Two short, soft tones. Silent where the browser allows no sound before the first click. */
 export function playChime(): void {
   context ??= new AudioContext();
+  void context.resume();
+  // A running context uses the processor even when it is silent.
+  clearTimeout(pause);
+  pause = setTimeout(() => context?.suspend(), 2000);
   const { currentTime: now, destination } = context;
   for (const [index, pitch] of [660, 880].entries()) {
     const tone = context.createOscillator();

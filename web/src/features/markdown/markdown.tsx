@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useMemo, useState } from "react";
 import { markdownStrings } from "strings/markdown";
-import { formatFullDate } from "../../core/i18n/times";
+import { formatFullDate, formatTimestamp } from "../../core/i18n/times";
 import type { Id } from "../../core/model/types";
 import { channelPath, parseRoute } from "../../core/routes";
 import { client } from "../../core/start";
@@ -14,7 +14,7 @@ import { CodeBlock } from "./code-block";
 import { CustomEmoji } from "./custom-emoji";
 import { isEmojiOnly } from "./emoji-only";
 import { plainText } from "./inline";
-import { formatTimestamp, namesIn } from "./names";
+import { namesIn } from "./names";
 import { ownPath } from "./own-path";
 import type { Block, Inline } from "./tokens";
 import { UserLink } from "./user-link";

@@ -1,14 +1,6 @@
 import { markdownStrings } from "strings/markdown";
 import { getStrings } from "../../core/i18n/strings";
-import {
-  formatDateTime,
-  formatFullDate,
-  formatLongDate,
-  formatRelative,
-  formatShortDate,
-  formatTime,
-  formatTimeWithSeconds,
-} from "../../core/i18n/times";
+import { formatTimestamp } from "../../core/i18n/times";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import type { Names } from "./excerpt";
@@ -25,20 +17,4 @@ export function namesIn(guild: Id | undefined): Names {
     },
     time: formatTimestamp,
   };
-}
-
-const styles: Readonly<Record<string, (time: number) => string>> = {
-  t: formatTime,
-  T: formatTimeWithSeconds,
-  d: formatShortDate,
-  D: formatLongDate,
-  f: formatDateTime,
-  F: formatFullDate,
-  R: formatRelative,
-};
-
-/** Formats a time in one of Discord's styles. An invalid date stays a number. */
-export function formatTimestamp(seconds: number, style: string): string {
-  const time = seconds * 1000;
-  return Number.isNaN(new Date(time).getTime()) ? String(seconds) : (styles[style] ?? formatDateTime)(time);
 }

@@ -1,31 +1,88 @@
-import { callNoticeStrings } from "strings/callNotice";
-import { callTag, callTexts } from "../../core/call-notifications";
+import { remoteMentions } from "../../core/account/remote-mentions";
 import { subscribe } from "../../core/event-bus";
-import { getStrings, language } from "../../core/i18n/strings";
+import { language } from "../../core/i18n/strings";
+import { type Id, MessageType } from "../../core/model/types";
+import { remember } from "../../core/notifications/worker-state";
+import { Computed } from "../../core/reactive";
 import { client } from "../../core/start";
+import { lazy } from "../../ui/boundary";
 import { mount } from "../slots/slots";
-import { PushSection } from "./section";
-import { closeNotifications, hasPush, renew, unsubscribeLocally } from "./subscription";
+import { beginOffer, offerSlot } from "./offer-state";
+import { closeNotifications, isOutdated, messageOf } from "./outdated";
+import { hasPush, renew, unsubscribeLocally } from "./subscription";
+
+const PushSection = lazy(async () => (await import("./section")).PushSection);
+const PushOffer = lazy(async () => (await import("./offer")).PushOffer);
 
 mount("notifications", PushSection);
+for (const slot of ["side", "strip"] as const) mount(slot, PushOffer, () => offerSlot.get() === slot);
 
 /** Nobody has asked for this work, and the next connection repeats it. */
-const quietly = (work: Promise<void>) => void work.catch(() => {});
+const quietly = (work: Promise<unknown> | undefined) => void work?.catch(() => {});
 
-async function storeCallTexts(): Promise<void> {
-  await (await caches.open(callTexts)).put(callTexts, new Response(JSON.stringify(getStrings(callNoticeStrings))));
+const closeOutdated = () => quietly(closeNotifications(isOutdated));
+const closeDeleted = (ids: readonly Id[]) =>
+  quietly(closeNotifications((shown) => ids.includes(messageOf(shown) ?? "")));
+
+function setBadge(count: number): void {
+  quietly(navigator.setAppBadge?.(count));
+  // While the page is hidden, the worker adds the pushed mentions to this count.
+  if (!document.hidden || count === 0) quietly(remember("badge", count));
+  quietly(remember("remoteBadge", remoteMentions.get()));
 }
 
-if (hasPush) {
-  quietly(renew());
-  quietly(storeCallTexts());
-  language.subscribe(() => quietly(storeCallTexts()));
-  subscribe({
-    READY: () => quietly(renew()),
-    LOGGED_OUT: () => quietly(unsubscribeLocally()),
-    MESSAGE_ACK({ channel_id }: { channel_id: string }) {
-      quietly(closeNotifications(channel_id));
-      if (!client.store.ringing.peek(channel_id)?.length) quietly(closeNotifications(callTag(channel_id)));
-    },
-  });
+const badge = new Computed(() => client.store.mentionCount() + remoteMentions.get());
+
+/** Pushes may have changed the badge and the notifications while the page was away. */
+function catchUp(): void {
+  if (!client.isSynced.get()) return;
+  setBadge(badge.get());
+  closeOutdated();
 }
+
+async function checkSubscription(): Promise<void> {
+  if (!hasPush) return;
+  await renew();
+  // Whoever has installed the app need not write first.
+  if (matchMedia("(display-mode: standalone)").matches)
+    await beginOffer(/^\/channels\/[^/]+\/\d/.test(location.pathname));
+}
+
+catchUp();
+quietly(checkSubscription());
+quietly(remember("language", language.get()));
+language.subscribe(() => quietly(remember("language", language.get())));
+badge.subscribe(() => client.isSynced.get() && setBadge(badge.get()));
+client.isSynced.subscribe(catchUp);
+document.addEventListener("visibilitychange", () => {
+  if (document.hidden) return;
+  // The store may still be behind the pushes, so only the badge is set, which later events correct.
+  if (client.isSynced.get()) setBadge(badge.get());
+  if (client.notifications.refreshPermission()) quietly(checkSubscription());
+});
+subscribe({
+  READY() {
+    catchUp();
+    quietly(checkSubscription());
+  },
+  RESUMED: catchUp,
+  MESSAGE_ACK: closeOutdated,
+  CHANNEL_DELETE: closeOutdated,
+  THREAD_DELETE: closeOutdated,
+  GUILD_DELETE: closeOutdated,
+  RELATIONSHIP_ADD: closeOutdated,
+  RELATIONSHIP_REMOVE: closeOutdated,
+  MESSAGE_DELETE: ({ id }) => closeDeleted([id]),
+  MESSAGE_DELETE_BULK: ({ ids }) => closeDeleted(ids),
+  MESSAGE_CREATE({ author, channel_id, type }) {
+    const isOwn = author.id === client.store.me.get()?.id;
+    const isWritten = type === MessageType.plain || type === MessageType.reply;
+    if (isWritten && (isOwn || !client.store.channels.peek(channel_id)?.guild_id)) quietly(beginOffer(isOwn));
+  },
+  LOGGED_OUT() {
+    offerSlot.set(null);
+    setBadge(0);
+    quietly(closeNotifications(() => true));
+    quietly(unsubscribeLocally());
+  },
+});

@@ -1,59 +1,65 @@
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { pushStrings } from "strings/push";
-import { ApiError } from "../../core/api/api";
-import { errorMessage } from "../../core/i18n/error-messages";
+import { isPushOn } from "../../core/notifications/device";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { Switch } from "../../ui/field";
-import { useQuery } from "../../ui/query";
 import { useStrings } from "../../ui/strings";
-import { toast, tryOrToast } from "../../ui/toast";
-import { fetchPushState, hasPush, subscribeToPush, unsubscribeFromPush } from "./subscription";
+import { tryOrToast } from "../../ui/toast";
+import { useValue } from "../../ui/value";
+import { HomeScreenSteps, InstallButton } from "./install";
+import { endOffer } from "./offer-state";
+import { sendTest, turnOn } from "./setup";
+import { hasPush, needsHomeScreen, renew, unsubscribeFromPush } from "./subscription";
 
-/** Switches push on or off for this browser. */
+/** The one switch that asks for the permission and subscribes this browser. */
 export function PushSection() {
   const t = useStrings(pushStrings);
-  const isOn = Boolean(useQuery("push", fetchPushState).data?.endpoint);
+  const isOn = useValue(() => isPushOn.get() === true, []);
+  const permission = useValue(() => client.notifications.permission.get(), []);
   const [pending, setPending] = useState<boolean>();
-  const [problem, setProblem] = useState("");
+  const [status, setStatus] = useState("");
+  useEffect(() => {
+    if (hasPush) renew().catch(() => {});
+  }, []);
   const choose = async (wanted: boolean) => {
     if (pending !== undefined) return;
     setPending(wanted);
-    setProblem("");
-    try {
-      if (wanted) await client.notifications.requestPermission();
-      await (wanted ? subscribeToPush() : unsubscribeFromPush());
-      client.queries.set("push", await fetchPushState());
-    } catch (error) {
-      if (error instanceof ApiError) setProblem(`${t.notDone}: ${errorMessage(error)}`);
-      else setProblem(Notification.permission === "granted" ? t.noService : t.denied);
-    }
+    setStatus("");
+    endOffer();
+    if (wanted) setStatus(await turnOn());
+    else await tryOrToast(t.notDone, unsubscribeFromPush);
     setPending(undefined);
   };
-  const test = () => client.api.post("/users/@me/push/test").then(() => toast(t.sent));
-  if (!hasPush) {
+  const test = async () => {
+    if (status === t.testing) return;
+    setStatus(t.testing);
+    setStatus(await sendTest());
+  };
+  if (needsHomeScreen || (!hasPush && permission !== "default")) {
     return (
       <section>
         <h2>{t.title}</h2>
-        <p>{t.missing}</p>
+        {needsHomeScreen ? <HomeScreenSteps /> : <p>{t.missing}</p>}
       </section>
     );
   }
   return (
     <section>
       <h2>{t.title}</h2>
+      <p>{t.privacy}</p>
       <div className="options">
         <Switch label={t.label} hint={t.hint} checked={pending ?? isOn} onChange={choose} />
       </div>
-      {problem && <p role="alert">{problem}</p>}
-      <p>{t.privacy}</p>
-      {isOn && (
-        <div className="start-line">
-          <Button kind="plain" icon="bell" onClick={() => tryOrToast(t.notDone, test)}>
+      <div className="push-buttons">
+        {isOn && (
+          <Button kind="plain" icon="bell" onClick={test}>
             {t.test}
           </Button>
-        </div>
-      )}
+        )}
+        <InstallButton />
+      </div>
+      <p aria-live="polite">{permission === "denied" ? t.denied : status}</p>
     </section>
   );
 }

@@ -1,48 +1,65 @@
 import type { BodyOf } from "../../core/api/route-types";
+import { isPushOn } from "../../core/notifications/device";
 import { client } from "../../core/start";
 
 const path = "/users/@me/push";
 /** Holds the id of the person who wants push in this browser. The next person here must not inherit it. */
 const optInKey = "flux.push";
 
-export const hasPush = "serviceWorker" in navigator && "PushManager" in globalThis;
+export const hasPush = "serviceWorker" in navigator && "PushManager" in globalThis && "Notification" in globalThis;
 
-/** The server's key, and the endpoint that it knows for this login. */
-export const fetchPushState = () => client.api.get(path);
+/** An iPhone or iPad has push only in an app on its Home Screen. An iPad calls itself a Mac. */
+export const needsHomeScreen =
+  !hasPush &&
+  isSecureContext &&
+  /iPhone|iPad|Macintosh/.test(navigator.userAgent) &&
+  navigator.maxTouchPoints > 0 &&
+  !matchMedia("(display-mode: standalone)").matches;
 
-const registration = () => navigator.serviceWorker.getRegistration();
+export const registration = async () => navigator.serviceWorker?.getRegistration();
+
+/** Tabs take turns, so that none ends the subscription that another has just made. */
+const inTurn = (work: () => Promise<void>): Promise<void> => navigator.locks.request(optInKey, work);
 
 /** Subscribes this browser, or tells the server of an endpoint that has changed. */
-export async function subscribeToPush(): Promise<void> {
+export const subscribeToPush = () => inTurn(subscribe);
+
+async function subscribe(): Promise<void> {
   if (!(await registration())) throw new Error("no service worker");
-  const [{ pushManager }, known] = await Promise.all([navigator.serviceWorker.ready, fetchPushState()]);
+  const [{ pushManager }, known] = await Promise.all([navigator.serviceWorker.ready, client.api.get(path)]);
   // A subscription that the server does not know is dead, or was made for another key.
   if (!known.endpoint) await (await pushManager.getSubscription())?.unsubscribe();
   const subscription = await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: known.public_key });
   if (subscription.endpoint !== known.endpoint)
     await client.api.put(path, subscription.toJSON() as BodyOf<"PUT", typeof path>);
   localStorage.setItem(optInKey, client.store.me.get()?.id ?? "");
+  isPushOn.set(true);
 }
 
-export async function unsubscribeFromPush(): Promise<void> {
-  await client.api.delete(path);
-  await unsubscribeLocally();
-}
+export const unsubscribeFromPush = () =>
+  inTurn(async () => {
+    await client.api.delete(path);
+    await unsubscribeLocally();
+  });
 
-/** Ends the browser's subscription, and closes the user's notifications. */
+/** Ends the browser's subscription. */
 export async function unsubscribeLocally(): Promise<void> {
   localStorage.removeItem(optInKey);
-  await closeNotifications();
+  isPushOn.set(false);
   await (await (await registration())?.pushManager.getSubscription())?.unsubscribe();
 }
 
-/** Keeps a wanted subscription alive. Tabs take turns, so that none ends the subscription that another has just made. */
-export async function renew(): Promise<void> {
-  if (Notification.permission !== "granted" || localStorage.getItem(optInKey) !== client.store.me.get()?.id) return;
-  await navigator.locks.request(optInKey, subscribeToPush);
-}
-
-/** Closes the notifications of one channel, or all. */
-export async function closeNotifications(tag = ""): Promise<void> {
-  for (const shown of (await (await registration())?.getNotifications({ tag })) ?? []) shown.close();
-}
+/** Keeps a wanted subscription alive, and finds out whether it is. */
+export const renew = () =>
+  inTurn(async () => {
+    const isWanted = localStorage.getItem(optInKey) === client.store.me.get()?.id;
+    if (isWanted && Notification.permission === "granted") {
+      return subscribe().catch(async () => {
+        const own = await (await registration())?.pushManager.getSubscription();
+        isPushOn.set(Boolean(own));
+      });
+    }
+    isPushOn.set(false);
+    // A push service may go on accepting pushes after the permission was revoked.
+    if (isWanted) await client.api.delete(path);
+  });

@@ -8,7 +8,6 @@ import { defaultLevel } from "../../core/notifications/should-notify";
 import { client } from "../../core/start";
 import { isMuteActive } from "../../core/store/muting";
 import { GuildIcon } from "../../ui/avatar";
-import { Button } from "../../ui/button";
 import { RadioGroup, Select, Switch } from "../../ui/field";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
@@ -79,20 +78,7 @@ export function NotificationsPage() {
   const guilds = useValue(() => store.guildOrder.get().flatMap((id) => store.guilds.get(id) ?? []), []);
   return (
     <div className="sheet">
-      {permission === "granted" ? null : (
-        <section>
-          <h2>{t.desktop}</h2>
-          <p>{permission === "denied" ? t.denied : permission === "missing" ? t.missing : t.desktopHint}</p>
-          {permission === "default" && (
-            <div className="start-line">
-              <Button icon="bell" onClick={() => notifications.requestPermission()}>
-                {t.allow}
-              </Button>
-              <small>{t.allowHint}</small>
-            </div>
-          )}
-        </section>
-      )}
+      <Slot name="notifications" props={{}} />
       <div className="options">
         {permission === "granted" && (
           <Switch
@@ -109,7 +95,6 @@ export function NotificationsPage() {
           onChange={(sound) => notifications.setPreferences({ sound })}
         />
       </div>
-      <Slot name="notifications" props={{}} />
       {guilds.length > 0 && (
         <section>
           <h2>{t.perGuild}</h2>

@@ -1,0 +1,37 @@
+/** Text and files that the service worker has received, and that wait for the person to choose a channel. */
+export interface Share {
+  readonly text: string;
+  readonly files: readonly File[];
+}
+
+/** The manifest's `share_target`. Each share is shown at an address below it. */
+export const sharePath = "/share";
+
+const cacheName = "shares";
+const maxShares = 10;
+
+/** Stores a form with the fields of `share_target`, and returns its address. */
+export async function saveShare(form: Response): Promise<string> {
+  const [cache, address] = [await caches.open(cacheName), `${sharePath}/${crypto.randomUUID()}`];
+  await cache.put(address, form);
+  for (const old of (await cache.keys()).slice(0, -maxShares)) await cache.delete(old);
+  return address;
+}
+
+export async function readShare(address: string): Promise<Share | null> {
+  const form = await (await caches.match(address, { cacheName }))?.formData();
+  if (!form) return null;
+  const parts = new Set(["title", "text", "url"].map((name) => `${form.get(name) ?? ""}`.replaceAll("\r", "").trim()));
+  // Apps often repeat the title or the link in the text.
+  const own = [...parts].filter((part, _, all) => !all.some((other) => other !== part && other.includes(part)));
+  const files = form.getAll("files").filter((file): file is File => file instanceof File && file.name !== "");
+  return { text: own.join("\n"), files };
+}
+
+export async function deleteShare(address: string): Promise<void> {
+  await (await caches.open(cacheName)).delete(address);
+}
+
+export async function deleteShares(): Promise<void> {
+  await globalThis.caches?.delete(cacheName);
+}
