@@ -192,6 +192,16 @@ struct PersonTests {
             // The client's count is kept separately: the messages themselves say how many mention the person.
             #expect(later.map(\.state.mentionCount) == [1, 0])
             #expect(later[0].markedCount == 5 && later[0].version == 3)
+            // An own message passes a later ack of an earlier one, in either order and within one statement.
+            let sentAt = Fixture.id(12).timestampMilliseconds
+            let own = Statement.setReadState(state(dm, 12), version: sentAt, rewoundAt: 0)
+            let ack = Statement.setReadState(state(dm, 11), version: sentAt + 1, rewoundAt: 0)
+            for writes in [[own, ack], [ack, own], [try #require(Statement(joining: [own, ack]))]] {
+                try await database.transaction([.deleteReadState(of: ada, in: dm)] + writes)
+                #expect(try await readStates.list(of: ada).last?.state.lastMessageID == Fixture.id(12))
+                try await database.run(.setReadState(state(dm, 11), version: sentAt + 3, rewoundAt: sentAt + 2))
+                #expect(try await readStates.list(of: ada).last?.state.lastMessageID == Fixture.id(11))
+            }
             // Who has left the guild has no read state there.
             try await database.run(.deleteMember(ada, guildID: guildID))
             #expect(try await readStates.list(of: ada).map(\.state.channelID) == [dm])

@@ -15,4 +15,6 @@ package struct ReadMark: Sendable, Equatable {
     var isSilent: Bool
     /// Whether it was set by hand, perhaps backwards.
     var isManual: Bool
+    /// The version at which this actor last set it by hand, or 0.
+    var rewoundAt: Int64 = 0
 }

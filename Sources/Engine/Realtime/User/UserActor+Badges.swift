@@ -78,7 +78,7 @@ extension UserActor {
             return
         }
         for case (let id, let answer?) in zip(questions.map(\.channelID), answers)
-        where answer.markVersion > state.readMarks[id]?.version ?? 0 {
+        where answer.mark > mark(in: id) && answer.markVersion > state.readMarks[id]?.rewoundAt ?? 0 {
             sent(SentMark(channelID: id, messageID: answer.mark, isStored: true))
         }
     }

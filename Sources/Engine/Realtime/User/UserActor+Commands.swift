@@ -243,12 +243,15 @@ extension UserActor {
     /// The user has sent a message: everything up to it counts as read, and a message request as accepted.
     func sent(_ mark: SentMark) {
         // A mark comes a moment late, and would bring back the read state of an account that is deleted or a group that is left meanwhile.
-        guard !user.isDeleted, !leftGroups.contains(mark.channelID) else { return }
+        guard !user.isDeleted, !leftGroups.contains(mark.channelID) else {
+            if mark.isStored { Task { try? await self.commit([.deleteReadState(of: userID, in: mark.channelID)]) } }
+            return
+        }
         guard !isBeingDeleted else { return loop.sentMarks.note(mark, by: userID) }
         if state.isMessageRequest(mark.channelID) { Task { await self.acceptMessageRequest(mark.channelID) } }
         let (former, sentAt) = (state.readMarks[mark.channelID], mark.messageID.timestamp)
         guard mark.isStored || former?.lastMessageID != mark.messageID else { return }
-        // A later ack has overwritten what the message stored.
+        // After a later ack, the stored mark needs a higher version than the message gave it.
         let isStored = mark.isStored && former?.version ?? 0 < sentAt.milliseconds
         let plan = state.plan(sent: mark.messageID, in: mark.channelID, at: isStored ? sentAt : .now())
         for counter in isStored ? [] : state.writes(for: plan.changes, at: .now()).counters {

@@ -62,6 +62,7 @@ extension UserState {
         changes.compactMap { change in
             guard case .read(var mark) = change, let current = readMarks[mark.channelID] else { return change }
             mark.version = max(mark.version, current.version + 1)
+            if mark.isManual { mark.rewoundAt = mark.version }
             return mark.isManual || mark.lastMessageID >= current.lastMessageID ? .read(mark) : nil
         }
     }
@@ -115,10 +116,10 @@ extension UserState {
         let isForward = messageID > former?.lastMessageID ?? Snowflake(0)
         let clears = messageID == former?.lastMessageID && (former?.markedCount ?? 0) > 0
         guard isManual || isForward || clears else { return nil }
+        let version = max((former?.version ?? 0) + 1, now.milliseconds, messageID.timestampMilliseconds)
         return ReadMark(
-            channelID: channelID, lastMessageID: messageID, markedCount: markedCount,
-            version: max((former?.version ?? 0) + 1, now.milliseconds, messageID.timestampMilliseconds),
-            isSilent: isSilent, isManual: isManual)
+            channelID: channelID, lastMessageID: messageID, markedCount: markedCount, version: version,
+            isSilent: isSilent, isManual: isManual, rewoundAt: isManual ? version : former?.rewoundAt ?? 0)
     }
 
     /// Returns the receipt for the DM's other recipients, if any of them may see it.

@@ -59,6 +59,6 @@ extension UserState {
             ReadState(
                 userID: userID, channelID: mark.channelID, lastMessageID: mark.lastMessageID,
                 mentionCount: mark.markedCount, updatedAt: now),
-            version: mark.version)
+            version: mark.version, rewoundAt: mark.rewoundAt)
     }
 }

@@ -98,6 +98,8 @@ public struct DumpPrograms: Sendable {
         command.standardOutput = output
         // A frozen server's kernel still answers keepalives. Three tries allow for a server that is only busy.
         command.watchdog = { [connection] in
+            var connection = connection
+            connection.set("connect_timeout", "10")
             let answers = (1...3).contains { _ in
                 connection.withPointers { PQpingParams($0, $1, 0) } != PQPING_NO_RESPONSE
             }

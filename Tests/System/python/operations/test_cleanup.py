@@ -13,6 +13,7 @@ from harness.conversations import begin
 from harness.holds import Hold
 from harness.machine import log_in, run, sql
 from harness.owners import guild_on, person_on
+from harness.settling import settle
 from nodes import Node
 
 pytestmark = pytest.mark.standalone
@@ -87,11 +88,7 @@ def test_a_late_message_is_read_only_if_its_account_stays(own_cluster, deletion)
         assert deleted.result().is_success == (deletion != "fails")
         message.release()
     own = sent.result()["id"]
-    # The first may be passed on together with the member's mark, and be stored before it.
-    for text in "ab":
-        later = owner.send(channel, text)["id"]
-        until(lambda later=later: sql(database, f"SELECT 1 FROM read_states WHERE last_message_id = {later}"))
-    assert sql(database, f"SELECT last_message_id FROM read_states WHERE user_id = {member.id}") == (own if deletion == "fails" else "")
+    until(lambda: sql(database, f"SELECT last_message_id FROM read_states WHERE user_id = {member.id}") == (own if deletion == "fails" else ""))
 
 
 @pytest.mark.long
@@ -108,9 +105,10 @@ def test_a_late_message_of_somebody_removed_from_a_group_leaves_no_read_state(ow
         time.sleep(1)
         message.release()
     removed.result(), sent.result()
-    for text in "ab":
-        later = owner.send(group, text)["id"]
-        until(lambda later=later: sql(cluster.database, f"SELECT 1 FROM read_states WHERE last_message_id = {later}"))
+    session = owner.connect(watch=[])
+    # The marks of own messages reach their actors in order.
+    session.expect("MESSAGE_ACK", message_id=owner.send(group, "later")["id"])
+    settle(cluster)
     assert sql(cluster.database, f"SELECT last_message_id FROM read_states WHERE user_id = {member.id}") == ""
 
 

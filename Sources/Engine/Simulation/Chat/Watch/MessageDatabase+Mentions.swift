@@ -6,6 +6,8 @@ import FluxStore
 struct StoredMark {
     let messageID: MessageID
     let version: Int64
+    /// As in `ReadMark`.
+    var rewoundAt: Int64 = 0
 }
 
 /// Read states and mention counts, under the rules of `ReadStates` but without its limits and blocks.
@@ -16,8 +18,11 @@ extension MessageDatabase {
             if case .intArray(let column) = $0 { column.first } else { nil }
         }
         let ids = values.map { Snowflake(UInt64(bitPattern: $0)) }
-        if let stored = readMarks[ids[0]]?[ids[1]], (stored.version, stored.messageID) >= (values[4], ids[2]) { return }
-        readMarks[ids[0], default: [:]][ids[1]] = StoredMark(messageID: ids[2], version: values[4])
+        let stored = readMarks[ids[0]]?[ids[1]] ?? StoredMark(messageID: MessageID(0), version: 0)
+        let (id, version, rewoundAt) = (ids[2], values[4], values[5])
+        let isLater = stored.version < version && (stored.messageID <= id || stored.version < rewoundAt)
+        guard isLater || stored.messageID < id && version == id.timestampMilliseconds else { return }
+        readMarks[ids[0], default: [:]][ids[1]] = StoredMark(messageID: id, version: max(version, stored.version))
     }
 
     /// Returns what `ReadStates.list` reads.

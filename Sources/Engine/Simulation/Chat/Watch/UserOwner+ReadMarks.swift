@@ -51,8 +51,13 @@ extension UserOwner {
         guard isActive, ack.isManual || ack.messageID > former?.messageID ?? MessageID(0) else { return false }
         let (next, sentAt) = ((former?.version ?? 0) + 1, ack.messageID.timestampMilliseconds)
         let version = isStored && next <= sentAt ? sentAt : max(next, sentAt, node.timestamp.milliseconds)
-        let mark = StoredMark(messageID: ack.messageID, version: version)
+        let mark = StoredMark(
+            messageID: ack.messageID, version: version, rewoundAt: ack.isManual ? version : former?.rewoundAt ?? 0)
         readMarks[channel] = mark
+        if isStored, next <= sentAt {
+            unstoredMarks.remove(channel)
+            return true
+        }
         unstoredMarks.insert(channel)
         write(mark, in: channel)
         return true
@@ -63,7 +68,9 @@ extension UserOwner {
         let state = ReadState(
             userID: userID, channelID: channel, lastMessageID: mark.messageID, mentionCount: 0,
             updatedAt: node.timestamp)
-        let change = Change.counter(CounterKey(kind: 1, userID, channel), .setReadState(state, version: mark.version))
+        let change = Change.counter(
+            CounterKey(kind: 1, userID, channel), .setReadState(state, version: mark.version, rewoundAt: mark.rewoundAt)
+        )
         let ended = { [weak self] (result: LaneOutcome.Result) in
             guard let self, readMarks[channel]?.version == mark.version, result != .lost else { return }
             if result == .committed { unstoredMarks.remove(channel) }

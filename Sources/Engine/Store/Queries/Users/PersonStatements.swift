@@ -40,21 +40,26 @@ extension Statement {
 
     /// How far the person has read; `state.mentionCount` is what was marked unread by hand. `version` grows with each
     /// change, an older one that comes late changes nothing. The values are arrays, so that a lane joins those of a batch.
-    public static func setReadState(_ state: ReadState, version: Int64) -> Statement {
+    /// - Parameter rewoundAt: the version at which the mark was last set by hand, by default this one. A stored mark goes back only if it is older.
+    public static func setReadState(_ state: ReadState, version: Int64, rewoundAt: Int64? = nil) -> Statement {
         Statement(
             Queries.setReadState,
             [
                 .ids([state.userID]), .ids([state.channelID]), .ids([state.lastMessageID]),
-                .intArray([Int64(state.mentionCount)]), .intArray([version]),
+                .intArray([Int64(state.mentionCount)]), .intArray([version]), .intArray([rewoundAt ?? version]),
             ])
     }
 
-    /// A message counts as read by its author. The mark's version is the message's time.
+    /// A message counts as read by its author. The mark's version is the message's time, and such a mark passes any lower one.
     package static func setReadState(ofAuthor message: Message) -> Statement {
         let state = ReadState(
             userID: message.authorID, channelID: message.channelID, lastMessageID: message.id, mentionCount: 0,
             updatedAt: message.id.timestamp)
-        return setReadState(state, version: message.id.timestampMilliseconds)
+        return setReadState(state, version: message.id.timestampMilliseconds, rewoundAt: 0)
+    }
+
+    package static func deleteReadState(of userID: UserID, in channelID: ChannelID) -> Statement {
+        Statement(Queries.deleteReadState, [.id(userID), .id(channelID)])
     }
 
     /// How far the person lets the others of a DM know that they have read (protocol 10.3). Only ever forward.
@@ -121,14 +126,19 @@ extension Statement {
             "readStates.set",
             """
             INSERT INTO read_states AS r (user_id, channel_id, last_message_id, mention_count, version)
-            SELECT DISTINCT ON (user_id, channel_id) *
-            FROM unnest($1, $2, $3, $4, $5) AS mark (user_id, channel_id, message_id, mention_count, version)
-            WHERE (SELECT is_deleted_person(is_bot, username) FROM users WHERE id = mark.user_id) IS NOT TRUE
-            ORDER BY user_id, channel_id, version DESC, message_id DESC
+            SELECT DISTINCT ON (user_id, channel_id) user_id, channel_id, message_id, mention_count, version
+            FROM unnest($1, $2, $3, $4, $5, $6) AS mark (user_id, channel_id, message_id, mention_count, version, rewound_at)
+            ORDER BY user_id, channel_id, version < max(rewound_at) OVER (PARTITION BY user_id, channel_id), message_id DESC, version DESC
             ON CONFLICT (user_id, channel_id) DO UPDATE SET last_message_id = excluded.last_message_id,
-                mention_count = excluded.mention_count, version = excluded.version
-            WHERE (r.version, r.last_message_id) < (excluded.version, excluded.last_message_id)
-            """, [.int8Array, .int8Array, .int8Array, .int4Array, .int8Array])
+                mention_count = excluded.mention_count, version = greatest(r.version, excluded.version)
+            WHERE r.last_message_id < excluded.last_message_id AND excluded.version = (excluded.last_message_id >> 22) + 1420070400000
+                OR r.version < excluded.version AND (r.last_message_id <= excluded.last_message_id OR EXISTS (
+                    SELECT FROM unnest($1, $2, $6) AS mark (user_id, channel_id, rewound_at)
+                    WHERE mark.user_id = r.user_id AND mark.channel_id = r.channel_id AND rewound_at > r.version))
+            """, [.int8Array, .int8Array, .int8Array, .int4Array, .int8Array, .int8Array])
+
+        static let deleteReadState = PreparedQuery(
+            "readStates.delete", "DELETE FROM read_states WHERE user_id = $1 AND channel_id = $2", [.int8, .int8])
 
         static let setReceipt = PreparedQuery(
             "receipts.set",
