@@ -58,7 +58,7 @@ interface PictureProps {
 
 function Picture({ file, isAlone, onOpen }: PictureProps) {
   const t = useStrings(fileStrings);
-  const [state, setState] = useState<"loading" | "there" | "missing">("loading");
+  const [state, setState] = useState<"fetching" | "there" | "missing">("fetching");
   const [isShown, setShown] = useState(false);
   const isHidden = isCovered(file) && !isShown;
   const { width: fullWidth = 1, height: fullHeight = 1 } = file;
@@ -85,7 +85,7 @@ function Picture({ file, isAlone, onOpen }: PictureProps) {
       aria-label={isHidden ? t.covered : name}
       onClick={() => (isHidden ? setShown(true) : onOpen())}
     >
-      {state === "loading" && file.placeholder && (
+      {state === "fetching" && file.placeholder && (
         <Boundary onError={() => {}}>
           <Blur hash={file.placeholder} />
         </Boundary>
