@@ -34,13 +34,10 @@ extension Services {
     }
 
     /// The same for a body that names its channel.
-    /// - Parameters:
-    ///   - channel: finds it in a body with files, before those are kept.
-    ///   - earlier: finds the result of an earlier request with this body, which has used up its resumable uploads.
+    /// - Parameter channel: finds it in a body with files, and may refuse the caller, before those are joined or kept.
     func withMessageBody<Value>(
         of request: APIRequest, channel: (JSON) async throws -> ChannelID, author: UserID? = nil,
-        message: (JSON) -> JSON? = { $0 }, earlier: (JSON) async throws -> Value? = { _ in nil },
-        _ write: (JSON, [Attachment]) async throws -> Value
+        message: (JSON) -> JSON? = { $0 }, _ write: (JSON, [Attachment]) async throws -> Value
     ) async throws -> Value {
         if request.contentType == "multipart/form-data" {
             let form = try await MultipartForm.read(request.http, limits: multipart(), spool: spool)
@@ -49,16 +46,22 @@ extension Services {
         let body = try await request.json()
         guard let named = NamedUploads(in: message(body), of: body), let uploads, let user = request.credential?.userID
         else { return try await write(body, []) }
+        let id = try await channel(body)
         do {
             let form = try await named.form(of: user, in: uploads, limits: multipart())
             let value = try await withFiles(
-                of: form, request, channel: channel, author: author, message: message, write)
+                of: form, request, channel: { _ in id }, author: author, message: message, write)
             // The message stands. If this fails, the uploads expire.
             try? await uploads.rows.delete(named.ids)
             return value
         } catch let missing as NamedUploads.Missing {
-            guard let value = try await earlier(body) else { throw missing.refusal }
-            return value
+            // An earlier try may have used them up. The channel answers a known nonce, and otherwise refuses the empty message.
+            guard request.http.method == .post, let repeated = named.bodyWithOnlyNonce else { throw missing.refusal }
+            do {
+                return try await write(repeated, [])
+            } catch let error as APIError where error.status == 400 {
+                throw missing.refusal
+            }
         }
     }
 

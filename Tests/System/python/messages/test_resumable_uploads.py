@@ -88,8 +88,9 @@ def test_edits_posts_and_scheduled_messages_take_uploads(club):
     edit = naming(first["attachments"][0]["id"], whole(ada, direct, b"two"))
     assert contents(ada.patch(f"/channels/{direct}/messages/{first['id']}", edit)) == [b"one", b"two"]
     forum = club.owner.post(f"/guilds/{club.guild}/channels", {"name": "help", "type": 15})["id"]
-    post = ada.post(f"/channels/{forum}/threads", {"name": "Map", "message": naming(whole(ada, forum, b"post"))})
-    assert contents(post["message"]) == [b"post"]
+    body = {"name": "Map", "message": {**naming(whole(ada, forum, b"post")), "nonce": "once", "enforce_nonce": True}}
+    post, again = [ada.post(f"/channels/{forum}/threads", body) for _ in range(2)]
+    assert contents(post["message"]) == [b"post"] and again["id"] == post["id"]
     later = {"channel_id": channel, "scheduled_timestamp": (datetime.now(UTC) + timedelta(days=1)).isoformat()}
     assert contents(ada.post("/users/@me/scheduled-messages", {**later, **naming(whole(ada, channel, b"later"))})) == [b"later"]
 

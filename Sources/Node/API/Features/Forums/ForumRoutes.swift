@@ -55,9 +55,7 @@ public struct ForumRoutes: Sendable {
     /// Who cannot even see the forum is refused before a file is read.
     func createPost(_ request: APIRequest) async throws -> APIResponse {
         let forum = try request.id("channel")
-        if request.contentType == "multipart/form-data" {
-            _ = try await services.channelReply(.get, on: forum, request)
-        }
+        _ = try await services.channelReply(.get, on: forum, request)
         func message(in body: JSON) -> JSON? { body["message"] }
         func newID() async throws -> ChannelID { try await services.owners.mintPostID(in: forum) }
         return try await services.withMessageBody(of: request, in: newID, message: message) { body, files, id in

@@ -70,23 +70,13 @@ public struct MessageFeature: Feature {
         _ request: APIRequest, _ operation: @Sendable ([Attachment]) -> ChannelOperation
     ) async throws -> APIResponse {
         let channel = try request.id("channel")
-        if request.contentType == "multipart/form-data" {
+        func visibleChannel(_: JSON) async throws -> ChannelID {
             _ = try await services.channelReply(.get, on: channel, request)
+            return channel
         }
-        func perform(_ body: JSON, _ files: [Attachment]) async throws -> APIResponse {
+        if request.contentType == "multipart/form-data" { _ = try await visibleChannel(.null) }
+        return try await services.withMessageBody(of: request, channel: visibleChannel) { body, files in
             try await services.perform(operation(files), on: channel, request, body: body)
         }
-        // The channel answers a known nonce with its message, and otherwise refuses this one as empty.
-        func earlier(_ body: JSON) async throws -> APIResponse? {
-            guard request.http.method == .post, body["enforce_nonce"] == true, let nonce = body["nonce"] else {
-                return nil
-            }
-            do {
-                return try await perform(["nonce": nonce, "enforce_nonce": true], [])
-            } catch let error as APIError where error.status == 400 {
-                return nil
-            }
-        }
-        return try await services.withMessageBody(of: request, channel: { _ in channel }, earlier: earlier, perform)
     }
 }

@@ -60,7 +60,15 @@ struct NamedUploads {
             files.append(MultipartForm.File(index: index, filename: nil, contentType: type, content: content))
         }
         let numbered = message.overlaid(with: ["attachments": .array(entries)])
-        let payload = message == body ? numbered : body.overlaid(with: ["message": numbered])
-        return MultipartForm(payload: payload, files: files)
+        return MultipartForm(payload: replacingMessage(by: numbered), files: files)
+    }
+
+    /// Nil unless the message enforces its nonce.
+    var bodyWithOnlyNonce: JSON? {
+        message["enforce_nonce"] == true ? replacingMessage(by: message.keeping(["nonce", "enforce_nonce"])) : nil
+    }
+
+    private func replacingMessage(by new: JSON) -> JSON {
+        message == body ? new : body.overlaid(with: ["message": new])
     }
 }
