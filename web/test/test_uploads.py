@@ -4,13 +4,15 @@ import base64
 import os
 import re
 import struct
+import threading
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from urllib.parse import urlsplit
 from urllib.request import urlopen
 
 from playwright.sync_api import expect
 from support import scenes
-from support.chat import log
+from support.chat import field, log, say
 from support.phone import PHONE
 from support.pictures import as_from_a_camera, png
 
@@ -58,9 +60,23 @@ def content(server, file):
     return urlopen(server.nodes[0].url + urlsplit(file["url"]).path).read()
 
 
-def pages_of(browser):
+@contextmanager
+def memory_of_pages(browser):
+    """Collects the peak resident sizes of the pages' processes. It reads them often, because Chromium resets the kernel's peak."""
     processes = browser.new_browser_cdp_session().send("SystemInfo.getProcessInfo")["processInfo"]
-    return [Path(f"/proc/{one['id']}") for one in processes if one["type"] == "renderer"]
+    files, sizes, done = [Path(f"/proc/{one['id']}/status") for one in processes if one["type"] == "renderer"], [], threading.Event()
+
+    def read():
+        while not done.wait(0.05):
+            for file in files:
+                with suppress(OSError):
+                    sizes.extend(int(size) * 1024 for size in re.findall(r"VmHWM:\s+(\d+)", file.read_text()))
+
+    threading.Thread(target=read).start()
+    try:
+        yield sizes
+    finally:
+        done.set()
 
 
 def test_ten_photos_are_small_and_pass_a_line_that_keeps_breaking(scene, chromium, tmp_path):
@@ -68,17 +84,18 @@ def test_ten_photos_are_small_and_pass_a_line_that_keeps_breaking(scene, chromiu
         photo = as_from_a_camera(base64.b64decode(camera.new_page().evaluate(PHOTO)), b"47.3 N\0")
     assert len(photo) > 3e6
     ada, ben, place = scene(**PHONE)
-    attach(ada, tmp_path, {f"{number}.jpg": photo for number in range(11)})
-    expect(ada.page.get_by_role("alert")).to_contain_text("only upload 10 files")
-    expect(ada.page.locator(".chosen img")).to_have_count(10)
-    ada.line.sent, ada.line.reset_every = 0, 500_000
-    send(ada)
-    expect(ada.page.get_by_role("progressbar")).to_have_count(1)
-    expect(ada.page.locator(".composer .problem")).to_have_count(0)
-    assert [(file["width"], file["height"]) for file in arrived(ben, place)] == [(1536, 2048)] * 10
-    expect(log(ada.page).get_by_role("button", name="Open image")).to_have_count(10)
+    with memory_of_pages(chromium) as sizes:
+        attach(ada, tmp_path, {f"{number}.jpg": photo for number in range(11)})
+        expect(ada.page.get_by_role("alert")).to_contain_text("only upload 10 files")
+        expect(ada.page.locator(".chosen img")).to_have_count(10)
+        ada.line.sent, ada.line.reset_every = 0, 500_000
+        send(ada)
+        expect(ada.page.get_by_role("progressbar")).to_have_count(1)
+        expect(ada.page.locator(".composer .problem")).to_have_count(0)
+        assert [(file["width"], file["height"]) for file in arrived(ben, place)] == [(1536, 2048)] * 10
+        expect(log(ada.page).get_by_role("button", name="Open image")).to_have_count(10)
     assert log(ada.page).locator(".pictures").bounding_box()["height"] < 400
-    peak = max(int(re.search(r"VmHWM:\s+(\d+)", (page / "status").read_text())[1]) * 1024 for page in pages_of(chromium))
+    peak = max(sizes)
     print(f"{ada.line.sent} bytes sent for {10 * len(photo)}; the page's peak is {peak}")
     assert 1e6 < ada.line.sent < 6e6 and peak < 300e6
 
@@ -90,11 +107,14 @@ def test_originals_and_pictures_that_are_no_photos_stay(scene, tmp_path):
     ada.until(lambda: [file.get("shrinks") for draft in ada.kept("drafts") for file in draft["files"]], [False])
     ada.page.reload()
     expect(ada.page.get_by_role("switch", name="Original quality")).to_be_checked()
+    send(ada)
+    assert arrived(ben, place)[0]["width"] == 4032
+    say(ben, place, "and the others?")
     screen = png(2400, 1800) + bytes(600_000)
     attach(ada, tmp_path, {"screen.png": screen, "misnamed.jpg": screen, "broken.jpg": b"\xff\xd8\xff" + bytes(600_000)})
     ada.check_access("draft with photos")
     send(ada)
-    assert [file.get("width") for file in arrived(ben, place)] == [4032, 2400, 2400, None]
+    assert [file.get("width") for file in arrived(ben, place)] == [2400, 2400, None]
 
 
 def test_an_upload_continues_after_silence_and_after_a_reload(scene, server, tmp_path):
@@ -122,6 +142,7 @@ def test_a_large_video_is_compressed_and_an_unplayable_one_says_so(scene, tmp_pa
     ada, ben, place = scene(**PHONE)
     padding = struct.pack(">I4s", 8 + (26 << 20), b"free") + bytes(26 << 20)
     attach(ada, tmp_path, {"odd.mov": b"no video", "clip.mp4": base64.b64decode(ben.page.evaluate(VIDEO)) + padding})
+    field(ada.page).fill("a caption")
     ada.page.get_by_role("button", name="Compress").tap()
     expect(ada.page.locator(".chosen li")).to_have_count(2)
     expect(ada.page.locator(".composer .problem")).to_have_count(0)
@@ -156,3 +177,25 @@ def test_back_keeps_a_recording_as_a_voice_message(scene):
     expect(ada.page.locator(".composer")).to_contain_text("voice-message")
     send(ada)
     assert arrived(ben, place)[0]["waveform"]
+
+
+def test_a_message_that_an_earlier_version_has_stored_is_sent(scene, server):
+    ada, ben, place = scene()
+    ada.page.evaluate(
+        """async (channel) => {
+            const { id } = await (await fetch("/api/v10/users/@me")).json();
+            const opening = indexedDB.open((await indexedDB.databases()).find(({ name }) => name.includes(id)).name);
+            await new Promise((done) => { opening.onsuccess = done; });
+            const writing = opening.result.transaction(["jobs", "files"], "readwrite");
+            writing.objectStore("files").put({ key: "file", bytes: new Uint8Array(300000).fill(97).buffer });
+            writing.objectStore("jobs").put({
+                key: "job", channel, writtenAt: 1, place: { epoch: 0, seq: 0 }, deed: "send", content: "", reply: null,
+                files: [{ key: "file", name: "list.txt", size: 300000, type: "text/plain", description: "To pack" }],
+            });
+            await new Promise((done) => { writing.oncomplete = done; });
+        }""",
+        place["channel"],
+    )
+    ada.page.reload()
+    [file] = arrived(ben, place)
+    assert (file["filename"], file["description"], content(server, file)) == ("list.txt", "To pack", b"a" * 300_000)

@@ -1,5 +1,6 @@
 import type { Database } from "../database/database";
 import type { Id } from "../model/types";
+import { fileOf, storeFiles } from "./file-memory";
 import type { Draft, DraftFile } from "./outbox";
 import { newKey, type StoredFile } from "./queue";
 
@@ -42,21 +43,22 @@ export class DatabaseDraftStorage implements DraftStorage {
     const written = this.#written.get(channel) ?? new Map<string, File>();
     const files = (draft?.files ?? []).map(({ file, ...more }) => ({ file, more, key: this.#keyOf(file) }));
     const present = new Map(files.map(({ key, file }) => [key, file]));
-    const added = files.filter(({ key }) => !written.has(key));
-    const bytes = await Promise.all(added.map(async ({ key, file }) => ({ key, bytes: await file.arrayBuffer() })));
-    // Reading a file takes a moment: a draft that was sent meanwhile must not come back.
-    if (this.#latest.get(channel) !== token) return;
-    this.#written.set(channel, present);
-    const metadata = files.map(({ key, more, file: { name, size, type } }) => ({ key, name, size, type, ...more }));
-    await this.#database.write([
-      ...bytes.map((put) => ({ shelf: "files" as const, put })),
-      ...[...written.keys()]
-        .filter((key) => !present.has(key))
-        .map((key) => ({ shelf: "files" as const, delete: key })),
-      draft
-        ? { shelf: "drafts", put: { ...draft, key: channel, files: metadata } }
-        : { shelf: "drafts", delete: channel },
-    ]);
+    const added = [...present].filter(([key]) => !written.has(key));
+    await storeFiles(added, async (puts) => {
+      // Reading a file takes a moment: a draft that was sent meanwhile must not come back.
+      if (this.#latest.get(channel) !== token) return;
+      this.#written.set(channel, present);
+      const metadata = files.map(({ key, more, file: { name, size, type } }) => ({ key, name, size, type, ...more }));
+      await this.#database.write([
+        ...puts,
+        ...[...written.keys()]
+          .filter((key) => !present.has(key))
+          .map((key) => ({ shelf: "files" as const, delete: key })),
+        draft
+          ? { shelf: "drafts", put: { ...draft, key: channel, files: metadata } }
+          : { shelf: "drafts", delete: channel },
+      ]);
+    });
   }
 
   #keyOf(file: File): string {
@@ -74,7 +76,7 @@ export class DatabaseDraftStorage implements DraftStorage {
       if (!file) {
         const stored = await this.#database.get<{ bytes: ArrayBuffer }>("files", key);
         if (!stored) continue;
-        file = new File([stored.bytes], name, { type });
+        file = fileOf(stored.bytes, name, type);
       }
       this.#keys.set(file, key);
       written.set(key, file);

@@ -1,4 +1,5 @@
 import type { Database } from "../database/database";
+import { storeFiles } from "./file-memory";
 import type { Job } from "./queue";
 
 /** The storage of unfinished jobs: IndexedDB, or memory where that is missing. */
@@ -24,11 +25,10 @@ export class DatabaseJobStorage implements JobStorage {
   }
 
   async put(job: Job, files: ReadonlyMap<string, Blob> = new Map()): Promise<void> {
-    const read = [...files].map(async ([key, blob]) => ({ key, bytes: await blob.arrayBuffer() }));
-    const puts = (await Promise.all(read)).map((file) => ({ shelf: "files" as const, put: file }));
-    // It may have been sent before its files were read.
-    if (this.#done.has(job.key)) return;
-    await this.#database.write([...puts, { shelf: "jobs", put: job }]);
+    await storeFiles([...files], async (puts) => {
+      // It may have been sent before its files were read.
+      if (!this.#done.has(job.key)) await this.#database.write([...puts, { shelf: "jobs", put: job }]);
+    });
   }
 
   async delete(job: Job): Promise<void> {

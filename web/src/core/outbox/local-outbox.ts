@@ -6,6 +6,7 @@ import { summaryOf } from "../model/summary";
 import type { Emoji, Id, Message } from "../model/types";
 import { batch, Cell } from "../reactive";
 import { applyPending } from "./apply-pending";
+import { fileOf, oneAtATime } from "./file-memory";
 import type { JobResult, JobSender } from "./job-sender";
 import { type JobStorage, MemoryJobStorage } from "./job-storage";
 import type { Draft, FailedAction, Outbox, PendingMessage } from "./outbox";
@@ -319,8 +320,7 @@ export class LocalOutbox implements Outbox {
     for (const job of this.#jobs.get()) {
       if (job.deed !== "send" || job.files.every(({ key }) => this.#blobs.has(key))) continue;
       try {
-        const files = await this.#filesOf(job);
-        for (const [index, { key }] of job.files.entries()) this.#blobs.set(key, files[index] as File);
+        await this.#filesOf(job);
         this.#jobs.update((jobs) => [...jobs]);
       } catch {
         // It is told when the message is to be sent.
@@ -423,10 +423,16 @@ export class LocalOutbox implements Outbox {
             .catch(() => false))
         )
           return blob;
-        const bytes = await this.#storage.file(key).catch(() => undefined);
-        if (!bytes) throw new ApiError(-1, unreadableFileCode, "The file cannot be read.");
-        // `#loadFiles` may have been faster, and a photo is decoded once for each object.
-        return (!blob && this.#blobs.get(key)) || new File([bytes], name, { type });
+        return oneAtATime(async () => {
+          // Another call may have read it meanwhile.
+          const read = this.#blobs.get(key);
+          if (read && read !== blob) return read;
+          const bytes = await this.#storage.file(key).catch(() => undefined);
+          if (!bytes) throw new ApiError(-1, unreadableFileCode, "The file cannot be read.");
+          const file = fileOf(bytes, name, type);
+          if (this.#find(job.key)) this.#blobs.set(key, file);
+          return file;
+        });
       }),
     );
   }

@@ -1,3 +1,5 @@
+import { oneAtATime } from "../outbox/file-memory";
+
 /** A photo of more bytes is encoded again, by the first step that reaches this size, or else by the last. */
 const targetBytes = 500_000;
 /** `side` limits the shorter side, so that a panorama or a long screenshot stays readable. */
@@ -23,11 +25,11 @@ let queue: Promise<unknown> = Promise.resolve();
 /** Only cameras' formats shrink. The others may be animated, transparent, or screenshots that must stay sharp. */
 export const mayShrink = ({ type, size }: Blob): boolean => /^image\/(jpeg|hei[cf])$/.test(type) && size > targetBytes;
 
-/** Decodes each picture once, and one at a time. */
+/** Decodes each picture once. Pictures wait in a queue of their own, so that saving a draft waits for only one. */
 export function copiesOf(picture: Blob): Promise<Copies> {
   let copies = cache.get(picture);
   if (!copies) {
-    copies = queue.then(() => makeCopies(picture)).catch(() => ({}));
+    copies = queue.then(() => oneAtATime(() => makeCopies(picture))).catch(() => ({}));
     queue = copies;
     cache.set(picture, copies);
   }
@@ -41,7 +43,9 @@ export async function shrink(file: File): Promise<File> {
 }
 
 async function makeCopies(picture: Blob): Promise<Copies> {
-  if (!readsCanvas() || (await pixelsOf(picture)) > maxPixels) return {};
+  // The start of a file usually has its size, and an image keeps its bytes until it is collected.
+  const pixels = (await pixelsOf(picture.slice(0, 256 << 10, picture.type))) || (await pixelsOf(picture));
+  if (!readsCanvas() || pixels > maxPixels) return {};
   const shrinks = mayShrink(picture) && (await isPhoto(picture));
   const bitmap = await createImageBitmap(picture);
   let canvas: HTMLCanvasElement;
@@ -94,7 +98,8 @@ function scaled(source: ImageBitmap | HTMLCanvasElement, side: number): HTMLCanv
   const canvas = Object.assign(document.createElement("canvas"), { width, height });
   const context = canvas.getContext("2d", { willReadFrequently: true });
   if (!context) throw new Error("The canvas is too large.");
-  context.imageSmoothingQuality = "high";
+  // Down to half the size, the plain filter skips no pixel and needs no copies.
+  if (share < 0.5) context.imageSmoothingQuality = "high";
   context.drawImage(source, 0, 0, width, height);
   // Makes the browser draw now, so that the source's memory can go.
   context.getImageData(0, 0, 1, 1);

@@ -3,6 +3,7 @@ import test from "node:test";
 import { ApiError } from "../api/api";
 import type { Upload, UploadRequest } from "../api/upload";
 import { sendResumably } from "./resumable";
+import { TusClient } from "./tus";
 
 let nonces = 0;
 
@@ -18,7 +19,8 @@ function scene(faults: Record<number, ApiError>, offset = 0) {
   const file = Object.assign(new Blob([new Uint8Array(100_000)]), { name: "map" }) as File;
   nonces += 1;
   const message = { channel: "1", path: "/messages", nonce: `${nonces}`, files: [{ file }], body: () => ({}) };
-  return { requests, send: () => sendResumably(upload as Upload, message) };
+  const cancel = () => new TusClient(upload as Upload, message).cancel();
+  return { requests, cancel, send: () => sendResumably(upload as Upload, message) };
 }
 
 const lost = new ApiError(0, 0, "");
@@ -53,8 +55,11 @@ test("an older node gets a form, whichever request meets it", async () => {
   }
 });
 
-test("a refused message leaves no upload", async () => {
-  const { requests, send } = scene({ 3: new ApiError(403, 50013, "") });
+test("a refused message keeps its uploads for a retry, until it is given up", async () => {
+  const refusal = new ApiError(403, 50013, "");
+  const { requests, send, cancel } = scene({ 3: refusal, 4: refusal });
   await assert.rejects(send());
-  assert.deepEqual(requests, [...whole, "DELETE u"]);
+  await assert.rejects(send());
+  cancel();
+  assert.deepEqual(requests, [...whole, "POST messages", "DELETE u"]);
 });

@@ -3,7 +3,7 @@ import type { Upload } from "../api/upload";
 import type { DraftFile } from "../outbox/outbox";
 import { shrink } from "./photos";
 import { type FileMessage, payloadOf, sendForm, sizeOf, timeoutOf } from "./send-files";
-import { isTransient, TusClient } from "./tus";
+import { TusClient } from "./tus";
 
 /** Up to this size, sending again costs less than the requests of resumable uploads. */
 const smallBytes = 64 << 10;
@@ -43,8 +43,8 @@ export async function sendResumably<T>(upload: Upload, chosen: FileMessage): Pro
     tus.forget();
     return sent;
   } catch (error) {
-    if (isTransient(error)) throw error;
-    tus.cancel();
+    // After any other failure they stay for the next try.
+    if (signal?.aborted || needsForm(error)) tus.cancel();
     if (!needsForm(error)) throw error;
     return sendForm(upload, message);
   }

@@ -21,6 +21,11 @@ export async function sendFiles<T>(upload: Upload, message: FileMessage): Promis
   return (module?.sendResumably ?? sendForm)<T>(upload, message);
 }
 
+/** Deletes what has been uploaded of a message that will not be sent. */
+export function cancelUploads(upload: Upload, channel: Id, nonce: string): void {
+  import("./tus").then(({ TusClient }) => new TusClient(upload, { channel, nonce }).cancel()).catch(() => {});
+}
+
 export function sendForm<T>(upload: Upload, message: FileMessage): Promise<T> {
   const body = new FormData();
   body.append("payload_json", payloadOf(message));

@@ -3,6 +3,8 @@ import type { Upload, UploadRequest } from "../api/upload";
 import { persisted } from "../persisted";
 import type { FileMessage } from "./send-files";
 
+type Owner = Pick<FileMessage, "channel" | "nonce" | "signal">;
+
 interface Begun {
   readonly nonce: string;
   readonly key: string;
@@ -25,18 +27,18 @@ const maxFailures = 4;
 const unknownUploadCode = 910150;
 
 /** Whether the upload can go on later. */
-export function isTransient(error: unknown): boolean {
+function isTransient(error: unknown): boolean {
   return error instanceof ApiError && ([0, 401, 429].includes(error.status) || error.status >= 500);
 }
 
 /** Uploads the files of one message by the tus protocol (docs/api/uploads.md). */
 export class TusClient {
   readonly #upload: Upload;
-  readonly #message: FileMessage;
+  readonly #message: Owner;
   /** A proxy may drop all of a broken request, so chunks must become small enough to pass between two breaks. */
   #chunkSize = chunkBytes.first;
 
-  constructor(upload: Upload, message: FileMessage) {
+  constructor(upload: Upload, message: Owner) {
     this.#upload = upload;
     this.#message = message;
   }

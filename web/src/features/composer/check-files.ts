@@ -16,13 +16,15 @@ export function checkFiles(
   const fitting: DraftFile[] = [];
   if (!(client.store.permissions({ channel }) & Permission.attachFiles)) return { fitting, refused: t.noFiles };
   const limits = client.limits.get();
-  const room = limits.files - client.drafts.get(channel).files.length;
+  const chosen = client.drafts.get(channel).files;
+  const room = limits.files - chosen.length;
+  const shrinks = chosen.every((one) => one.shrinks !== false);
   let refused = folder && t.folder(folder);
   for (const file of files) {
     if (file.size > limits.fileSize) refused = t.tooLarge({ name: file.name, size: formatBytes(limits.fileSize) });
     else if (file.size === 0) refused = t.empty(file.name);
     else if (fitting.length >= room) refused = t.tooMany(limits.files);
-    else fitting.push({ file });
+    else fitting.push({ file, shrinks });
   }
   return { fitting, refused, tooLarge: files.filter(({ size }) => size > limits.fileSize) };
 }

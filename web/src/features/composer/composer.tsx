@@ -102,7 +102,8 @@ function ComposerForm({ channel, name, onSent, onEditLast, ref }: ComposerProps)
   const sendTyping = useSendTyping(channel);
   const write = (next: string) => {
     setText(next);
-    setProblem(undefined);
+    // Typing a caption keeps the offer to compress.
+    if (!problem?.tooLarge?.length) setProblem(undefined);
     change({ content: toWire(next, mentionables.get().names) });
     if (next.trim()) sendTyping();
   };

@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { type SyntheticEvent, useState } from "react";
 import { fileStrings } from "strings/file";
 import type { Attachment } from "../../core/model/types";
 import { AnimatedImage } from "../../ui/animated-image";
@@ -109,8 +109,14 @@ function Other({ file }: { file: Attachment }) {
   const t = useStrings(fileStrings);
   const [isShown, setShown] = useState(false);
   const isHidden = isCovered(file) && !isShown;
-  const [isUnplayable, setUnplayable] = useState(false);
-  const kind = kindOf(file);
+  const [plays, setPlays] = useState<"all" | "sound" | "nothing">("all");
+  const kind = plays === "sound" ? "sound" : kindOf(file);
+  // A failed download gives the same error as an unknown format, so the server is asked.
+  const onError = async ({ currentTarget: { error } }: SyntheticEvent<HTMLMediaElement>) => {
+    if (error?.code === MediaError.MEDIA_ERR_NETWORK) return;
+    const response = await fetch(file.url, { method: "HEAD", cache: "no-store" }).catch(() => undefined);
+    if (response?.ok) setPlays("nothing");
+  };
   const { width, height } = fitWithin(file.width || 16, file.height || 9, maxSize);
   const size = file.width ? { width, aspectRatio: `${width} / ${height}` } : { aspectRatio: "16 / 9" };
   if (isHidden) {
@@ -135,7 +141,7 @@ function Other({ file }: { file: Attachment }) {
       </div>
     );
   }
-  if (isUnplayable) return <FileCard file={file} note={t.unplayable} />;
+  if (plays === "nothing") return <FileCard file={file} note={t.unplayable} />;
   if (kind === "video") {
     return (
       // biome-ignore lint/a11y/useMediaCaption: people send films without captions
@@ -145,8 +151,8 @@ function Other({ file }: { file: Attachment }) {
         playsInline
         preload="metadata"
         // Without the picture's codec, a browser plays the sound and reports no error.
-        onLoadedMetadata={({ currentTarget }) => setUnplayable(!currentTarget.videoWidth)}
-        onError={() => setUnplayable(true)}
+        onLoadedMetadata={({ currentTarget }) => currentTarget.videoWidth || setPlays(file.width ? "nothing" : "sound")}
+        onError={onError}
         src={file.url}
         style={size}
         aria-label={file.description || file.filename}
@@ -157,11 +163,14 @@ function Other({ file }: { file: Attachment }) {
     return (
       <figure className="sound">
         <figcaption>
-          <b>{file.filename}</b> <small>{formatBytes(file.size)}</small>
+          <a href={file.url} download={file.filename}>
+            {file.filename}
+          </a>{" "}
+          <small>{formatBytes(file.size)}</small>
         </figcaption>
         {/* biome-ignore lint/a11y/useMediaCaption: people send sounds without captions */}
         <audio
-          onError={() => setUnplayable(true)}
+          onError={onError}
           controls
           preload="metadata"
           src={file.url}

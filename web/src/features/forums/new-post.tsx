@@ -8,6 +8,7 @@ import { Permission } from "../../core/model/permissions";
 import type { Channel } from "../../core/model/types";
 import type { Draft } from "../../core/outbox/outbox";
 import { client } from "../../core/start";
+import { cancelUploads } from "../../core/uploads/send-files";
 import { Button, IconButton } from "../../ui/button";
 import { Field } from "../../ui/field";
 import { navigate } from "../../ui/router";
@@ -74,12 +75,15 @@ export function NewPost({ forum, onClose, onPosted }: NewPostProps) {
     setChosen(draft.post?.tags ?? []);
   }
 
+  const dropUploads = () => draft.post?.nonce && cancelUploads(client.upload, id, draft.post.nonce);
   /** Returns false while the post is on its way, when a change would be lost. */
   const change = (part: Partial<Draft>, solved: keyof Problems) => {
     if (sending) return false;
+    dropUploads();
     client.drafts.set(id, { ...client.drafts.get(id), post: { title, tags }, ...part });
     setKnown(client.drafts.get(id));
-    setProblems((now) => ({ ...now, [solved]: undefined }));
+    // Typing keeps the offer to compress.
+    if (oversized.length === 0 || part.content === undefined) setProblems((now) => ({ ...now, [solved]: undefined }));
     return true;
   };
   const addFiles = (files: readonly File[], folders?: readonly string[]) => {
@@ -126,6 +130,7 @@ export function NewPost({ forum, onClose, onPosted }: NewPostProps) {
   latest.current = send;
   const submit = () => whenEmojiLoaded(text, () => latest.current());
   const discard = () => {
+    dropUploads();
     client.drafts.set(id, emptyDraft);
     onClose();
     if (client.drafts.get(id) !== draft) toast(t.discarded, { label: t.undo, run: () => client.drafts.set(id, draft) });

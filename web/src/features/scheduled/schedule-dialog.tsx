@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { useRef, useState } from "react";
 import { scheduledStrings } from "strings/scheduled";
 import { scheduledEntryStrings } from "strings/scheduledEntry";
 import type { BodyOf } from "../../core/api/route-types";
@@ -7,7 +7,7 @@ import { type Id, silentFlag } from "../../core/model/types";
 import { expandBuiltIn } from "../../core/outbox/built-in";
 import type { Draft } from "../../core/outbox/outbox";
 import { client } from "../../core/start";
-import { sendFiles } from "../../core/uploads/send-files";
+import { cancelUploads, sendFiles } from "../../core/uploads/send-files";
 import { TextField } from "../../ui/field";
 import { useStrings } from "../../ui/strings";
 import { TimeDialog } from "../../ui/time-dialog";
@@ -49,10 +49,17 @@ export function ScheduleDialog({ channel, onClose }: { channel: Id; onClose(): v
   const [draft] = useState(() => client.drafts.get(channel));
   // A second try after a lost answer must not schedule it twice.
   const [nonce] = useState(() => crypto.getRandomValues(new Uint32Array(2)).join(""));
+  const request = useRef<ReturnType<typeof post>>(null);
+  // An upload goes on without the dialog, but nobody can retry it.
+  const close = () => {
+    request.current?.catch(() => cancelUploads(client.upload, channel, nonce));
+    onClose();
+  };
   const typed = typedOf(draft.content, channel);
   const schedule = async (scheduled_timestamp: string) => {
     const message = { ...(await outgoing(typed, channel)), channel_id: channel, scheduled_timestamp, nonce };
-    const { send_at_timestamp } = await post(message, draft);
+    request.current = post(message, draft);
+    const { send_at_timestamp } = await request.current;
     // Its author may have closed the dialog during an upload, and written on.
     if (client.drafts.get(channel).content === draft.content) client.drafts.set(channel, { content: "", files: [] });
     refresh();
@@ -64,7 +71,7 @@ export function ScheduleDialog({ channel, onClose }: { channel: Id; onClose(): v
       confirmLabel={t.confirm}
       failed={t.notScheduled}
       onConfirm={schedule}
-      onClose={onClose}
+      onClose={close}
     >
       <p className="dialog-quote" dir="auto">
         {typed || draft.files.map(({ file }) => file.name).join(", ")}
