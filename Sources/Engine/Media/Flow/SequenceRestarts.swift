@@ -16,19 +16,20 @@ struct SequenceRestarts {
 
     /// Renumbers a packet that continues the stream. Otherwise it returns false, and the packet goes to `hold`.
     mutating func accept(_ header: inout RTPHeader, at now: Microseconds) -> Bool {
-        let (sequence, timestamp) = (header.sequence &+ offset.sequence, header.timestamp &+ offset.timestamp)
+        let sequence = header.sequence &+ offset.sequence
         let step = newest.map { Int(Int16(bitPattern: sequence &- $0.sequence)) } ?? 1
         if step > 0 {
             guard step <= Self.jumpLimit else { return false }
             missing = ~((~missing << step) | 1)
-            newest = (sequence, timestamp, now)
+            closeJump(to: header.timestamp, at: now)
+            newest = (sequence, header.timestamp &+ offset.timestamp, now)
             if !held.isEmpty { held = [] }
         } else {
             let bit: UInt64 = 1 << -step
             guard missing & bit != 0 else { return false }
             missing &= ~bit
         }
-        (header.sequence, header.timestamp) = (sequence, timestamp)
+        (header.sequence, header.timestamp) = (sequence, header.timestamp &+ offset.timestamp)
         return true
     }
 
@@ -40,13 +41,18 @@ struct SequenceRestarts {
         if step > 0 { held.append(packet) }
         guard held.count == Self.run, let newest else { return [] }
         var packets = held
-        let pause = ticks(in: min(now - newest.at, 3_600_000_000), rate: 48_000)
-        let heldTime = packet.header.timestamp &- packets[0].header.timestamp
-        // Whole frames of 20 ms, as recorders expect.
-        let gap = max(1, (pause - min(pause, heldTime)) / 960) * 960
         offset.sequence = newest.sequence &+ 1 &- packets[0].header.sequence
-        offset.timestamp = newest.timestamp &+ gap &- packets[0].header.timestamp
         for index in packets.indices { _ = accept(&packets[index].header, at: now) }
         return packets
+    }
+
+    /// Timestamps may begin again too, and a browser discards sound from the past.
+    private mutating func closeJump(to timestamp: UInt32, at now: Microseconds) {
+        guard let newest else { return }
+        // Whole frames of 20 ms, as recorders expect.
+        let frames = max(1, (now - newest.at) / 20_000)
+        let step = Int(Int32(bitPattern: timestamp &+ offset.timestamp &- newest.timestamp))
+        guard step <= 0 || step > (frames + Self.jumpLimit) * 960 else { return }
+        offset.timestamp = newest.timestamp &+ UInt32(truncatingIfNeeded: frames * 960) &- timestamp
     }
 }

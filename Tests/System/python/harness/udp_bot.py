@@ -35,14 +35,16 @@ class UDPBot:
     def __exit__(self, *_):
         self.udp.close()
 
-    def send(self, frame):
+    def send(self, frame, timestamp=None):
         self.sent += 1
-        head, nonce = struct.pack(">BBHII", 0x80, 120, self.sent % 65536, 960 * self.sent, self.ready["ssrc"]), self.sent.to_bytes(4)
+        timestamp = 960 * self.sent if timestamp is None else timestamp
+        head, nonce = struct.pack(">BBHII", 0x80, 120, self.sent % 65536, timestamp, self.ready["ssrc"]), self.sent.to_bytes(4)
         self.udp.send(head + self.cipher.encrypt(nonce + bytes(8), frame, head) + nonce)
 
     def receive(self):
         """The next packet's sequence number and frame."""
         packet = self.udp.recv(2048)
+        self.heard_timestamp = int.from_bytes(packet[4:8])
         return int.from_bytes(packet[2:4]), self.cipher.decrypt(packet[-4:] + bytes(8), packet[12:-4], packet[:12])
 
 

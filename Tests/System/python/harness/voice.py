@@ -38,6 +38,7 @@ class VoiceSocket:
         endpoint = f"127.0.0.1:{node.client}/voice" if node else invitation["endpoint"]
         self.socket = connect(f"ws://{endpoint}/?v=8", proxy=None, open_timeout=TIMEOUT, close_timeout=1, max_queue=None).__enter__()
         Gateway.opened.append(self)
+        self.passed = []
         self.expect(8)
         if invitation:
             self.send(op, {"server_id": invitation["guild_id"] or invitation["channel_id"], "token": invitation["token"], **more})
@@ -46,7 +47,7 @@ class VoiceSocket:
 
     def expect(self, op, **fields):
         while (payload := json.loads(self.socket.recv(TIMEOUT)))["op"] != op or any(payload["d"][key] != fields[key] for key in fields):
-            pass
+            self.passed.append(payload)
         return payload
 
     def admitted(self):

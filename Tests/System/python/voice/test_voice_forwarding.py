@@ -36,6 +36,17 @@ def test_a_bot_without_use_vad_is_heard_whole_and_once_however_it_numbers_its_so
             assert [next_sound(ear) for _ in range(10)] == [b"song %d, %d" % (song, index) for index in dict.fromkeys(order)]
 
 
+def test_a_bots_timestamps_never_go_back_or_leap(club):
+    channel = room(club)
+    with UDPBot(club.owner, club.guild, channel) as player, UDPBot(club.member, club.guild, channel) as ear:
+        times = []
+        for timestamp in 96_000, 96_960, 0, 960, 1 << 30, 0:
+            player.send(b"a word", timestamp)
+            next_sound(ear)
+            times.append(ear.heard_timestamp)
+        assert times == sorted(set(times)) and times[-1] < 1 << 30
+
+
 def test_silent_microphones_keep_nobody_out(club):
     channel = room(club)
     with ExitStack() as stack:
@@ -66,7 +77,7 @@ def test_a_moderators_mute_silences_a_stream_and_ones_own_does_not(club):
 def test_marks_priority_and_demand_follow_the_room(club):
     async def scene(owner, member):
         await owner.connect()
-        assert (await told(owner, 101, user_id=club.member.id))["connection"] == "connecting"
+        assert [one["d"]["connection"] for one in owner.voice.passed if one["op"] == 101] == ["connecting"] * 2
         assert await told(owner, 104) == {"source": "camera", "height": 0}
         member.voice.send(5, {"speaking": 5})
         await member.connect()
