@@ -140,7 +140,8 @@ export class Peer {
       const wanted = { ...parameters, encodings };
       if (source === "screen")
         wanted.degradationPreference = stream.streamMode === "text" ? "maintain-resolution" : "maintain-framerate";
-      if (JSON.stringify(wanted) !== JSON.stringify(parameters)) await sender.setParameters(wanted);
+      // A browser that refuses sends as before, which is no reason to end the call.
+      if (JSON.stringify(wanted) !== JSON.stringify(parameters)) await sender.setParameters(wanted).catch(console.warn);
     }
   }
 

@@ -1,5 +1,6 @@
 import type { Payload } from "../../core/gateway/payloads";
 import type { Id } from "../../core/model/types";
+import { onActivity } from "./activity";
 import { hasOnlyLoopback } from "./codecs";
 import { type DesiredMedia, Peer, type PeerDeps } from "./peer";
 import type { Source } from "./tracks";
@@ -14,6 +15,8 @@ const Op = {
   quality: 101,
   limit: 102,
   codec: 103,
+  demand: 104,
+  activity: 105,
 } as const;
 const answerTimeoutMs = 15_000;
 /** How long the media may be silent too, once the socket is. It lets them follow a router's new address by themselves. */
@@ -58,6 +61,7 @@ export class VoiceConnection {
   isOnLoopback = false;
   readonly socket: VoiceSocket;
   readonly #deps: VoiceConnectionDeps;
+  readonly #stopActivity = onActivity(() => this.socket.send(Op.activity, {}));
   #ready: Ready | undefined;
   #peer: Peer | undefined;
   /** The offers that wait for their answers. All but the last are those of replaced peers. */
@@ -101,6 +105,10 @@ export class VoiceConnection {
     else if (op === Op.limit) this.#deps.onLimit(d as { code: string });
     else if (op === Op.codec) {
       this.#peer?.fallBackToVP8((d as { source: Source }).source);
+      this.update();
+    } else if (op === Op.demand) {
+      const { source, height } = d as { source: Source; height: number };
+      this.#peer?.setDemand(source, height);
       this.update();
     }
   }
@@ -173,6 +181,7 @@ export class VoiceConnection {
 
   #hangUp(): void {
     this.#isClosed = true;
+    this.#stopActivity();
     clearTimeout(this.#answerTimer);
     this.socket.close();
   }
