@@ -115,7 +115,7 @@ bool commands_open(void) {
 enum command commands_receive(void) {
     unsigned char byte;
     while (recv(command_socket, &byte, 1, 0) == 1)
-        if (byte >= COMMAND_DOWN && byte <= COMMAND_MUTE) return byte;
+        if (byte >= COMMAND_DOWN && byte <= COMMAND_DEAFEN) return byte;
     return COMMAND_NONE;
 }
 

@@ -1,4 +1,4 @@
-// Flux Talk Key tells the web client about two keys while another program has the focus. See docs/using/talk-key.md.
+// Flux Talk Key tells the web client about three keys while another program has the focus. See docs/using/talk-key.md.
 #include <errno.h>
 #include <stdarg.h>
 #include <stdlib.h>
@@ -15,6 +15,7 @@ static const char usage[] = "Usage: flux-talk-key [COMMAND]\n\n"
 #ifndef _WIN32
                             "  down, up   Presses or releases the talk key of the running program.\n"
                             "  mute       Mutes or unmutes.\n"
+                            "  deafen     Deafens or undeafens.\n"
 #endif
     ;
 
@@ -56,8 +57,8 @@ static void save(const struct settings *settings) {
 }
 
 static int send_command(const char *word) {
-    static const char *const words[] = {[COMMAND_DOWN] = "down", [COMMAND_UP] = "up", [COMMAND_MUTE] = "mute"};
-    for (enum command command = COMMAND_DOWN; command <= COMMAND_MUTE; command++) {
+    static const char *const words[] = {[COMMAND_DOWN] = "down", [COMMAND_UP] = "up", [COMMAND_MUTE] = "mute", [COMMAND_DEAFEN] = "deafen"};
+    for (enum command command = COMMAND_DOWN; command <= COMMAND_DEAFEN; command++) {
         if (strcmp(word, words[command]) != 0) continue;
         if (!commands_send(command)) fail("No running Flux Talk Key took the command.");
         return 0;
@@ -79,7 +80,7 @@ int main(int count, char **arguments) {
     if (!has_window && !settings.origin_count) fail("No server is chosen yet. Start this program once without a command.");
     // The port comes first: whoever has it is the only copy that runs, and may replace the socket for commands.
     if (!server_open()) fail("Could not listen on " HOST ". Is Flux Talk Key running already?");
-    if (!commands_open()) puts("The commands down, up and mute will not work: their socket could not be made.");
+    if (!commands_open()) puts("The commands down, up, mute and deafen will not work: their socket could not be made.");
     bool has_keys = keys_open();
 
     for (bool needs_setup = !settings.origin_count;; needs_setup = true) {

@@ -109,9 +109,9 @@ static void read_request(struct connection *connection, const struct settings *s
 }
 
 void server_run(const struct settings *settings, bool has_window) {
-    enum { TALK, MUTE };
-    const int keys[] = {[TALK] = settings->talk, [MUTE] = settings->mute};
-    bool is_held_by_command = false, was_talking = false, was_mute_down = true;
+    enum { TALK, MUTE, DEAFEN, COUNT };
+    const int keys[] = {[TALK] = settings->talk, [MUTE] = settings->mute, [DEAFEN] = settings->deafen};
+    bool is_held_by_command = false, was_talking = false, was_mute_down = true, was_deafen_down = true;
     uint64_t next_repeat = 0;
     // Commands from the time of the setup are outdated.
     while (commands_receive() != COMMAND_NONE) continue;
@@ -119,6 +119,7 @@ void server_run(const struct settings *settings, bool has_window) {
     while (!(has_window && console_has_enter())) {
         for (enum command command; (command = commands_receive()) != COMMAND_NONE;) {
             if (command == COMMAND_MUTE) broadcast("data: mute\n\n");
+            else if (command == COMMAND_DEAFEN) broadcast("data: deafen\n\n");
             else is_held_by_command = command == COMMAND_DOWN;
         }
         // A `down` whose `up` was lost must not open the microphone in a later call.
@@ -127,15 +128,17 @@ void server_run(const struct settings *settings, bool has_window) {
         EACH_CONNECTION(connection) if (connection->state == REQUESTING) read_request(connection, settings);
         if (page_count() == 0) {
             // A key that is already down when a page comes is no press.
-            was_mute_down = true;
+            was_mute_down = was_deafen_down = true;
             pause_for(IDLE_POLL_MS);
             continue;
         }
 
-        bool is_down[2];
-        keys_read(2, keys, is_down);
+        bool is_down[COUNT];
+        keys_read(COUNT, keys, is_down);
         if (is_down[MUTE] && !was_mute_down) broadcast("data: mute\n\n");
         was_mute_down = is_down[MUTE];
+        if (is_down[DEAFEN] && !was_deafen_down) broadcast("data: deafen\n\n");
+        was_deafen_down = is_down[DEAFEN];
         bool is_talking = is_down[TALK] || is_held_by_command;
         if (is_talking != was_talking || now() >= next_repeat) {
             broadcast(is_talking ? "data: down\n\n" : "data: up\n\n");

@@ -1,4 +1,4 @@
-// Reports the two keys to pages, as server-sent events on the loopback.
+// Reports the chosen keys to pages, as server-sent events on the loopback.
 #pragma once
 #include "settings.h"
 

@@ -65,6 +65,7 @@ static bool parse_line(const char *line, struct settings *settings) {
     char origin[ORIGIN_SIZE];
     if (strncmp(line, "talk ", 5) == 0) return parse_key(line + 5, &settings->talk);
     if (strncmp(line, "mute ", 5) == 0) return parse_key(line + 5, &settings->mute);
+    if (strncmp(line, "deafen ", 7) == 0) return parse_key(line + 7, &settings->deafen);
     if (strncmp(line, "server ", 7) == 0) return origin_parse(line + 7, origin) && settings_add(settings, origin);
     return !*line || *line == '#';
 }
@@ -88,5 +89,7 @@ int settings_parse(const char *text, size_t length, struct settings *settings) {
 void settings_format(const struct settings *settings, char text[MAX_SETTINGS_BYTES]) {
     _Static_assert(MAX_ORIGINS * (sizeof "server \n" + ORIGIN_SIZE) + 64 < MAX_SETTINGS_BYTES, "all lines fit");
     text += sprintf(text, "talk %d\nmute %d\n", settings->talk, settings->mute);
+    // Older copies refuse a file with this line.
+    if (settings->deafen) text += sprintf(text, "deafen %d\n", settings->deafen);
     for (int index = 0; index < settings->origin_count; index++) text += sprintf(text, "server %s\n", settings->origins[index]);
 }

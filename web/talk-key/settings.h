@@ -13,7 +13,7 @@ enum {
 };
 
 struct settings {
-    int talk, mute;
+    int talk, mute, deafen;
     int origin_count;
     char origins[MAX_ORIGINS][ORIGIN_SIZE];
 };

@@ -71,8 +71,9 @@ static int wait_for_key(const char *prompt) {
 
 static const char *name_or_none(int key) { return key ? key_name(key) : "none"; }
 
-static int ask_key(const char *purpose, int current, int taken) {
-    if (current == taken) current = 0;
+/// `talk` and `mute` are the keys that are taken already, or 0.
+static int ask_key(const char *purpose, int current, int talk, int mute) {
+    if (current == talk || current == mute) current = 0;
     for (;;) {
         char prompt[256];
         if (current)
@@ -83,16 +84,17 @@ static int ask_key(const char *purpose, int current, int taken) {
         if (key_kind(key) == KEY_ENTER) key = current;
         else if (key_kind(key) == KEY_ESCAPE) key = 0;
         printf("  %s\n", name_or_none(key));
-        if (!key || key != taken) return key;
-        puts("That is your talk key. Choose another.");
+        if (!key || (key != talk && key != mute)) return key;
+        printf("That is your %s key. Choose another.\n", key == talk ? "talk" : "mute");
     }
 }
 
 void setup_ask(struct settings *settings, bool has_keys) {
     ask_servers(settings);
     if (!has_keys) return;
-    settings->talk = ask_key("push to talk", settings->talk, 0);
-    settings->mute = ask_key("mute", settings->mute, settings->talk);
+    settings->talk = ask_key("push to talk", settings->talk, 0, 0);
+    settings->mute = ask_key("mute", settings->mute, settings->talk, 0);
+    settings->deafen = ask_key("deafen", settings->deafen, settings->talk, settings->mute);
 }
 
 void setup_show(const struct settings *settings, bool has_keys) {
@@ -100,11 +102,13 @@ void setup_show(const struct settings *settings, bool has_keys) {
     if (has_keys) {
         printf("Push to talk: %s\n", name_or_none(settings->talk));
         printf("Mute: %s\n", name_or_none(settings->mute));
+        printf("Deafen: %s\n", name_or_none(settings->deafen));
     } else {
         puts("\nThis desktop hides keys from programs. Bind these commands in its keyboard\n"
              "settings, with the program's full path:\n"
              "  flux-talk-key down    when the talk key is pressed\n"
              "  flux-talk-key up      when it is released\n"
-             "  flux-talk-key mute    to mute or unmute");
+             "  flux-talk-key mute    to mute or unmute\n"
+             "  flux-talk-key deafen  to deafen or undeafen");
     }
 }

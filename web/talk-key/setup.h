@@ -2,7 +2,7 @@
 #pragma once
 #include "settings.h"
 
-/// Asks for the servers, and with `has_keys` for the two keys. Ends the program if the input ends.
+/// Asks for the servers, and with `has_keys` for the chosen keys. Ends the program if the input ends.
 void setup_ask(struct settings *settings, bool has_keys);
 
 /// Prints what is chosen.

@@ -50,7 +50,7 @@ bool console_has_enter(void);
 /// Forgets what was typed and not read.
 void console_discard_input(void);
 
-enum command { COMMAND_NONE, COMMAND_DOWN, COMMAND_UP, COMMAND_MUTE };
+enum command { COMMAND_NONE, COMMAND_DOWN, COMMAND_UP, COMMAND_MUTE, COMMAND_DEAFEN };
 
 /// Begins to take commands from this user's other processes. Windows has none, because its keys are always visible.
 bool commands_open(void);

@@ -88,15 +88,16 @@ def test_a_double_click_opens_a_window_that_asks_for_everything(app, desktop):
     desktop.xdotool("type", "--delay", 50, "Chat.Example\r\r")
 
     def is_saved():
-        # The test cannot read the window, so either may become the talk key.
+        # The test cannot read the window, so any may become the talk key.
         desktop.press("F8")
         desktop.press(SIDE_BUTTON)
+        desktop.press("F9")
         return app.settings.exists()
 
     wait_for("the settings", is_saved)
     assert Stream("https://chat.example").status == 200
-    talk, mute, server = (line.split()[1] for line in app.settings.read_text().splitlines())
-    assert ({talk, mute}, server) == ({"119", "5"} if app.is_windows else {"74", "264"}, "https://chat.example")
+    *keys, server = (line.split()[1] for line in app.settings.read_text().splitlines())
+    assert (set(keys), server) == ({"119", "120", "5"} if app.is_windows else {"74", "75", "264"}, "https://chat.example")
     desktop.press("ctrl+c")
     wait_for("the app to end", lambda: not listeners())
 
@@ -106,13 +107,15 @@ def test_it_reports_only_the_chosen_keys_and_remembers_them(app, desktop):
     app.set_up(talk="F8", mute=SIDE_BUTTON)
     app.kill()
     app.start()
-    app.says("Push to talk: F8 Mute: mouse button 4")
+    app.says("Push to talk: F8 Mute: mouse button 4 Deafen: F9")
     page = Stream()
     page.until("up")
     for other in ("F7", "a", 9):
         desktop.press(other)
     desktop.press(SIDE_BUTTON)
     assert page.until("mute") <= {"up"}
+    desktop.press("F9")
+    assert page.until("deafen") <= {"up"}
     with desktop.holding("F8"):
         assert page.until("down") <= {"up"}
     assert page.until("up") <= {"down"}
@@ -128,7 +131,8 @@ def test_it_reports_only_the_chosen_keys_and_remembers_them(app, desktop):
     app.choose("mute", "F8")
     app.says("That is your talk key.")
     app.choose("mute", "Escape")
-    app.says("Push to talk: F8 Mute: none")
+    app.choose("deafen", "Return")
+    app.says("Push to talk: F8 Mute: none Deafen: F9")
     assert (Stream().status, Stream("https://chat.example").status) == (403, 200)
 
 
@@ -190,7 +194,7 @@ def test_commands_work_without_x_and_only_for_their_user(app, desktop, home):
     assert (home / ".config/flux-talk-key.socket").stat().st_mode & 0o077 == 0
     if os.geteuid() == 0:
         assert desktop.run(*app.command, "down", user="nobody").returncode == 1
-    for command, before in [("mute", "up"), ("down", "up"), ("up", "down")]:
+    for command, before in [("mute", "up"), ("deafen", "up"), ("down", "up"), ("up", "down")]:
         desktop.run(*app.command, command, check=True)
         assert page.until(command) <= {before}
 
@@ -210,13 +214,13 @@ def is_open(person) -> bool:
 
 
 def talks_until_the_app_fails(app: App, ada, ben) -> None:
-    """Ada's talk key is F8, and her mute key the side button."""
+    """Ada's talk key is F8, her mute key the side button, and her deafen key F9."""
     desktop = app.desktop
     stands_still(ben)
     with desktop.holding("F8"):
         hears(ben)
-        for should_be_open in (False, True):
-            desktop.press(SIDE_BUTTON)
+        for key, should_be_open in (SIDE_BUTTON, False), (SIDE_BUTTON, True), ("F9", False), ("F9", True):
+            desktop.press(key)
             ada.until(lambda: is_open(ada), should_be_open)
     stands_still(ben)
 

@@ -114,12 +114,13 @@ class App:
         self.says(f"button for {purpose}")
         self.desktop.press(key)
 
-    def set_up(self, talk: str | int, mute: str | int) -> None:
+    def set_up(self, talk: str | int, mute: str | int, deafen: str | int = "F9") -> None:
         self.start()
         self.answer("your server's address", f"{ORIGIN}/channels/@me")
         self.answer("Press Enter to go on")
         self.choose("push to talk", talk)
         self.choose("mute", mute)
+        self.choose("deafen", deafen)
         self.says("Running.")
 
     def kill(self) -> None:

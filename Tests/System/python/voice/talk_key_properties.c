@@ -145,18 +145,19 @@ static void check_address(struct settings *settings) {
 static void check_settings(struct settings *settings) {
     static struct settings read;
     static char text[MAX_SETTINGS_BYTES];
-    settings->talk = (int)below(KEY_COUNT), settings->mute = (int)below(KEY_COUNT);
+    settings->talk = (int)below(KEY_COUNT), settings->mute = (int)below(KEY_COUNT), settings->deafen = below(2) ? (int)below(KEY_COUNT) : 0;
     settings_format(settings, input);
     length = strlen(input);
     CHECK(settings_parse(input, length, &read) == 0);
     settings_format(&read, text);
-    CHECK(!strcmp(text, input) && read.origin_count == settings->origin_count);
+    CHECK(!strcmp(text, input) && read.deafen == settings->deafen && read.origin_count == settings->origin_count);
 
     if (!below(4)) add("server more.example\nserver most.example/"), add_run('x', 485 + below(12));
     mutate();
     char *bytes = exact(length);
     if (settings_parse(bytes, length, &read) == 0)
-        CHECK(read.talk >= 0 && read.talk < KEY_COUNT && read.mute >= 0 && read.mute < KEY_COUNT && read.origin_count <= MAX_ORIGINS);
+        CHECK(read.talk >= 0 && read.talk < KEY_COUNT && read.mute >= 0 && read.mute < KEY_COUNT && read.deafen >= 0 &&
+              read.deafen < KEY_COUNT && read.origin_count <= MAX_ORIGINS);
     free(bytes);
 }
 
