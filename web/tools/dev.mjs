@@ -36,6 +36,7 @@ function publish({ errors, outputFiles }) {
     ["/index.html", page],
     ...filesIn("public", "/"),
     ...filesIn(".cache/strings", "/assets/"),
+    ...filesIn("node_modules/silero-vad", "/assets/"),
     ...outputFiles.map(({ path, contents }) => [`/${relative(".", path)}`, contents]),
   ]);
   for (const response of pages) response.write("data: reload\n\n");
@@ -99,7 +100,11 @@ const context = await esbuild.context({
   jsx: "automatic",
   loader: { ".woff2": "file" },
   alias: { mounts: "./.cache/mounts.js" },
-  define: { "process.env.NODE_ENV": '"development"', GATE_WORKLET: '"/assets/gate-worklet.js"' },
+  define: {
+    "process.env.NODE_ENV": '"development"',
+    GATE_WORKLET: '"/assets/gate-worklet.js"',
+    SPEECH_MODEL: '"/assets/speech-model.bin"',
+  },
   sourcemap: true,
   outdir: "assets",
   write: false,

@@ -15,6 +15,7 @@ NOTICES = {
     "emoji-names": ["/usr/share/doc/unicode-data/copyright", "web/node_modules/emoji-names/LICENSE-*"],
 }
 TITLES = {
+    "silero-vad": "The weights of Silero VAD",
     "fonts": "Hanken Grotesk, reduced to its Latin letters",
     "emoji-names": "Names of emoji, selected and rearranged from Unicode's data and the Python packages emoji and PyMdown Extensions",
 }

@@ -49,8 +49,8 @@ if sys.argv[1] == "html":
     (dist / "index.html").write_text(page)
     found = sorted(p for p in dist.rglob("*") if p.is_file() and p.suffix != ".map")
     version = hashlib.sha256(b"".join(p.read_bytes() for p in found)).hexdigest()[:8]
-    # The browser itself asks for the icons, once.
-    files = ["/" + str(p.relative_to(dist)).replace("index.html", "") for p in found if p.suffix != ".png"]
+    # The browser itself asks for the icons, once. The speech model is large, and only a call needs it.
+    files = ["/" + str(p.relative_to(dist)).replace("index.html", "") for p in found if p.suffix not in {".png", ".bin"}]
     print(f"--define:FILES={json.dumps(files, separators=(',', ':'))}", f'--define:VERSION="{version}"', sep="\n")
 else:
     page = (dist / "index.html").read_text()

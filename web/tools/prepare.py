@@ -1,4 +1,4 @@
-"""Adds the font and the names of emoji to node_modules/. Without --after-npm, it first does the work of npm."""
+"""Adds the font, the names of emoji and the speech model to node_modules/. Without --after-npm, it first does the work of npm."""
 
 import ast
 import io
@@ -11,6 +11,7 @@ from pathlib import Path
 
 from fontTools.subset import Subsetter
 from fontTools.ttLib import TTFont
+from speech_model import weights
 
 root = Path(__file__).parent.parent
 modules = root / "node_modules"
@@ -122,9 +123,17 @@ def emoji_names() -> None:
     (folder / "LICENSE-pymdown").write_bytes(wheel_file("pymdown_extensions", "/licenses/LICENSE.md"))
 
 
+def silero_vad() -> None:
+    folder = modules / "silero-vad"
+    folder.mkdir(exist_ok=True)
+    (folder / "speech-model.bin").write_bytes(weights(wheel_file("silero_vad", "/silero_vad_16k_op15.onnx")))
+    (folder / "LICENSE").write_bytes(wheel_file("silero_vad", "/licenses/LICENSE"))
+
+
 if "--after-npm" not in sys.argv:
     shutil.rmtree(modules, ignore_errors=True)
     react()
     packages()
 font()
 emoji_names()
+silero_vad()
