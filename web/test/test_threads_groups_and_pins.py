@@ -146,7 +146,7 @@ def test_a_group_of_friends(two, server, people):
     field(ben.page).fill("half a thought")
     press(ben.page, menu, "Notifications")
     with ben.page.expect_response("**/@me/settings"):
-        ben.page.get_by_label("Mute", exact=True).select_option(label="For 1 hour")
+        ben.page.get_by_role("combobox", name="Mute", exact=True).select_option(label="For 1 hour")
     ben.go("/channels/@me/friends")
     expect(listed(ben.page, "Rope team")).to_contain_text("draft, muted")
     listed(ben.page, "Rope team").click()
@@ -187,13 +187,13 @@ def test_a_guild_has_its_own_names_avatars_emoji_and_notifications(two):
     with ben.page.expect_response("**/settings"):
         ben.page.get_by_role("radio", name="All messages").check()
     with ben.page.expect_response("**/settings"):
-        ben.page.get_by_label("Mute", exact=True).select_option(label="For 8 hours")
+        ben.page.get_by_role("combobox", name="Mute", exact=True).select_option(label="For 8 hours")
     look(ben, "notifications")
     ben.page.reload()
     listed(ben.page, "muted").click(button="right")
     press(ben.page, "Notifications")
     expect(ben.page.get_by_role("radio", name="All messages")).to_be_checked()
-    expect(ben.page.get_by_label("Mute", exact=True)).to_have_value("until")
+    expect(ben.page.get_by_role("combobox", name="Mute", exact=True)).to_have_value("until")
 
 
 def test_a_pin_shows_before_the_answer_and_goes_with_a_refusal(server, people):

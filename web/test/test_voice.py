@@ -11,7 +11,7 @@ from playwright.sync_api import expect
 from support.hands import Keys, Mouse
 from support.people import CHROMIUM, DEVICES, FLAGS
 from support.themes import look
-from voices import button, gather, hears, join, link, media_nodes, panel, room, sees, share, stands_still, stats, watch
+from voices import LOUDNESS, PLAYERS, button, gather, hears, join, link, media_nodes, panel, room, sees, share, stands_still, stats, watch
 
 keys = Keys()
 
@@ -382,25 +382,6 @@ def test_a_stream_is_sharp_or_smooth(two):
     look(ada, "voice-share")
 
 
-# Collects the page's audio elements as `players`, and the handlers of its media session as `actions`.
-PLAYERS = """
-  Object.assign(window, { players: [], actions: {} });
-  window.Audio = class extends Audio { constructor(...given) { super(...given); players.push(this); } };
-  const { setActionHandler } = MediaSession.prototype;
-  MediaSession.prototype.setActionHandler = function (action, handler) { setActionHandler.call(this, action, handler); actions[action] = handler; };
-"""
-# The loudness of what the page's audio elements play of live tracks.
-LOUDNESS = """async () => {
-  const audio = new AudioContext(), analyser = new AnalyserNode(audio, { fftSize: 32768 }), samples = new Float32Array(32768);
-  for (const { srcObject, muted, volume } of players)
-    if (srcObject && !muted) audio.createMediaStreamSource(srcObject).connect(new GainNode(audio, { gain: volume })).connect(analyser);
-  await new Promise((done) => setTimeout(done, 1200));
-  analyser.getFloatTimeDomainData(samples);
-  await audio.close();
-  return Math.hypot(...samples) / Math.sqrt(samples.length);
-}"""
-
-
 def test_volume_threshold_and_microphone_test(two):
     ada, ben = two
     for one in two:
@@ -419,7 +400,6 @@ def test_volume_threshold_and_microphone_test(two):
     # The music is at about -21 dB.
     page = ada.page
     panel(ada).get_by_role("link", name="Voice settings").click()
-    page.get_by_role("switch", name="Automatic input sensitivity").click()
     threshold = page.get_by_role("slider", name="Input sensitivity")
     for decibels, check in ("-12", stands_still), ("-30", hears):
         threshold.fill(decibels)

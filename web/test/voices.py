@@ -65,8 +65,27 @@ SIDES = """async () => {
   await audio.close();
   return levels;
 }"""
+# Collects the page's audio elements as `players`, and the handlers of its media session as `actions`.
+PLAYERS = """
+  Object.assign(window, { players: [], actions: {} });
+  window.Audio = class extends Audio { constructor(...given) { super(...given); players.push(this); } };
+  const { setActionHandler } = MediaSession.prototype;
+  MediaSession.prototype.setActionHandler = function (action, handler) { setActionHandler.call(this, action, handler); actions[action] = handler; };
+"""
+# The loudness of what the page's audio elements play of live tracks.
+LOUDNESS = """async () => {
+  const audio = new AudioContext(), analyser = new AnalyserNode(audio, { fftSize: 32768 }), samples = new Float32Array(32768);
+  for (const { srcObject, muted, volume } of players)
+    if (srcObject && !muted) audio.createMediaStreamSource(srcObject).connect(new GainNode(audio, { gain: volume })).connect(analyser);
+  await new Promise((done) => setTimeout(done, 1200));
+  analyser.getFloatTimeDomainData(samples);
+  await audio.close();
+  return Math.hypot(...samples) / Math.sqrt(samples.length);
+}"""
 # The browser's processing would take the fake microphone's beep for noise.
 PLAIN_AND_SMALL = {"cameraHeight": 180, "noiseSuppression": False, "echoCancellation": False, "autoGainControl": False}
+# The default gate passes no beep either.
+PLAIN_AND_SMALL |= {"autoSensitivity": False, "threshold": -60}
 # One beep brings much more energy than this, and silence much less.
 AUDIBLE = 0.001
 

@@ -27,6 +27,7 @@ export const permissionBits = {
   voice: {
     connect: bit(20),
     speak: bit(21),
+    useVoiceActivity: bit(25),
     stream: bit(9),
     useSoundboard: bit(42),
     useOtherSounds: bit(45),
@@ -47,6 +48,7 @@ export const permissionBits = {
     banMembers: bit(2),
   },
   voiceModeration: {
+    prioritySpeaker: bit(8),
     muteMembers: bit(22),
     deafenMembers: bit(23),
     moveMembers: bit(24),
@@ -79,7 +81,7 @@ export const Permission = {
 } as const;
 
 /** Discord's permissions that the server keeps, and that the client has no use for. */
-const unused = [8, 19, 25, 50].map(bit);
+const unused = [19, 50].map(bit);
 export const allPermissions = [...Object.values(Permission), ...unused].reduce((a, b) => a | b);
 export const defaultPermissions = [
   0, 6, 9, 10, 11, 14, 15, 16, 18, 20, 21, 25, 26, 31, 35, 36, 37, 38, 42, 45, 46, 48, 49,

@@ -141,7 +141,10 @@ export function OverviewPage({ guild }: { guild: Guild }) {
         hint={t.afkChannelHint}
         value={value.afk_channel_id}
         onChange={(afk_channel_id) => edit.change({ afk_channel_id })}
-        options={[{ value: "", label: t.noAfkChannel }, ...voiceChannels.map(({ id, name }) => ({ value: id, label: name ?? "" }))]}
+        options={[
+          { value: "", label: t.noAfkChannel },
+          ...voiceChannels.map(({ id, name }) => ({ value: id, label: name ?? "" })),
+        ]}
       />
       {value.afk_channel_id && (
         <Select

@@ -9,6 +9,7 @@ import { Link } from "../../ui/link";
 import { useStrings } from "../../ui/strings";
 import { tooltip } from "../../ui/tooltip";
 import { useValue } from "../../ui/value";
+import { Slot } from "../slots/slots";
 
 const OwnMenu = lazy(() => import("./own-menu").then((menu) => menu.OwnMenu));
 
@@ -38,6 +39,7 @@ export function UserPanel() {
           <small dir="auto">{says || t[status]}</small>
         </span>
       </button>
+      <Slot name="user-panel" props={{}} />
       <Link className="tool" to={routePath({ at: "settings" })} {...tooltip(t.settings, "Ctrl+,")}>
         <Icon name="settings" />
       </Link>

@@ -48,6 +48,8 @@ export interface Slots {
   "new-guild": object;
   /** Below the list of channels or conversations. */
   side: object;
+  /** Between the person's own name and the link to the settings. */
+  "user-panel": object;
   /** Over every screen of somebody who is logged in. */
   over: object;
   /** Above a channel's first message. */

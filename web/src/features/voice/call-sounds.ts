@@ -3,6 +3,7 @@ import { client } from "../../core/start";
 import { type CallSnapshot, type Cue, cueFor, cueSampleRate, samplesOf } from "./cues";
 import { microphone, voicePermissions } from "./local-media";
 import { voiceSettings } from "./preferences";
+import { speakerInUse } from "./speaker";
 import { myId, ownState, voiceSession, voiceStatesIn } from "./state";
 import { watch } from "./watch";
 import { wavUrl } from "./wav";
@@ -13,7 +14,8 @@ const players = new Map<Cue, HTMLAudioElement>();
 
 /** Plays on the chosen speaker. A sound that is playing already does not begin again, so a crowd makes no more noise than one person. */
 export async function playCue(cue: Cue): Promise<void> {
-  const { callSounds, speaker } = voiceSettings.get();
+  const { callSounds } = voiceSettings.get();
+  const speaker = speakerInUse.get();
   // The ring has the switch of notifications.
   if (!callSounds && cue !== "ring") return;
   const player = players.get(cue) ?? new Audio(wavUrl(samplesOf(cue), cueSampleRate));
@@ -36,7 +38,8 @@ function snapshot(): CallSnapshot {
   return {
     session,
     isAudience: voicePermissions.get().isAudience,
-    isMuted: isMuted || Boolean(own?.mute || (session && microphone.error.get())),
+    isMuted:
+      isMuted || Boolean(own?.mute || (session && (microphone.error.get() || microphone.pause.get() === "muted"))),
     isDeaf: isDeaf || Boolean(own?.deaf),
     room: own && {
       others: present.map(({ user_id }) => user_id).filter((user) => user !== myId()),

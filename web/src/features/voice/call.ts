@@ -25,11 +25,14 @@ import {
 } from "./membership";
 import type { DesiredMedia } from "./peer";
 import { Playback, type Sound } from "./playback";
-import { updateVoiceSettings, voiceSettings, volumes } from "./preferences";
+import { updateVoiceSettings, voiceSettings } from "./preferences";
+import { prioritySpeakers, wantsPriority } from "./priority";
+import { speakerInUse } from "./speaker";
 import { myId, myVoiceStates, voiceSession, voiceStatesIn } from "./state";
 import { listenToTalkKey } from "./talk-key";
 import { type TrackKey, wantedTracks } from "./tracks";
 import { type Quality, VoiceConnection } from "./voice-connection";
+import { volumeOf } from "./volume";
 import { keepScreenOn } from "./wake-lock";
 import { watch } from "./watch";
 import { followTracks, opened, poppedOut, watched } from "./watching";
@@ -231,6 +234,7 @@ function hangUp(): void {
   link?.close();
   link = undefined;
   received.set(new Map());
+  prioritySpeakers.clear();
   qualities.clear();
 }
 
@@ -262,10 +266,9 @@ function desiredMedia(): DesiredMedia {
 
 function sounds(): Sound[] {
   const own = voice.get();
-  const { isDeaf } = voiceSettings.get();
   const others = [...received.get()]
     .filter(([, { kind }]) => kind === "audio")
-    .map(([key, track]) => ({ key, track, volume: isDeaf ? 0 : (volumes.get()[key] ?? 1) }));
+    .map(([key, track]) => ({ key, track, volume: volumeOf(key) }));
   return own ? [...others, { key: `${myId()} microphone`, track: own }] : others;
 }
 
@@ -276,7 +279,14 @@ watch(
 );
 watch(() => received.get(), followTracks);
 watch(() => Boolean(voiceSession.get()) && isVisible.get(), keepScreenOn);
-watch(sounds, (all) => playback.set(all, voiceSettings.get().speaker));
+watch(
+  () => ({ all: sounds(), speaker: speakerInUse.get() }),
+  ({ all, speaker }) => playback.set(all, speaker),
+);
+watch(
+  () => wantsPriority.get(),
+  () => link?.sendPriority(),
+);
 watch(
   () => JSON.stringify(voiceFlags()),
   () => dispatch({ type: "flags" }),

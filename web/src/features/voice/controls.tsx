@@ -1,17 +1,23 @@
+import { useEffect } from "react";
 import { voiceStrings } from "strings/voice";
 import { Button, IconButton } from "../../ui/button";
 import { openDialog } from "../../ui/dialog-host";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { leave, playback } from "./call";
+import { DevicesButton } from "./device-options";
 import { icons } from "./icons";
-import { isPushed, microphone, screen, stopScreen, voiceFlags, voicePermissions, wantsCamera } from "./local-media";
-import { toggleDeaf, toggleMute, voiceSettings } from "./preferences";
+import { keyLabel } from "./key-settings";
+import { microphone, screen, stopScreen, voiceFlags, voicePermissions, wantsCamera } from "./local-media";
+import { toggleMicrophone } from "./microphone";
+import { MutedHint } from "./muted-hint";
+import { toggleDeaf, voiceSettings } from "./preferences";
+import { isPushed, isTalkKeyHeld, usesPushToTalk } from "./push-to-talk";
 import { ShareDialog } from "./share-dialog";
 import { SoundboardButton } from "./soundboard";
 import { ownState } from "./state";
 
-/** The switches of a call. `compact` leaves out the soundboard, and camera and screen while they are off. */
+/** The switches of a call. `compact` leaves out devices and soundboard, and camera and screen while they are off. */
 export function Controls({ compact }: { compact?: boolean }) {
   const t = useStrings(voiceStrings);
   const { speaks, streams } = useValue(() => voicePermissions.get(), []);
@@ -30,9 +36,10 @@ export function Controls({ compact }: { compact?: boolean }) {
           label={t.mute}
           shortcut="Ctrl+Shift+M"
           aria-pressed={self_mute}
-          onClick={() => (microphone.error.get() ? microphone.reopen() : toggleMute())}
+          onClick={toggleMicrophone}
         />
       )}
+      {!compact && <DevicesButton />}
       <IconButton
         icon={self_deaf ? icons.deaf : icons.headphones}
         label={t.deafen}
@@ -65,9 +72,11 @@ export function Controls({ compact }: { compact?: boolean }) {
 /** Push to talk for a finger, the pointer, or the space bar. */
 export function TalkButton() {
   const t = useStrings(voiceStrings);
-  const isShown = useValue(() => voiceSettings.get().pushToTalk && voicePermissions.get().speaks, []);
-  const isDown = useValue(() => isPushed.get(), []);
+  const isShown = useValue(() => usesPushToTalk() && voicePermissions.get().speaks, []);
+  const isDown = useValue(() => isTalkKeyHeld.get(), []);
   const release = () => isPushed.set(false);
+  // A button that disappears while it is held reports no release.
+  useEffect(() => (isShown ? () => isPushed.set(false) : undefined), [isShown]);
   if (!isShown) return null;
   return (
     <Button
@@ -88,16 +97,30 @@ export function TalkButton() {
 
 /** Says why the person is not heard, or hears nothing. */
 export function AudioWarning() {
+  return (
+    <>
+      <Obstacle />
+      <MutedHint />
+    </>
+  );
+}
+
+function Obstacle() {
   const t = useStrings(voiceStrings);
-  const trouble = useValue(() => microphone.error.get(), []);
+  const error = useValue(() => microphone.error.get(), []);
+  const pause = useValue(() => microphone.pause.get(), []);
+  const { pushToTalk, talkKey, isMuted, isDeaf } = useValue(() => voiceSettings.get(), []);
   const state = useValue(ownState, []);
-  const { speaks, isAudience } = useValue(() => voicePermissions.get(), []);
+  const { speaks, isAudience, needsPushToTalk } = useValue(() => voicePermissions.get(), []);
   const isBlocked = useValue(() => playback.isBlocked.get(), []);
   const text = [
     state?.deaf && t.youDeaf,
     state?.mute && t.youMuted,
     state && !speaks && !isAudience && t.mayNotSpeak,
-    trouble && `${t.onlyListening} ${t.microphoneTrouble[trouble]}`,
+    error && `${t.onlyListening} ${t.microphoneTrouble[error]}`,
+    // The button shows muted either way, so only this tells whether the person has muted too.
+    pause && `${isMuted || isDeaf ? t.talkingWhileMuted : t.onlyListening} ${t.microphoneTrouble[pause]}`,
+    speaks && needsPushToTalk && !pushToTalk && t.needsPushToTalk(keyLabel(talkKey)),
   ].find(Boolean);
   if (isBlocked)
     return (

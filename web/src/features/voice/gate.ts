@@ -1,12 +1,27 @@
+import { LevelDetector } from "./speech/level-detector";
+import type { SpeechDetector } from "./speech/speech-detector";
+
+export interface GateOptions {
+  /** In decibels, 0 at full scale. "automatic" passes only speech. */
+  readonly threshold: number | "automatic";
+  /** 1 is 100 %. */
+  readonly volume: number;
+}
+
 /** The gate stays open through the pauses between words. */
 const holdSeconds = 0.3;
 /** The sound is delayed by this much, so that the gate is open when a word's beginning reaches it. */
-const lookaheadSeconds = 0.015;
+const lookaheadSeconds = { automatic: 0.04, manual: 0.015 };
+const fadeInSeconds = 0.003;
 const fadeOutSeconds = 0.05;
 
-/** Silences a microphone below a threshold. */
+/** Silences a microphone while nobody speaks. */
 export class NoiseGate {
+  options: GateOptions = { threshold: Infinity, volume: 1 };
+  /** Without it, the automatic gate goes by the level. */
+  speech: SpeechDetector | undefined;
   readonly #rate: number;
+  readonly #fallback: LevelDetector;
   readonly #delayed: Float32Array;
   #place = 0;
   /** The mean square of about the last 10 ms. */
@@ -16,23 +31,38 @@ export class NoiseGate {
 
   constructor(sampleRate: number) {
     this.#rate = sampleRate;
-    this.#delayed = new Float32Array(Math.round(sampleRate * lookaheadSeconds));
+    this.#fallback = new LevelDetector(sampleRate);
+    this.#delayed = new Float32Array(Math.round(sampleRate * lookaheadSeconds.automatic));
   }
 
-  /** `threshold` is in decibels, 0 at full scale. */
-  process(input: Float32Array, output: Float32Array, threshold: number): void {
-    const limit = 10 ** (threshold / 10);
+  get isOpen(): boolean {
+    return this.#held > 0;
+  }
+
+  /** It decides once for each call, so give it a few milliseconds at a time. */
+  process(input: Float32Array, output: Float32Array): void {
+    const { threshold, volume } = this.options;
     const rate = this.#rate;
-    for (let index = 0; index < output.length; index += 1) {
-      const sample = input[index] ?? 0;
-      this.#power += ((sample * sample - this.#power) * 100) / rate;
-      this.#held = this.#power > limit ? rate * holdSeconds : Math.max(0, this.#held - 1);
-      // A step would click.
-      const change = this.#held > 0 ? 3 / this.#delayed.length : -1 / (rate * fadeOutSeconds);
-      this.#gain = Math.min(1, Math.max(0, this.#gain + change));
-      output[index] = (this.#delayed[this.#place] ?? 0) * this.#gain;
-      this.#delayed[this.#place] = sample;
-      this.#place = (this.#place + 1) % this.#delayed.length;
+    const isAutomatic = threshold === "automatic";
+    const isHeard = isAutomatic ? (this.speech ?? this.#fallback).hears(input) : this.#levelAfter(input) > threshold;
+    this.#held = isHeard ? rate * holdSeconds : Math.max(0, this.#held - input.length);
+    const { length } = this.#delayed;
+    const skipped = isAutomatic ? 0 : length - Math.round(rate * lookaheadSeconds.manual);
+    // A step would click.
+    const change = 1 / (rate * (this.isOpen ? fadeInSeconds : -fadeOutSeconds));
+    let gain = this.#gain;
+    for (let index = 0; index < input.length; index += 1) {
+      gain = Math.min(1, Math.max(0, gain + change));
+      output[index] = (this.#delayed[(this.#place + skipped) % length] as number) * gain * volume;
+      this.#delayed[this.#place] = input[index] as number;
+      this.#place = (this.#place + 1) % length;
     }
+    this.#gain = gain;
+  }
+
+  #levelAfter(input: Float32Array): number {
+    // The offset keeps the level of silence finite.
+    for (const sample of input) this.#power += ((sample * sample + 1e-20 - this.#power) * 100) / this.#rate;
+    return 10 * Math.log10(this.#power);
   }
 }

@@ -9,6 +9,7 @@ export const icons = {
   headphones,
   muted: `${microphone}${slash}`,
   deaf: `${headphones}${slash}`,
+  silenced: "M3 8v4h3l4 3.5v-11L6 8zM13.5 8l4 4M17.5 8l-4 4",
   call: "call",
   camera: "M4.5 5.5h6a2 2 0 0 1 2 2v5a2 2 0 0 1-2 2h-6a2 2 0 0 1-2-2v-5a2 2 0 0 1 2-2zM12.5 9l5-2.5v7L12.5 11",
   fullScreen: "M3.5 7.5v-4h4M12.5 3.5h4v4M16.5 12.5v4h-4M7.5 16.5h-4v-4",

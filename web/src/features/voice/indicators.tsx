@@ -10,6 +10,7 @@ import { MemberAvatar } from "../avatars/member-avatar";
 import { playback, qualities } from "./call";
 import { icons } from "./icons";
 import { myId, voiceSession } from "./state";
+import { mutedPeople } from "./volume";
 
 export function useName({ user_id, guild_id }: VoiceState): string {
   return useValue(() => client.store.nameOf(user_id, guild_id ?? undefined), [user_id, guild_id]);
@@ -29,6 +30,7 @@ export function VoiceAvatar({ state: { user_id, guild_id }, size }: { state: Voi
 
 export function Indicators({ state }: { state: VoiceState }) {
   const t = useStrings(voiceStrings);
+  const isMutedByMe = useValue(() => mutedPeople.get().includes(state.user_id), [state.user_id]);
   if (state.suppress)
     return state.request_to_speak_timestamp ? <Indicator icon={icons.hand} label={t.handRaised} tone="calls" /> : null;
   return (
@@ -40,6 +42,7 @@ export function Indicators({ state }: { state: VoiceState }) {
       ) : (
         state.self_mute && <Indicator icon={icons.muted} label={t.muted} />
       )}
+      {isMutedByMe && <Indicator icon={icons.silenced} label={t.mutedByYou} tone="bad" />}
       {state.deaf ? (
         <Indicator icon={icons.deaf} label={t.deafByModerator} tone="bad" />
       ) : (
@@ -59,7 +62,11 @@ export function useQuality({ user_id, channel_id }: Pick<VoiceState, "user_id" |
   );
   // An older node tells only of trouble. A newer one tells of everybody who has reached it, oneself included.
   const untold = useValue(() => (qualities.get(myId())?.connection ? "connecting" : "connected"), []);
-  const { connection = untold, quality: grade = "good", reason } = useValue(() => qualities.get(user_id), [user_id]) ?? {};
+  const {
+    connection = untold,
+    quality: grade = "good",
+    reason,
+  } = useValue(() => qualities.get(user_id), [user_id]) ?? {};
   const quality = connection === "connected" ? grade : connection;
   const label = t.quality[quality] + (reason ? `: ${t.reasons[reason]}` : "");
   return isKnown ? { quality, label } : undefined;
@@ -67,7 +74,13 @@ export function useQuality({ user_id, channel_id }: Pick<VoiceState, "user_id" |
 
 export function QualityIndicator({ state }: { state: Pick<VoiceState, "user_id" | "channel_id"> }) {
   const rated = useQuality(state);
-  return rated ? <Indicator icon={icons[rated.quality]} label={rated.label} tone={rated.quality === "lost" ? "bad" : rated.quality} /> : null;
+  return rated ? (
+    <Indicator
+      icon={icons[rated.quality]}
+      label={rated.label}
+      tone={rated.quality === "lost" ? "bad" : rated.quality}
+    />
+  ) : null;
 }
 
 function Indicator({ icon, label, tone }: { icon: IconName; label: string; tone?: string }) {

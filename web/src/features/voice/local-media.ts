@@ -6,8 +6,7 @@ import { batch, Cell, Computed } from "../../core/reactive";
 import { client } from "../../core/start";
 import { toast } from "../../ui/toast";
 import { Capture } from "./capture";
-import { Gate } from "./effects";
-import { toggleDeaf, toggleMute, updateVoiceSettings, voiceSettings } from "./preferences";
+import { updateVoiceSettings, voiceSettings } from "./preferences";
 import { cameraConstraints, microphoneConstraints } from "./settings";
 import { ownState, voiceSession } from "./state";
 import { displayOptions, wouldEcho } from "./stream";
@@ -15,20 +14,24 @@ import { watch } from "./watch";
 
 // The person's own microphone, camera and screen.
 
-export const microphone = new Capture();
+export const microphone = new Capture({
+  onSwitched: ({ label }) => toast(getStrings(voiceStrings).microphoneSwitched(label)),
+  onMuteLost: () => updateVoiceSettings({ isMuted: true }),
+});
 /** The microphone as the others hear it. */
 export const voice = new Cell<MediaStreamTrack | undefined>(undefined);
-/** The person listens to their own microphone, and the call must not. */
-export const isTesting = new Cell(false);
 export const camera = new Capture();
 export const wantsCamera = new Cell(false);
 export const screen = new Cell<MediaStream | undefined>(undefined);
-/** The key or the button of push to talk is down. */
-export const isPushed = new Cell(false);
-/** The key of Flux Talk Key is down. It does not depend on this window's focus. */
-export const isPushedInApp = new Cell(false);
 
-let known = { channel: "", isAudience: false, speaks: false, streams: false };
+let known = {
+  channel: "",
+  isAudience: false,
+  speaks: false,
+  streams: false,
+  needsPushToTalk: false,
+  hasPriority: false,
+};
 
 /** The user's permissions in the call. They outlast a moment without a voice state, so that reconnecting keeps the devices. */
 export const voicePermissions = new Computed(
@@ -41,7 +44,14 @@ export const voicePermissions = new Computed(
     const isStage = type === ChannelType.stage;
     const isAudience = isStage && state?.suppress !== false;
     const speaks = isStage ? !isAudience : Boolean(bits & Permission.speak) && !state?.suppress;
-    known = { channel, isAudience, speaks, streams: !isAudience && Boolean(bits & Permission.stream) };
+    known = {
+      channel,
+      isAudience,
+      speaks,
+      streams: !isAudience && Boolean(bits & Permission.stream),
+      needsPushToTalk: type === ChannelType.voice && !(bits & Permission.useVoiceActivity),
+      hasPriority: Boolean(bits & Permission.prioritySpeaker),
+    };
     return known;
   },
   (a, b) => JSON.stringify(a) === JSON.stringify(b),
@@ -51,7 +61,7 @@ export const voicePermissions = new Computed(
 export function voiceFlags() {
   const { isMuted, isDeaf } = voiceSettings.get();
   return {
-    self_mute: isMuted || isDeaf || Boolean(microphone.error.get()),
+    self_mute: isMuted || isDeaf || Boolean(microphone.error.get() ?? microphone.pause.get()),
     self_deaf: isDeaf,
     self_video: Boolean(camera.track.get()),
     self_stream: Boolean(screen.get()),
@@ -130,52 +140,3 @@ watch(
     wantsCamera.set(false);
   },
 );
-watch(
-  () => ({
-    track: microphone.track.get(),
-    isOpen:
-      !voiceFlags().self_mute &&
-      !ownState()?.mute &&
-      !isTesting.get() &&
-      (!voiceSettings.get().pushToTalk || isPushed.get() || isPushedInApp.get()),
-  }),
-  ({ track, isOpen }) => {
-    if (track) track.enabled = isOpen;
-  },
-);
-
-let gate: Gate | undefined;
-watch(
-  () => {
-    const { autoSensitivity, pushToTalk, threshold } = voiceSettings.get();
-    return { track: microphone.track.get(), isGated: !autoSensitivity && !pushToTalk, threshold };
-  },
-  ({ track, isGated, threshold }, previous) => {
-    if (track !== previous.track || isGated !== previous.isGated) {
-      gate?.close();
-      gate = track && isGated ? new Gate(track) : undefined;
-    }
-    if (gate) gate.threshold = threshold;
-    voice.set(gate?.track ?? track);
-  },
-);
-
-function onKey(event: KeyboardEvent): void {
-  const isDown = event.type === "keydown";
-  if (event.code === voiceSettings.get().talkKey) {
-    isPushed.set(isDown);
-    // A letter that is held to talk must not go to the message field.
-    const isWriting = event.target instanceof Element && event.target.matches("input, textarea");
-    if (voiceSession.get() && voiceSettings.get().pushToTalk && !isWriting && /^\S$/.test(event.key))
-      event.preventDefault();
-  }
-  if (!voiceSession.get() || !isDown || event.repeat || !(event.ctrlKey || event.metaKey) || !event.shiftKey) return;
-  const toggle = { m: toggleMute, d: toggleDeaf }[event.key.toLowerCase()];
-  if (toggle) event.preventDefault();
-  toggle?.();
-}
-
-addEventListener("keydown", onKey, true);
-addEventListener("keyup", onKey, true);
-// A key that is let go in another window is never reported.
-addEventListener("blur", () => isPushed.set(false));

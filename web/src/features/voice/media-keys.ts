@@ -1,7 +1,7 @@
 import { voiceStrings } from "strings/voice";
 import { getStrings } from "../../core/i18n/strings";
-import { playChime } from "../../core/notifications/sound";
 import { voiceFlags, voicePermissions, wantsCamera } from "./local-media";
+import { toggleMicrophone } from "./microphone";
 import { toggleMute, voiceSettings } from "./preferences";
 import { voiceSession } from "./state";
 import { watch } from "./watch";
@@ -24,12 +24,6 @@ function silentFile(): string {
   return wavUrl(new Int16Array(rate * seconds), rate);
 }
 
-/** Nobody sees the page, so an open microphone must be heard of. */
-export function toggleAloud(): void {
-  toggleMute();
-  if (!voiceFlags().self_mute) playChime();
-}
-
 export function listenToMediaKeys(leave: () => void): void {
   if (!("mediaSession" in navigator)) return;
   const session = navigator.mediaSession as CallSession;
@@ -47,12 +41,12 @@ export function listenToMediaKeys(leave: () => void): void {
       const { speaks, streams } = voicePermissions.get();
       const isMuted = voiceSettings.get().isMuted || voiceSettings.get().isDeaf;
       const hasKeys = isIn && speaks && voiceSettings.get().mediaKeys;
-      handle("togglemicrophone", isIn && speaks && toggleAloud);
+      handle("togglemicrophone", isIn && speaks && toggleMicrophone);
       handle("togglecamera", isIn && streams && (() => wantsCamera.update((isOn) => !isOn)));
       handle("hangup", isIn && leave);
       // Systems also pause when a headset is taken off, which must never open the microphone.
-      handle("pause", hasKeys && (() => isMuted || toggleAloud()));
-      handle("play", hasKeys && (() => isMuted && toggleAloud()));
+      handle("pause", hasKeys && (() => isMuted || toggleMute()));
+      handle("play", hasKeys && (() => isMuted && toggleMicrophone()));
       navigator.mediaSession.metadata = hasKeys ? new MediaMetadata({ title: getStrings(voiceStrings).room }) : null;
       if (hasKeys) {
         silence ??= Object.assign(new Audio(silentFile()), { loop: true });
@@ -69,10 +63,12 @@ export function listenToMediaKeys(leave: () => void): void {
     },
   );
   watch(
-    () => voiceSession.get() && JSON.stringify(voiceFlags()),
+    () => voiceSession.get() && JSON.stringify([voiceFlags(), voiceSettings.get().isMuted]),
     (isIn) => {
       if (!isIn) return;
-      session.setMicrophoneActive?.(!voiceFlags().self_mute)?.catch(() => {});
+      const { isMuted, isDeaf } = voiceSettings.get();
+      // Not the flag: a browser may mute the track in response, which would keep that set.
+      session.setMicrophoneActive?.(!isMuted && !isDeaf)?.catch(() => {});
       session.setCameraActive?.(voiceFlags().self_video)?.catch(() => {});
     },
   );

@@ -12,6 +12,7 @@ import { contribute, mount } from "../slots/slots";
 import { joinAnsweredCalls } from "./answered";
 import { droppedCall, savedCall } from "./dropped-call";
 import { icons } from "./icons";
+import { MuteButtons } from "./mute-buttons";
 import { RecordButton } from "./record-button";
 import { incomingCall, myId, voiceSession, voiceStatesIn } from "./state";
 
@@ -61,6 +62,7 @@ if (savedCall()) void tryOrToast(getStrings(voiceEntryStrings).notJoined, async 
 mount("header", StartCall, ({ channel, guild }) => !guild && !isLive(channel));
 mount("composer-tool", RecordButton, mayRecord);
 mount("room", Room, ({ channel }) => isVoice(channel) || isLive(channel.id));
+mount("user-panel", MuteButtons, () => !voiceSession.get());
 mount("channel-link", VoiceMembers, ({ channel }) => isVoice(channel) && voiceStatesIn(channel.id).length);
 mount("side", Panel, () => voiceSession.get());
 mount("strip", PhonePanel, () => voiceSession.get());

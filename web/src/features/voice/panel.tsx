@@ -11,6 +11,7 @@ import { useValue } from "../../ui/value";
 import { voicePath } from "./call";
 import { AudioWarning, Controls, TalkButton } from "./controls";
 import { QualityIndicator } from "./indicators";
+import { ping } from "./ping";
 import { myId, voiceSession } from "./state";
 
 export function useIsElsewhere(): boolean {
@@ -26,6 +27,7 @@ export function Panel({ compact = false }: { compact?: boolean }) {
     const channel = client.store.channels.get(voiceSession.get()?.channel ?? "");
     return channel && client.store.titleOf(channel);
   }, []);
+  const pingMs = useValue(() => ping.get(), []);
   if (!here) return null;
   return (
     <section className="voice-panel" data-brief={compact || undefined} aria-label={t.panel}>
@@ -35,6 +37,11 @@ export function Panel({ compact = false }: { compact?: boolean }) {
           <b aria-live="polite">{t.status[here.status]}</b>
           <small dir="auto">{name}</small>
         </Link>
+        {!compact && pingMs && here.status === "connected" && (
+          <small className="voice-ping" title={t.ping}>
+            {pingMs} ms
+          </small>
+        )}
         {!compact && (
           <Link className="tool" to={routePath({ at: "settings", page: "voice" })} {...tooltip(t.devices)}>
             <Icon name="more" />

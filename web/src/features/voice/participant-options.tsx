@@ -15,6 +15,7 @@ import { maxVolume } from "./settings";
 import { VolumeSlider } from "./slider";
 import { myId } from "./state";
 import type { TrackKey } from "./tracks";
+import { mutedPeople, toggleMuteOf } from "./volume";
 
 /** A person's connection and volume, and a moderator's tools for them. */
 export function ParticipantOptions({ state, at, onClose }: { state: VoiceState; at: Element; onClose(): void }) {
@@ -35,6 +36,7 @@ export function ParticipantOptions({ state, at, onClose }: { state: VoiceState; 
   const may = (right: keyof typeof Permission) => Boolean(bits & Permission[right]);
   const isStage = store.channels.peek(channel)?.type === ChannelType.stage;
   const isHeard = user !== myId() && !suppress;
+  const isMuted = useValue(() => mutedPeople.get().includes(user), [user]);
   const item = (icon: IconName, label: string, run: () => unknown, key = label) => (
     <button
       key={key}
@@ -57,6 +59,7 @@ export function ParticipantOptions({ state, at, onClose }: { state: VoiceState; 
       </p>
       {isHeard && <Volume label={t.volume} track={`${user} microphone`} />}
       {isHeard && state.self_stream && <Volume label={t.screenVolume} track={`${user} screen_sound`} />}
+      {isHeard && item(isMuted ? icons.microphone : icons.muted, isMuted ? t.unmute : t.mute, () => toggleMuteOf(user))}
       <hr />
       {!document.fullscreenElement &&
         item("person", t.profile, () => showOverlay({ type: "person", user, at, ...(guild && { guild }) }))}

@@ -1,5 +1,6 @@
 import { setCodecs, type VideoCodec, withStereo } from "./codecs";
 import { JitterTarget } from "./jitter";
+import { ping } from "./ping";
 import type { StreamQuality } from "./stream";
 import {
   assignSections,
@@ -116,6 +117,7 @@ export class Peer {
 
   close(): void {
     clearInterval(this.#statsTimer);
+    ping.set(undefined);
     clearTimeout(this.#recovery);
     this.#connection.close();
   }
@@ -126,7 +128,10 @@ export class Peer {
       const kind = kindOf(source);
       const { width = 0, height = 0 } = track?.getSettings() ?? {};
       const sound = source === "microphone" ? { maxBitrate: bitrate } : {};
-      const sendEncodings = kind === "video" ? pauseUnwanted(layersOf(source, width * height, stream), height, this.#demand.get(source)) : [sound];
+      const sendEncodings =
+        kind === "video"
+          ? pauseUnwanted(layersOf(source, width * height, stream), height, this.#demand.get(source))
+          : [sound];
       // A listener has the microphone's section too, because an offer needs one.
       if (!this.#senders.has(source) && (track || source === "microphone")) {
         this.#senders.set(source, this.#add(kind, { direction: "sendonly", sendEncodings }));
@@ -204,8 +209,11 @@ export class Peer {
   async #adjustBuffers(): Promise<void> {
     if (this.#connection.connectionState !== "connected") return;
     const stats = await this.#stats();
-    const pair = (stats as RTCIceCandidatePairStats[]).find((one) => one.nominated && one.currentRoundTripTime);
-    const roundTripMs = 1000 * (pair?.currentRoundTripTime ?? 0.1);
+    const pair = (stats as RTCIceCandidatePairStats[]).find(
+      (one) => one.nominated && one.currentRoundTripTime !== undefined,
+    );
+    const roundTripMs = 1000 * (pair?.currentRoundTripTime || 0.1);
+    ping.set(pair && Math.max(1, Math.round(1000 * (pair.currentRoundTripTime ?? 0))));
     const targets = new Map<number, JitterTarget>();
     for (const one of stats.filter(({ type }) => type === "inbound-rtp") as RTCInboundRtpStreamStats[]) {
       const receiver = this.#receivers.find(({ receiver }) => receiver.track.id === one.trackIdentifier)?.receiver;

@@ -1,6 +1,7 @@
 import type { Id } from "../../core/model/types";
 import { Cell } from "../../core/reactive";
 import { Table } from "../../core/store/table";
+import { availableSpeaker } from "./devices";
 import { Amplifier } from "./effects";
 import { Meter, meterIntervalMs } from "./meter";
 import { parseTrackKey } from "./tracks";
@@ -31,7 +32,8 @@ export function elementFor(track: MediaStreamTrack): HTMLAudioElement {
 }
 
 /** A device that is gone leaves the system's in use. */
-export function setSpeaker(element: HTMLAudioElement, device: string): void {
+export function setSpeaker(element: HTMLAudioElement, chosen: string): void {
+  const device = availableSpeaker(chosen);
   if (element.sinkId !== device) element.setSinkId?.(device).catch(() => {});
 }
 

@@ -1,17 +1,20 @@
 import { useEffect, useRef, useState } from "react";
 import { voiceStrings } from "strings/voice";
 import { Button } from "../../ui/button";
-import { Field, Select, Switch } from "../../ui/field";
+import { Select, Switch } from "../../ui/field";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { Capture } from "./capture";
-import { Gate } from "./effects";
+import { DeviceSelect, DeviceVolume, SpeakerOptions } from "./device-options";
+import { GatedTrack } from "./gated-track";
 import { icons } from "./icons";
-import { isTesting, microphone } from "./local-media";
+import { KeySettings } from "./key-settings";
+import { microphone } from "./local-media";
 import { Meter, meterIntervalMs } from "./meter";
+import { isTesting } from "./microphone";
 import { elementFor, setSpeaker } from "./playback";
 import { updateVoiceSettings, voiceSettings } from "./preferences";
-import { cameraConstraints, microphoneConstraints } from "./settings";
+import { cameraConstraints, gateOptions, microphoneConstraints, minThreshold, type VoiceSettings } from "./settings";
 import { TalkKeySettings } from "./talk-key-settings";
 import { Video } from "./video";
 
@@ -23,25 +26,12 @@ export function VoicePage() {
   const picture = useDeviceTest(cameraConstraints(chosen));
   const inCall = useValue(() => microphone.track.get(), []);
   const hasThreshold = !chosen.autoSensitivity && !chosen.pushToTalk;
-  useMonitor(sound.track, hasThreshold ? chosen.threshold : undefined, chosen.speaker);
+  useMonitor(sound.track, chosen);
   // Also while the test's microphone opens or has failed.
   useEffect(() => {
     isTesting.set(sound.isOn);
     return () => isTesting.set(false);
   }, [sound.isOn]);
-  const devices = useDevices(`${sound.track?.id} ${picture.track?.id}`);
-  const select = (name: "microphone" | "speaker" | "camera", kind: MediaDeviceKind, error?: string) => (
-    <Select
-      label={t[name]}
-      error={error}
-      value={chosen[name]}
-      onChange={(id) => updateVoiceSettings({ [name]: id })}
-      options={[
-        { value: "", label: t.systemDevice },
-        ...devices.filter((one) => one.kind === kind).map(({ deviceId, label }) => ({ value: deviceId, label })),
-      ]}
-    />
-  );
   const toggle = (
     name: "autoSensitivity" | "noiseSuppression" | "echoCancellation" | "autoGainControl" | "mediaKeys" | "pushToTalk",
   ) => (
@@ -56,17 +46,18 @@ export function VoicePage() {
   return (
     <div className="sheet">
       <section>
-        {select("microphone", "audioinput", sound.trouble && t.microphoneTrouble[sound.trouble])}
+        <DeviceSelect name="microphone" error={sound.trouble && t.microphoneTrouble[sound.trouble]} />
+        <DeviceVolume name="inputVolume" />
         <div className="start-line">
           <Button kind="plain" icon={icons.microphone} onClick={sound.toggle}>
             {sound.isOn ? t.endTest : t.testMicrophone}
           </Button>
           <div className="voice-sensitivity">
-            <Level track={sound.track ?? inCall} threshold={hasThreshold ? chosen.threshold : -60} />
+            <Level track={sound.track ?? inCall} threshold={hasThreshold ? chosen.threshold : minThreshold} />
             {hasThreshold && (
               <input
                 type="range"
-                min={-60}
+                min={minThreshold}
                 max={0}
                 aria-label={t.sensitivity}
                 aria-valuetext={`${chosen.threshold} dB`}
@@ -79,29 +70,16 @@ export function VoicePage() {
         <p className="voice-note">{t.testMicrophoneHint}</p>
         {!chosen.pushToTalk && <div className="options">{toggle("autoSensitivity")}</div>}
       </section>
-      {"setSinkId" in HTMLMediaElement.prototype && select("speaker", "audiooutput")}
+      <section>
+        <SpeakerOptions />
+      </section>
       <div className="options">
         {(["noiseSuppression", "echoCancellation", "autoGainControl", "mediaKeys", "pushToTalk"] as const).map(toggle)}
       </div>
-      {chosen.pushToTalk && (
-        <div className="short">
-          <Field
-            label={t.talkKey}
-            hint={t.talkKeyHint}
-            readOnly
-            value={chosen.talkKey.replace(/^(Key|Digit)/, "")}
-            onKeyDown={(event) => {
-              // These lead out of the field.
-              if (!event.code || ["Tab", "Shift", "Escape"].includes(event.key)) return;
-              event.preventDefault();
-              updateVoiceSettings({ talkKey: event.code });
-            }}
-          />
-        </div>
-      )}
+      <KeySettings />
       <TalkKeySettings />
       <section>
-        {select("camera", "videoinput", picture.trouble && t.cameraTrouble[picture.trouble])}
+        <DeviceSelect name="camera" error={picture.trouble && t.cameraTrouble[picture.trouble]} />
         <Select
           label={t.cameraHeight}
           hint={t.cameraHeightHint}
@@ -147,39 +125,20 @@ function useDeviceTest(constraints: MediaStreamConstraints) {
 }
 
 /** Plays a microphone back as the others would hear it. */
-function useMonitor(track: MediaStreamTrack | undefined, threshold: number | undefined, speaker: string): void {
-  const gate = useRef<Gate>();
-  const isGated = threshold !== undefined;
+function useMonitor(source: MediaStreamTrack | undefined, chosen: VoiceSettings): void {
+  const [gated] = useState(() => new GatedTrack());
+  const track = useValue(() => gated.track, [gated]);
+  useEffect(() => gated.update(source, gateOptions(chosen, chosen.pushToTalk)), [gated, source, chosen]);
+  useEffect(() => () => gated.update(), [gated]);
   useEffect(() => {
     if (!track) return;
-    gate.current = isGated ? new Gate(track) : undefined;
-    const element = elementFor(gate.current?.track ?? track);
-    setSpeaker(element, speaker);
+    const element = elementFor(track);
+    setSpeaker(element, chosen.speaker);
     element.play().catch(() => {});
     return () => {
       element.srcObject = null;
-      gate.current?.close();
-      gate.current = undefined;
     };
-  }, [track, isGated, speaker]);
-  useEffect(() => {
-    if (gate.current && threshold !== undefined) gate.current.threshold = threshold;
-  });
-}
-
-function useDevices(opened: string): MediaDeviceInfo[] {
-  const [devices, setDevices] = useState<MediaDeviceInfo[]>([]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a browser names devices only after one was opened
-  useEffect(() => {
-    const media = navigator.mediaDevices;
-    if (!media) return;
-    const update = async () =>
-      setDevices((await media.enumerateDevices()).filter((one) => one.label && one.deviceId !== "default"));
-    void update();
-    media.addEventListener("devicechange", update);
-    return () => media.removeEventListener("devicechange", update);
-  }, [opened]);
-  return devices;
+  }, [track, chosen.speaker]);
 }
 
 /** The bar changes its colour at the threshold, which is in decibels. */

@@ -1,3 +1,5 @@
+import type { GateOptions } from "./gate";
+
 /** This browser's voice settings. They are stored in localStorage, so the keys must stay. A device of "" is the system default. */
 export const defaultVoiceSettings = {
   microphone: "",
@@ -8,10 +10,16 @@ export const defaultVoiceSettings = {
   echoCancellation: true,
   autoGainControl: true,
   pushToTalk: false,
+  /** A `KeyboardEvent.code`, or "Mouse3" to "Mouse5". */
   talkKey: "F8",
+  priorityKey: "",
+  /** In milliseconds. */
+  releaseDelay: 200,
+  inputVolume: 1,
+  outputVolume: 1,
   /** Listens to Flux Talk Key. Any local program could take its port, so only the person turns this on. */
   talkKeyApp: false,
-  /** Otherwise the microphone is sent only above `threshold`, in decibels. */
+  /** Sends only speech. Otherwise the microphone is sent only above `threshold`, in decibels. */
   autoSensitivity: true,
   threshold: -45,
   mediaKeys: false,
@@ -29,22 +37,54 @@ export const defaultVoiceSettings = {
 
 export type VoiceSettings = Readonly<typeof defaultVoiceSettings>;
 
-/** A stored value of the wrong type falls back to the default. */
+export const maxVolume = 2;
+export const maxReleaseDelay = 2000;
+/** The lowest threshold turns the gate off. */
+export const minThreshold = -60;
+const maxima: Record<string, number> = {
+  inputVolume: maxVolume,
+  outputVolume: maxVolume,
+  releaseDelay: maxReleaseDelay,
+};
+
+function isInRange(value: number, max: number | undefined): boolean {
+  return max === undefined || (value >= 0 && value <= max);
+}
+
+/** A stored value of the wrong type or out of range falls back to the default. */
 export function parseVoiceSettings(stored: unknown): VoiceSettings {
   const found: Record<string, unknown> = Object(stored);
   const entries = Object.entries(defaultVoiceSettings).map(([key, fallback]) => [
     key,
-    typeof found[key] === typeof fallback ? found[key] : fallback,
+    typeof found[key] === typeof fallback && isInRange(Number(found[key]), maxima[key]) ? found[key] : fallback,
   ]);
   return Object.fromEntries(entries);
 }
 
-export const maxVolume = 2;
-
 export function parseVolumes(stored: unknown): Readonly<Record<string, number>> {
   const entries = Object.entries<number>(Object(stored));
-  return Object.fromEntries(
-    entries.filter(([, volume]) => typeof volume === "number" && volume >= 0 && volume <= maxVolume),
+  return Object.fromEntries(entries.filter(([, volume]) => typeof volume === "number" && isInRange(volume, maxVolume)));
+}
+
+/** Undefined if the microphone is sent as it is. */
+export function gateOptions(chosen: VoiceSettings, usesPushToTalk: boolean): GateOptions | undefined {
+  const { autoSensitivity, threshold, inputVolume: volume } = chosen;
+  const isGated = !usesPushToTalk && (autoSensitivity || threshold > minThreshold);
+  if (isGated) return { threshold: autoSensitivity ? "automatic" : threshold, volume };
+  return volume === 1 ? undefined : { threshold: -Infinity, volume };
+}
+
+/** Whether one of these devices should replace the open one, which is undefined if it was lost. */
+export function shouldReopen(
+  open: MediaTrackSettings | undefined,
+  chosen: string | undefined,
+  devices: readonly Pick<MediaDeviceInfo, "deviceId" | "groupId">[],
+): boolean {
+  if (!open) return devices.length > 0;
+  if (devices.some(({ deviceId }) => deviceId === chosen)) return open.deviceId !== chosen;
+  // Chromium's track of the default device stays on the old hardware when the system's default changes.
+  return (
+    open.deviceId === "default" && devices.some((one) => one.deviceId === "default" && one.groupId !== open.groupId)
   );
 }
 

@@ -1,25 +1,38 @@
-interface VolumeSliderProps {
+interface SliderProps {
   label: string;
-  /** 1 is 100 %. */
+  unit: string;
   value: number;
-  max?: number;
+  step: number;
+  max: number;
   onChange(value: number): void;
 }
 
-export function VolumeSlider({ label, value, max = 1, onChange }: VolumeSliderProps) {
-  const percent = Math.round(value * 100);
+export function Slider({ label, unit, onChange, ...range }: SliderProps) {
+  const text = `${range.value} ${unit}`;
   return (
     <label className="voice-volume">
       {label}
-      <small aria-hidden="true">{percent} %</small>
-      <input
-        type="range"
-        step={5}
-        max={max * 100}
-        value={percent}
-        aria-valuetext={`${percent} %`}
-        onChange={({ target }) => onChange(target.valueAsNumber / 100)}
-      />
+      <small aria-hidden="true">{text}</small>
+      <input type="range" {...range} aria-valuetext={text} onChange={({ target }) => onChange(target.valueAsNumber)} />
     </label>
+  );
+}
+
+/** Its values are factors: 1 is 100 %. */
+export function VolumeSlider({
+  label,
+  value,
+  max = 1,
+  onChange,
+}: Pick<SliderProps, "label" | "value" | "onChange"> & { max?: number }) {
+  return (
+    <Slider
+      label={label}
+      unit="%"
+      step={5}
+      max={max * 100}
+      value={Math.round(value * 100)}
+      onChange={(percent) => onChange(percent / 100)}
+    />
   );
 }

@@ -4,8 +4,9 @@ import { client } from "../../core/start";
 import { Table } from "../../core/store/table";
 import { useQuery } from "../../ui/query";
 import { setSpeaker } from "./playback";
-import { voiceSettings, volumes } from "./preferences";
+import { voiceSettings } from "./preferences";
 import { ownState, voiceSession } from "./state";
+import { volumeOf } from "./volume";
 import { watch } from "./watch";
 
 export interface SoundboardSound {
@@ -74,7 +75,7 @@ subscribe({
   GUILD_SOUNDBOARD_SOUND_DELETE: refresh,
   VOICE_CHANNEL_EFFECT_SEND({ channel_id, user_id, sound_id, sound_volume = 1, emoji }) {
     // Somebody who was turned down is as quiet on the soundboard.
-    const volume = sound_volume * Math.min(1, volumes.get()[`${user_id} microphone`] ?? 1);
+    const volume = sound_volume * Math.min(1, volumeOf(`${user_id} microphone`));
     if (sound_id && channel_id === voiceSession.get()?.channel && isListening())
       play(user_id, sound_id, volume, emojiOf(emoji?.id, emoji?.name));
   },

@@ -5,8 +5,8 @@ import { Icon } from "../../ui/icon";
 import { useQuery } from "../../ui/query";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
-import { isPushedInApp } from "./local-media";
 import { updateVoiceSettings, voiceSettings } from "./preferences";
+import { isPushedInApp, usesPushToTalk } from "./push-to-talk";
 import { isAppConnected, isAppShown } from "./talk-key";
 
 const downloads = { windows: "/downloads/flux-talk-key.exe", linux: "/downloads/flux-talk-key.tar.gz" };
@@ -19,7 +19,8 @@ async function hasDownloads(signal: AbortSignal): Promise<boolean> {
 /** Offers Flux Talk Key, and shows whether it is connected. */
 export function TalkKeySettings() {
   const t = useStrings(talkKeyStrings);
-  const { talkKeyApp, pushToTalk } = useValue(() => voiceSettings.get(), []);
+  const pushToTalk = useValue(usesPushToTalk, []);
+  const { talkKeyApp } = useValue(() => voiceSettings.get(), []);
   const isConnected = useValue(() => isAppConnected.get(), []);
   const isDown = useValue(() => isPushedInApp.get(), []);
   const offered = useQuery("talk key downloads", hasDownloads);

@@ -1,11 +1,12 @@
 import { batch, Cell } from "../../core/reactive";
-import { isPushedInApp, voicePermissions } from "./local-media";
-import { toggleAloud } from "./media-keys";
-import { voiceSettings } from "./preferences";
+import { voicePermissions } from "./local-media";
+import { toggleMicrophone } from "./microphone";
+import { toggleDeaf, voiceSettings } from "./preferences";
+import { isPushedInApp } from "./push-to-talk";
 import { voiceSession } from "./state";
 import { watch } from "./watch";
 
-// The connection to Flux Talk Key (web/talk-key), which reports two keys while another program has the focus.
+// The connection to Flux Talk Key (web/talk-key), which reports three keys while another program has the focus.
 
 const address = "http://127.0.0.1:17402/keys";
 /** The program repeats the key's state four times a second. After this long without it, the key counts as released. */
@@ -36,7 +37,8 @@ function connect(): () => void {
     source = new EventSource(address);
     source.onmessage = ({ data }) => {
       // Tabs share the mute setting, so only the one in the call may toggle it.
-      if (data === "mute" && voiceSession.get() && voicePermissions.get().speaks) toggleAloud();
+      if (data === "mute" && voiceSession.get() && voicePermissions.get().speaks) toggleMicrophone();
+      if (data === "deafen" && voiceSession.get()) toggleDeaf();
       if (data !== "down" && data !== "up") return;
       report(data);
       clearTimeout(timer);

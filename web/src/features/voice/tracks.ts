@@ -73,7 +73,11 @@ export function layersOf(source: Source, pixels: number, stream: StreamQuality):
  * Pauses the layers above the one that the server picks for `demand`, the greatest height at which anybody shows this picture of
  * `height`. The smaller ones go on, so that a receiver whose line fills can change down at once.
  */
-export function pauseUnwanted(layers: RTCRtpEncodingParameters[], height: number, demand = Infinity): RTCRtpEncodingParameters[] {
+export function pauseUnwanted(
+  layers: RTCRtpEncodingParameters[],
+  height: number,
+  demand = Infinity,
+): RTCRtpEncodingParameters[] {
   return layers.map((layer, index) => {
     const below = height / (layers[index - 1]?.scaleResolutionDownBy ?? Infinity);
     return below * 5 < demand * 4 ? layer : { ...layer, active: false };

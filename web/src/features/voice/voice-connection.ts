@@ -3,6 +3,7 @@ import type { Id } from "../../core/model/types";
 import { onActivity } from "./activity";
 import { hasOnlyLoopback } from "./codecs";
 import { type DesiredMedia, Peer, type PeerDeps } from "./peer";
+import { prioritySpeakers, wantsPriority } from "./priority";
 import type { Source } from "./tracks";
 import { type VoiceIdentity, VoiceSocket } from "./voice-socket";
 
@@ -10,6 +11,7 @@ const Op = {
   offer: 1,
   ready: 2,
   answer: 4,
+  speaking: 5,
   gone: 13,
   heights: 100,
   quality: 101,
@@ -18,6 +20,8 @@ const Op = {
   demand: 104,
   activity: 105,
 } as const;
+/** The flags of `Op.speaking`. */
+const Speaking = { microphone: 1, priority: 4 } as const;
 const answerTimeoutMs = 15_000;
 /** How long the media may be silent too, once the socket is. It lets them follow a router's new address by themselves. */
 const mediaTimeoutMs = 1700;
@@ -92,6 +96,11 @@ export class VoiceConnection {
     void this.#peer?.update(this.#deps.desiredMedia());
   }
 
+  sendPriority(): void {
+    if (this.#ready)
+      this.socket.send(Op.speaking, { speaking: Speaking.microphone | (wantsPriority.get() ? Speaking.priority : 0) });
+  }
+
   close(): void {
     this.#hangUp();
     this.#peer?.close();
@@ -100,6 +109,7 @@ export class VoiceConnection {
   #onPayload({ op, d }: Payload): void {
     if (op === Op.ready) this.#start(d as Ready);
     else if (op === Op.answer) this.#onAnswer((d as { sdp: string }).sdp);
+    else if (op === Op.speaking) this.#onSpeaking(d as { user_id: Id; speaking: number });
     else if (op === Op.quality) this.#deps.onQuality(d as Quality);
     else if (op === Op.gone) this.#deps.onQuality({ ...(d as { user_id: Id }), quality: "good", reason: null });
     else if (op === Op.limit) this.#deps.onLimit(d as { code: string });
@@ -134,11 +144,17 @@ export class VoiceConnection {
       received: (tracks) => this.#isClosed || this.#deps.received(tracks),
       connected: () => {
         this.#isConnected = true;
+        if (wantsPriority.get()) this.sendPriority();
         if (!this.#isClosed) this.#deps.connected();
       },
       failed: () => this.#fail(0),
     });
     this.update();
+  }
+
+  #onSpeaking({ user_id, speaking }: { user_id: Id; speaking: number }): void {
+    if (speaking & Speaking.priority) prioritySpeakers.put(user_id, true);
+    else prioritySpeakers.delete(user_id);
   }
 
   #onAnswer(sdp: string): void {
@@ -151,6 +167,9 @@ export class VoiceConnection {
   /** Repeats what the dead socket may have swallowed. */
   #onResumed(): void {
     this.#resumes += 1;
+    // The server names the current ones again.
+    prioritySpeakers.clear();
+    this.sendPriority();
     this.#offers = this.#offers.slice(-1);
     for (const { d } of this.#offers) this.socket.send(Op.offer, d);
     if (this.#heights) this.socket.send(Op.heights, this.#heights);

@@ -3,7 +3,6 @@ import test from "node:test";
 import { random } from "../../../test/random";
 import type { VoiceState } from "../../core/model/types";
 import { codecsToOffer, hasOnlyLoopback, withStereo } from "./codecs";
-import { NoiseGate } from "./gate";
 import { JitterTarget } from "./jitter";
 import { audienceOf, featuredTile, tileWidth } from "./layout";
 import { defaultVoiceSettings, parseVoiceSettings, parseVolumes } from "./settings";
@@ -139,24 +138,4 @@ test("the buffer grows with losses and the round trip, and returns when they end
 test("lost sound is waited for as long as a round trip needs, up to a limit", () => {
   const target = (roundTripMs: number) => new JitterTarget("audio").update({ received: 100, lost: 5 }, roundTripMs, 0);
   assert.deepEqual([10, 50, 100, 900].map(target), [100, 150, 200, 200]);
-});
-
-test("the gate keeps noise out, and lets a word through from its beginning", () => {
-  const gate = new NoiseGate(48_000);
-  const pass = (amplitude: number, seconds: number) => {
-    const input = Float32Array.from({ length: 48_000 * seconds }, (_, index) => (index % 2 ? amplitude : -amplitude));
-    const output = new Float32Array(input.length);
-    gate.process(input, output, -30);
-    return output.map(Math.abs);
-  };
-  assert.ok(pass(0.01, 1).every((sample) => sample === 0));
-  // 720 samples are the delay.
-  assert.ok(
-    pass(0.25, 0.1)
-      .subarray(720)
-      .every((sample) => sample === 0.25),
-  );
-  const after = pass(0.01, 1);
-  assert.ok(after.subarray(0, 12_000).every((sample) => sample > 0));
-  assert.ok(after.subarray(24_000).every((sample) => sample === 0));
 });

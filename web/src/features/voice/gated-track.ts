@@ -1,0 +1,120 @@
+import { batch, Cell } from "../../core/reactive";
+import { Effect } from "./effects";
+import type { GateOptions } from "./gate";
+import type { GateMessage } from "./gate-worklet";
+
+/** Addresses from the build. */
+declare const GATE_WORKLET: string;
+declare const SPEECH_MODEL: string;
+
+/** How long the browser may take to load the worklet and start its audio thread. */
+const startTimeoutMs = 5000;
+
+const retryMs = 15_000;
+
+let weights: Promise<ArrayBuffer | undefined> | undefined;
+
+/** After a failure, the next attempt downloads them again. */
+function loadWeights(): Promise<ArrayBuffer | undefined> {
+  weights ??= fetch(SPEECH_MODEL)
+    .then((response) => (response.ok ? response.arrayBuffer() : Promise.reject(new Error(`HTTP ${response.status}`))))
+    .catch((error) => {
+      console.warn("The speech model was not loaded", error);
+      weights = undefined;
+      return undefined;
+    });
+  return weights;
+}
+
+/** The page's end of one gate on the audio thread. */
+class Gate extends Effect {
+  readonly isOpen = new Cell(false);
+  /** The worklet has failed, or the browser does not run its thread. */
+  readonly isBroken = new Cell(false);
+  readonly #started = this.#start();
+  readonly #check = () => {
+    this.isBroken.set(!this.#node || this.context.state !== "running");
+    // A phone suspends it for an interruption.
+    this.context.resume().catch(() => {});
+  };
+  readonly #timer = setTimeout(this.#check, startTimeoutMs);
+  #node: AudioWorkletNode | undefined;
+  #hasAskedForWeights = false;
+
+  constructor(source: MediaStreamTrack) {
+    super(source, 1);
+  }
+
+  configure(options: GateOptions): void {
+    this.#post(options);
+    if (options.threshold !== "automatic" || this.#hasAskedForWeights) return;
+    this.#hasAskedForWeights = true;
+    void this.#sendWeights();
+  }
+
+  override close(): void {
+    clearTimeout(this.#timer);
+    this.context.removeEventListener("statechange", this.#check);
+    super.close();
+    this.#post("close");
+  }
+
+  async #sendWeights(): Promise<void> {
+    if (this.track.readyState !== "live") return;
+    const file = await loadWeights();
+    if (file) this.#post(file);
+    else setTimeout(() => this.#sendWeights(), retryMs);
+  }
+
+  #post(message: GateMessage): void {
+    void this.#started.then(() => this.#node?.port.postMessage(message));
+  }
+
+  async #start(): Promise<void> {
+    try {
+      await this.context.audioWorklet.addModule(GATE_WORKLET);
+      if (this.track.readyState !== "live") return;
+      this.#node = new AudioWorkletNode(this.context, "gate", { channelCount: 1, channelCountMode: "explicit" });
+      this.#node.port.onmessage = ({ data }) => this.isOpen.set(data);
+      this.#node.onprocessorerror = () => {
+        this.#node = undefined;
+        this.#check();
+      };
+      this.input.connect(this.#node).connect(this.output);
+      this.context.addEventListener("statechange", this.#check);
+      if (this.isBroken.get()) this.#check();
+    } catch (error) {
+      console.warn(error);
+      this.isBroken.set(true);
+    }
+  }
+}
+
+/** A microphone after its gate and input volume. */
+export class GatedTrack {
+  readonly #source = new Cell<MediaStreamTrack | undefined>(undefined);
+  readonly #gate = new Cell<Gate | undefined>(undefined);
+
+  /** A broken gate is bypassed, because being heard matters more. */
+  get track(): MediaStreamTrack | undefined {
+    const gate = this.#gate.get();
+    return gate && !gate.isBroken.get() ? gate.track : this.#source.get();
+  }
+
+  get isOpen(): boolean {
+    return this.#gate.get()?.isOpen.get() ?? false;
+  }
+
+  /** Without options, the microphone is passed on as it is. */
+  update(source?: MediaStreamTrack, options?: GateOptions): void {
+    batch(() => {
+      const former = this.#gate.get();
+      if (source !== this.#source.get() || !former || !options) {
+        this.#source.set(source);
+        this.#gate.set(source && options && new Gate(source));
+        former?.close();
+      }
+      if (options) this.#gate.get()?.configure(options);
+    });
+  }
+}
