@@ -18,6 +18,6 @@ struct StreamViewers {
                 "user_id": JSON(streamer), "count": JSON(feed.outlets.count), "viewer_ids": .array(viewers),
             ]
         }
-        return told.compactMap { former[$0.key] == $0.value ? nil : $0.value }
+        return told.filter { former[$0.key] != $0.value }.map(\.value)
     }
 }
