@@ -191,6 +191,12 @@ def test_a_ring_leaves_the_keyboard_alone(two):
             ben.call("PATCH", path, settings)
             expect(card).to_have_count(count)
 
+    page.keyboard.press("Control+K")
+    expect(page.locator("dialog:modal")).to_be_visible()
+    card.get_by_role("button", name="Accept").click(trial=True)
+    page.keyboard.press("Escape")
+    expect(page.locator("dialog:modal")).to_have_count(0)
+
     ben.until(lambda: page.title().startswith("(1)"), True)
     field.focus()
     card.get_by_role("button", name="Decline").click()

@@ -164,6 +164,8 @@ test("a wake-up replaces a socket that never opened, but not one that waits for 
   assert.deepEqual(line.take({ type: "wake" }), []);
   line.now += 3000;
   assert.deepEqual(line.take({ type: "wake" })[1], { type: "connect", socket: 2, renew: false });
+  line.now += 8000;
+  assert.deepEqual(line.take({ type: "wake" }), [], "the network may be slow");
   line.payload(hello.op, hello);
   line.now += 3000;
   assert.deepEqual(line.take({ type: "wake" }), []);

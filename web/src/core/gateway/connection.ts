@@ -49,6 +49,8 @@ const wakeTimeoutMs = 4000;
 const spareAfterMs = 600;
 /** A wake-up replaces a socket that has waited this long for HELLO, because it may have been opened on a network that is gone. */
 const helloTimeoutMs = 3000;
+/** Every second socket gets this long, in case the network is only slow. */
+const slowHelloTimeoutMs = 9000;
 /** A timer that fires this late means that the machine has slept. */
 const sleepThresholdMs = 10_000;
 /** A connection that lasted this long resets the backoff. */
@@ -78,7 +80,7 @@ export class Connection {
   #spare = 0;
   #spareAt = noDeadline;
   #lastSocket = 0;
-  #connectedAt = 0;
+  #helloBy = 0;
   #beatAt = 0;
   /** On a slow network, the spare socket waits for two of these. */
   #roundTripMs = 0;
@@ -248,7 +250,7 @@ export class Connection {
 
   #wake(now: number): Action[] {
     const { at } = this.#state;
-    if (at === "waiting" || (at === "opening" && !this.#heartbeat.every && now - this.#connectedAt >= helloTimeoutMs))
+    if (at === "waiting" || (at === "opening" && !this.#heartbeat.every && now >= this.#helloBy))
       return [...this.#close({ at: "idle" }, resumableCloseCode), ...this.#connect(now)];
     if (at !== "open") return [];
     const spareAt = now + Math.max(spareAfterMs, 2 * this.#roundTripMs);
@@ -273,7 +275,7 @@ export class Connection {
 
   #connect(now: number): Action[] {
     this.#socket = ++this.#lastSocket;
-    this.#connectedAt = now;
+    this.#helloBy = now + (this.#socket % 2 ? helloTimeoutMs : slowHelloTimeoutMs);
     this.#state = { at: "opening", by: now + connectTimeoutMs };
     this.#heartbeat = { at: noDeadline, every: 0, answerBy: noDeadline };
     const renew = this.#needsRefresh;

@@ -140,6 +140,10 @@ function sendVoiceState(guild_id: Id | null, channel_id: Id | null, reconnect = 
   client.wake();
 }
 
+function silentMs(): number {
+  return link ? Date.now() - link.socket.heardAt : 0;
+}
+
 function seat(): Seat {
   if (!membership.session) return "nowhere";
   const { guild, channel } = membership.session;
@@ -149,7 +153,7 @@ function seat(): Seat {
   if (own?.channel_id) return { channel: own.channel_id };
   if (states.length > 0) return "elsewhere";
   // A restarted node tells of a DM's call only once somebody returns to it.
-  const isRecent = link && Date.now() - link.socket.heardAt < reconnectTimeoutMs;
+  const isRecent = silentMs() < reconnectTimeoutMs;
   return !guild && voiceStatesIn(channel).length === 0 && isRecent ? { channel } : "nowhere";
 }
 
@@ -308,7 +312,7 @@ subscribe({
     d.id === membership.session?.guild && !d.unavailable && leave(),
   VOICE_STATE_UPDATE({ user_id, guild_id: guild = null, channel_id: channel, session_id }: VoiceState) {
     if (user_id === myId())
-      dispatch({ type: "state", guild, channel, isOurs: session_id === client.store.session.get() });
+      dispatch({ type: "state", guild, channel, isOurs: session_id === client.store.session.get(), silentMs: silentMs() });
   },
   VOICE_SERVER_UPDATE(d: { token: string; guild_id?: Id | null; channel_id: Id }) {
     dispatch({ type: "server", place: { guild: d.guild_id ?? null, channel: d.channel_id }, token: d.token });

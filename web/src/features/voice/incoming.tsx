@@ -1,4 +1,5 @@
-import { useEffect } from "react";
+import { useEffect, useSyncExternalStore } from "react";
+import { createPortal } from "react-dom";
 import { voiceStrings } from "strings/voice";
 import { optimistic } from "../../core/actions";
 import { callTag } from "../../core/call-notifications";
@@ -32,6 +33,7 @@ function Ringing({ channel }: { channel: Channel }) {
   const title = t.callFrom(useValue(() => client.store.titleOf(channel), [channel]));
   const callers = useValue(() => voiceStatesIn(id).slice(0, 3), [id]);
   useEffect(() => alertOf(title, callTag(id)), [title, id]);
+  const host = useSyncExternalStore(watchHost, findHost);
   const decline = () => {
     const ringing = client.store.ringing.peek(id)?.filter((user) => user !== myId());
     // No undo: the card must close also without a connection.
@@ -45,7 +47,7 @@ function Ringing({ channel }: { channel: Channel }) {
     join(channel);
     navigate(channelPath(channel));
   };
-  return (
+  return createPortal(
     <div
       ref={show}
       popover="manual"
@@ -69,12 +71,28 @@ function Ringing({ channel }: { channel: Channel }) {
           {t.answer}
         </Button>
       </div>
-    </div>
+    </div>,
+    host,
   );
 }
 
+/** Nothing outside a modal dialog or a full-screen element can be pressed, so the card goes inside. */
+function findHost(): Element {
+  return [...document.querySelectorAll("dialog:modal")].at(-1) ?? document.fullscreenElement ?? document.body;
+}
+
+function watchHost(onChange: () => void): () => void {
+  const observer = new MutationObserver(onChange);
+  observer.observe(document.body, { subtree: true, childList: true, attributeFilter: ["open"] });
+  document.addEventListener("fullscreenchange", onChange);
+  return () => {
+    observer.disconnect();
+    document.removeEventListener("fullscreenchange", onChange);
+  };
+}
+
 function show(card: HTMLElement | null): void {
-  card?.showPopover();
+  if (card?.isConnected) card.showPopover();
 }
 
 /** Rings as the person's notification choices allow, until the returned function is called. */

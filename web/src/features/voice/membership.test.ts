@@ -95,8 +95,7 @@ test("a new session takes only a seat that is still this page's", () => {
 });
 
 test("a state that ends during a long outage is a lost call", () => {
-  const outage = Array<Input>(8).fill({ type: "timeout" });
-  assert.equal(withSeat(undefined, lost(), ...outage, state(null)).at(-1), "lost");
+  assert.deepEqual(after({ type: "state", guild: "g", channel: null, isOurs: true, silentMs: 30_000 }), ["lost"]);
 });
 
 test("a delayed request does not undo a moderator's disconnect", () => {

@@ -21,8 +21,8 @@ export type Input =
   | { type: "gateway"; isNew: boolean }
   /** The main gateway has answered a `probe`. */
   | { type: "alive"; seat: Seat }
-  /** The person's own voice state. `isOurs`: it belongs to this page's session. */
-  | { type: "state"; guild: Id | null; channel: Id | null; isOurs: boolean }
+  /** The person's own voice state. `isOurs`: it belongs to this page's session. `silentMs`: since the voice socket last answered. */
+  | { type: "state"; guild: Id | null; channel: Id | null; isOurs: boolean; silentMs?: number }
   | { type: "server"; place: VoiceChannel; token: string }
   | { type: "refused"; channel: Id }
   | { type: "connected" }
@@ -58,7 +58,7 @@ const maxBackoffMs = 4000;
 const connectTimeoutMs = 12_000;
 /** Nobody expects their microphone to come back by itself after longer. */
 export const reconnectTimeoutMs = 60_000;
-/** After an outage of this length, the server may have ended the voice state by itself. */
+/** After an outage or a sleep of this length, the server may have ended the voice state by itself. */
 const longOutageMs = 10_000;
 
 /** Decides when this page joins, connects, retries and gives up. It has no I/O and no clock. */
@@ -119,7 +119,7 @@ export class Membership {
         }
         if (!input.isOurs) return input.channel ? this.#end("elsewhere") : [];
         if (input.guild !== session.guild || input.channel === session.channel) return [];
-        if (!input.channel) return this.#end(this.#isLongOutage(session, now) ? "lost" : "removed");
+        if (!input.channel) return this.#end((input.silentMs ?? 0) >= longOutageMs ? "lost" : "removed");
         this.#isProbing = false;
         this.session = { guild: session.guild, channel: input.channel, status: "connecting" };
         this.deadline = now + 1000;
@@ -187,10 +187,6 @@ export class Membership {
     this.#isNewSession = false;
     this.session = seat.channel === session.channel ? session : { ...session, ...seat, status: "connecting" };
     return [{ type: "request", place: this.session, reconnect: true }];
-  }
-
-  #isLongOutage({ status }: VoiceSession, now: number): boolean {
-    return status === "reconnecting" && now >= this.#giveUpAt - reconnectTimeoutMs + longOutageMs;
   }
 
   #interrupt(session: VoiceSession, now: number): void {
