@@ -312,7 +312,13 @@ subscribe({
     d.id === membership.session?.guild && !d.unavailable && leave(),
   VOICE_STATE_UPDATE({ user_id, guild_id: guild = null, channel_id: channel, session_id }: VoiceState) {
     if (user_id === myId())
-      dispatch({ type: "state", guild, channel, isOurs: session_id === client.store.session.get(), silentMs: silentMs() });
+      dispatch({
+        type: "state",
+        guild,
+        channel,
+        isOurs: session_id === client.store.session.get(),
+        silentMs: silentMs(),
+      });
   },
   VOICE_SERVER_UPDATE(d: { token: string; guild_id?: Id | null; channel_id: Id }) {
     dispatch({ type: "server", place: { guild: d.guild_id ?? null, channel: d.channel_id }, token: d.token });

@@ -33,7 +33,14 @@ export function VoicePage() {
     return () => isTesting.set(false);
   }, [sound.isOn]);
   const toggle = (
-    name: "autoSensitivity" | "noiseSuppression" | "echoCancellation" | "autoGainControl" | "mediaKeys" | "pushToTalk",
+    name:
+      | "autoSensitivity"
+      | "noiseSuppression"
+      | "echoCancellation"
+      | "autoGainControl"
+      | "callSounds"
+      | "mediaKeys"
+      | "pushToTalk",
   ) => (
     <Switch
       key={name}
@@ -74,6 +81,7 @@ export function VoicePage() {
         <SpeakerOptions />
       </section>
       <div className="options">
+        {toggle("callSounds")}
         {(["noiseSuppression", "echoCancellation", "autoGainControl", "mediaKeys", "pushToTalk"] as const).map(toggle)}
       </div>
       <KeySettings />
