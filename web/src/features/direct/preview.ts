@@ -3,8 +3,8 @@ import { directStrings } from "strings/direct";
 import { messageStrings } from "strings/message";
 import { getStrings } from "../../core/i18n/strings";
 import { daysBetween, formatDay, formatShortDate, formatTime, now } from "../../core/i18n/times";
-import { summaryOf } from "../../core/model/summary";
 import { type Channel, ChannelType, isUserMessage, type Message } from "../../core/model/types";
+import { messageBody } from "../../core/notifications/message-body";
 import { client } from "../../core/start";
 import { shownMessage } from "../../core/store/shown-message";
 import { useValue } from "../../ui/value";
@@ -40,7 +40,7 @@ function lineOf(message: Message, channel: Channel): string {
   const t = getStrings(messageStrings);
   if (isBlocked(message.author.id)) return t.blocked(1);
   if (!isUserMessage(message)) return sentence(message, undefined);
-  const text = excerpt(summaryOf(shownMessage(client.store, message)), namesIn(undefined));
+  const text = messageBody(shownMessage(client.store, message), (source) => excerpt(source, namesIn(undefined)));
   if (message.author.id === client.store.me.get()?.id) return t.said({ name: getStrings(directStrings).you, text });
   return channel.type === ChannelType.direct ? text : t.said({ name: authorName(message, undefined), text });
 }
