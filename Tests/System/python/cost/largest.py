@@ -87,7 +87,7 @@ def guilds(w):
         "permission_overwrites": [{"id": str(id), "type": 1, "deny": str(deny)} for deny in [next(denials)] for id in range(1, 1001)]})
     yield "give 249 roles", call("PATCH", f"/guilds/{guild}/members/{w.owner.id}", {"roles": [id for id in roles if id != guild]})
     yield "logs of 100 channels", call("POST", "/channels/events", {"channels": [{"id": id, "after_seq": 0} for id in channels[:100]]})
-    yield "last messages of 100 channels", call("GET", "/channels/last-messages?" + "&".join(f"channel_id={id}" for id in channels[:100]))
+    yield "last messages of 50 channels", call("GET", "/channels/last-messages?" + "&".join(f"channel_id={id}" for id in channels[:50]))
     yield "identify with large guilds", lambda client: client.connect().socket.close()
     words = {"keyword_filter": [f"*{index:04}{'abcdefghi' * 6}*" for index in range(1000)]}
     yield "a filter of 1,000 words", lambda client: client.patch(

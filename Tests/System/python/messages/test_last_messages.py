@@ -19,5 +19,5 @@ def test_each_readable_channel_gives_its_newest_message(club, person):
     ada.delete(f"/channels/{direct}/messages/{second}")
     assert [one["content"] for one in bob.get(both)] == ["to all", "first"]
     assert person().get(both) == []
-    assert ada.get(path(*range(1, 101))) == []
-    assert ada.refusal("GET", path(*range(1, 102))) == ada.refusal("GET", path("x")) == (400, 50035)
+    assert ada.get(path(*range(1, 51))) == []
+    assert ada.refusal("GET", path(*range(1, 52))) == ada.refusal("GET", path("x")) == (400, 50035)

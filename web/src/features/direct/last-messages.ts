@@ -26,7 +26,7 @@ interface Sources {
   fetch(channels: readonly Id[]): Promise<readonly Message[]>;
 }
 
-const maxPerRequest = 100;
+const maxPerRequest = 50;
 
 /** The last message of each conversation. Events keep it current, and the channel's head shows whether any were missed. */
 export class LastMessages {

@@ -13,7 +13,7 @@ struct LastMessageRoutes {
     }
 
     private func list(_ request: APIRequest) async throws -> APIResponse {
-        let channels = Set(try request.query.filterIDs("channel_id")).sorted()
+        let channels = Set(try request.query.filterIDs("channel_id", limit: 50)).sorted()
         let budget = ByteBudget(Services.heldListBytes)
         let messages = try await boundedMap(channels, concurrency: 16) {
             try await lastMessage(in: $0, budget: budget, request)
