@@ -49,7 +49,7 @@ export function ScheduleDialog({ channel, onClose }: { channel: Id; onClose(): v
   const [draft] = useState(() => client.drafts.get(channel));
   // A second try after a lost answer must not schedule it twice.
   const [nonce] = useState(() => crypto.getRandomValues(new Uint32Array(2)).join(""));
-  const request = useRef<ReturnType<typeof post>>(null);
+  const request = useRef<ReturnType<typeof post> | null>(null);
   // An upload goes on without the dialog, but nobody can retry it.
   const close = () => {
     request.current?.catch(() => cancelUploads(client.upload, channel, nonce));
