@@ -93,7 +93,7 @@ AUDIBLE = 0.001
 def equip(person: Person, configuration: dict | None = None, sound: str | None = None, **choices) -> None:
     """Prepares pages that open later, or in Firefox the open one. `configuration` goes to RTCPeerConnection, and `choices` are those of
     voice/settings.ts."""
-    options = {"choices": PLAIN_AND_SMALL | choices, "configuration": configuration, "sound": sound}
+    options = {"choices": PLAIN_AND_SMALL | {"hasPreviewedCamera": True} | choices, "configuration": configuration, "sound": sound}
     if is_chromium(person):
         person.context.add_init_script(f"({WATCH})({json.dumps(options)})")
     else:

@@ -12,7 +12,7 @@ import { excerpt } from "../features/markdown/excerpt";
 import { namesIn } from "../features/markdown/names";
 import { ChannelView } from "../features/messages/channel-view";
 import { PinsButton } from "../features/pins/pins-button";
-import { Slot } from "../features/slots/slots";
+import { callLayout, Slot } from "../features/slots/slots";
 import { Badge } from "../ui/badge";
 import { Boundary, lazy } from "../ui/boundary";
 import { IconButton } from "../ui/button";
@@ -47,6 +47,7 @@ export function ChannelPage({ guild, channel: id, message, members }: ChannelPag
   const channel = useValue(() => client.store.channels.get(id), [id]);
   const name = useValue(() => titleOf(channel), [channel]);
   const isGated = useValue(() => client.store.isAgeGated(channel), [channel]);
+  const call = useValue(() => (callLayout.get()?.channel === id ? callLayout.get() : undefined), [id]);
   useTitle(name);
   const back = routePath(backRoute(guild, id));
   const exists = channel && (channel.guild_id ?? null) === guild && channel.type !== ChannelType.category;
@@ -114,7 +115,14 @@ export function ChannelPage({ guild, channel: id, message, members }: ChannelPag
           <Forum key={id} forum={channel} />
         </Boundary>
       ) : (
-        <ChannelView channel={id} message={message} beginning={<EmptyChannel channel={channel} />} />
+        <div className="page-body" data-call={call && ""}>
+          <Slot name="call" props={{ channel, message }} />
+          {call?.hasChat !== false && (
+            <div className="page-chat">
+              <ChannelView channel={id} message={message} beginning={<EmptyChannel channel={channel} />} />
+            </div>
+          )}
+        </div>
       )}
     </>
   );

@@ -10,7 +10,7 @@ import { ChannelList } from "../features/channels/list";
 import { GuildHeader } from "../features/guilds/header";
 import { GuildRail } from "../features/guilds/rail";
 import { UserPanel } from "../features/profile/user-panel";
-import { panel, Slot } from "../features/slots/slots";
+import { callLayout, panel, Slot } from "../features/slots/slots";
 import { useCloseOnBack } from "../ui/back";
 import { Boundary, lazy } from "../ui/boundary";
 import { Link } from "../ui/link";
@@ -56,8 +56,10 @@ export function Layout({ route }: { route: Route }) {
   const aside = useValue(() => panel.get(), []);
   const isGated = useValue(() => client.store.isAgeGated(client.store.channels.get(channel ?? "")), [channel]);
   const showsThread = thread && hasRoom && isMember && !aside && !isGated;
+  // A call needs the width, so there the members show only on request.
+  const mayDock = useValue(() => !callLayout.get(), []) && hasRoom;
   const showsMembers =
-    !aside && !showsThread && Boolean(guild && channel && isMember) && (hasRoom ? isDocked : isOverlaid);
+    !aside && !showsThread && Boolean(guild && channel && isMember) && (mayDock ? isDocked : isOverlaid);
   const isEmpty = useValue(
     () =>
       client.store.guilds.size === 0 &&
@@ -94,7 +96,7 @@ export function Layout({ route }: { route: Route }) {
   const toggle = () => {
     panel.set(null);
     if (thread && guild && channel) navigate(routePath({ at: "channel", guild, channel }));
-    if (hasRoom) showMemberList.set(!showsMembers);
+    if (mayDock) showMemberList.set(!showsMembers);
     else setOverlaid(!showsMembers);
   };
   return (

@@ -1,11 +1,11 @@
 import { useEffect, useState } from "react";
 
-/** The text once typing has paused. */
-export function useDebounced<T extends string>(text: T): T {
-  const [debounced, setDebounced] = useState(text);
+/** The value once it has stopped changing, such as a text when typing pauses. */
+export function useDebounced<T extends string | boolean>(value: T): T {
+  const [debounced, setDebounced] = useState(value);
   useEffect(() => {
-    const timer = setTimeout(() => setDebounced(text), 250);
+    const timer = setTimeout(() => setDebounced(value), 250);
     return () => clearTimeout(timer);
-  }, [text]);
+  }, [value]);
   return debounced;
 }

@@ -46,7 +46,7 @@ export interface Routes {
   "GET /admin/settings": { response: object };
   "POST /admin/settings": { body: { key: string; value: string }; response: object };
   "GET /admin/statistics": { response: Record<string, number> };
-  "GET /admin/status": { response: { version: string; last_backup_at: string | null } };
+  "GET /admin/status": { response: { version: string; last_backup_at: string | null; unreached_media_port: { addresses: string; at: string } | null } };
   "GET /admin/users": { query: { query?: string; filter?: "people" | "bots" | "administrators" | "locked" | "active" | "guild_creators"; before?: Snowflake; limit?: number }; response: { users: Account[] } };
   "POST /admin/users": { body: (NewAccount) & ({ administrator?: boolean }); response: AccountDetails };
   "DELETE /admin/users/{}": { response: { deleted: boolean } };
@@ -114,6 +114,7 @@ export interface Routes {
   "POST /auth/verify/resend": { response: undefined };
   "GET /calendars/{}/events.ics": { query: { guild_id?: Snowflake; interested?: boolean }; response: unknown };
   "POST /channels/events": { body: { channels: Array<{ id: Snowflake; after_seq: number; epoch?: number; or_newest?: number }> }; response: { channels: Array<({ id: Snowflake }) & (EventPage | { error: Error })> } };
+  "GET /channels/last-messages": { query: { channel_id?: Snowflake[] }; response: Message[] };
   "DELETE /channels/{}": { response: Channel };
   "GET /channels/{}": { response: Channel };
   "PATCH /channels/{}": { body: (ChannelOptions) & ({ name?: string | null; type?: number; archived?: boolean; locked?: boolean; invitable?: boolean; auto_archive_duration?: number; icon?: ImageData; owner?: Snowflake; applied_tags?: Snowflake[] }); response: Channel };
@@ -130,7 +131,6 @@ export interface Routes {
   "GET /channels/{}/messages": { query: { before?: Snowflake; after?: Snowflake; around?: Snowflake; limit?: number }; response: Message[] };
   "POST /channels/{}/messages": { body: (NewMessage) & ({ message_reference?: MessageReference }) | FormData; response: Message };
   "POST /channels/{}/messages/bulk-delete": { body: { messages: Snowflake[] }; response: undefined };
-  "GET /channels/last-messages": { query: { channel_id?: Snowflake[] }; response: Message[] };
   "GET /channels/{}/messages/pins": { query: { before?: string; limit?: number }; response: { items: Array<{ pinned_at: string; message: Message }>; has_more: boolean } };
   "DELETE /channels/{}/messages/pins/{}": { response: undefined };
   "PUT /channels/{}/messages/pins/{}": { response: undefined };
@@ -163,6 +163,8 @@ export interface Routes {
   "DELETE /channels/{}/retention": { response: Channel };
   "PUT /channels/{}/retention": { body: Retention; response: Channel };
   "POST /channels/{}/send-soundboard-sound": { body: { sound_id: Snowflake; source_guild_id?: Snowflake | null }; response: undefined };
+  "PUT /channels/{}/stream-preview": { body: { image?: string | null }; response: undefined };
+  "GET /channels/{}/stream-previews/{}": { response: { image: string | null } };
   "GET /channels/{}/thread-members": { query: { with_member?: boolean; after?: Snowflake; limit?: number }; response: ThreadMember[] };
   "DELETE /channels/{}/thread-members/{}": { response: undefined };
   "GET /channels/{}/thread-members/{}": { query: { with_member?: boolean }; response: ThreadMember };
@@ -175,6 +177,7 @@ export interface Routes {
   "GET /channels/{}/threads/search": { query: { name?: string; tag?: Snowflake[]; tag_setting?: "match_some" | "match_all"; archived?: boolean; answered?: boolean; following?: boolean; sort_by?: "last_message_time" | "creation_time" | "archive_time" | "relevance"; sort_order?: "desc" | "asc"; min_id?: Snowflake; max_id?: Snowflake; before?: Snowflake; limit?: number; offset?: number }; response: PostList };
   "GET /channels/{}/threads/similar": { query: { name?: string }; response: PostList };
   "POST /channels/{}/typing": { response: undefined };
+  "POST /channels/{}/uploads": { response: ResumableUpload };
   "GET /channels/{}/users/@me/threads/archived/private": { query: { before?: Snowflake; limit?: number }; response: ThreadList };
   "PUT /channels/{}/voice-status": { body: { status?: string | null }; response: undefined };
   "GET /channels/{}/webhooks": { response: Webhook[] };
@@ -385,7 +388,7 @@ export interface Routes {
   "PATCH /users/@me/passkeys/{}": { body: { name: string }; response: Passkey };
   "POST /users/@me/passkeys/{}/delete": { body: { code?: string; passkey?: object }; response: undefined };
   "DELETE /users/@me/push": { response: undefined };
-  "GET /users/@me/push": { response: { public_key: string; endpoint: string | null } };
+  "GET /users/@me/push": { query: { badge_without?: Snowflake }; response: { public_key: string; endpoint: string | null; app_badge?: number } };
   "PUT /users/@me/push": { body: { endpoint: string; keys: { p256dh: string; auth: string } }; response: undefined };
   "POST /users/@me/push/test": { response: undefined };
   "GET /users/@me/relationships": { response: Relationship[] };
@@ -414,6 +417,9 @@ export interface Routes {
   "GET /users/@me/tokens": { response: PersonalToken[] };
   "POST /users/@me/tokens": { body: ({ name: string; access?: "read" | "chat" | "moderate" | null; expires_at?: string | null }) & ({ password?: string }) & ({ code?: string; passkey?: object }); response: (PersonalToken) & ({ token: string }) };
   "DELETE /users/@me/tokens/{}": { response: undefined };
+  "DELETE /users/@me/uploads/{}": { response: undefined };
+  "GET /users/@me/uploads/{}": { response: ResumableUpload };
+  "PATCH /users/@me/uploads/{}": { response: undefined };
   "GET /users/{}": { response: User };
   "GET /users/{}/profile": { query: { with_mutual_guilds?: boolean; with_mutual_friends?: boolean; guild_id?: Snowflake }; response: Profile };
   "POST /users/{}/reports": { body: (NewReport) & ({ guild_id?: Snowflake }); response: { id: Snowflake; queue: "guild" | "server" } };
@@ -484,7 +490,7 @@ export type JoinRequest = { id: Snowflake; guild_id: Snowflake; user_id: Snowfla
 export type Member = { user?: User; nick: string | null; avatar: ImageHash; banner: ImageHash; bio?: string; roles: Snowflake[]; joined_at: string; deaf: boolean; mute: boolean; pending: boolean; flags: number; communication_disabled_until: string | null };
 export type Message = model.Message;
 export type MessageContent = { type: number; content: string; timestamp: string; edited_timestamp: string | null; flags: number; mentions: User[]; mention_roles: Snowflake[]; attachments: Attachment[]; embeds: Embed[]; components: Component[]; sticker_items?: StickerItem[] };
-export type MessageEdit = { content?: string | null; embeds?: Embed[]; components?: Component[]; allowed_mentions?: AllowedMentions; flags?: number; attachments?: Array<{ id: Snowflake; filename?: string; description?: string; title?: string; is_spoiler?: boolean; duration_secs?: number; waveform?: string }> };
+export type MessageEdit = { content?: string | null; embeds?: Embed[]; components?: Component[]; allowed_mentions?: AllowedMentions; flags?: number; attachments?: Array<{ id: Snowflake | string; filename?: string; description?: string; title?: string; is_spoiler?: boolean; duration_secs?: number; waveform?: string }> };
 export type MessageReference = { type?: number; message_id?: Snowflake; channel_id?: Snowflake; guild_id?: Snowflake; fail_if_not_exists?: boolean };
 export type Move = { guild_id: Snowflake; name: string; state: "running" | "done" | "failed"; step: "structure" | "members" | "messages" | "finishing"; messages: number; share: number; seconds_left: number | null; problems: Array<{ text: string; count: number; final?: boolean }>; error: string | null; check: MoveCheck | null; checking: boolean };
 export type MoveCheck = { state: "complete" | "incomplete"; counts: MoveCounts; differences: Array<{ id: Snowflake; name: string; unread: boolean; counts: MoveCounts }>; more_differences: number; missing_pictures?: number; may_miss_channels: boolean };
@@ -522,6 +528,7 @@ export type Registration = { id: Snowflake; username: string; global_name: strin
 export type Relationship = { id: Snowflake; type: number; nickname: string | null; since: string; user: User };
 export type Report = (NewReport) & ({ id: Snowflake; state: "open" | "resolved" | "dismissed"; reporter_id: Snowflake | null; reporter_name: string | null; guild_id: Snowflake | null; guild_name: string | null; channel_id: Snowflake | null; message_id: Snowflake | null; message: object | null; note: string | null; handler_id: Snowflake | null; handler_name: string | null; handled_at: string | null });
 export type ReportEdit = { state?: "open" | "resolved" | "dismissed"; note?: string; escalate?: boolean };
+export type ResumableUpload = { url: string; size: number; offset: number; expires_at: string };
 export type Retention = { message_seconds?: number | null; file_seconds?: number | null; keep_pinned?: boolean };
 export type Role = { id: Snowflake; name: string; permissions: Permissions; color: number; colors: RoleColors; position: number; hoist: boolean; managed: boolean; mentionable: boolean; icon: ImageHash; unicode_emoji: string | null; tags?: { bot_id: Snowflake } };
 export type RoleColors = { primary_color: number; secondary_color?: number | null; tertiary_color?: number | null };

@@ -34,6 +34,8 @@ export interface Slots {
   search: InChannel;
   /** Between a channel's header and its messages. */
   room: { channel: Channel };
+  /** Above the messages, or beside them with `callLayout`. `message` is the one in the page's address. */
+  call: { channel: Channel; message: Id | undefined };
   /** Above a community's channels. */
   "channel-list": { guild: Id };
   /** Below a channel's link in the list. */
@@ -144,3 +146,6 @@ export function Slot<N extends keyof Slots>({
 
 /** An `<aside className="panel">` in the place of the members. Null closes it, and so does going to another guild. */
 export const panel = new Cell<ReactNode>(null);
+
+/** Set while a call fills its channel's page. The messages then stand beside it, or are not rendered. */
+export const callLayout = new Cell<{ channel: Id; hasChat: boolean } | undefined>(undefined);

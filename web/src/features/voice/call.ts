@@ -26,11 +26,13 @@ import {
 import type { DesiredMedia } from "./peer";
 import { Playback, type Sound } from "./playback";
 import { updateVoiceSettings, voiceSettings } from "./preferences";
+import { uploadPreviews } from "./preview-upload";
 import { prioritySpeakers, wantsPriority } from "./priority";
 import { speakerInUse } from "./speaker";
 import { myId, myVoiceStates, voiceSession, voiceStatesIn } from "./state";
 import { listenToTalkKey } from "./talk-key";
 import { type TrackKey, wantedTracks } from "./tracks";
+import { viewers } from "./viewers";
 import { type Quality, VoiceConnection } from "./voice-connection";
 import { volumeOf } from "./volume";
 import { keepScreenOn } from "./wake-lock";
@@ -196,6 +198,7 @@ function connect({ guild, channel }: VoiceChannel, token: string): void {
       desiredMedia,
       received: (tracks) => received.set(tracks),
       onQuality: (quality) => qualities.put(quality.user_id, quality),
+      onViewers: (told) => viewers.put(told.user_id, told),
       onLimit({ code, user_id = "" }) {
         const t = getStrings(voiceStrings);
         toast(code === "CODEC" ? t.noCodec(client.store.nameOf(user_id, guild ?? undefined)) : t.tooMuch);
@@ -237,6 +240,7 @@ function hangUp(): void {
   clearTimeout(firefoxTimer);
   link?.close();
   link = undefined;
+  viewers.clear();
   received.set(new Map());
   prioritySpeakers.clear();
   qualities.clear();
@@ -333,5 +337,6 @@ subscribe({
 
 listenToMediaKeys(leave);
 listenToTalkKey();
+uploadPreviews();
 void findEfficientCodec().then((codec) => efficientCodec.set(codec));
 document.addEventListener("visibilitychange", () => isVisible.set(!document.hidden));

@@ -1,10 +1,10 @@
 import { useEffect } from "react";
 import { voiceStrings } from "strings/voice";
 import { Button, IconButton } from "../../ui/button";
-import { openDialog } from "../../ui/dialog-host";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { leave, playback } from "./call";
+import { startCamera } from "./camera-dialog";
 import { DevicesButton } from "./device-options";
 import { icons } from "./icons";
 import { keyLabel } from "./key-settings";
@@ -13,7 +13,7 @@ import { toggleMicrophone } from "./microphone";
 import { MutedHint } from "./muted-hint";
 import { toggleDeaf, voiceSettings } from "./preferences";
 import { isPushed, isTalkKeyHeld, usesPushToTalk } from "./push-to-talk";
-import { ShareDialog } from "./share-dialog";
+import { openShareDialog } from "./share-dialog";
 import { SoundboardButton } from "./soundboard";
 import { ownState } from "./state";
 
@@ -52,7 +52,7 @@ export function Controls({ compact }: { compact?: boolean }) {
           icon={icons.camera}
           label={t.camera}
           aria-pressed={hasCamera}
-          onClick={() => wantsCamera.set(!hasCamera)}
+          onClick={() => (hasCamera ? wantsCamera.set(false) : startCamera())}
         />
       )}
       {streams && (!compact || self_stream) && "getDisplayMedia" in (navigator.mediaDevices ?? {}) && (
@@ -60,7 +60,7 @@ export function Controls({ compact }: { compact?: boolean }) {
           icon="screen"
           label={t.share}
           aria-pressed={self_stream}
-          onClick={() => (screen.get() ? stopScreen() : openDialog((close) => <ShareDialog onClose={close} />))}
+          onClick={() => (screen.get() ? stopScreen() : openShareDialog())}
         />
       )}
       {!compact && <SoundboardButton />}

@@ -28,6 +28,15 @@ export function VoiceAvatar({ state: { user_id, guild_id }, size }: { state: Voi
   return user ? <MemberAvatar guild={guild_id ?? undefined} user={user} size={size} /> : null;
 }
 
+export function LiveBadge() {
+  const t = useStrings(voiceStrings);
+  return (
+    <span className="voice-live" role="img" aria-label={`${t.live}: ${t.sharing}`}>
+      {t.live}
+    </span>
+  );
+}
+
 export function Indicators({ state }: { state: VoiceState }) {
   const t = useStrings(voiceStrings);
   const isMutedByMe = useValue(() => mutedPeople.get().includes(state.user_id), [state.user_id]);
@@ -35,7 +44,7 @@ export function Indicators({ state }: { state: VoiceState }) {
     return state.request_to_speak_timestamp ? <Indicator icon={icons.hand} label={t.handRaised} tone="calls" /> : null;
   return (
     <>
-      {state.self_stream && <Indicator icon="screen" label={t.sharing} />}
+      {state.self_stream && <LiveBadge />}
       {state.self_video && <Indicator icon={icons.camera} label={t.cameraOn} />}
       {state.mute ? (
         <Indicator icon={icons.muted} label={t.mutedByModerator} tone="bad" />

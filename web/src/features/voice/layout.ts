@@ -35,6 +35,13 @@ export function tilesOf({ user_id: user, self_stream }: VoiceState): TrackKey[] 
   return self_stream ? [`${user} camera`, `${user} screen`] : [`${user} camera`];
 }
 
+/** Streams come first and then cameras, so that a full room shows them without scrolling. */
+export function orderedTiles(states: readonly VoiceState[]): { key: TrackKey; state: VoiceState }[] {
+  const tiles = states.flatMap((state) => tilesOf(state).map((key) => ({ key, state })));
+  const rank = ({ key, state }: (typeof tiles)[number]) => (key.endsWith("screen") ? 0 : state.self_video ? 1 : 2);
+  return tiles.sort((a, b) => rank(a) - rank(b));
+}
+
 /** A stage's listeners: raised hands first, the longest waiting in front. */
 export function audienceOf(states: readonly VoiceState[]): VoiceState[] {
   const asked = (state: VoiceState) => Date.parse(state.request_to_speak_timestamp ?? "");

@@ -9,7 +9,7 @@ import { Capture } from "./capture";
 import { updateVoiceSettings, voiceSettings } from "./preferences";
 import { cameraConstraints, microphoneConstraints } from "./settings";
 import { ownState, voiceSession } from "./state";
-import { displayOptions, wouldEcho } from "./stream";
+import { contentHint, displayOptions, isPickerClosed, screenConstraints, wouldEcho } from "./stream";
 import { watch } from "./watch";
 
 // The person's own microphone, camera and screen.
@@ -68,6 +68,7 @@ export function voiceFlags() {
   };
 }
 
+/** Starts a stream, or changes the source of the running one. */
 export async function shareScreen(): Promise<void> {
   const { channel } = voicePermissions.get();
   const quality = voiceSettings.get();
@@ -77,7 +78,7 @@ export async function shareScreen(): Promise<void> {
     const [[video], [audio]] = [stream.getVideoTracks(), stream.getAudioTracks()];
     if (!video) return;
     video.addEventListener("ended", stopScreen);
-    video.contentHint = quality.streamMode === "text" ? "detail" : "motion";
+    video.contentHint = contentHint(quality);
     if (audio) audio.contentHint = "music";
     if (audio && wouldEcho(video.getSettings(), audio.getSettings() as object)) {
       audio.stop();
@@ -90,9 +91,16 @@ export async function shareScreen(): Promise<void> {
       if (voicePermissions.get().channel !== channel) stopScreen();
     });
   } catch (error) {
-    // Closing the browser's picker is no failure.
-    if ((error as Error).name !== "NotAllowedError") toast(getStrings(voiceStrings).notShared);
+    if (!isPickerClosed(error as Error)) toast(getStrings(voiceStrings).notShared);
   }
+}
+
+/** Gives a running stream the chosen quality. */
+export async function applyStreamQuality(): Promise<void> {
+  const video = screen.get()?.getVideoTracks()[0];
+  if (!video) return;
+  video.contentHint = contentHint(voiceSettings.get());
+  await video.applyConstraints(screenConstraints(voiceSettings.get()));
 }
 
 export function stopScreen(): void {

@@ -61,7 +61,7 @@ joinAnsweredCalls(join);
 if (savedCall()) void tryOrToast(getStrings(voiceEntryStrings).notJoined, async () => (await load()).restoreCall());
 mount("header", StartCall, ({ channel, guild }) => !guild && !isLive(channel));
 mount("composer-tool", RecordButton, mayRecord);
-mount("room", Room, ({ channel }) => isVoice(channel) || isLive(channel.id));
+mount("call", Room, ({ channel }) => isVoice(channel) || isLive(channel.id));
 mount("user-panel", MuteButtons, () => !voiceSession.get());
 mount("channel-link", VoiceMembers, ({ channel }) => isVoice(channel) && voiceStatesIn(channel.id).length);
 mount("side", Panel, () => voiceSession.get());

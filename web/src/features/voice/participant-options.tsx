@@ -14,6 +14,7 @@ import { volumes } from "./preferences";
 import { maxVolume } from "./settings";
 import { VolumeSlider } from "./slider";
 import { myId } from "./state";
+import { WatchButton } from "./stream-preview";
 import type { TrackKey } from "./tracks";
 import { mutedPeople, toggleMuteOf } from "./volume";
 
@@ -60,6 +61,7 @@ export function ParticipantOptions({ state, at, onClose }: { state: VoiceState; 
       {isHeard && <Volume label={t.volume} track={`${user} microphone`} />}
       {isHeard && state.self_stream && <Volume label={t.screenVolume} track={`${user} screen_sound`} />}
       {isHeard && item(isMuted ? icons.microphone : icons.muted, isMuted ? t.unmute : t.mute, () => toggleMuteOf(user))}
+      <WatchButton state={state} onClose={onClose} />
       <hr />
       {!document.fullscreenElement &&
         item("person", t.profile, () => showOverlay({ type: "person", user, at, ...(guild && { guild }) }))}

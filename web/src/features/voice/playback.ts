@@ -70,7 +70,7 @@ export class Playback {
       setSpeaker(playing.boost?.element ?? playing.element, device);
     }
     if (sounds.length > 0) {
-      this.#timer ??= setInterval(() => this.#measure(), meterIntervalMs);
+      this.#timer ??= setInterval(() => document.hidden || this.measure(), meterIntervalMs);
     } else {
       clearInterval(this.#timer);
       this.#timer = undefined;
@@ -113,8 +113,8 @@ export class Playback {
     element?.play().catch(({ name }: Error) => name === "NotAllowedError" && this.isBlocked.set(true));
   }
 
-  #measure(): void {
-    if (document.hidden) return;
+  /** Updates `speaking`. It runs by itself while the page is visible. */
+  measure(): void {
     const now = Date.now();
     for (const [key, one] of this.#playing) {
       if (!one.meter) continue;

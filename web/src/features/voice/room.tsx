@@ -6,34 +6,47 @@ import { client } from "../../core/start";
 import { Button, IconButton } from "../../ui/button";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
+import type { Slots } from "../slots/slots";
 import { join, playback, ring } from "./call";
+import { previewCamera } from "./camera-dialog";
+import { ChatButton } from "./chat-button";
 import { AudioWarning, Controls, TalkButton } from "./controls";
+import { useFullScreen } from "./full-screen";
 import { icons } from "./icons";
 import { featuredTile } from "./layout";
+import { screen, voicePermissions, wantsCamera } from "./local-media";
+import { OverlayButton } from "./overlay";
 import { useSpeakers } from "./participants";
+import { openShareDialog } from "./share-dialog";
 import { Audience, SpeakButton, StageTopic } from "./stage";
 import { myId, voiceSession, voiceStatesIn } from "./state";
 import { Tiles } from "./tiles";
 import type { TrackKey } from "./tracks";
 import { startWatching, watched } from "./watching";
 
-/** A voice channel, a stage or a call, above the channel's messages. */
-export function Room({ channel }: { channel: Channel }) {
-  return <OneRoom key={channel.id} channel={channel} />;
+/** A voice channel, a stage or a call. It stands above the channel's messages, and fills the page once the person has joined. */
+export function Room(props: Slots["call"]) {
+  return <OneRoom key={props.channel.id} {...props} />;
 }
 
-function OneRoom({ channel }: { channel: Channel }) {
+function OneRoom({ channel, message }: Slots["call"]) {
   const t = useStrings(voiceStrings);
   const { id } = channel;
   const element = useRef<HTMLElement>(null);
   const speakers = useSpeakers(channel);
   const status = useValue(() => (voiceSession.get()?.channel === id ? voiceSession.get()?.status : undefined), [id]);
   const mayJoin = useValue(() => Boolean(client.store.permissions({ channel: id }) & Permission.connect), [id]);
-  const isFull = useFullScreen(Boolean(status));
+  const isLive = useValue(() => Boolean(screen.get()), []);
+  const mayPreview = useValue(() => voicePermissions.get().streams && !wantsCamera.get(), []);
+  const { isFull, isIdle, toggle } = useFullScreen(element, Boolean(status));
   const isStage = channel.type === ChannelType.stage;
 
   const [view, setView] = useState<{ isSpeaker: boolean; pressed?: TrackKey }>();
   const streams = useValue(() => watched.get(), []);
+  const latest = streams.at(-1);
+  useEffect(() => {
+    if (latest) setView(undefined);
+  }, [latest]);
   // Until the person chooses a view, a stream that they watch is shown large.
   const isSpeaker = Boolean(status) && (view?.isSpeaker ?? streams.length > 0);
   const large = useValue(
@@ -44,7 +57,15 @@ function OneRoom({ channel }: { channel: Channel }) {
   useEffect(() => element.current?.querySelector<HTMLElement>(`[data-tile="${view?.pressed}"]`)?.focus(), [view]);
 
   return (
-    <section ref={element} className="voice-room" data-joined={status} aria-label={t.room} tabIndex={-1}>
+    <section
+      ref={element}
+      className="voice-room"
+      data-joined={status}
+      data-full={isFull ? (large ? "tile" : "grid") : undefined}
+      data-idle={isIdle || undefined}
+      aria-label={t.room}
+      tabIndex={-1}
+    >
       <div className="voice-head">
         {status && status !== "connected" ? (
           <p>{t.status[status]}</p>
@@ -54,31 +75,30 @@ function OneRoom({ channel }: { channel: Channel }) {
           <Summary channel={channel} isIn={Boolean(status)} />
         )}
         {status && (
-          <IconButton
-            icon={icons.speakerView}
-            label={t.speakerView}
-            aria-pressed={isSpeaker}
-            onClick={() => setView({ isSpeaker: !isSpeaker })}
-          />
-        )}
-        {status && document.fullscreenEnabled && (
-          <IconButton
-            icon={icons.fullScreen}
-            label={t.fullScreen}
-            aria-pressed={isFull}
-            onClick={() => (isFull ? document.exitFullscreen() : element.current?.requestFullscreen())}
-          />
+          <>
+            {isLive && <IconButton icon="settings" label={t.streamSettings} onClick={openShareDialog} />}
+            {mayPreview && <IconButton icon={icons.preview} label={t.previewCamera} onClick={previewCamera} />}
+            <OverlayButton />
+            <IconButton
+              icon={icons.speakerView}
+              label={t.speakerView}
+              aria-pressed={isSpeaker}
+              onClick={() => setView({ isSpeaker: !isSpeaker })}
+            />
+            <IconButton icon={icons.fullScreen} label={t.fullScreen} aria-pressed={isFull} onClick={toggle} />
+            <ChatButton channel={id} message={message} isCovered={isFull} />
+          </>
         )}
       </div>
       {speakers.length > 0 ? (
         <Tiles
           states={speakers}
           large={large}
-          onChoose={(pressed) => setView({ isSpeaker: pressed !== large, pressed })}
+          // On a tile that fills the screen, a tap only brings the buttons back.
+          onChoose={(pressed) => (isFull && large) || setView({ isSpeaker: pressed !== large, pressed })}
           onWatch={(user) => {
             join(channel);
             startWatching(user);
-            setView(undefined);
           }}
         />
       ) : (
@@ -136,18 +156,4 @@ function Summary({ channel: { id, recipients, user_limit }, isIn }: { channel: C
       )}
     </>
   );
-}
-
-/** Whether the room fills the screen. That ends with the call. */
-function useFullScreen(isIn: boolean): boolean {
-  const [isFull, setFull] = useState(false);
-  useEffect(() => {
-    const look = () => setFull(Boolean(document.fullscreenElement?.matches(".voice-room")));
-    document.addEventListener("fullscreenchange", look);
-    return () => document.removeEventListener("fullscreenchange", look);
-  }, []);
-  useEffect(() => {
-    if (isFull && !isIn) void document.exitFullscreen();
-  }, [isFull, isIn]);
-  return isFull;
 }

@@ -29,6 +29,11 @@ export const defaultVoiceSettings = {
   streamMode: "motion",
   streamHeight: 720,
   streamFrameRate: 60,
+  hideStreamPreview: false,
+  alwaysPreviewCamera: false,
+  hasPreviewedCamera: false,
+  /** Beside a call, in a wide window. */
+  showChat: true,
   /** "VP8", "H264", or "" for the one that the hardware encodes. */
   videoCodec: "",
   isMuted: false,

@@ -10,6 +10,9 @@ import { useValue } from "../../ui/value";
 import { received, voicePath } from "./call";
 import { icons } from "./icons";
 import { useIsElsewhere } from "./panel";
+import { volumes } from "./preferences";
+import { maxVolume } from "./settings";
+import { VolumeSlider } from "./slider";
 import { voiceSession } from "./state";
 import { Video } from "./video";
 import { popOut, poppedOut, stopWatching, watched } from "./watching";
@@ -21,6 +24,7 @@ export function StreamTools({ user }: { user: Id }) {
   const track = useValue(() => received.get().get(key), [key]);
   return (
     <>
+      <StreamVolume user={user} />
       {track && document.pictureInPictureEnabled && (
         <IconButton
           icon={icons.popOut}
@@ -29,6 +33,29 @@ export function StreamTools({ user }: { user: Id }) {
         />
       )}
       <IconButton icon="close" label={t.stopWatching} onClick={() => stopWatching(user)} />
+    </>
+  );
+}
+
+function StreamVolume({ user }: { user: Id }) {
+  const t = useStrings(voiceStrings);
+  const key = `${user} screen_sound`;
+  const volume = useValue(() => volumes.get()[key] ?? 1, [key]);
+  const beforeMute = useRef(1);
+  const set = (value: number) => volumes.update((all) => ({ ...all, [key]: value }));
+  const toggle = () => {
+    set(volume ? 0 : beforeMute.current);
+    beforeMute.current = volume || 1;
+  };
+  return (
+    <>
+      <IconButton
+        icon={volume ? "sound" : icons.soundOff}
+        label={t.muteStream}
+        aria-pressed={!volume}
+        onClick={toggle}
+      />
+      <VolumeSlider label={t.screenVolume} value={volume} max={maxVolume} onChange={set} />
     </>
   );
 }
@@ -67,7 +94,7 @@ function useDrag() {
   return {
     place,
     onPointerDown({ target, currentTarget, pointerId, clientX, clientY }: PointerEvent<HTMLElement>) {
-      if ((target as Element).closest("button")) return;
+      if ((target as Element).closest(".voice-stream-tools")) return;
       const { left, top } = currentTarget.getBoundingClientRect();
       grip.current = { x: clientX - left, y: clientY - top };
       currentTarget.setPointerCapture(pointerId);

@@ -8,10 +8,26 @@ export const streamPresets = {
   text: { streamMode: "text", streamHeight: 1080, streamFrameRate: 15 },
 } as const;
 
+/** How often a stream's preview is renewed. */
+export const previewIntervalMs = 30_000;
+
+export function screenConstraints({ streamHeight, streamFrameRate }: StreamQuality) {
+  return { height: { max: streamHeight }, frameRate: { ideal: streamFrameRate, max: streamFrameRate } };
+}
+
+export function contentHint({ streamMode }: StreamQuality): string {
+  return streamMode === "text" ? "detail" : "motion";
+}
+
+/** Whether `getDisplayMedia` failed because the person closed the picker. Chromium tells a refusal apart only by its message. */
+export function isPickerClosed({ name, message }: Error): boolean {
+  return name === "NotAllowedError" && !/system|policy/i.test(message);
+}
+
 /** The options of `getDisplayMedia`. `canRestrictOwnAudio`: the browser can leave this page's sound out of the system's. */
-export function displayOptions({ streamHeight, streamFrameRate }: StreamQuality, canRestrictOwnAudio: boolean) {
+export function displayOptions(quality: StreamQuality, canRestrictOwnAudio: boolean) {
   return {
-    video: { height: { max: streamHeight }, frameRate: { ideal: streamFrameRate, max: streamFrameRate } },
+    video: screenConstraints(quality),
     audio: {
       echoCancellation: false,
       noiseSuppression: false,

@@ -5,13 +5,15 @@ import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { EmojiGlyph } from "../emoji/glyph";
 import { received } from "./call";
-import { useName, useSpeaking, VoiceAvatar } from "./indicators";
-import { tilesOf, tileWidth } from "./layout";
+import { LiveBadge, useName, useSpeaking, VoiceAvatar } from "./indicators";
+import { orderedTiles, tileWidth } from "./layout";
 import { camera, screen } from "./local-media";
 import { Participant } from "./participants";
 import { playedEmoji } from "./sounds";
-import { myId, voiceSession } from "./state";
+import { myId, voiceSession, voiceStatesIn } from "./state";
 import { StreamTools } from "./stream-player";
+import { StreamPreview, useMayWatch } from "./stream-preview";
+import { StreamViewers } from "./stream-viewers";
 import type { TrackKey } from "./tracks";
 import { Video } from "./video";
 import { watched } from "./watching";
@@ -25,12 +27,14 @@ interface TilesProps {
 }
 
 const gap = 8;
+/** In a larger room, tiles show no previews, because everybody would fetch them at once. The channel list still does. */
+const previewLimit = 100;
 
 export function Tiles({ states, large, ...handlers }: TilesProps) {
   const element = useRef<HTMLDivElement>(null);
-  const tiles = states.flatMap((state) =>
-    tilesOf(state).map((key) => <Tile key={key} id={key} state={state} isLarge={key === large} {...handlers} />),
-  );
+  const tiles = orderedTiles(states).map(({ key, state }) => (
+    <Tile key={key} id={key} state={state} isLarge={key === large} {...handlers} />
+  ));
   const main = tiles.filter(({ key }) => !large || key === large);
   const count = main.length;
   useLayoutEffect(() => {
@@ -44,7 +48,7 @@ export function Tiles({ states, large, ...handlers }: TilesProps) {
   }, [count]);
   return (
     <>
-      <div ref={element} className="voice-tiles">
+      <div ref={element} className="voice-tiles" data-large={large && ""}>
         {main}
       </div>
       {tiles.length > count && <div className="voice-others">{tiles.filter(({ key }) => key !== large)}</div>}
@@ -72,6 +76,8 @@ function Tile({
   const title = isScreen ? t.screenOf(name) : name;
   const isWatched = useValue(() => isScreen && watched.get().includes(state.user_id), [isScreen, state.user_id]);
   const isClosed = isScreen && !isOwn && !isWatched;
+  const isSmallRoom = useValue(() => voiceStatesIn(state.channel_id ?? "").length <= previewLimit, [state.channel_id]);
+  const mayWatch = useMayWatch(state);
   const emoji = useValue(() => (isScreen ? undefined : playedEmoji.get(state.user_id)), [isScreen, state.user_id]);
   return (
     <div className="voice-tile" data-speaking={isScreen ? undefined : isSpeaking}>
@@ -83,14 +89,16 @@ function Tile({
         aria-pressed={isClosed ? undefined : isLarge}
         onClick={() => (isClosed ? onWatch(state.user_id) : onChoose(id))}
       >
+        {isClosed && mayWatch && isSmallRoom && <StreamPreview state={state} />}
         {isClosed ? <span className="button main">{t.watch}</span> : <VoiceAvatar state={state} size="big" />}
-        {track && <Video track={track} reportAs={id} isMirrored={isOwn && !isScreen} />}
+        {track && <Video track={track} reportAs={id} isSharp={isScreen && isLarge} isMirrored={isOwn && !isScreen} />}
       </button>
       {isWatched && (
         <div className="voice-stream-tools">
           <StreamTools user={state.user_id} />
         </div>
       )}
+      {isScreen && track && <StreamViewers state={state} />}
       {emoji && (
         <span className="voice-effect">
           <EmojiGlyph emoji={emoji} />
@@ -99,6 +107,7 @@ function Tile({
       {isScreen ? (
         <span className="voice-person">
           <bdi>{title}</bdi>
+          <LiveBadge />
         </span>
       ) : (
         <Participant state={state} />

@@ -6,10 +6,13 @@ import { reportedHeight, type TrackKey } from "./tracks";
 export function Video({
   track,
   reportAs,
+  isSharp,
   isMirrored,
 }: {
   track: MediaStreamTrack;
   reportAs?: TrackKey;
+  /** Asks for twice the shown size, because a stream's smaller layer has too few bits for text. */
+  isSharp?: boolean;
   isMirrored?: boolean;
 }) {
   const element = useRef<HTMLVideoElement>(null);
@@ -25,7 +28,12 @@ export function Video({
     const video = element.current;
     if (!video || !reportAs) return;
     let isSeen = true;
-    const report = () => heights.put(reportAs, isSeen ? reportedHeight(video.clientHeight) : 0);
+    const report = () => {
+      // A picture that is wider than its box does not fill the box's height.
+      const height = Math.min(video.clientHeight, video.clientWidth * (video.videoHeight / video.videoWidth || 9 / 16));
+      heights.put(reportAs, isSeen ? reportedHeight(isSharp ? 2 * height : height) : 0);
+    };
+    video.addEventListener("resize", report);
     const watchers = [
       new ResizeObserver(report),
       new IntersectionObserver((entries) => {
@@ -36,9 +44,10 @@ export function Video({
     for (const watcher of watchers) watcher.observe(video);
     return () => {
       for (const watcher of watchers) watcher.disconnect();
+      video.removeEventListener("resize", report);
       heights.delete(reportAs);
     };
-  }, [reportAs]);
+  }, [reportAs, isSharp]);
   return (
     <video
       ref={element}

@@ -5,6 +5,7 @@ import { hasOnlyLoopback } from "./codecs";
 import { type DesiredMedia, Peer, type PeerDeps } from "./peer";
 import { prioritySpeakers, wantsPriority } from "./priority";
 import type { Source } from "./tracks";
+import type { Viewers } from "./viewers";
 import { type VoiceIdentity, VoiceSocket } from "./voice-socket";
 
 const Op = {
@@ -19,6 +20,7 @@ const Op = {
   codec: 103,
   demand: 104,
   activity: 105,
+  viewers: 106,
 } as const;
 /** The flags of `Op.speaking`. */
 const Speaking = { microphone: 1, priority: 4 } as const;
@@ -52,6 +54,7 @@ interface VoiceConnectionDeps extends Pick<PeerDeps, "received" | "connected"> {
   /** The media are being replaced. `connected` or `onLost` follows. */
   onInterrupted(): void;
   onQuality(quality: Quality): void;
+  onViewers(viewers: Viewers): void;
   onLimit(limit: { code: string; user_id?: Id }): void;
   /** Instead of `onLost`. */
   onRefused(reason: string): void;
@@ -113,6 +116,7 @@ export class VoiceConnection {
     else if (op === Op.quality) this.#deps.onQuality(d as Quality);
     else if (op === Op.gone) this.#deps.onQuality({ ...(d as { user_id: Id }), quality: "good", reason: null });
     else if (op === Op.limit) this.#deps.onLimit(d as { code: string });
+    else if (op === Op.viewers) this.#deps.onViewers(d as Viewers);
     else if (op === Op.codec) {
       this.#peer?.fallBackToVP8((d as { source: Source }).source);
       this.update();

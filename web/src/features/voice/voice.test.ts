@@ -4,12 +4,29 @@ import { random } from "../../../test/random";
 import type { VoiceState } from "../../core/model/types";
 import { codecsToOffer, hasOnlyLoopback, withStereo } from "./codecs";
 import { JitterTarget } from "./jitter";
-import { audienceOf, featuredTile, tileWidth } from "./layout";
+import { audienceOf, featuredTile, orderedTiles, tileWidth } from "./layout";
 import { defaultVoiceSettings, parseVoiceSettings, parseVolumes } from "./settings";
-import { displayOptions, streamPresets, wouldEcho } from "./stream";
+import { displayOptions, isPickerClosed, streamPresets, wouldEcho } from "./stream";
 import { assignSections, kindOf, layersOf, parseTrackKey, type Section, wantedTracks } from "./tracks";
 
 const person = (user_id: string, flags: Partial<VoiceState> = {}) => ({ user_id, ...flags }) as VoiceState;
+
+test("streams and cameras stand before the other tiles", () => {
+  const tiles = orderedTiles([person("a"), person("b", { self_video: true }), person("c", { self_stream: true })]);
+  assert.deepEqual(
+    tiles.map(({ key }) => key),
+    ["c screen", "b camera", "a camera", "c camera"],
+  );
+});
+
+test("a closed picker is told from a refusal", () => {
+  const name = "NotAllowedError";
+  for (const message of ["Permission denied", "Permission denied by user"])
+    assert.ok(isPickerClosed({ name, message }));
+  for (const message of ["Permission denied by system", "disallowed by permissions policy"])
+    assert.ok(!isPickerClosed({ name, message }));
+  assert.ok(!isPickerClosed({ name: "NotFoundError", message: "" }));
+});
 
 test("tracks are wanted of other speakers only", () => {
   const states = [person("me"), person("a", { self_mute: true, self_stream: true }), person("b", { suppress: true })];
