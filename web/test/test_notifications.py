@@ -59,7 +59,7 @@ def meet(server, people, script="", **options):
     ben.context.add_init_script(script or "0")
     for one in ada, ben:
         one.make_account()
-    direct = ada.direct(ben)
+    direct = ben.direct(ada)
     ben.go(f"/channels/@me/{direct}").wait_for_function("() => navigator.serviceWorker.controller !== null")
     return ada, ben, direct
 
@@ -72,7 +72,7 @@ def write(page, text):
 def test_one_button_turns_notifications_on_and_a_test_says_what_is_wrong(server, people, service):
     ada, ben, direct = meet(server, people, SUBSCRIBE % f"http://127.0.0.1:{service.server_port}/", permissions=["notifications"])
     page = ben.page
-    ada.go(f"/channels/@me/{direct}").wait_for_function("() => navigator.serviceWorker.controller !== null")
+    ada.go().wait_for_function("() => navigator.serviceWorker.controller !== null")
     write(page, "hello")
     expect(ada.page.get_by_role("button", name="Turn on notifications")).to_be_visible()
     look(ada, "push-offer-desktop")
@@ -84,6 +84,9 @@ def test_one_button_turns_notifications_on_and_a_test_says_what_is_wrong(server,
     assert page.evaluate("asked")
     offer.press("Enter")
     expect(offer).to_be_hidden()
+
+    read = {"type": "message", "channel_id": direct, "message_id": ben.stored(direct)[0]["id"], "text": "on screen", "app_badge": 1}
+    assert ben.context.service_workers[0].evaluate(DISPATCH, ["push", {"push": read}]) == [[], None]
 
     switch = ben.go("/settings/notifications").get_by_role("switch", name="Notify this device")
     expect(switch).to_be_checked()

@@ -8,7 +8,7 @@ import {
   pushWords,
   statusIcon,
 } from "../core/notifications/wording";
-import { recall, remember, testShown } from "../core/notifications/worker-state";
+import { type Advice, recall, remember, testShown } from "../core/notifications/worker-state";
 import { type Reminder, reminderNotification } from "../core/reminders";
 import { showCall } from "./calls";
 
@@ -41,9 +41,25 @@ export function receivePush(event: PushEvent & { notification?: Notification | n
   // A browser with Declarative Web Push hands over the notification that it would show.
   const proposed = event.notification;
   const push: Push = proposed ? { ...proposed.data, text: proposed.body } : (event.data?.json() ?? {});
-  const work = () => Promise.all([show(push, Boolean(proposed)), updateBadge(push).catch(() => {})]);
+  const work = async () => {
+    const advice = await askPage(push).catch(() => null);
+    // A page that is in use keeps the badge itself.
+    await Promise.all([show(push, advice, Boolean(proposed)), advice ?? updateBadge(push).catch(() => {})]);
+  };
   last = last.then(work, work);
   return last;
+}
+
+/** Null unless a page is in use. A page of an older version does not answer. */
+async function askPage({ channel_id, message_id, call }: Push): Promise<Advice | null> {
+  const page = (await self.clients.matchAll({ type: "window" })).find(({ focused }) => focused);
+  if (!page || !message_id || call) return null;
+  const { port1, port2 } = new MessageChannel();
+  page.postMessage({ pushed: { channel_id, message_id } }, [port2]);
+  return new Promise((resolve) => {
+    port1.onmessage = ({ data }) => resolve(data);
+    setTimeout(resolve, 1000, null);
+  });
 }
 
 /** Switches to the page's language. English stays if its catalogue is not cached. */
@@ -72,7 +88,7 @@ async function updateBadge({ app_badge, new_mentions }: Push): Promise<void> {
 }
 
 /** Each push shows something, because browsers end the subscriptions of silent workers. */
-async function show(push: Push, isDeclarative: boolean): Promise<void> {
+async function show(push: Push, advice: Advice | null, isDeclarative: boolean): Promise<void> {
   await adoptLanguage();
   now.set(Date.now());
   const t = pushWords();
@@ -91,7 +107,13 @@ async function show(push: Push, isDeclarative: boolean): Promise<void> {
     case "message": {
       const path = `/channels/${push.guild_id ?? "@me"}/${push.channel_id}/${push.message_id}`;
       // The page uses the same tag, so a channel has one notification.
-      return notify(pushBody(push.text ?? "", push.phrases), `${push.channel_id}`, path, { actions: messageActions() });
+      const tag = `${push.channel_id}`;
+      // Chromium makes an exception while a page is visible.
+      if (advice === "hide" && "userAgentData" in navigator) return;
+      const silent = advice !== null || (await recall("sound")) === false;
+      await notify(pushBody(push.text ?? "", push.phrases), tag, path, { actions: messageActions(), silent });
+      if (advice === "hide") for (const shown of await self.registration.getNotifications({ tag })) shown.close();
+      return;
     }
     case "friend_request":
       return notify(t.friendRequest, `friend ${push.author_id}`, "/channels/@me/friends");

@@ -19,6 +19,7 @@ const shell = `shell ${VERSION}`;
 const pictures = "pictures";
 const maxPictures = 300;
 const maxPictureBytes = 3 << 20;
+const maxShareBytes = 1 << 30;
 const hashed = "/assets/";
 /** Files that people have uploaded; their addresses change with their content. */
 const uploads =
@@ -75,8 +76,9 @@ async function activate(): Promise<void> {
 
 function respond(request: Request): Promise<Response> | undefined {
   const { origin, pathname } = new URL(request.url);
+  if (origin !== self.location.origin) return undefined;
   if (request.method === "POST" && pathname === sharePath) return receiveShare(request);
-  if (request.method !== "GET" || origin !== self.location.origin) return undefined;
+  if (request.method !== "GET") return undefined;
   if (servers.test(pathname)) return undefined;
   const isUpload = uploads.test(pathname);
   if (request.mode === "navigate") return isUpload ? undefined : fromShell("/", request);
@@ -88,8 +90,12 @@ function respond(request: Request): Promise<Response> | undefined {
 /** Another app shares to this one. Nothing reaches the server until the person sends it. */
 async function receiveShare(request: Request): Promise<Response> {
   const headers = { "Content-Type": request.headers.get("Content-Type") ?? "" };
-  const saved = request.blob().then((form) => saveShare(new Response(form, { headers })));
-  return Response.redirect(await saved.catch(() => `${sharePath}/failed`), 303);
+  const save = (form: Blob) => (form.size <= maxShareBytes ? saveShare(new Response(form, { headers })) : null);
+  const address = await request
+    .blob()
+    .then(save)
+    .catch(() => null);
+  return Response.redirect(address ?? `${sharePath}/failed`, 303);
 }
 
 async function fromShell(path: string, request: Request): Promise<Response> {

@@ -1,6 +1,7 @@
 /** What the service worker must know while no page is open. It has no localStorage, so this lies in a cache. */
 interface WorkerState {
   language: string;
+  sound: boolean;
   /** The count on the app's icon, and the part of it that other servers add. */
   badge: number;
   remoteBadge: number;
@@ -17,6 +18,9 @@ export async function recall<K extends keyof WorkerState>(key: K): Promise<Worke
 export async function remember<K extends keyof WorkerState>(key: K, value: WorkerState[K]): Promise<void> {
   await (await caches.open(cacheName)).put(`/state/${key}`, new Response(JSON.stringify(value)));
 }
+
+/** What a page that is in use answers when the worker asks about a pushed message. */
+export type Advice = "hide" | "silent";
 
 /** The worker sends this to the pages when it has shown a test push. */
 export const testShown = "test shown";

@@ -2,13 +2,14 @@ import { remoteMentions } from "../../core/account/remote-mentions";
 import { subscribe } from "../../core/event-bus";
 import { language } from "../../core/i18n/strings";
 import { type Id, MessageType } from "../../core/model/types";
+import { isPushOn } from "../../core/notifications/device";
 import { remember } from "../../core/notifications/worker-state";
 import { Computed } from "../../core/reactive";
 import { client } from "../../core/start";
 import { lazy } from "../../ui/boundary";
 import { mount } from "../slots/slots";
 import { beginOffer, offerSlot } from "./offer-state";
-import { closeNotifications, isOutdated, messageOf } from "./outdated";
+import { adviceOn, closeNotifications, isOutdated, messageOf } from "./outdated";
 import { hasPush, renew, unsubscribeLocally } from "./subscription";
 
 const PushSection = lazy(async () => (await import("./section")).PushSection);
@@ -40,6 +41,11 @@ function catchUp(): void {
   closeOutdated();
 }
 
+function tellWorker(): void {
+  quietly(remember("language", language.get()));
+  quietly(remember("sound", client.notifications.preferences.get().sound));
+}
+
 async function checkSubscription(): Promise<void> {
   if (!hasPush) return;
   await renew();
@@ -50,8 +56,12 @@ async function checkSubscription(): Promise<void> {
 
 catchUp();
 quietly(checkSubscription());
-quietly(remember("language", language.get()));
-language.subscribe(() => quietly(remember("language", language.get())));
+tellWorker();
+language.subscribe(tellWorker);
+client.notifications.preferences.subscribe(tellWorker);
+navigator.serviceWorker?.addEventListener("message", ({ data, ports }) => {
+  if (data?.pushed) ports[0]?.postMessage(adviceOn(data.pushed.channel_id, data.pushed.message_id));
+});
 badge.subscribe(() => client.isSynced.get() && setBadge(badge.get()));
 client.isSynced.subscribe(catchUp);
 document.addEventListener("visibilitychange", () => {
@@ -65,7 +75,10 @@ subscribe({
     catchUp();
     quietly(checkSubscription());
   },
-  RESUMED: catchUp,
+  RESUMED() {
+    catchUp();
+    if (!isPushOn.get()) quietly(checkSubscription());
+  },
   MESSAGE_ACK: closeOutdated,
   CHANNEL_DELETE: closeOutdated,
   THREAD_DELETE: closeOutdated,

@@ -1,5 +1,6 @@
 import { isAfter } from "../../core/model/ids";
 import { type Id, RelationshipType } from "../../core/model/types";
+import type { Advice } from "../../core/notifications/worker-state";
 import { client } from "../../core/start";
 import { registration } from "./subscription";
 
@@ -21,4 +22,11 @@ export function isOutdated(shown: Notification): boolean {
   if (kind === "call") return !store.ringing.peek(id)?.length && !store.unread({ channel: id }).unread;
   if (!/^\d+$/.test(kind)) return false;
   return !store.channels.peek(kind) || !isAfter(messageOf(shown), store.readStates.peek(kind)?.last_message_id);
+}
+
+/** A page that is in use has made its own sound. Its ack may not have reached the server before the push left. */
+export function adviceOn(channel: Id, message: Id): Advice | null {
+  if (document.hidden || !client.isSynced.get()) return null;
+  const isUnread = isAfter(message, client.store.readStates.peek(channel)?.last_message_id);
+  return isUnread && client.notifications.preferences.get().desktop ? "silent" : "hide";
 }

@@ -29,9 +29,14 @@ async function subscribe(): Promise<void> {
   const [{ pushManager }, known] = await Promise.all([navigator.serviceWorker.ready, client.api.get(path)]);
   // A subscription that the server does not know is dead, or was made for another key.
   if (!known.endpoint) await (await pushManager.getSubscription())?.unsubscribe();
-  const subscription = await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: known.public_key });
-  if (subscription.endpoint !== known.endpoint)
-    await client.api.put(path, subscription.toJSON() as BodyOf<"PUT", typeof path>);
+  try {
+    const subscription = await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: known.public_key });
+    if (subscription.endpoint !== known.endpoint)
+      await client.api.put(path, subscription.toJSON() as BodyOf<"PUT", typeof path>);
+  } catch (error) {
+    isPushOn.set(false);
+    throw error;
+  }
   localStorage.setItem(optInKey, client.store.me.get()?.id ?? "");
   isPushOn.set(true);
 }
@@ -53,12 +58,7 @@ export async function unsubscribeLocally(): Promise<void> {
 export const renew = () =>
   inTurn(async () => {
     const isWanted = localStorage.getItem(optInKey) === client.store.me.get()?.id;
-    if (isWanted && Notification.permission === "granted") {
-      return subscribe().catch(async () => {
-        const own = await (await registration())?.pushManager.getSubscription();
-        isPushOn.set(Boolean(own));
-      });
-    }
+    if (isWanted && Notification.permission === "granted") return subscribe();
     isPushOn.set(false);
     // A push service may go on accepting pushes after the permission was revoked.
     if (isWanted) await client.api.delete(path);
