@@ -184,7 +184,7 @@ def test_a_frozen_first_server_and_an_idle_timeout_stop_no_backup(own_cluster, t
 @pytest.mark.long
 def test_a_server_that_freezes_during_the_dump_fails_the_backup(tmp_path):
     with Machine() as machine, ThreadPoolExecutor() as pool:
-        machine.start()
+        machine.configure().start()
         server = int(sql(machine.database, "SELECT pg_read_file('postmaster.pid')").split()[0])
         with subprocess.Popen(["psql", "-X", machine.database], stdin=subprocess.PIPE, bufsize=0) as holder:
             holder.stdin.write(b"BEGIN; LOCK join_tokens;\n")
