@@ -14,12 +14,13 @@ const players = new Map<Cue, HTMLAudioElement>();
 
 /** Plays on the chosen speaker. A sound that is playing already does not begin again, so a crowd makes no more noise than one person. */
 export async function playCue(cue: Cue): Promise<void> {
-  const { callSounds } = voiceSettings.get();
+  const { callSounds, outputVolume } = voiceSettings.get();
   const speaker = speakerInUse.get();
   // The ring has the switch of notifications.
   if (!callSounds && cue !== "ring") return;
   const player = players.get(cue) ?? new Audio(wavUrl(samplesOf(cue), cueSampleRate));
   players.set(cue, player);
+  player.volume = Math.min(1, outputVolume);
   try {
     if (player.sinkId !== speaker) await player.setSinkId?.(speaker).catch(() => player.setSinkId(""));
     await player.play();
