@@ -87,12 +87,15 @@ export function leave(): void {
   dispatch({ type: "left" });
 }
 
-/** Leaves because the page goes away. A page that has lost the server may have missed a moderator's disconnect. */
-export function leaveWithPage(): void {
-  const { session } = membership;
-  if (!session) return;
-  const isLost = session.status === "reconnecting" || (session.status === "connected" && !link?.socket.isAnswering);
-  noteDropped(session, isLost ? "lost" : "unloaded");
+/** False while the page has lost the server, and may be missing a moderator's disconnect. */
+export function isCallWorking(): boolean {
+  const status = membership.session?.status;
+  return status === "connecting" || (status === "connected" && Boolean(link?.socket.isAnswering));
+}
+
+/** Leaves, and keeps what a rejoin needs. */
+export function dropCall(): void {
+  if (membership.session) noteDropped(membership.session, "lost");
   leave();
 }
 
@@ -175,7 +178,7 @@ function noteDropped({ channel }: VoiceChannel, why: DroppedCall["why"]): void {
     channel,
     why,
     at: Date.now(),
-    port: why !== "unloaded" && client.connection.get().state === "open" ? unreachedPort : undefined,
+    port: client.connection.get().state === "open" ? unreachedPort : undefined,
     // A microphone that did not work showed as muted, and may work after the rejoin.
     isMuted: isMuted || (!isDeaf && voiceFlags().self_mute),
     isDeaf,

@@ -3,7 +3,7 @@ import { subscribe } from "../../core/event-bus";
 import { getStrings } from "../../core/i18n/strings";
 import { client } from "../../core/start";
 import { toast } from "../../ui/toast";
-import { join, leaveWithPage } from "./call";
+import { dropCall, isCallWorking, join } from "./call";
 import { type DroppedCall, droppedCall, saveCall, savedCall } from "./dropped-call";
 import { shareScreen } from "./local-media";
 import { reconnectTimeoutMs } from "./membership";
@@ -40,7 +40,7 @@ export function restoreCall(): void {
   saveCall(undefined);
   if (!client.hasLogin || call.user !== myId() || voiceSession.get() || isElsewhere(call)) return;
   const [load] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
-  droppedCall.set(call);
+  droppedCall.set(call.why === "unloaded" ? { ...call, why: "lost" } : call);
   if (call.why === "unloaded" && load?.type === "reload" && Date.now() - call.at < reconnectTimeoutMs)
     rejoin(call, { rings: false });
 }
@@ -51,9 +51,12 @@ function isElsewhere(call: DroppedCall | undefined): boolean {
 
 /** Set while the page reloads itself, as for an update. */
 let isReloading = false;
+/** Firefox closes a page's sockets as soon as the next one begins to load, so `pagehide` is too late to ask. */
+let wasWorking: boolean | undefined;
 
-function askBeforeUnload(event: Event): void {
-  if (!isReloading) event.preventDefault();
+function onBeforeUnload(event: Event): void {
+  wasWorking = isCallWorking();
+  if (!isReloading && voiceStatesIn(voiceSession.get()?.channel ?? "").length > 1) event.preventDefault();
   isReloading = false;
 }
 
@@ -62,16 +65,18 @@ watch(
   (isTaken) => isTaken && droppedCall.set(undefined),
 );
 watch(
-  () => voiceStatesIn(voiceSession.get()?.channel ?? "").length > 1,
-  (hasCompany) => (hasCompany ? addEventListener : removeEventListener)("beforeunload", askBeforeUnload),
+  () => Boolean(voiceSession.get() ?? droppedCall.get()),
+  (hasCall) => (hasCall ? addEventListener : removeEventListener)("beforeunload", onBeforeUnload),
 );
 subscribe({ LOGGED_OUT: () => droppedCall.set(undefined) });
 (globalThis as { navigation?: EventTarget }).navigation?.addEventListener("navigate", (event) => {
   isReloading = (event as { navigationType?: string }).navigationType === "reload";
 });
 addEventListener("pagehide", () => {
-  leaveWithPage();
-  if (droppedCall.get()) saveCall(droppedCall.get());
+  const isWorking = wasWorking ?? isCallWorking();
+  dropCall();
+  const call = droppedCall.get();
+  if (call) saveCall(isWorking ? { ...call, why: "unloaded", port: undefined } : call);
 });
 // A page from the back/forward cache still has its notice.
 addEventListener("pageshow", ({ persisted }) => persisted && saveCall(undefined));
