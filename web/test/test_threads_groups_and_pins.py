@@ -125,7 +125,8 @@ def test_a_group_of_friends(two, server, people):
     look(ada, "group-new")
     press(ada.page, "Create group")
     write(ada, "Saturday at six?")
-    listed(ben.page, "3 members").click()
+    ben.page.locator(".conversations a").filter(has_text=f"{ada.name}: Saturday at six?").click()
+    expect(listed(ben.page, "3 members")).to_be_visible()
     write(ben, "Six is fine")
     expect(message(ada.page, "Six is fine")).to_be_visible()
 
