@@ -47,7 +47,10 @@ function starterFor({ route, showsList, showsMembers, setMembers }: SwipesProps)
       threshold: pageDistance,
       move: (distance) => show(distance, name, selector),
       end: (isComplete) => {
-        show(0, "", selector);
+        const reset = () => show(0, "", selector);
+        // Going back in the history takes a moment, in which the page must not cover the list again.
+        if (isComplete && selector === ".page") setTimeout(reset, 150);
+        else reset();
         end(isComplete);
       },
     });

@@ -1,5 +1,7 @@
 const margin = 12;
 
+const innerTop = (element: Element) => element.getBoundingClientRect().top + element.clientTop;
+
 /** A ref for a list of suggestions. It opens on the side of its field that has more room, and is no higher than that room. */
 export function fitList(list: HTMLElement | null): (() => void) | undefined {
   const field = list?.offsetParent;
@@ -10,9 +12,8 @@ export function fitList(list: HTMLElement | null): (() => void) | undefined {
   }
   const fit = () => {
     const { top, bottom } = field.getBoundingClientRect();
-    const boxes = clipping.map((parent) => parent.getBoundingClientRect());
-    const above = top - Math.max(0, ...boxes.map((box) => box.top));
-    const below = Math.min(innerHeight, ...boxes.map((box) => box.bottom)) - bottom;
+    const above = top - Math.max(0, ...clipping.map(innerTop));
+    const below = Math.min(innerHeight, ...clipping.map((parent) => innerTop(parent) + parent.clientHeight)) - bottom;
     list.toggleAttribute("data-below", below > above);
     list.style.setProperty("--room", `${Math.max(above, below) - margin}px`);
   };
