@@ -45,7 +45,12 @@ async function load(): Promise<void> {
   }
 }
 
-new Computed(() => `${isConnected()} ${outdated()}`).subscribe(() => schedule(delayMs));
+const work = new Computed(() => `${isConnected()} ${outdated()}`);
+let scheduled = "";
+work.subscribe(() => {
+  if (work.get() !== scheduled) schedule(delayMs);
+  scheduled = work.get();
+});
 
 const events = [
   ...["CREATE", "UPDATE", "DELETE", "DELETE_BULK"].map((change) => `MESSAGE_${change}`),
