@@ -21,6 +21,11 @@ def arrow(page: Page) -> Locator:
     return page.locator("main [aria-label^=Back]")
 
 
+def send_picture(page: Page) -> None:
+    page.locator("main input[type=file]:not([accept])").set_input_files({"name": "hut.png", "mimeType": "image/png", "buffer": png(600, 800)})
+    page.get_by_role("button", name="Send", exact=True).tap()
+
+
 def test_the_keyboard_covers_nothing(scene):
     ada, ben, place = scene(**PHONE)
     page = ada.page
@@ -115,8 +120,7 @@ def test_a_picture_and_a_link(scene):
     item(page, "Share").tap()
     ada.until(lambda: page.evaluate("window.shared"), "http://127.0.0.1/map")
 
-    page.locator("main input[type=file]:not([accept])").set_input_files({"name": "hut.png", "mimeType": "image/png", "buffer": png(600, 800)})
-    page.get_by_role("button", name="Send", exact=True).tap()
+    send_picture(page)
     picture = log(page).locator(".picture.there")
     hold(page, picture)
     names = ["Save", "Share", "Copy link", "Reply", "Add reaction", "More", "Delete"]
@@ -177,6 +181,10 @@ def test_conversations_show_their_last_message(scene):
     arrow(page).tap()
     ben.call("DELETE", f"/channels/{direct['channel']}/messages/{extra}")
     expect(line).to_have_text("Never mind")
+    row.tap()
+    send_picture(page)
+    arrow(page).tap()
+    expect(line).to_have_text(re.compile("^You: .*photo", re.I))
     assert len(asked) == 2
 
 
@@ -191,3 +199,19 @@ def test_the_invite_form_waits_for_its_community(scene, server, people):
     held[0].continue_()
     expect(page.get_by_role("heading", name="Alpine")).to_be_visible()
     expect(page.get_by_role("textbox").first).to_be_visible()
+
+
+def test_the_composer_comes_when_the_line_is_back(scene):
+    ada, _, _ = scene(service_workers="block", **PHONE)
+    page, held = ada.page, []
+    page.route("**/assets/editors-*", lambda route: held.append(route), times=1)
+    page.reload()
+    ada.until(lambda: len(held), 1)
+    expect(message(page, "good evening")).to_be_visible()
+    placeholder = page.locator(".composer-placeholder").bounding_box()
+    ada.context.set_offline(True)
+    with page.expect_event("requestfailed", lambda request: request.url.endswith("/")):
+        held[0].abort()
+    ada.context.set_offline(False)
+    expect(field(page)).to_be_visible()
+    assert page.locator(".composer").bounding_box() == placeholder

@@ -286,9 +286,7 @@ function Conversation({ channel, message, beginning }: ChannelViewProps) {
           onEditLast={editLast}
         />
       ) : (
-        <Boundary fallback={<div className="composer-placeholder" />}>
-          <LoadEditors />
-        </Boundary>
+        <ComposerPlaceholder />
       )}
       <div className="below">
         <Boundary onError={() => {}}>
@@ -365,6 +363,18 @@ function ChannelIntro({
         {isDirect && <small>{t.operatorCanRead}</small>}
       </p>
     </>
+  );
+}
+
+/** Keeps the composer's place until its code has loaded, and retries a failed load. */
+function ComposerPlaceholder() {
+  const [attempt, setAttempt] = useState(0);
+  return (
+    <div className="composer-placeholder">
+      <Boundary of={String(attempt)} onError={() => setTimeout(setAttempt, 2000, attempt + 1)}>
+        <LoadEditors />
+      </Boundary>
+    </div>
   );
 }
 
