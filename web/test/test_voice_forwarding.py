@@ -60,6 +60,7 @@ def test_an_idle_member_follows_into_the_inactive_channel(server, people):
     ada.go(chat)
     join(ada)
     expect(panel(ada)).to_contain_text("ConnectedAway", timeout=150_000)
+    expect(ada.page.get_by_text("Inactive members are moved to this channel")).to_be_visible()
 
 
 def test_a_closed_media_port_is_named_to_the_administrator(people, request):

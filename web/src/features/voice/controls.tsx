@@ -1,5 +1,6 @@
 import { useEffect } from "react";
 import { voiceStrings } from "strings/voice";
+import { client } from "../../core/start";
 import { Button, IconButton } from "../../ui/button";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
@@ -113,7 +114,12 @@ function Obstacle() {
   const state = useValue(ownState, []);
   const { speaks, isAudience, needsPushToTalk } = useValue(() => voicePermissions.get(), []);
   const isBlocked = useValue(() => playback.isBlocked.get(), []);
+  const isAfk = useValue(
+    () => state && client.store.guilds.get(state.guild_id ?? "")?.afk_channel_id === state.channel_id,
+    [state],
+  );
   const text = [
+    isAfk && t.inAfkChannel,
     state?.deaf && t.youDeaf,
     state?.mute && t.youMuted,
     state && !speaks && !isAudience && t.mayNotSpeak,
