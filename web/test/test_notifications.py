@@ -162,7 +162,7 @@ def test_the_app_has_the_servers_name_and_takes_shares(server, people):
     page.set_content(f"""<form action="{ORIGIN}{target["action"]}" method="{target["method"]}" enctype="{target["enctype"]}">
         <input name="title" value="Map"><input name="text" value="Map of the plots"><input name="files" type="file"><button>Go</button></form>""")
     page.locator("[type=file]").set_input_files(ICON)
-    page.get_by_role("button").click()
+    page.get_by_role("button", name="Go").click()
     page.get_by_label("Share to").fill(ada.name)
     look(ben, "share")
     page.get_by_label("Share to").press("Enter")

@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { pushStrings } from "strings/push";
-import { Button } from "../../ui/button";
+import { Button, IconButton } from "../../ui/button";
 import { useStrings } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 import { HomeScreenSteps, InstallButton } from "./install";
@@ -23,13 +23,11 @@ export function PushOffer() {
   return (
     <div className="push-offer">
       <b>{status || t.offer}</b>
+      <IconButton icon="close" label={t.decline} onClick={endOffer} />
       {needsHomeScreen && <HomeScreenSteps />}
       <div className="push-buttons">
         {!needsHomeScreen && <Button onClick={accept}>{t.turnOn}</Button>}
         <InstallButton />
-        <Button kind="quiet" onClick={endOffer}>
-          {t.decline}
-        </Button>
       </div>
     </div>
   );
