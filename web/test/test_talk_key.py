@@ -293,7 +293,10 @@ def test_a_call_in_firefox(app, node, people, visitors):
     # Her proxy leads 127.0.0.1 there.
     ada.line.media = PORT
     gather(ada, ben, pushToTalk=True)
-    ada.page.evaluate("() => { localStorage['flux-voice'] = JSON.stringify({ ...JSON.parse(localStorage['flux-voice']), talkKeyApp: true }); }")
+    ada.page.evaluate("""() => {
+      const newValue = JSON.stringify({ ...JSON.parse(localStorage["flux-voice"]), talkKeyApp: true });
+      dispatchEvent(new StorageEvent("storage", { key: "flux-voice", newValue }));
+    }""")
     join(ada)
     join(ben)
     talks_until_the_app_fails(app, ada, ben)

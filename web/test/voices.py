@@ -22,6 +22,8 @@ SOURCES = (Path(__file__).parent / "support/sources.js").read_text()
 WATCH = """({ choices, configuration, sound }) => {""" + SOURCES + """
   if (!location.host) return;
   localStorage["flux-voice"] ??= JSON.stringify(choices);
+  // In Firefox, the page has read its settings already.
+  dispatchEvent(new StorageEvent("storage", { key: "flux-voice", newValue: localStorage["flux-voice"] }));
   Object.assign(window, { peers: [], captures: [] });
   window.RTCPeerConnection = class extends RTCPeerConnection {
     constructor(given) {

@@ -6,6 +6,8 @@ import { modelRate, Silero, stepLength, windowLength } from "./silero";
 const threshold = 0.1;
 /** Less is enough for a sound that lasts. The model doubts a first "f" or "h", above all after typing. */
 const lastingThreshold = 0.015;
+/** In its first two seconds the model doubts everything, so that does not apply yet. */
+const warmUpSteps = 64;
 /** The model is also asked between its steps, if a sound lasts or its energy grows by `minRise`. That finds a word 16 ms sooner. */
 const hop = stepLength / 2;
 const minRise = 1.4;
@@ -24,6 +26,7 @@ export class SpeechDetector {
   /** Where the model's next sample lies, counted in input samples from `#previous`. */
   #position = 0;
   #energy = 0;
+  #steps = 0;
   #isStep = false;
   #isSpeech = false;
 
@@ -53,14 +56,14 @@ export class SpeechDetector {
   #judge(): void {
     let energy = 0;
     for (const sample of this.#newest) energy += sample * sample;
-    const isLasting = this.#level.hears(this.#newest);
+    const isRising = energy > minRise * this.#energy;
+    this.#energy = energy;
+    const isLasting = this.#level.hears(this.#newest) && this.#steps >= warmUpSteps;
     // The silence of a muted microphone needs no model.
-    const asks = this.#isSpeech
-      ? this.#isStep
-      : energy > 0 && (this.#isStep || isLasting || energy > minRise * this.#energy);
+    const asks = this.#isStep ? this.#isSpeech || energy > 0 : (isLasting || isRising) && !this.#isSpeech;
     if (asks)
       this.#isSpeech = this.#model.probability(this.#window, this.#isStep) > (isLasting ? lastingThreshold : threshold);
-    this.#energy = energy;
+    if (asks && this.#isStep) this.#steps += 1;
     this.#isStep = !this.#isStep;
     this.#window.copyWithin(0, hop);
     this.#filled -= hop;
