@@ -1,10 +1,12 @@
 """The stories of test_conversation.py in Firefox and WebKit. test/run gives them a network namespace of their own."""
 
+import base64
 import signal
 
 import pytest
 from support.nodes import wait_for
 from support.people import PASSWORD
+from support.pictures import PHOTO, as_from_a_camera
 from support.webdriver import ENTER, Firefox, Visitor, WebKit
 
 MESSAGES = "[role=log] article:not(.system) .text p"
@@ -39,6 +41,23 @@ def test_a_first_message_in_firefox(server, visitors):
     ada.until(lambda: contents(ada, channel), ["Hello from **Firefox**"])
     ada.call("POST", f"/channels/{channel}/messages", {"content": "By the gateway"})
     ada.sees(MESSAGES, ["Hello from Firefox", "By the gateway"])
+
+
+@each_engine
+def test_a_photo_waits_in_its_draft_and_is_sent_smaller(server, visitors, engine, tmp_path):
+    ada = visitors("ada", server.nodes[0], engine)
+    register(ada)
+    channel = found_a_club(ada)
+    # So large that it is stored as a blob, where the browser can.
+    (tmp_path / "hut.jpg").write_bytes(as_from_a_camera(base64.b64decode(ada.page.evaluate(PHOTO)), b"47.3 N\0") + bytes(8 << 20))
+    ada.attach(tmp_path / "hut.jpg")
+    ada.until(lambda: len(ada.kept("drafts")), 1)
+    ada.go(ada.page.evaluate("() => location.pathname"))
+    wait_for("the draft", lambda: ada.texts(".chosen li"))
+    ada.say("The hut")
+    ada.until(lambda: contents(ada, channel), ["The hut"])
+    [file] = ada.stored(channel)[0]["attachments"]
+    assert file["size"] <= 500_000 and 1080 <= file["width"] < file["height"]
 
 
 @each_engine

@@ -10,27 +10,15 @@ from pathlib import Path
 from urllib.parse import urlsplit
 from urllib.request import urlopen
 
+import pytest
 from playwright.sync_api import expect
 from support import scenes
 from support.chat import field, log, say
 from support.phone import PHONE
-from support.pictures import as_from_a_camera, png
+from support.pictures import PHOTO, as_from_a_camera, png
 
 scene = scenes.scene
 
-PHOTO = """() => {
-    const canvas = Object.assign(document.createElement("canvas"), { width: 4032, height: 3024 });
-    const pixels = new ImageData(4032, 3024);
-    for (let at = 0; at < pixels.data.length; at += 4) {
-        const grain = Math.random() * 24;
-        pixels.data[at] = (at % 16128) / 80 + grain;
-        pixels.data[at + 1] = at / 250000 + grain;
-        pixels.data[at + 2] = 90 + grain;
-        pixels.data[at + 3] = 255;
-    }
-    canvas.getContext("2d").putImageData(pixels, 0, 0);
-    return canvas.toDataURL("image/jpeg", 0.9).split(",")[1];
-}"""
 VIDEO = """async () => {
     const recorder = new MediaRecorder(await navigator.mediaDevices.getUserMedia({ video: true, audio: true }), { mimeType: "video/mp4" });
     recorder.start();
@@ -39,6 +27,11 @@ VIDEO = """async () => {
     for (const track of recorder.stream.getTracks()) track.stop();
     return btoa(Array.from(new Uint8Array(await data.arrayBuffer()), (byte) => String.fromCharCode(byte)).join(""));
 }"""
+WITHOUT_BLOBS = """const { put } = IDBObjectStore.prototype;
+IDBObjectStore.prototype.put = function (record) {
+    if (record.bytes instanceof Blob) throw new DOMException("", "DataCloneError");
+    return put.call(this, record);
+};"""
 
 
 def attach(person, folder, files):
@@ -199,3 +192,15 @@ def test_a_message_that_an_earlier_version_has_stored_is_sent(scene, server):
     ada.page.reload()
     [file] = arrived(ben, place)
     assert (file["filename"], file["description"], content(server, file)) == ("list.txt", "To pack", b"a" * 300_000)
+
+
+@pytest.mark.parametrize("script", ["", WITHOUT_BLOBS], ids=["blobs", "no blobs"])
+def test_a_large_file_outlives_its_source_and_the_page(scene, server, tmp_path, script):
+    ada, ben, place = scene(script, **PHONE)
+    attach(ada, tmp_path, {"map.bin": (data := os.urandom(9 << 20))})
+    ada.until(lambda: len(ada.kept("drafts")), 1)
+    (tmp_path / "map.bin").unlink()
+    ada.page.reload()
+    expect(ada.page.locator(".composer")).to_contain_text("map.bin")
+    send(ada)
+    assert content(server, arrived(ben, place)[0]) == data

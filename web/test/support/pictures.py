@@ -23,3 +23,17 @@ def as_from_a_camera(jpeg: bytes, secret: bytes) -> bytes:
 
 
 PICTURE = "data:image/png;base64," + base64.b64encode(png(64, 64)).decode()
+# A script that returns a JPEG of 12 megapixels with a camera's grain, in base64.
+PHOTO = """() => {
+    const canvas = Object.assign(document.createElement("canvas"), { width: 4032, height: 3024 });
+    const pixels = new ImageData(4032, 3024);
+    for (let at = 0; at < pixels.data.length; at += 4) {
+        const grain = Math.random() * 24;
+        pixels.data[at] = (at % 16128) / 80 + grain;
+        pixels.data[at + 1] = at / 250000 + grain;
+        pixels.data[at + 2] = 90 + grain;
+        pixels.data[at + 3] = 255;
+    }
+    canvas.getContext("2d").putImageData(pixels, 0, 0);
+    return canvas.toDataURL("image/jpeg", 0.9).split(",")[1];
+}"""

@@ -1,6 +1,6 @@
 import type { Database } from "../database/database";
 import type { Id } from "../model/types";
-import { fileOf, storeFiles } from "./file-memory";
+import { fileOf, readStoredFile, storeFiles } from "./file-memory";
 import type { Draft, DraftFile } from "./outbox";
 import { newKey, type StoredFile } from "./queue";
 
@@ -74,9 +74,9 @@ export class DatabaseDraftStorage implements DraftStorage {
     for (const { key, name, type, size, ...about } of metadata) {
       let file = this.#written.get(channel)?.get(key);
       if (!file) {
-        const stored = await this.#database.get<{ bytes: ArrayBuffer }>("files", key);
+        const stored = await readStoredFile(this.#database, key);
         if (!stored) continue;
-        file = fileOf(stored.bytes, name, type);
+        file = fileOf(stored, name, type);
       }
       this.#keys.set(file, key);
       written.set(key, file);

@@ -1,4 +1,4 @@
-import type { Change } from "../database/database";
+import type { Change, Database } from "../database/database";
 
 let last: Promise<unknown> = Promise.resolve();
 
@@ -9,25 +9,36 @@ export function oneAtATime<T>(task: () => Promise<T>): Promise<T> {
   return result;
 }
 
-/** Frees bytes without waiting for the garbage collector, where the browser can. */
-export function free(bytes: ArrayBuffer): void {
-  (bytes as { transfer?(length: number): unknown }).transfer?.(0);
-}
-
-/** Makes a file of stored bytes, and frees those. */
+/** Makes a file of stored bytes, and frees those without waiting for the garbage collector. */
 export function fileOf(bytes: ArrayBuffer, name: string, type: string): File {
   const file = new File([bytes], name, { type });
-  free(bytes);
+  (bytes as { transfer?(length: number): unknown }).transfer?.(0);
   return file;
 }
 
-/** Reads files by their keys, and gives `write` the changes that store them. Without files it waits for nothing. */
+/** Storing plain bytes takes about three times their size in memory. */
+const maxPlainBytes = 8 << 20;
+
+/**
+ * Gives `write` the changes that store files under their keys. Without files it waits for nothing.
+ * Not every browser can store a blob, so only large files are tried as blobs first.
+ */
 export function storeFiles(files: readonly [string, Blob][], write: (puts: Change[]) => Promise<void>): Promise<void> {
   if (files.length === 0) return write([]);
-  return oneAtATime(async () => {
-    const read: { key: string; bytes: ArrayBuffer }[] = [];
-    for (const [key, file] of files) read.push({ key, bytes: await file.arrayBuffer() });
-    await write(read.map((put) => ({ shelf: "files", put })));
-    for (const { bytes } of read) free(bytes);
-  });
+  const store = (read: (file: Blob) => Promise<ArrayBuffer | Blob>) =>
+    oneAtATime(async () => {
+      const puts: Change[] = [];
+      for (const [key, file] of files) puts.push({ shelf: "files", put: { key, bytes: await read(file) } });
+      await write(puts);
+    });
+  const asBytes = () => store((file) => file.arrayBuffer());
+  if (files.reduce((sum, [, file]) => sum + file.size, 0) <= maxPlainBytes) return asBytes();
+  // Copies, because a private window would store only the path of a chosen file.
+  return store(async (file) => fileOf(await file.arrayBuffer(), "", "")).catch(asBytes);
+}
+
+/** A blob is copied, because it may become unreadable when its record is deleted. */
+export async function readStoredFile(database: Database, key: string): Promise<ArrayBuffer | undefined> {
+  const bytes = (await database.get<{ bytes: ArrayBuffer | Blob }>("files", key))?.bytes;
+  return bytes instanceof Blob ? bytes.arrayBuffer().catch(() => undefined) : bytes;
 }

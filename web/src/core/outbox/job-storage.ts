@@ -1,5 +1,5 @@
 import type { Database } from "../database/database";
-import { storeFiles } from "./file-memory";
+import { readStoredFile, storeFiles } from "./file-memory";
 import type { Job } from "./queue";
 
 /** The storage of unfinished jobs: IndexedDB, or memory where that is missing. */
@@ -11,7 +11,7 @@ export interface JobStorage {
   file(key: string): Promise<ArrayBuffer | undefined>;
 }
 
-/** Files are stored separately as plain bytes, because not every browser can store a blob. */
+/** Files are stored separately, so that a change of a job does not write them again. */
 export class DatabaseJobStorage implements JobStorage {
   readonly #database: Database;
   readonly #done = new Set<string>();
@@ -39,7 +39,7 @@ export class DatabaseJobStorage implements JobStorage {
   }
 
   async file(key: string): Promise<ArrayBuffer | undefined> {
-    return (await this.#database.get<{ bytes: ArrayBuffer }>("files", key))?.bytes;
+    return readStoredFile(this.#database, key);
   }
 }
 

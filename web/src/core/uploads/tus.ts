@@ -37,6 +37,7 @@ export class TusClient {
   readonly #message: Owner;
   /** A proxy may drop all of a broken request, so chunks must become small enough to pass between two breaks. */
   #chunkSize = chunkBytes.first;
+  #hasFailed = false;
 
   constructor(upload: Upload, message: Owner) {
     this.#upload = upload;
@@ -71,6 +72,7 @@ export class TusClient {
         else if (![408, 409].includes(error.status) && !isTransient(error)) throw error;
         if (failures === maxFailures) throw isTransient(error) ? error : new ApiError(0, 0, error.message);
         offset = undefined;
+        this.#hasFailed = true;
         this.#chunkSize = Math.max(chunkBytes.least, this.#chunkSize >> 2);
         const delay = error.retryAfter ? error.retryAfter * 1000 : 200 * 2 ** failures;
         failures += 1;
@@ -111,7 +113,7 @@ export class TusClient {
       onProgress: (share) => onProgress(offset + share * body.size),
     });
     if (body.size === this.#chunkSize && Date.now() - start < quickMs) {
-      this.#chunkSize = Math.min(chunkBytes.most, Math.round(body.size * 1.5));
+      this.#chunkSize = Math.min(chunkBytes.most, Math.round(body.size * (this.#hasFailed ? 1.1 : 1.5)));
     }
     return offset + body.size;
   }
