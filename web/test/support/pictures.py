@@ -27,12 +27,13 @@ PICTURE = "data:image/png;base64," + base64.b64encode(png(64, 64)).decode()
 PHOTO = """() => {
     const canvas = Object.assign(document.createElement("canvas"), { width: 4032, height: 3024 });
     const pixels = new ImageData(4032, 3024);
-    for (let at = 0; at < pixels.data.length; at += 4) {
+    const { data } = pixels;
+    for (let at = 0; at < data.length; at += 4) {
         const grain = Math.random() * 24;
-        pixels.data[at] = (at % 16128) / 80 + grain;
-        pixels.data[at + 1] = at / 250000 + grain;
-        pixels.data[at + 2] = 90 + grain;
-        pixels.data[at + 3] = 255;
+        data[at] = (at % 16128) / 80 + grain;
+        data[at + 1] = at / 250000 + grain;
+        data[at + 2] = 90 + grain;
+        data[at + 3] = 255;
     }
     canvas.getContext("2d").putImageData(pixels, 0, 0);
     return canvas.toDataURL("image/jpeg", 0.9).split(",")[1];
