@@ -205,7 +205,7 @@ def test_the_composer_comes_when_the_line_is_back(scene):
     ada, _, _ = scene(service_workers="block", **PHONE)
     page, held = ada.page, []
     page.route("**/assets/editors-*", lambda route: held.append(route), times=1)
-    page.reload()
+    page.reload(wait_until="commit")
     ada.until(lambda: len(held), 1)
     expect(message(page, "good evening")).to_be_visible()
     placeholder = page.locator(".composer-placeholder").bounding_box()
