@@ -59,7 +59,7 @@ export class ServiceWorkerClient {
 
   /** The first installation replaces nothing, so it offers no update. */
   #offerUpdate({ waiting }: ServiceWorkerRegistration, container: ServiceWorkerContainer): void {
-    if (!waiting || !container.controller) return;
+    if (!waiting || !container.controller || waiting === container.controller) return;
     this.#upgrade.set(() => {
       // Another tab has asked already, so no change of the controller will follow.
       if (waiting.state !== "installed") return location.reload();
