@@ -8,13 +8,15 @@ export interface Share {
 export const sharePath = "/share";
 
 const cacheName = "shares";
-const maxShares = 10;
+/** A reply that could not be sent exists nowhere else, so shares never push it out. */
+const limits = { share: 10, reply: 1000 };
 
 /** Stores a form with the fields of `share_target`, and returns its address. */
-export async function saveShare(form: Response): Promise<string> {
-  const [cache, address] = [await caches.open(cacheName), `${sharePath}/${crypto.randomUUID()}`];
+export async function saveShare(form: Response, kind: keyof typeof limits = "share"): Promise<string> {
+  const [cache, address] = [await caches.open(cacheName), `${sharePath}/${kind}-${crypto.randomUUID()}`];
   await cache.put(address, form);
-  for (const old of (await cache.keys()).slice(0, -maxShares)) await cache.delete(old);
+  const alike = (await cache.keys()).filter(({ url }) => url.includes(`${sharePath}/${kind}-`));
+  for (const old of alike.slice(0, -limits[kind])) await cache.delete(old);
   return address;
 }
 

@@ -13,7 +13,7 @@ export async function reply(path: string, content: string): Promise<void> {
   const send = () => request("POST", `/channels/${path.split("/")[3]}/messages`, body);
   const response = await send().catch(send).catch(Response.error);
   if (response.ok) return markRead(path);
-  const address = await saveShare(new Response(new URLSearchParams({ text: content }))).catch(() => path);
+  const address = await saveShare(new Response(new URLSearchParams({ text: content })), "reply").catch(() => path);
   await adoptLanguage();
   await self.registration.showNotification(pushWords().notSent, { body: content, badge: statusIcon, data: address });
 }
