@@ -139,6 +139,7 @@ CREATE TRIGGER pictures_of_changed AFTER UPDATE ON applications FOR EACH ROW WHE
 CREATE TRIGGER pictures_of_new AFTER INSERT ON applications FOR EACH ROW WHEN (new.icon IS NOT NULL) EXECUTE FUNCTION follow_pictures('icon');
 CREATE TRIGGER pictures_of_removed AFTER DELETE ON applications FOR EACH ROW WHEN (old.icon IS NOT NULL) EXECUTE FUNCTION follow_pictures('icon');
 CREATE TRIGGER restrictions_of_deleted AFTER DELETE ON applications FOR EACH ROW EXECUTE FUNCTION forget_restrictions();
+CREATE TRIGGER resumable_uploads_of_deleted AFTER DELETE ON applications FOR EACH ROW EXECUTE FUNCTION forget_resumable_uploads();
 
 -- guild deletion: purge("guild_id")
 -- account deletion: expire
@@ -1079,6 +1080,7 @@ CREATE TRIGGER mentions_of_new AFTER INSERT ON messages FOR EACH ROW WHEN (new.m
 CREATE TRIGGER mentions_of_removed AFTER DELETE ON messages FOR EACH ROW WHEN (old.mention_everyone OR old.mentions IS NOT NULL OR old.mention_roles IS NOT NULL) EXECUTE FUNCTION index_mentions();
 CREATE TRIGGER poll_of_deleted AFTER UPDATE OF deleted_seq ON messages FOR EACH ROW WHEN (new.deleted_seq IS NOT NULL AND POSITION(('\x22706f6c6c223a'::bytea) IN (old.extras)) > 0) EXECUTE FUNCTION forget_poll();
 CREATE TRIGGER public_pages AFTER DELETE OR UPDATE ON messages FOR EACH ROW WHEN (old.deleted_seq IS NULL) EXECUTE FUNCTION outdate_pages_of_message();
+CREATE TRIGGER pushes AFTER INSERT ON messages REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION push_messages();
 CREATE TRIGGER span_of_old AFTER INSERT ON messages FOR EACH ROW WHEN (new.id::double precision < ((date_part('epoch'::text, now()) - '1420156800'::double precision) * '4194304000'::double precision)) EXECUTE FUNCTION widen_message_span();
 CREATE TRIGGER uploads_of_changed AFTER UPDATE OF extras, author_id ON messages FOR EACH ROW WHEN (POSITION(('\x226174746163686d656e7473223a'::bytea) IN (old.extras)) > 0 OR POSITION(('\x226174746163686d656e7473223a'::bytea) IN (new.extras)) > 0) EXECUTE FUNCTION follow_uploads();
 CREATE TRIGGER uploads_of_new AFTER INSERT ON messages FOR EACH ROW WHEN (POSITION(('\x226174746163686d656e7473223a'::bytea) IN (new.extras)) > 0) EXECUTE FUNCTION follow_uploads();
@@ -1341,6 +1343,25 @@ CREATE TABLE passwords (
 CREATE TRIGGER approved BEFORE INSERT ON passwords FOR EACH ROW WHEN (current_setting('flux.approved'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION refuse_unapproved_account();
 
 -- guild deletion: expire
+-- account deletion: expire
+-- export: omitted
+CREATE TABLE pending_pushes (
+    login_id bigint NOT NULL,
+    subject_id bigint NOT NULL,
+    kind text NOT NULL,
+    first_id bigint NOT NULL DEFAULT 0,
+    message_id bigint NOT NULL DEFAULT 0,
+    pushed_id bigint NOT NULL DEFAULT 0,
+    audience integer NOT NULL DEFAULT 1,
+    failures integer NOT NULL DEFAULT 0,
+    revision bigint NOT NULL DEFAULT 0,
+    due timestamp with time zone DEFAULT (now() + '00:00:02'::interval),
+    leased_until timestamp with time zone NOT NULL DEFAULT now(),
+    CONSTRAINT pending_pushes_pkey PRIMARY KEY (login_id, subject_id)
+) WITH (fillfactor=70);
+CREATE INDEX pending_pushes_due ON pending_pushes USING btree (due) WHERE due IS NOT NULL;
+
+-- guild deletion: expire
 -- account deletion: trigger("forget_schedules")
 -- export: omitted
 CREATE TABLE pending_reminders (
@@ -1452,6 +1473,29 @@ CREATE TABLE publications (
 CREATE INDEX publications_guild ON publications USING btree (guild_id);
 CREATE TRIGGER public_pages AFTER INSERT OR DELETE OR UPDATE ON publications FOR EACH ROW EXECUTE FUNCTION outdate_pages_of_row('1', 'guild_id', 'channel_id');
 CREATE TRIGGER readers AFTER INSERT ON publications FOR EACH ROW EXECUTE FUNCTION require_publication_readers();
+
+-- guild deletion: expire
+-- account deletion: expire
+-- export: omitted
+CREATE TABLE push_events (
+    id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+    reason text NOT NULL,
+    subject_id bigint NOT NULL,
+    target_id bigint NOT NULL,
+    message_id bigint NOT NULL,
+    CONSTRAINT push_events_pkey PRIMARY KEY (id)
+);
+
+-- guild deletion: expire
+-- export: omitted
+CREATE TABLE push_fanouts (
+    channel_id bigint NOT NULL,
+    reason text NOT NULL,
+    target_id bigint NOT NULL,
+    message_id bigint,
+    due timestamp with time zone NOT NULL DEFAULT now(),
+    CONSTRAINT push_fanouts_pkey PRIMARY KEY (channel_id, reason, target_id)
+);
 
 -- export: omitted
 CREATE TABLE push_key (
@@ -1593,6 +1637,7 @@ CREATE TABLE relationships (
     nickname text,
     CONSTRAINT relationships_pkey PRIMARY KEY (user_id, other_id)
 );
+CREATE TRIGGER pushes AFTER INSERT OR UPDATE OF kind ON relationships FOR EACH ROW WHEN (new.kind = 3) EXECUTE FUNCTION push_friend_request();
 
 -- guild deletion: cascade
 -- account deletion: cascade
@@ -1696,6 +1741,23 @@ CREATE INDEX reports_guild ON reports USING btree (guild_id, state, id);
 CREATE INDEX reports_queue ON reports USING btree (queue, state, id);
 CREATE INDEX reports_reporter ON reports USING btree (reporter_id, created_at);
 CREATE TRIGGER forum BEFORE INSERT ON reports FOR EACH ROW EXECUTE FUNCTION note_forum();
+
+-- account deletion: trigger("forget_resumable_uploads")
+-- export: omitted
+CREATE TABLE resumable_uploads (
+    id bigint NOT NULL,
+    user_id bigint NOT NULL,
+    bytes bigint NOT NULL,
+    received bigint NOT NULL DEFAULT 0,
+    chunks integer NOT NULL DEFAULT 0,
+    sends integer NOT NULL DEFAULT 0,
+    metadata text NOT NULL,
+    expires_at timestamp with time zone NOT NULL DEFAULT (now() + '1 day'::interval),
+    CONSTRAINT resumable_uploads_check CHECK (received <= bytes),
+    CONSTRAINT resumable_uploads_pkey PRIMARY KEY (id)
+);
+CREATE INDEX resumable_uploads_expiry ON resumable_uploads USING btree (expires_at);
+CREATE INDEX resumable_uploads_user ON resumable_uploads USING btree (user_id);
 
 -- guild deletion: cascade
 -- export: omitted
@@ -2013,6 +2075,17 @@ CREATE TABLE time_outs (
 );
 CREATE INDEX time_outs_end ON time_outs USING btree (ends_at);
 
+-- account deletion: cascade
+-- export: omitted
+CREATE TABLE upload_chunks (
+    upload_id bigint NOT NULL,
+    start bigint NOT NULL,
+    key text COLLATE "C" NOT NULL,
+    CONSTRAINT upload_chunks_pkey PRIMARY KEY (upload_id, start),
+    CONSTRAINT upload_chunks_upload_id_fkey FOREIGN KEY (upload_id) REFERENCES resumable_uploads(id) ON DELETE CASCADE
+);
+CREATE TRIGGER file_of_deleted AFTER DELETE ON upload_chunks FOR EACH ROW EXECUTE FUNCTION remove_chunk();
+
 -- guild deletion: trigger("follow_uploads")
 -- account deletion: keep("they belong to a guild or a conversation")
 -- export: both
@@ -2038,6 +2111,7 @@ CREATE TABLE user_guild_settings (
     settings bytea NOT NULL,
     CONSTRAINT user_guild_settings_pkey PRIMARY KEY (user_id, guild_id)
 );
+CREATE INDEX user_guild_settings_all_messages ON user_guild_settings USING gin (all_message_scopes(guild_id, settings)) WITH (fastupdate=off);
 CREATE INDEX user_guild_settings_guild ON user_guild_settings USING btree (guild_id);
 
 -- guild deletion: keep("only the person edits them")
@@ -2087,6 +2161,7 @@ CREATE TRIGGER pictures_of_changed AFTER UPDATE ON users FOR EACH ROW WHEN (old.
 CREATE TRIGGER public_pages AFTER UPDATE ON users FOR EACH ROW WHEN (old.username IS DISTINCT FROM new.username OR old.global_name IS DISTINCT FROM new.global_name) EXECUTE FUNCTION outdate_pages_of_row('id');
 CREATE TRIGGER remotes_of_deleted AFTER UPDATE OF username ON users FOR EACH ROW WHEN (is_deleted_person(new.is_bot, new.username)) EXECUTE FUNCTION forget_remotes();
 CREATE TRIGGER restrictions_of_deleted AFTER UPDATE OF username ON users FOR EACH ROW WHEN (is_deleted_person(new.is_bot, new.username)) EXECUTE FUNCTION forget_restrictions();
+CREATE TRIGGER resumable_uploads_of_deleted AFTER UPDATE OF username ON users FOR EACH ROW WHEN (is_deleted_person(new.is_bot, new.username)) EXECUTE FUNCTION forget_resumable_uploads();
 CREATE TRIGGER schedules_of_deleted AFTER UPDATE OF username ON users FOR EACH ROW WHEN (is_deleted_person(new.is_bot, new.username)) EXECUTE FUNCTION forget_schedules();
 
 -- export: omitted
@@ -2242,6 +2317,25 @@ BEGIN
     UPDATE files SET removal = 1, due = now() + interval '1 minute'
     WHERE name = file AND removal = 0 AND holds = 0 AND NOT is_picture_shown(file);
     RETURN FOUND;
+END $function$;
+
+CREATE OR REPLACE FUNCTION all_message_scopes(guild bigint, settings bytea)
+ RETURNS text[]
+ LANGUAGE plpgsql
+ IMMUTABLE
+AS $function$
+DECLARE
+    parsed json;
+BEGIN
+    parsed := replace(convert_from(settings, 'UTF8'), '\u0000', '\u0001');
+    RETURN ARRAY(
+        SELECT guild::text WHERE parsed ->> 'message_notifications' = '0'
+        UNION ALL
+        SELECT left(o ->> 'channel_id', 20) FROM json_array_elements(parsed -> 'channel_overrides') o
+        WHERE json_typeof(parsed -> 'channel_overrides') = 'array' AND o ->> 'message_notifications' = '0');
+EXCEPTION WHEN data_exception THEN
+    -- Clients store keys of their own, and those must not make the write fail.
+    RETURN ARRAY[guild::text];
 END $function$;
 
 CREATE OR REPLACE FUNCTION apply_claims(guild bigint, channel bigint, low bigint, high bigint)
@@ -2819,6 +2913,15 @@ BEGIN
     RETURN NULL;
 END $function$;
 
+CREATE OR REPLACE FUNCTION forget_resumable_uploads()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    DELETE FROM resumable_uploads WHERE user_id = OLD.id;
+    RETURN NULL;
+END $function$;
+
 CREATE OR REPLACE FUNCTION forget_schedules()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -2859,6 +2962,16 @@ CREATE OR REPLACE FUNCTION has_publication(guild bigint)
  LANGUAGE sql
  STABLE
 AS $function$ SELECT EXISTS (SELECT FROM publications WHERE guild_id = guild) $function$;
+
+CREATE OR REPLACE FUNCTION has_room_for_upload(account bigint, most integer, room bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    PERFORM pg_advisory_xact_lock(hashtext('resumable_uploads'), hashint8(account));
+    RETURN (SELECT count(*) < most AND coalesce(sum(bytes), 0) <= room FROM resumable_uploads
+        WHERE user_id = account AND expires_at > now());
+END $function$;
 
 CREATE OR REPLACE FUNCTION id_in_entry(entry bytea, key text)
  RETURNS bigint
@@ -3106,6 +3219,17 @@ BEGIN
     RETURN NEW;
 END $function$;
 
+CREATE OR REPLACE FUNCTION notifies_of_all_messages(guild bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+    RETURN EXISTS (SELECT FROM guilds WHERE id = guild AND default_message_notifications = 0
+            AND 'ALL_MESSAGE_NOTIFICATIONS_ENABLED' = ANY (features))
+        AND NOT EXISTS (SELECT FROM members WHERE guild_id = guild OFFSET 2500);
+END $function$;
+
 CREATE OR REPLACE FUNCTION orphan_entries()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -3204,6 +3328,97 @@ BEGIN
     RETURN NULL;
 END $function$;
 
+CREATE OR REPLACE FUNCTION plan_pushes()
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+    e        record;
+    deadline timestamptz;
+    rate     float8;
+    devices  integer;
+BEGIN
+    FOR e IN
+        WITH taken AS (
+            DELETE FROM push_events WHERE id = ANY (ARRAY(SELECT id FROM push_events ORDER BY id LIMIT 20000)) RETURNING *
+        ), merged AS (
+            SELECT reason, subject_id, target_id, min(message_id) AS message_id,
+                CASE WHEN reason IN ('user', 'friend_request') THEN ARRAY[target_id]
+                ELSE (SELECT recipients FROM channels WHERE id = subject_id AND guild_id IS NULL) END AS people
+            FROM taken GROUP BY 1, 2, 3
+        ), later AS (
+            INSERT INTO push_fanouts AS f SELECT subject_id, reason, target_id, message_id FROM merged WHERE people IS NULL
+            ON CONFLICT (channel_id, reason, target_id) DO UPDATE SET message_id = excluded.message_id WHERE f.message_id IS NULL
+        )
+        SELECT * FROM merged WHERE EXISTS (SELECT FROM push_subscriptions WHERE user_id = ANY (people) OFFSET 0)
+    LOOP
+        PERFORM queue_pushes(e.people, CASE e.reason WHEN 'friend_request' THEN e.reason ELSE 'message' END,
+            e.subject_id, e.message_id, 1000);
+    END LOOP;
+
+    deadline := clock_timestamp() + interval '100 ms';
+    FOR e IN SELECT * FROM push_fanouts WHERE due <= now() AND message_id IS NOT NULL ORDER BY due LOOP
+        rate := CASE e.reason WHEN 'all' THEN 100 ELSE 1000 END;
+        devices := queue_pushes(push_audience(e.channel_id, e.reason, e.target_id), 'message', e.channel_id, e.message_id, rate);
+        -- The pause grows with the devices, so a busy channel's pushes per second do not.
+        UPDATE push_fanouts SET message_id = NULL, due = now() + make_interval(secs => 2 * greatest(0, devices - 100) / rate)
+        WHERE channel_id = e.channel_id AND reason = e.reason AND target_id = e.target_id;
+        EXIT WHEN clock_timestamp() > deadline;
+    END LOOP;
+    DELETE FROM push_fanouts WHERE due <= now() AND message_id IS NULL;
+END $function$;
+
+CREATE OR REPLACE FUNCTION push_audience(channel bigint, reason text, target bigint)
+ RETURNS bigint[]
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+DECLARE
+    c record;
+BEGIN
+    SELECT guild_id, parent_id, kind INTO c FROM channels WHERE id = channel;
+    IF reason = 'all' AND c.kind IN (10, 11, 12) THEN
+        RETURN ARRAY(SELECT user_id FROM thread_members WHERE thread_id = channel);
+    ELSIF reason <> 'all' OR notifies_of_all_messages(c.guild_id) THEN
+        RETURN ARRAY(SELECT user_id FROM members WHERE guild_id = c.guild_id AND (reason <> 'role' OR target = ANY (roles)));
+    END IF;
+    -- Anybody can name any channel in the settings of another guild.
+    RETURN ARRAY(SELECT user_id FROM (
+        SELECT user_id, guild_id FROM user_guild_settings
+        WHERE all_message_scopes(guild_id, settings) && array_remove(ARRAY[channel, c.parent_id, c.guild_id], NULL)::text[]
+        OFFSET 0) s WHERE guild_id = c.guild_id);
+END $function$;
+
+CREATE OR REPLACE FUNCTION push_friend_request()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    IF OLD.kind IS DISTINCT FROM NEW.kind AND EXISTS (SELECT FROM push_subscriptions WHERE user_id = NEW.user_id) THEN
+        INSERT INTO push_events (reason, subject_id, target_id, message_id) VALUES ('friend_request', NEW.other_id, NEW.user_id, 0);
+    END IF;
+    RETURN NULL;
+END $function$;
+
+CREATE OR REPLACE FUNCTION push_messages()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    IF EXISTS (SELECT FROM push_subscriptions) THEN
+        INSERT INTO push_events (reason, subject_id, target_id, message_id)
+        SELECT t.reason, m.channel_id, t.id, min(m.id) FROM added m CROSS JOIN LATERAL (
+            SELECT 'all', 0::bigint
+            UNION ALL SELECT 'user', unnest(m.mentions)
+            UNION ALL SELECT 'role', unnest(m.mention_roles)
+            UNION ALL SELECT 'everyone', 0 WHERE m.mention_everyone) AS t (reason, id)
+        WHERE m.kind IN (0, 19, 20, 23) AND m.flags & 4096 = 0 AND m.seq > 0
+            AND m.id >> 22 > date_part('epoch', now() - interval '1 hour') * 1000 - 1420070400000
+        GROUP BY 1, 2, 3;
+    END IF;
+    RETURN NULL;
+END $function$;
+
 CREATE OR REPLACE FUNCTION queue_for_search()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -3218,6 +3433,26 @@ BEGIN
         INSERT INTO search_queue (channel_id, parent_id) SELECT id, parent_id FROM channels;
     END IF;
     RETURN NULL;
+END $function$;
+
+CREATE OR REPLACE FUNCTION queue_pushes(people bigint[], push_kind text, subject bigint, message bigint, rate double precision)
+ RETURNS integer
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+    devices integer;
+BEGIN
+    INSERT INTO pending_pushes AS p (login_id, subject_id, kind, first_id, message_id, audience, due)
+    SELECT login_id, subject, push_kind, message, message, count(*) OVER (),
+        now() + make_interval(secs => 2 + greatest(0, row_number() OVER () - 100) / rate)
+    FROM (SELECT DISTINCT unnest(people)) AS person (id)
+    CROSS JOIN LATERAL (SELECT login_id FROM push_subscriptions WHERE user_id = person.id OFFSET 0) s
+    ON CONFLICT (login_id, subject_id) DO UPDATE SET
+        first_id = least(p.first_id, message), revision = p.revision + 1, due = least(p.due, excluded.due),
+        message_id = least(message, CASE WHEN p.due IS NOT NULL THEN p.message_id END),
+        audience = least(excluded.audience, CASE WHEN p.due IS NOT NULL THEN p.audience END);
+    GET DIAGNOSTICS devices = ROW_COUNT;
+    RETURN devices;
 END $function$;
 
 CREATE OR REPLACE FUNCTION refuse_conflict(relation text, channel bigint, number bigint)
@@ -3266,6 +3501,15 @@ BEGIN
         UPDATE files SET holds = greatest(holds - 1, 0), due = CASE WHEN holds <= 1 THEN now() ELSE due END
         WHERE name = file AND removal = 0;
     END IF;
+END $function$;
+
+CREATE OR REPLACE FUNCTION remove_chunk()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    UPDATE files SET holds = 0, removal = 1, due = now() WHERE name = OLD.key AND removal = 0;
+    RETURN NULL;
 END $function$;
 
 CREATE OR REPLACE FUNCTION renamed_thread(entry json)
