@@ -219,6 +219,13 @@ distributed actor UserActor: KeyedActor {
             parts = try await readyParts(isBot: attachment.isBot)
         }
         let hasMissedEvents = position != publisher.position
+        // Postgres has kept an own message's mark over a later ack, and this actor has yet to hear of that message.
+        for stored in parts.readStates {
+            guard let mark = state.readMarks[stored.state.channelID], mark.version > stored.version,
+                stored.version > mark.rewoundAt, stored.state.lastMessageID > mark.lastMessageID
+            else { continue }
+            sent(SentMark(channelID: mark.channelID, messageID: stored.state.lastMessageID, isStored: true))
+        }
         presence.begin(attachment)
         if isComparisonDeferred { compareSoon() }
         refreshChosenPresence()

@@ -94,7 +94,12 @@ extension UserOwner {
                 snapshot.readStates = stored.mapValues(\.state)
                 for (channel, mark) in readMarks.sorted(by: { $0.key < $1.key })
                 where mark.version > stored[channel]?.version ?? 0 {
-                    snapshot.readStates[channel] = ReadAck(channelID: channel, messageID: mark.messageID)
+                    var shown = ReadAck(channelID: channel, messageID: mark.messageID)
+                    if let row = stored[channel], row.version > mark.rewoundAt, row.state.messageID > mark.messageID {
+                        shown.messageID = row.state.messageID
+                        self.mark(shown, isStored: true)
+                    }
+                    snapshot.readStates[channel] = shown
                     repeatMark(in: channel)
                 }
                 respond(snapshot)
