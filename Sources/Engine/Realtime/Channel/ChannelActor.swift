@@ -282,6 +282,8 @@ extension ChannelActor {
             direct.reviewCall()
         } catch {
             services.logger.warning("the relationships of conversation \(channelID) could not be read: \(error)")
+            try? await Task.sleep(for: .seconds(1))
+            if !isOver, read == blockingReads { relationshipsChanged() }
         }
     }
 }

@@ -81,8 +81,8 @@ extension RealtimeServices {
         func answer(_ isAdmitted: Bool) -> DirectAdmission {
             DirectAdmission(isAdmitted: isAdmitted, isDuringPause: !paused.isEmpty, isForOneUse: isForOwner)
         }
+        if try await hasBlock(between: recipientID, and: senderID) { return answer(false) }
         if author.id == recipientID { return answer(true) }
-        // The conversation itself knows of a block between its two recipients.
         if isForOwner, try await hasBlock(between: recipientID, and: author.id) { return answer(false) }
         if isForOwner, try await !makeSkippedRequest(channelID, from: senderID, as: author.id, to: recipientID) {
             return answer(false)

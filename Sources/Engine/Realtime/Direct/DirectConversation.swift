@@ -102,7 +102,8 @@ final class DirectConversation: Conversation {
     func sticker(_ id: Snowflake) -> Sticker? { nil }
 
     func checkMaySend(_ userID: UserID) throws(APIError) {
-        if isBlocked || admissions[userID] == false { throw .cannotMessageUser }
+        // `isBlocked` is also true while a change is being read. A send waits for its admission instead.
+        guard admissions[userID] ?? !isBlocked else { throw .cannotMessageUser }
     }
 
     func publish(_ kind: EventKind, body: [UInt8], in channelID: ChannelID, _ entry: LogMark?) {
