@@ -86,6 +86,7 @@ extension UserOwner {
     func openWithReadStates(_ respond: @escaping (UserSnapshot?) -> Void) {
         open { [self] snapshot in
             guard let snapshot else { return respond(nil) }
+            let unstored = unstoredMarks
             world.read(for: node) { [userID] in
                 $0.readStates(of: userID)
             } _: { [self] stored in
@@ -94,6 +95,8 @@ extension UserOwner {
                 snapshot.readStates = stored.mapValues(\.state)
                 for (channel, mark) in readMarks.sorted(by: { $0.key < $1.key })
                 where mark.version > stored[channel]?.version ?? 0 {
+                    // A stored mark in a guild that the user has left is not listed.
+                    guard stored[channel] != nil || unstored.union(unstoredMarks).contains(channel) else { continue }
                     var shown = ReadAck(channelID: channel, messageID: mark.messageID)
                     if let row = stored[channel], row.version > mark.rewoundAt, row.state.messageID > mark.messageID {
                         shown.messageID = row.state.messageID
