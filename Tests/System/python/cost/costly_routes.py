@@ -595,6 +595,6 @@ def offer(sections):
 # The same for `MediaOpcode`, and the heartbeat. Identify and resume have only 4 KiB.
 VOICE = {
     "selectProtocol": (1, lambda w: offer(1)), "speaking": (5, lambda w: {"speaking": 1}), "heights": (100, lambda w: {"heights": {"0": 1}}),
-    "heartbeat": (3, lambda w: {"t": 1}),
+    "heartbeat": (3, lambda w: {"t": 1}), "activity": (105, lambda w: {}),
 }
-VOICE_DOWN = {"ready", "sessionDescription", "resumed", "clientsConnect", "clientDisconnect", "quality", "limit", "codec", "viewers"}
+VOICE_DOWN = {"ready", "sessionDescription", "resumed", "clientsConnect", "clientDisconnect", "quality", "limit", "codec", "demand", "viewers"}
