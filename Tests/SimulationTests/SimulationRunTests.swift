@@ -170,17 +170,19 @@ extension PlantedBug {
         case .sequenceRestarts, .deliveredTwiceAfterResume, .acknowledgedBeforeCommit, .nonceForgotten, .noRetraction,
             .outboxForgotten:
             1
-        case .outdatedFillCached, .recountBeforeCommit, .guildsShareQueue, .readsNeverShed: 1
+        case .outdatedFillCached, .guildsShareQueue, .readsNeverShed: 1
         case .watchListLostInMove, .acksBypassRouter, .frozenTooEarly, .outboxUnswept, .staleUserViewKept: 2
         case .lostCommitsUnnoticed, .oldPrimaryKept: 1
         case .noFencing, .sendsOvertake: 3
         case .snapshotBeforeRegistering: 4
         case .conversationNotRetracted: 6
-        case .votesOfTheDead, .failedMarkNotRetried: 10
+        case .failedMarkNotRetried: 7
+        case .votesOfTheDead: 10
         case .conversationGapIgnored, .reactionVoidsForgotten: 12
         case .deliveryWithoutLease: 16
         case .accessTakenBeforeConfirmation: 21
-        case .readWithoutLease: 35
+        case .readWithoutLease: 49
+        case .recountBeforeCommit: 113
         case .sendsOutliveOwner: 116
         }
     }

@@ -4,6 +4,10 @@ extension ChatWorld {
     /// A watching client shows every channel with newer messages as unread, and has the stored number of mentions.
     func auditBadges(of client: ChatClient) {
         guard let watch = client.watch else { return }
+        for node in nodes.all where node.isRunning {
+            guard let channel = node.people.users[client.userID]?.unstoredMarks.min() else { continue }
+            auditor.violate(now, "I12: client \(client.number), channel \(channel): a mark was shown and never stored")
+        }
         for channel in guilds.flatMap(\.channels) where client.views[channel] != nil {
             guard let badge = watch.badges[channel] else { continue }
             let name = "client \(client.number), channel \(channel)"
