@@ -1,4 +1,4 @@
-"""What the page does with the node's news of a call: wanted layers, connection marks, the inactive channel and a closed port."""
+"""What the page does with the node's news of a call: connection marks, the inactive channel and a closed port."""
 
 import os
 import re
@@ -7,30 +7,7 @@ import subprocess
 from playwright.sync_api import expect
 from support.nodes import free_port, serve
 from support.themes import look
-from voices import gather, join, link, panel, share, total, uploaded_layers, watch
-
-STILL_SCREEN = """() => {
-  navigator.mediaDevices.getDisplayMedia = async () => {
-    const canvas = Object.assign(document.createElement("canvas"), { width: 640, height: 360 });
-    const stream = canvas.captureStream();
-    canvas.getContext("2d").fillRect(0, 0, 99, 99);
-    return stream;
-  };
-}"""
-
-
-def test_a_still_screen_that_was_paused_reaches_its_first_viewer(server, people):
-    ada, ben = people("ada", server.nodes[0]), people("ben", server.nodes[-1])
-    gather(ada, ben)
-    join(ada)
-    join(ben)
-    ada.page.evaluate(STILL_SCREEN)
-    share(ada)
-    active = "() => peers.at(-1).getSenders().find((one) => one.track?.kind === 'video')?.getParameters().encodings.map((one) => one.active)"
-    ada.until(lambda: ada.page.evaluate(active), [False, False])
-    ada.until(lambda: uploaded_layers(ada), [])
-    watch(ben, ada)
-    ben.until(lambda: total(ben, "video", "frameHeight"), 360)
+from voices import gather, join, link, panel
 
 
 def test_somebody_without_media_has_no_good_connection(server, people):

@@ -289,6 +289,27 @@ def tab_sharer(chromium_type):
     browser.close()
 
 
+@pytest.mark.parametrize("mode", ["Better text readability", "Smoother video"])
+def test_a_still_screen_that_was_paused_reaches_its_first_viewer(tab_sharer, node, come, people, mode):
+    """Shares a real tab, because the browser repeats its last frame, and not that of a canvas."""
+    started = node({"listen": f"{HOST}:0"})
+    ada, ben = people("ada", started, browser=tab_sharer), come("ben", started, "chromium")
+    gather(ada, ben, isMuted=True)
+    ada.context.new_page().set_content("<title>Tone</title>A slide")
+    ada.page.bring_to_front()
+    join(ada)
+    share(ada, mode)
+    join(ben)
+
+    def active_layers():
+        return {one["rid"]: one["active"] for one in stats(ada, "outbound-rtp", "video")}
+
+    ada.until(active_layers, {"l": False, "h": False})
+    ada.until(lambda: uploaded_layers(ada), [])
+    watch(ben, ada)
+    ben.until(lambda: total(ben, "video", "frameHeight"), 360)
+
+
 @each_browser
 def test_a_shared_tabs_tone_on_the_left_arrives_on_the_left(tab_sharer, node, come, people, browser):
     started = node({"listen": f"{HOST}:0"})
