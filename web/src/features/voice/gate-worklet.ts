@@ -9,11 +9,13 @@ declare function registerProcessor(name: string, processor: new () => object): v
 /** From the page. The buffer holds the speech model's weights. The worklet reports whether the gate is open. */
 export type GateMessage = GateOptions | ArrayBuffer | "close";
 
-/** A browser without a JIT compiler is too slow for the model. It is dropped once it has exceeded this share of the time by `maxExcessMs`. */
+/** A browser without a JIT compiler is too slow for the model. It is paused once it has exceeded this share of the time by `maxExcessMs`. */
 const maxLoad = 0.4;
 const maxExcessMs = 1000;
 /** A block counts as no longer than this, because the system may have paused the thread. */
 const maxBlockMs = 30;
+/** The machine may only have been busy, so the model gets another try. Each further pause is twice as long. */
+const firstPauseMs = 15_000;
 
 registerProcessor(
   "gate",
@@ -21,6 +23,8 @@ registerProcessor(
     readonly #gate = new NoiseGate(sampleRate);
     #isClosed = false;
     #excessMs = 0;
+    #pauseMs = firstPauseMs;
+    #paused: { readonly speech: SpeechDetector; readonly until: number } | undefined;
 
     constructor() {
       super();
@@ -50,7 +54,14 @@ registerProcessor(
       }
       const allowedMs = (maxLoad * 1000 * input.length) / sampleRate;
       this.#excessMs = Math.max(0, this.#excessMs + Math.min(maxBlockMs, Date.now() - start) - allowedMs);
-      if (this.#excessMs > maxExcessMs) gate.speech = undefined;
+      if (gate.speech && this.#excessMs > maxExcessMs) {
+        this.#paused = { speech: gate.speech, until: start + this.#pauseMs };
+        this.#pauseMs *= 2;
+        gate.speech = undefined;
+      } else if (this.#paused && start > this.#paused.until) {
+        gate.speech = this.#paused.speech;
+        this.#paused = undefined;
+      }
       if (gate.isOpen !== wasOpen) this.port.postMessage(gate.isOpen);
     }
 
