@@ -12,7 +12,7 @@ def look(person: Person, screen: str) -> None:
     for theme in ("dark", "light"):
         person.page.emulate_media(color_scheme=theme)
         expect(person.page.locator("html")).to_have_attribute("data-theme", theme)
-        assert not person.ask_axe(screen, colors=theme == "dark")
+        assert not (found := person.ask_axe(screen, colors=theme == "dark")), found
         if os.environ.get("FLUX_TEST_PICTURES"):
             person.picture(f"{screen}-{theme}")
 
