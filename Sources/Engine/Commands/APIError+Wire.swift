@@ -1,11 +1,6 @@
 import FluxCluster
 import FluxCore
 
-extension APIError {
-    package static let needsUpgrade = APIError(
-        status: 503, code: 0, message: "This needs an upgrade of every node of the cluster.")
-}
-
 /// APIErrors cross between nodes as what they are.
 extension APIError: WireFailure {
     public static var failureNumber: UInt16 { 1 }

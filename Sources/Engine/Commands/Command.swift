@@ -5,12 +5,6 @@ import FluxCore
 public protocol CommandOperation: WireCodable, Equatable {
     /// Whether a second try is harmless only because the owner knows the command's idempotency key.
     var needsKeyToRepeat: Bool { get }
-    /// The wire version since which commands of this sort carry their reason.
-    static var reasonSince: WireVersion { get }
-}
-
-extension CommandOperation {
-    public static var reasonSince: WireVersion { .oldest }
 }
 
 /// One request to an owner, who checks it in the order of protocol 3.5: existence, membership, permission, body.
@@ -42,7 +36,7 @@ extension Command: Repeatable {
 
     public func encode(to writer: inout WireWriter) {
         writer.value(caller)
-        if writer.version >= Operation.reasonSince { writer.optional(reason) }
+        writer.optional(reason)
         writer.unsigned(idempotencyKey)
         writer.value(operation)
         writer.value(body)
@@ -50,7 +44,7 @@ extension Command: Repeatable {
 
     public init(from reader: inout WireReader) throws(WireError) {
         caller = try reader.value()
-        if reader.version >= Operation.reasonSince { reason = try reader.optional() }
+        reason = try reader.optional()
         idempotencyKey = try reader.unsigned()
         operation = try reader.value()
         body = try reader.value()

@@ -65,9 +65,7 @@ extension Attachment: WireCodable {
         writer.optional(width)
         writer.optional(height)
         writer.optional(description)
-        // A node of the first version would take it for the next file.
-        if writer.version >= .v2 { writer.optional(placeholder) }
-        guard writer.version >= .v7 else { return }
+        writer.optional(placeholder)
         writer.optional(title)
         writer.signed(flags)
     }
@@ -77,8 +75,7 @@ extension Attachment: WireCodable {
             id: try reader.value(), filename: try reader.string(), size: try reader.signed(),
             contentType: try reader.optional(), width: try reader.optional(), height: try reader.optional(),
             description: try reader.optional())
-        if reader.version >= .v2 { placeholder = try reader.optional() }
-        guard reader.version >= .v7 else { return }
+        placeholder = try reader.optional()
         title = try reader.optional()
         flags = try reader.signed()
     }

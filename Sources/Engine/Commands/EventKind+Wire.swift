@@ -1,6 +1,11 @@
 import FluxCluster
 import FluxCore
 
+extension EventKind {
+    /// The first wire version that knows this kind.
+    package var since: WireVersion { WireVersion(rawValue: firstWireVersion) }
+}
+
 extension WireWriter {
     /// Whether the reader knows this kind of event.
     package func knows(_ kind: EventKind) -> Bool {

@@ -105,7 +105,7 @@ public final class Realtime: SessionService, Sendable {
     /// Carries out a command on a guild, wherever it lives; of one that does not exist yet, its founding.
     /// - Throws: `APIError`.
     public func perform(_ command: GuildCommand, on guild: GuildID) async throws(APIError) -> CommandReply {
-        try await carryOut { try await self.services.perform(command, on: guild) }
+        try await carryOut { try await self.services.guild(guild).perform(command) }
     }
 
     /// Carries out a command on a channel or DM.
@@ -180,7 +180,7 @@ public final class Realtime: SessionService, Sendable {
     public func mintPostID(in forum: ChannelID) async throws(APIError) -> Snowflake {
         let stored: FluxCore.Channel?
         do { stored = try await services.channelReads.batch([forum])[forum] } catch { throw .notCommitted }
-        if let guildID = stored?.guildID, !services.system.hasOwner(olderThan: .v11) {
+        if let guildID = stored?.guildID {
             return try await carryOut(isIdempotent: true) {
                 try await self.services.system.invoke(GuildCalls.mintID, on: .guild(guildID), Nothing())
             }

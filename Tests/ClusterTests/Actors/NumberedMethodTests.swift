@@ -6,7 +6,7 @@ import Testing
     /// The two nodes agree only on what their version puts on the wire.
     @Test(arguments: [1, 2] as [UInt8]) func versionOneCallsByNameAndLaterOnesByNumber(version: UInt8) async throws {
         let dialect = WireDialect(versions: WireVersionRange(oldest: .oldest, current: WireVersion(rawValue: version)))
-        try await TestCluster.run(nodes: 2, dialects: [dialect, .own]) { cluster throws in
+        try await TestCluster.run(nodes: 2, dialects: [dialect, dialect]) { cluster throws in
             for node in cluster.nodes {
                 node.system.register(
                     "increase", number: version == 1 ? 900 + node.id.rawValue : 900,

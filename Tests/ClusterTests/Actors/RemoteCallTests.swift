@@ -244,7 +244,7 @@ import Testing
             var random = SeededGenerator(seed: 3)
             var refused = 0
             for await _ in GivingWay(0..<FuzzBudget.inputs / 10) {
-                var writer = WireWriter()
+                var writer = WireWriter(version: .current)
                 ClusterFrame.call(
                     .init(
                         reference: .init(loop: 0, token: 1), address: .counter(1), timeout: 1_000,

@@ -89,6 +89,16 @@ import Testing
         #expect(version.rawValue == agreed)
     }
 
+    @Test func aNodeOfVersionFourteenIsToldToUpgrade() throws {
+        var old = dialler(expectation(1, versions: range(1, 14)))
+        var accepting = acceptor(expectation(2))
+        _ = accepting.begin()
+        let action = accepting.received(try #require(hello(&old)))
+        #expect(action == .refuse(.version(.own)))
+        let text = LinkEvent.describe(.version(.own), own: range(1, 14), peer: NodeID(rawValue: 2)!)
+        #expect(text.contains("speaks versions 15 to") && text.hasSuffix("upgrade this node first"))
+    }
+
     @Test(
         arguments: [(0, 0, 0), (0b0110, 0b0110, 0b0110), (0b0110, 0b0010, 0b0010), (0b0110, 0b1100, 0b0100), (1, 2, 0)]
             as [(UInt64, UInt64, UInt64)])

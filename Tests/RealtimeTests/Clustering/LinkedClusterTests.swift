@@ -355,8 +355,9 @@ import Testing
                     "guild_id": .string(guild.description), "user_ids": [.string(member.userID.description)],
                     "presences": true,
                 ]))
-        let chunks = try await node.realtime.services.guild(guild).members(request, for: asker.userID)
-        let presences = try chunks.bodies.flatMap { try JSON.parse($0)["presences"]?.arrayValue ?? [] }
+        let chunk = try await node.realtime.services.system.invoke(
+            GuildCalls.members, on: .guild(guild), MemberChunkRequest(asker: asker.userID, request: request))
+        let presences = try JSON.parse(chunk.body)["presences"]?.arrayValue ?? []
         return presences.contains { $0["status"] == "online" }
     }
 }

@@ -14,14 +14,10 @@ import Testing
 
     @Test func allOwnersShareOneHeader() {
         let expected: [UInt8] = [7, 1, 1, 1, 97, 9, 1, 0]
-        for version: UInt8 in [1, 2] {
+        for version: UInt8 in [15, 16] {
             #expect(bytes(GuildOperation.create, version: version) == expected)
             #expect(bytes(ChannelOperation.get, version: version) == expected)
         }
-        #expect(bytes(UserOperation.get, version: 2) == expected)
-    }
-
-    @Test func aUserOfVersionOneIsToldNoReason() {
-        #expect(bytes(UserOperation.get, version: 1) == [7, 1, 9, 1, 0])
+        #expect(bytes(UserOperation.get, version: 15) == expected)
     }
 }

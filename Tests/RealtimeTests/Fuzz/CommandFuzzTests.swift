@@ -232,7 +232,8 @@ import Testing
                 #expect(request.userIDs.count <= MemberRequest.maximumUserIDs && request.limit >= 0)
                 #expect((request.nonce ?? "").utf8.count <= MemberRequest.maximumNonceLength)
                 if generator.oneIn(20) {
-                    for chunk in world.state.chunks(for: request) { #expect((try? JSON.parse(chunk)) != nil) }
+                    let chunk = world.state.chunk(MemberChunkRequest(asker: UserID(1), request: request))
+                    #expect((try? JSON.parse(chunk.body)) != nil)
                 }
             }
         }
@@ -257,7 +258,7 @@ import Testing
         return true
     }
 
-    @Test(arguments: [WireVersion.oldest, .current]) func commandsAndCallsBetweenNodes(version: WireVersion) {
+    @Test(arguments: [WireVersionRange.own.oldest, .current]) func commandsAndCallsBetweenNodes(version: WireVersion) {
         var generator = FuzzGenerator(seed: 84)
         let caller = Caller(userID: UserID(7), isBot: true)
         var values = WireSample.all.map(\.value)

@@ -84,9 +84,11 @@ import Testing
 }
 
 extension WireSample {
-    /// Its bytes in each version that knows it.
+    /// Its bytes in each version that knows it. Outboxes store their notices in the oldest one.
     fileprivate var encodings: [(version: WireVersion, bytes: [UInt8])] {
-        (WireVersion.oldest.rawValue...WireVersion.current.rawValue).compactMap { number in
+        let isStored = value is GuildNotice || value is UserNotice || value is ChannelTask
+        let first = isStored ? WireVersion.oldest : WireVersionRange.own.oldest
+        return (first.rawValue...WireVersion.current.rawValue).compactMap { number in
             var writer = WireWriter(version: WireVersion(rawValue: number))
             value.encode(to: &writer)
             return writer.isReadable ? (writer.version, writer.bytes) : nil

@@ -52,7 +52,7 @@ extension WireSample {
             .roleMemberCounts, .createRole, .updateRole(a), .reorderRoles, .deleteRole(a), .listEmojis, .emoji(a),
             .createEmoji(a, isAnimated: true), .updateEmoji(a), .deleteEmoji(a), .createInvite(a, code: "c"),
             .invite(code: "c", withCounts: true), .acceptInvite(code: "c"), .deleteInvite(code: "c"), .listInvites(a),
-            .addBot(a, permissions: .viewChannel), .listIntegrations, .deleteIntegration(a), .access(.all), .record,
+            .addBot(a, permissions: .viewChannel), .listIntegrations, .deleteIntegration(a), .access(.all),
             .publish(.reportUpdate, to: .viewChannel, in: a), .integration(.deleteWebhook(a)), .sticker(.list),
         ]
         all += ThreadOperation.allCases.map { .thread($0, a, target: b) }

@@ -53,7 +53,6 @@ struct WireSample {
                     DirectEvent(
                         channelID: ChannelID(4), kind: .messageDelete, body: [1], head: DirectHead(), isLogged: true)
                 ], head: DirectHead(lastSequence: 4, epoch: 1), epoch: 2, isComplete: true, isTruncated: false))
-        add(MemberChunks(bodies: [[1], [2, 3]]))
         if let range = MemberListRange(guildID: GuildID(9), channelID: ChannelID(4), first: 100, last: 199) {
             add(MemberListRequest(range: range, knownDigest: -5))
         }

@@ -300,13 +300,14 @@ import Testing
             MemberRequest(json: [
                 "guild_id": "1000", "user_ids": ["3", "77"], "limit": 0, "nonce": "n", "presences": true,
             ]))
-        let chunks = try world.state.chunks(for: request).map { try JSON.parse($0) }
-        #expect(chunks.count == 1)
-        #expect(chunks[0]["not_found"] == ["77"])
-        #expect(chunks[0]["nonce"] == "n")
-        #expect(chunks[0]["members"]?.arrayValue?.count == 1)
+        let chunk = try JSON.parse(world.state.chunk(MemberChunkRequest(asker: UserID(3), request: request)).body)
+        #expect(chunk["chunk_count"] == 1)
+        #expect(chunk["not_found"] == ["77"])
+        #expect(chunk["nonce"] == "n")
+        #expect(chunk["members"]?.arrayValue?.count == 1)
         let nobody = try #require(MemberRequest(json: ["guild_id": "1000", "query": "zzz", "limit": 5]))
-        #expect(world.state.chunks(for: nobody).count == 1)
+        let empty = try JSON.parse(world.state.chunk(MemberChunkRequest(asker: UserID(3), request: nobody)).body)
+        #expect(empty["chunk_count"] == 1)
     }
 
     @Test func anAccountThatChangedIsTold() throws {

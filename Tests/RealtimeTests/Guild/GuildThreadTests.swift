@@ -41,7 +41,7 @@ import Testing
     @Test func operationsCrossTheWire() throws {
         let id = Snowflake(7)
         var operations: [GuildOperation] = [
-            .access(.all), .access(.one(id)), .record, .publish(.webhooksUpdate, to: .all, in: id),
+            .access(.all), .access(.one(id)), .publish(.webhooksUpdate, to: .all, in: id),
         ]
         operations += ThreadOperation.allCases.map { .thread($0, id, target: Snowflake(8)) }
         operations += SafetyOperation.allCases.map { .safety($0, rule: id) }

@@ -135,17 +135,6 @@ import Testing
         #expect(try follower.read(&world.state)?["members"]?.arrayValue?.count == 1)
     }
 
-    @Test func anOlderOwnerIsReportedOnceAndANewerOneSendsEverything() throws {
-        var world = GuildWorld()
-        var follower = try Follower(GuildWorld.general, 0, 99)
-        try follower.read(&world.state)
-        for _ in 0..<2 { follower.updates.becameUnavailable() }
-        #expect(follower.updates.version == 2)
-        #expect(try JSON.parse(follower.updates.event(after: 1).body)["unavailable"] == true)
-        follower.shown = 2
-        #expect(try follower.read(&world.state)?["members"]?.arrayValue?.count == 4)
-    }
-
     @Test func namesAreSortedWithoutCaseAndAccents() {
         #expect(
             ["Zoe", "Ärmel", "Ｂob", "Việt"].map(NameKey.init) == ["zoe", "armel", "bob", "viet"].map(NameKey.init))

@@ -89,17 +89,12 @@ import Testing
                 let events = (change.hidden + change.revealed).filter { $0.kind == .voiceChannelStatusUpdate }
                 told += try events.map { try JSON.parse($0.body)["status"] }
                 // An older node would hand the event out under another name.
-                let older = try AccessChange(decoding: change.encoded(version: .v12), version: .v12)
+                let older = try AccessChange(decoding: change.encoded(version: .oldest), version: .oldest)
                 #expect(older.hidden.count + older.revealed.count == 1)
             }
         }
         #expect(told == [JSON.null, JSON.string("Chess")])
         let deleted = try world.perform(.deleteChannel(room))
         #expect(deleted.kinds.first == .voiceChannelStatusUpdate && status == nil)
-    }
-
-    @Test mutating func onlySettingOneNeedsUpgradedOwners() throws {
-        let versions = try [set("Chess"), set(.null)].map { $0.plan.changes.compactMap(\.versionOfCluster) }
-        #expect(versions == [[.v13], []])
     }
 }

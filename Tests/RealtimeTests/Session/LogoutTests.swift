@@ -106,12 +106,4 @@ import Testing
             }
         }
     }
-
-    @Test func reportsOfOlderNodesHaveNoAddress() throws {
-        let key = SessionKey(nodeID: 3, random: 99)
-        let update = SessionUpdate(session: key, news: .returned)
-        #expect(try SessionUpdate(decoding: Array(update.encoded().dropLast())) == update)
-        let attachment = SessionAttachment(session: key, isBot: false, loginID: Self.login, presence: SessionPresence())
-        #expect(try SessionAttachment(decoding: Array(attachment.encoded().dropLast())) == attachment)
-    }
 }

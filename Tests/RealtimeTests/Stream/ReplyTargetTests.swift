@@ -55,14 +55,14 @@ import Testing
         }
     }
 
-    @Test(arguments: [UInt8(4), 5]) func olderNodesGetWhatTheyCanRead(number: UInt8) throws {
-        let version = WireVersion(rawValue: number)
+    @Test func hiddenHistoryCrossesTheWire() throws {
+        let version = WireVersion.current
         let audience = Audience.threadReaders([UserID(1)], parent: Self.channel)
         var writer = WireWriter(version: version)
         writer.visibility(ChannelVisibility([Self.channel], withoutHistory: [Self.channel]))
         writer.value(audience)
         var reader = WireReader(writer.bytes, version: version)
-        #expect(try reader.visibility().withoutHistory == (number == 5 ? [Self.channel] : []))
-        #expect(try reader.value(Audience.self) == (number == 5 ? audience : .users([UserID(1)])))
+        #expect(try reader.visibility().withoutHistory == [Self.channel])
+        #expect(try reader.value(Audience.self) == audience)
     }
 }

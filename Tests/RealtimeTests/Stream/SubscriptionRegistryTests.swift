@@ -93,8 +93,8 @@ import Testing
                 hidden: id % 2 == 0 ? [event(1)] : [])
         }
         for control in [StreamControl.access(changes), .forgotten([UserID(1)])] {
-            let bytes = control.encoded(version: .v10)
-            let decoded = try StreamControl(decoding: bytes, version: .v10)
+            let bytes = control.encoded(version: .current)
+            let decoded = try StreamControl(decoding: bytes, version: .current)
             #expect(decoded == control && bytes.count < 8_000)
         }
     }

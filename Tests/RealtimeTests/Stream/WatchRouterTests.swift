@@ -233,10 +233,10 @@ import Testing
         #expect(reached == [head(2, 5), head(2, 5), nil, nil])
     }
 
-    @Test func anOlderOwnersEventsAreReadOrRecountedForAll() throws {
+    @Test func aDeletionWithUnknownMentionsIsRecountedForAll() throws {
         let watchers = [try join(1), try join(2, WatchOpening(roles: [RoleID(9)], isLarge: false))]
-        publish(.messageCreate, 1, nil, body: #"{"author":{"id":"3"},"mentions":[],"mention_roles":["9"]}"#)
-        publish(.messageCreate, 2, nil, body: #"{"author":{"id":"3"},"mentions":[],"mention_roles":[]}"#)
+        publish(.messageCreate, 1, Mentioned(author: UserID(3), roles: [RoleID(9)]))
+        publish(.messageCreate, 2, Mentioned(author: UserID(3)))
         #expect(watchers.map { $0.take() } == [["channelUnread 1"], ["messageCreate 1"]])
         publish(.messageDelete, 3, about: 2, nil)
         #expect(questions().isEmpty)
@@ -274,15 +274,5 @@ import Testing
         target.watching.restore(try reader.value(), into: try #require(moved.watchList))
         #expect(moved.watchList?.state == list.state && list.rules.count == 1)
         #expect(target.watching.recounts.take().map(\.question.readUpTo) == [MessageID(1)])
-    }
-
-    @Test func anOlderNodeIsNotGivenASessionThatWatches() {
-        var request = IdentifyRequest(intents: .all, largeThreshold: 50, shard: nil, presence: nil)
-        request.watch = []
-        var writer = WireWriter(version: WireVersion(rawValue: 6))
-        writer.value(
-            SessionDescription(
-                identity: .init(userID: UserID(1), isBot: false, loginID: nil), request: request, streams: []))
-        #expect(!writer.isReadable)
     }
 }

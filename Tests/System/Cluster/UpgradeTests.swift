@@ -10,7 +10,7 @@ import struct FluxCluster.WireVersion
     private static let next = ["FLUX_WIRE": "next"]
     private static let nextButOne = ["FLUX_WIRE": "next-but-one"]
     private static let current = WireVersion.current.rawValue
-    private let own = "versions 1 to \(current)"
+    private let own = "versions 15 to \(current)"
     private let oneAhead = "versions \(current) to \(current + 1)"
     private let twoAhead = "versions \(current + 1) to \(current + 2)"
 

@@ -12,12 +12,4 @@ extension ClusterActorSystem {
             transport.version(of: $0) ?? version < version
         }
     }
-
-    /// Whether every slot's owner is known to speak this version. Unlike `hasOwner`, it takes a node without a link for an older one.
-    package func everyOwnerSpeaks(_ version: WireVersion) -> Bool {
-        let slots = currentRouting.slots
-        return Set(Slot.all.map { slots.owner(of: $0) }).allSatisfy { owner in
-            owner == identity.id || owner.flatMap { transport.version(of: $0) }.map { $0 >= version } == true
-        }
-    }
 }

@@ -12,25 +12,12 @@ public struct WireVersion: RawRepresentable, Hashable, Comparable, Sendable {
     }
 
     // docs/internals/wire.md lists what each version added.
-    package static let v2 = WireVersion(rawValue: 2)
-    package static let v3 = WireVersion(rawValue: 3)
-    package static let v4 = WireVersion(rawValue: 4)
-    package static let v5 = WireVersion(rawValue: 5)
-    package static let v6 = WireVersion(rawValue: 6)
-    package static let v7 = WireVersion(rawValue: 7)
-    package static let v8 = WireVersion(rawValue: 8)
-    package static let v9 = WireVersion(rawValue: 9)
-    package static let v10 = WireVersion(rawValue: 10)
-    package static let v11 = WireVersion(rawValue: 11)
-    package static let v12 = WireVersion(rawValue: 12)
-    package static let v13 = WireVersion(rawValue: 13)
-    package static let v14 = WireVersion(rawValue: 14)
     package static let v15 = WireVersion(rawValue: 15)
     package static let v16 = WireVersion(rawValue: 16)
 
     /// This build's wire version. Code that writes to a peer uses the version agreed with that peer (`WireDialect`, `Transport.version`).
     public static let current = v16
-    /// The oldest version that this build still reads and writes.
+    /// The version of handshakes and stored data. Links need one of `WireVersionRange.own`.
     public static let oldest = WireVersion(rawValue: 1)
 
     /// Orders by age.
@@ -47,7 +34,7 @@ public struct WireVersionRange: Hashable, Sendable, CustomStringConvertible {
     public let current: WireVersion
 
     /// The versions that this build supports.
-    public static let own = WireVersionRange(oldest: .oldest, current: .current)
+    public static let own = WireVersionRange(oldest: .v15, current: .current)
 
     /// A range; the two are put in order.
     public init(oldest: WireVersion, current: WireVersion) {

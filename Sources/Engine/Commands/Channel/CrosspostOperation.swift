@@ -3,8 +3,6 @@ import FluxCore
 
 /// Publishing a message of an announcement channel, and bringing it to a channel that follows.
 public enum CrosspostOperation: Sendable, Equatable {
-    package static let since = WireVersion.v8
-
     case publish(MessageID)
     /// Makes, changes or empties this channel's copy, as the stored source requires. It may be repeated at any time. The server acts.
     case deliver(MessageID, from: ChannelID, in: GuildID?, by: WebhookID)
@@ -12,7 +10,6 @@ public enum CrosspostOperation: Sendable, Equatable {
 
 extension CrosspostOperation: WireCodable {
     public func encode(to writer: inout WireWriter) {
-        writer.require(Self.since)
         switch self {
         case .publish(let id): writer.variant(1, id)
         case .deliver(let id, let channelID, let guildID, let webhookID):

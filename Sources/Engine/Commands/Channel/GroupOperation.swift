@@ -12,7 +12,6 @@ public enum GroupOperation: Sendable, Equatable {
 
 extension GroupOperation: WireCodable {
     public func encode(to writer: inout WireWriter) {
-        writer.require(.v3)
         switch self {
         case .edit: writer.variant(1)
         case .add(let id): writer.variant(2, id)

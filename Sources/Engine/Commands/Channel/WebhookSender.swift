@@ -80,7 +80,7 @@ extension SenderOperation: WireCodable {
         case .message(let id): writer.variant(3, id)
         case .edit(let id, let attachments): writer.variant(4, id, attachments)
         case .delete(let id): writer.variant(5, id)
-        case .createPost(let id, let attachments): writer.variant(6, id, attachments, since: .forums)
+        case .createPost(let id, let attachments): writer.variant(6, id, attachments)
         }
     }
 

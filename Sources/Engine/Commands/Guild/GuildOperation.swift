@@ -100,8 +100,6 @@ public enum GuildOperation: Sendable, Equatable {
 
     /// The caller's member object and permissions.
     case access(ChannelScope)
-    /// Body: an audit entry. No permission is checked.
-    case record
     /// Body: an event for the holders of permissions, in a channel or in the guild. No permission is checked.
     case publish(EventKind, to: Permissions, in: ChannelID?)
 
@@ -138,23 +136,6 @@ extension GuildOperation: CommandOperation {
     /// The key is stored with the change (`PerformedCommand`), and a repeat gets the answer of the first try.
     public var needsKeyToRepeat: Bool { !isRead }
 
-    /// The wire version that every owner needs, because an older one could not load what this stores, or would not enforce it.
-    package var versionOfCluster: WireVersion? {
-        switch self {
-        case .thread(.start, _, _), .safety(.createRule, _), .safety(.updateSettings, _), .safety(.beginLockdown, _):
-            .v3
-        case .scheduledEvent(.create, _, _): ScheduledEventOperation.since
-        case .setPublished(_, true): .v8
-        case .setRetention: .retention
-        case .imports(.add, _): ImportOperation.since
-        case .sticker(.create): StickerOperation.since
-        case .sound(.create, _): SoundOperation.since
-        case .integration(.follow): CrosspostOperation.since
-        case .setIncidentActions, .countPrune, .prune, .bulkBan: .v7
-        default: nil
-        }
-    }
-
     /// The channel that it names, where that may be a post, which has to be loaded first.
     package var channelID: ChannelID? {
         switch self {
@@ -182,7 +163,7 @@ extension GuildOperation: CommandOperation {
         case .create, .update, .delete, .leave, .createChannel, .reorderChannels, .updateChannel, .deleteChannel,
             .setOverwrite, .deleteOverwrite, .updateMember, .updateOwnMember, .addRole, .removeRole, .kick, .ban,
             .unban, .createRole, .updateRole, .reorderRoles, .deleteRole, .createInvite, .acceptInvite, .deleteInvite,
-            .createEmoji, .updateEmoji, .deleteEmoji, .addBot, .addMember, .record, .integration, .setIncidentActions,
+            .createEmoji, .updateEmoji, .deleteEmoji, .addBot, .addMember, .integration, .setIncidentActions,
             .prune, .setPublished, .setRetention,
             .bulkBan, .deleteIntegration, .imports:
             false

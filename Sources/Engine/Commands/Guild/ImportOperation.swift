@@ -11,8 +11,6 @@ public enum ImportOperation: UInt8, Sendable, CaseIterable {
     case grantProven = 3
     /// An administrator takes back what a claim gave. Body: the reply of its grant.
     case revoke = 4
-
-    package static let since = WireVersion.v9
 }
 
 extension APIError {

@@ -18,7 +18,6 @@ public enum IntegrationOperation: Sendable, Equatable {
 
 extension IntegrationOperation: WireCodable {
     public func encode(to writer: inout WireWriter) {
-        writer.require(.v5)
         switch self {
         case .createWebhook(let channelID, let token, let origin, let application):
             writer.byte(application == nil ? 1 : 5)
@@ -26,12 +25,11 @@ extension IntegrationOperation: WireCodable {
             writer.string(token)
             writer.string(origin)
             if let application {
-                writer.require(.v7)
                 writer.value(application)
             }
         case .updateWebhook(let id, let origin): writer.variant(2, id, origin)
         case .follow(let source, let channelID, let token):
-            writer.variant(6, source, channelID, token, since: CrosspostOperation.since)
+            writer.variant(6, source, channelID, token)
         case .deleteWebhook(let id): writer.variant(3, id)
         case .setCommandPermissions(let applicationID, let id): writer.variant(4, applicationID, id)
         }

@@ -18,8 +18,6 @@ public enum NewMemberOperation: UInt8, Sendable, CaseIterable {
     case welcomeScreen = 9
     case updateWelcomeScreen = 10
 
-    package static let since = WireVersion.v8
-
     package var isRead: Bool { self == .screening || self == .onboarding || self == .welcomeScreen }
 }
 

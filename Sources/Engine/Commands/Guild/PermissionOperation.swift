@@ -8,6 +8,4 @@ public enum PermissionOperation: UInt8, Sendable, CaseIterable {
     case viewAsRoles = 2
     /// Who would gain or lose channels. Body: one of `role`, `deleted_role_id`, `channel` and `moves`.
     case preview = 3
-
-    static let since = WireVersion.v11
 }

@@ -26,7 +26,5 @@ public enum ScheduledEventOperation: UInt8, Sendable, CaseIterable {
     /// Does what is due. No permission is checked. Body: `now`, by Postgres's clock.
     case advance = 13
 
-    static let since = WireVersion.v8
-
     var isRead: Bool { [.list, .get, .users, .countUsers, .calendar].contains(self) }
 }

@@ -14,7 +14,5 @@ public enum SoundOperation: UInt8, Sendable, CaseIterable {
     /// Of a voice channel. Body: `sound_id`, or in `external` the sound of another guild as the edge has read it for the caller.
     case play = 6
 
-    static let since = WireVersion.v9
-
     var isRead: Bool { self == .list || self == .get || self == .play }
 }

@@ -11,8 +11,6 @@ public enum StickerOperation: Sendable, Equatable {
     case update(Snowflake)
     case delete(Snowflake)
 
-    static let since = WireVersion.v6
-
     var isRead: Bool {
         switch self {
         case .list, .get: true
@@ -23,7 +21,6 @@ public enum StickerOperation: Sendable, Equatable {
 
 extension StickerOperation: WireCodable {
     public func encode(to writer: inout WireWriter) {
-        writer.require(Self.since)
         switch self {
         case .list: writer.variant(1)
         case .get(let id): writer.variant(2, id)

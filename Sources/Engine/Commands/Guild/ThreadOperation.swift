@@ -32,14 +32,6 @@ public enum ThreadOperation: UInt8, Sendable, CaseIterable {
     /// From retention, which has found it empty. Answered with a `DeletedCount`.
     case expire = 15
 
-    var since: WireVersion {
-        switch self {
-        case .setAnswer, .forgetAnswer: .forums
-        case .expire: .retention
-        default: .oldest
-        }
-    }
-
     package var isRead: Bool {
         switch self {
         case .member, .listMembers, .listActive, .listPublic, .listPrivate, .listJoined: true

@@ -19,13 +19,4 @@ public enum VoiceOperation: UInt8, Sendable, CaseIterable {
     case reviewStatuses = 9
 
     package var isRead: Bool { self == .state || self == .stage || self == .channelInfo }
-
-    /// The first wire version that knows it.
-    var since: WireVersion {
-        switch self {
-        case .setStatus, .reviewStatuses: .v13
-        case .channelInfo: .v7
-        default: .voice
-        }
-    }
 }

@@ -86,7 +86,7 @@ public struct MemberReply: TypedReply {
     public init(json: JSON) throws(MalformedReply) {
         self.json = json
         _ = try json.required("user", \.objectValue)
-        // An empty bio is left out, and a node of wire version 2 knows no banners.
+        // An empty bio is left out.
         (bio, banner) = (json["bio"]?.stringValue ?? "", json["banner"]?.stringValue)
     }
 }

@@ -64,8 +64,6 @@ public enum UserOperation: Sendable, Equatable {
 public typealias UserCommand = Command<UserOperation>
 
 extension UserOperation: CommandOperation {
-    public static let reasonSince = WireVersion.v2
-
     /// The key is stored with the change (`PerformedCommand`), and a repeat gets the answer of the first try.
     public var needsKeyToRepeat: Bool {
         if case .publish = self { true } else { isRecorded }
@@ -108,17 +106,17 @@ extension UserOperation: WireCodable {
         case .updateGuildSettings(let id): writer.variant(16, id)
         case .note(let id): writer.variant(17, id)
         case .setNote(let id): writer.variant(18, id)
-        case .delete: writer.variant(19, since: .v2)
-        case .publish(let kind): writer.variant(20, kind.rawValue, since: max(.v3, kind.since))
-        case .reach: writer.variant(21, since: .v3)
-        case .secondFactorChanged: writer.variant(22, since: .v3)
-        case .savedMessages: writer.variant(23, since: .v6)
-        case .saveMessage(let channelID, let messageID): writer.variant(24, channelID, messageID, since: .v6)
-        case .unsaveMessage(let id): writer.variant(25, id, since: .v6)
-        case .dismissMention(let id): writer.variant(26, id, since: .v6)
-        case .reminder(let operation): writer.variant(27, operation, since: .v8)
-        case .expectDirectMessage(let id, let senderID): writer.variant(40, id, senderID, since: .v8)
-        case .acceptMessageRequest(let id): writer.variant(41, id, since: .v8)
+        case .delete: writer.variant(19)
+        case .publish(let kind): writer.variant(20, kind.rawValue, since: kind.since)
+        case .reach: writer.variant(21)
+        case .secondFactorChanged: writer.variant(22)
+        case .savedMessages: writer.variant(23)
+        case .saveMessage(let channelID, let messageID): writer.variant(24, channelID, messageID)
+        case .unsaveMessage(let id): writer.variant(25, id)
+        case .dismissMention(let id): writer.variant(26, id)
+        case .reminder(let operation): writer.variant(27, operation)
+        case .expectDirectMessage(let id, let senderID): writer.variant(40, id, senderID)
+        case .acceptMessageRequest(let id): writer.variant(41, id)
         }
     }
 

@@ -27,8 +27,6 @@ package struct RecurrenceRule: Sendable, Equatable {
     /// Nil means UTC.
     package var timeZone: String?
 
-    package var hasLastWeekday: Bool { nthWeekdays.contains { $0.number == -1 } }
-
     /// A zone that the system no longer knows counts as UTC.
     func zone(in zones: TimeZones) -> ZoneOffsets { timeZone.flatMap { zones[$0] } ?? .utc }
 

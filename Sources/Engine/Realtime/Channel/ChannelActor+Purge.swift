@@ -5,11 +5,6 @@ import FluxStore
 
 /// A channel's part in a ban that deletes messages.
 extension ChannelActor {
-    /// `purgeAuthors` for nodes of wire version 6 or less.
-    distributed func purge(author: UserID, since: Timestamp, until: Timestamp) async throws {
-        try await purgeAuthors([author], since: since, until: until)
-    }
-
     /// Deletes the messages, reactions and votes that banned users have added from a moment up to their ban, a hundred at a time.
     /// It may be repeated.
     distributed func purgeAuthors(_ authorIDs: [UserID], since: Timestamp, until: Timestamp) async throws {

@@ -12,7 +12,7 @@ enum ChannelCalls {
     static let relationshipsChanged = ActorCall<ChannelActor, Nothing, Nothing>(number: 2, isIdempotent: true)
     /// Who may write in a DM may be others than before.
     static let admissionsChanged = ActorCall<ChannelActor, Nothing, Nothing>(
-        number: 5, isIdempotent: true, wakes: false, since: .v2)
+        number: 5, isIdempotent: true, wakes: false)
     /// Asks for the entries of a conversation's log after the last one that a recipient was shown.
     static let missed = ActorCall<ChannelActor, DirectLogRequest, DirectCorrection>(number: 4, isIdempotent: true)
 
@@ -43,23 +43,13 @@ enum ChannelCalls {
             respond(Nothing())
         }
         system.register(missed) { channel, question, respond in channel.missed(question, respond) }
-        system.register(
-            "perform", number: 45, firstName: "$s12FluxRealtime12ChannelActorC7performyAA12CommandReplyVAA0cF0VYaKFTE"
-        ) { (channel: ChannelActor, arguments) in
+        system.register("perform", number: 45) { (channel: ChannelActor, arguments) in
             try await channel.perform(arguments.next())
-        }
-        system.register(
-            void: "purge", number: 46,
-            firstName:
-                "$s12FluxRealtime12ChannelActorC5purge6author5since5untily0A4Core9SnowflakeV_AH9TimestampVALtYaKFTE"
-        ) { (channel: ChannelActor, arguments) in
-            try await channel.purge(author: arguments.next(), since: arguments.next(), until: arguments.next())
         }
         system.register(void: "purgeAuthors", number: 48) { (channel: ChannelActor, arguments) in
             try await channel.purgeAuthors(arguments.next(), since: arguments.next(), until: arguments.next())
         }
-        system.register(void: "wake", number: 47, firstName: "$s12FluxRealtime12ChannelActorC4wakeyyYaKFTE") {
-            (channel: ChannelActor, _) in
+        system.register(void: "wake", number: 47) { (channel: ChannelActor, _) in
             try await channel.wake()
         }
     }

@@ -200,12 +200,6 @@ package struct ChannelState {
 }
 
 extension ChannelState {
-    /// An imported author was claimed.
-    mutating func replaceAuthor(_ former: UserID, with author: UserID) {
-        tail.replaceAuthor(former, with: author)
-        cache.clear()
-    }
-
     /// Messages up to this id are written past the actor. They are read from Postgres, and new ones get greater ids.
     mutating func yieldHistory(upTo id: MessageID) {
         tail.forget(upTo: id)

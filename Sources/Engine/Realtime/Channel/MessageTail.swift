@@ -42,10 +42,6 @@ package struct MessageTail {
         if let index = index(of: message.id) { messages[index] = message }
     }
 
-    mutating func replaceAuthor(_ former: UserID, with author: UserID) {
-        for index in messages.indices where messages[index].authorID == former { messages[index].authorID = author }
-    }
-
     mutating func forget(upTo id: MessageID) {
         messages.removeAll { $0.id <= id }
         reacted = reacted.filter { $0 > id }

@@ -15,7 +15,7 @@ extension GuildHandoverState: WireCodable {
         writer.record { fields in
             fields.value(guildID)
             fields.list(presences)
-            if fields.version >= .v11 { fields.list(watchers) }
+            fields.list(watchers)
         }
     }
 
@@ -23,7 +23,7 @@ extension GuildHandoverState: WireCodable {
         self = try reader.record { fields throws(WireError) in
             GuildHandoverState(
                 guildID: try fields.value(), presences: try fields.list(),
-                watchers: fields.version >= .v11 ? try fields.list(of: UserID.self) : [])
+                watchers: try fields.list(of: UserID.self))
         }
     }
 }

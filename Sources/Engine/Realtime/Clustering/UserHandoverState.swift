@@ -64,7 +64,6 @@ package struct UserHandoverState: WireCodable, Equatable {
             fields.list(sessions)
             fields.list(conversations.keys.sorted())
             for channelID in conversations.keys.sorted() { fields.optional(conversations[channelID]) }
-            guard fields.version >= .v11 else { return }
             fields.bool(friends != nil)
             if let friends { fields.list(friends) }
             fields.bool(guildIDs != nil)
@@ -80,8 +79,8 @@ package struct UserHandoverState: WireCodable, Equatable {
             for channelID in try fields.list(of: ChannelID.self) {
                 memory.conversations[channelID] = try fields.optional()
             }
-            if fields.version >= .v11, try fields.bool() { memory.friends = try fields.list(of: MemberPresence.self) }
-            if fields.version >= .v11, try fields.bool() { memory.guildIDs = try fields.list(of: GuildID.self) }
+            if try fields.bool() { memory.friends = try fields.list(of: MemberPresence.self) }
+            if try fields.bool() { memory.guildIDs = try fields.list(of: GuildID.self) }
             return memory
         }
     }

@@ -76,9 +76,6 @@ extension RealtimeServices {
             operation: .expectDirectMessage(proposed: proposed, from: senderID))
         do {
             return try JSON.parse(await user(recipientID).perform(command).body).snowflakeValue ?? proposed
-        } catch CallError.unknownTarget {
-            // An older node knows no requests.
-            return proposed
         } catch {
             // Any other error would seem to be about the sender's own actor or login.
             throw error as? APIError == .cannotMessageUser ? APIError.cannotMessageUser : APIError.notCommitted

@@ -12,15 +12,15 @@ enum ChannelTask: WireCodable, Equatable {
     case followed(FollowedChannel, by: UserID)
     /// Posts the message that somebody has joined.
     case announceJoin(UserID)
-    /// Another task with its idempotency key. An older node that has just taken the slot refuses it.
+    /// Another task with its idempotency key.
     indirect case once(key: Snowflake, ChannelTask)
 
     func encode(to writer: inout WireWriter) {
         switch self {
         case .markStarter(let id): writer.variant(1, id)
         case .alert(let userID, let source, let embed): writer.variant(2, userID, source, embed)
-        case .followed(let source, let userID): writer.variant(10, source, userID, since: CrosspostOperation.since)
-        case .announceJoin(let userID): writer.variant(3, userID, since: .v8)
+        case .followed(let source, let userID): writer.variant(10, source, userID)
+        case .announceJoin(let userID): writer.variant(3, userID)
         case .once(let key, let task): writer.variant(11, key, task)
         }
     }

@@ -55,7 +55,6 @@ extension GuildActor: OutboxReader {
         let isBatched =
             members.count > Self.awaitedNotices
             && plan.changes.contains { if case .guildDeleted = $0 { true } else { false } }
-            && !services.system.hasOwner(olderThan: .v10)
         var entries = try plan.notices(of: home.guildID, members: isBatched ? [] : members, at: .now()) {
             () throws(APIError) in try identifiers.next()
         }

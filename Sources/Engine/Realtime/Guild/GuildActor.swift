@@ -163,11 +163,6 @@ distributed actor GuildActor: KeyedActor {
             do { preloads.append(try await read(services)) } catch { throw APIError.notCommitted }
         }
         let plan = try plan(command, people, preloads)
-        // Nodes without voice cannot load a stage channel.
-        let createsStage = plan.changes.flatMap(\.createdChannels).contains { $0.kind == .stage }
-        if createsStage, services.system.hasOwner(olderThan: .voice) {
-            throw APIError.voiceNeedsUpgrade
-        }
         try home.checkVoiceCommands(of: plan)
         guard plan.isChange else {
             if !command.operation.isRead { try await write(plan) }
@@ -234,23 +229,13 @@ distributed actor GuildActor: KeyedActor {
         planning.isConnected = home.watchers.isListening
         if case .create = command.operation {
             guard home.state == nil else { throw .missingAccess }
-            let plan = try GuildFounding.plan(home.guildID, command, planning)
-            try requireVersion(for: plan, command)
-            return plan
+            return try GuildFounding.plan(home.guildID, command, planning)
         }
         guard var plan = try home.state?.plan(command, planning) else { throw .unknownGuild }
         home.state?.complete(&plan, GuildRequest(command, planning))
-        try requireVersion(for: plan, command)
         let entries = try home.state?.auditEntries(for: plan.changes, GuildRequest(command, planning)) ?? []
         plan.changes += entries.map(GuildChange.audited)
         return plan
-    }
-
-    private func requireVersion(for plan: GuildPlan, _ command: GuildCommand) throws(APIError) {
-        let versions = [command.operation.versionOfCluster] + plan.changes.map(\.versionOfCluster)
-        if let version = versions.compactMap(\.self).max(), services.system.hasOwner(olderThan: version) {
-            throw .needsUpgrade
-        }
     }
 
     /// The accounts that the command speaks of and the guild does not know.
@@ -290,12 +275,6 @@ distributed actor GuildActor: KeyedActor {
         return batch
     }
 
-    /// The same for one session, on links of wire version 10 or less.
-    distributed func open(_ request: GuildOpeningRequest) throws -> GuildOpening {
-        guard let opening = openBatch([request])[0] else { throw APIError.unknownGuild }
-        return opening
-    }
-
     func watch(_ userID: UserID, on node: NodeID) { home.watch(userID, on: node) }
 
     func unwatch(_ userID: UserID, on node: NodeID) { home.unwatch(userID, on: node) }
@@ -307,13 +286,5 @@ distributed actor GuildActor: KeyedActor {
         }
         if question.request.wantsOnline { home.presenceBacklog.isHeard = true }
         return chunk
-    }
-
-    /// Op 8 for nodes of wire version 1: all chunks at once.
-    distributed func members(_ request: MemberRequest, for userID: UserID) throws -> MemberChunks {
-        guard home.state?.isMember(userID) == true, let bodies = home.state?.chunks(for: request) else {
-            throw APIError.missingAccess
-        }
-        return MemberChunks(bodies: bodies)
     }
 }

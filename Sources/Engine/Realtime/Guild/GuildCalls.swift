@@ -11,22 +11,20 @@ enum GuildCalls {
     /// A node's relay wants the guild's stream.
     static let register = ActorCall<GuildActor, RelayRegistration, RelayWelcome>(number: 13, isIdempotent: true)
     /// A session wants a chunk of the guild's members.
-    static let members = ActorCall<GuildActor, MemberChunkRequest, MemberChunk>(
-        number: 15, isIdempotent: true, since: .v2)
+    static let members = ActorCall<GuildActor, MemberChunkRequest, MemberChunk>(number: 15, isIdempotent: true)
     /// A loop wants a range of the member list.
-    static let memberList = ActorCall<GuildActor, MemberListRequest, MemberListPage>(
-        number: 16, isIdempotent: true, since: .v7)
+    static let memberList = ActorCall<GuildActor, MemberListRequest, MemberListPage>(number: 16, isIdempotent: true)
     /// A loop's opening sessions want the guild.
-    static let openBatch = ActorCall<GuildActor, GuildOpeningRequests, GuildOpeningBatch>(number: 17, since: .v11)
+    static let openBatch = ActorCall<GuildActor, GuildOpeningRequests, GuildOpeningBatch>(number: 17)
     /// A new id from the guild's owner, above those of all its messages.
-    static let mintID = ActorCall<GuildActor, Nothing, Snowflake>(number: 18, isIdempotent: true, since: .v11)
+    static let mintID = ActorCall<GuildActor, Nothing, Snowflake>(number: 18, isIdempotent: true)
     /// A member's presence changed.
     static let presence = ActorCall<GuildActor, MemberPresence, Nothing>(number: 11, isIdempotent: true)
     /// Something waits in the outbox; answered when it has been looked at.
     static let outbox = ActorCall<GuildActor, Nothing, Nothing>(number: 12, isIdempotent: true)
 
     /// A guild has work for one of its channels.
-    static let errand = ActorCall<ChannelActor, ChannelTask, Nothing>(number: 80, since: .v3)
+    static let errand = ActorCall<ChannelActor, ChannelTask, Nothing>(number: 80)
 
     /// Tells the actor system what each call does.
     static func register(in system: ClusterActorSystem) {
@@ -65,25 +63,10 @@ enum GuildCalls {
                 respond(Nothing())
             }
         }
-        system.register(
-            "perform", number: 40, firstName: "$s12FluxRealtime10GuildActorC7performyAA12CommandReplyVAA0cF0VYaKFTE"
-        ) { (guild: GuildActor, arguments) in
+        system.register("perform", number: 40) { (guild: GuildActor, arguments) in
             try await guild.perform(arguments.next())
         }
-        system.register(
-            "open", number: 41, firstName: "$s12FluxRealtime10GuildActorC4openyAA0C7OpeningVAA0cF7RequestVYaKFTE"
-        ) { (guild: GuildActor, arguments) in
-            try await guild.open(arguments.next())
-        }
-        system.register(
-            "members", number: 42,
-            firstName:
-                "$s12FluxRealtime10GuildActorC7members_3forAA12MemberChunksVAA0G7RequestV_0A4Core9SnowflakeVtYaKFTE"
-        ) { (guild: GuildActor, arguments) in
-            try await guild.members(arguments.next(), for: arguments.next())
-        }
-        system.register(void: "wake", number: 43, firstName: "$s12FluxRealtime10GuildActorC4wakeyyYaKFTE") {
-            (guild: GuildActor, _) in
+        system.register(void: "wake", number: 43) { (guild: GuildActor, _) in
             try await guild.wake()
         }
     }

@@ -34,12 +34,6 @@ enum GuildChange: Sendable {
 }
 
 extension GuildChange {
-    /// The wire version that every owner needs, because an older one would not enforce this.
-    var versionOfCluster: WireVersion? {
-        if case .subject(let change) = self { return change.versionOfCluster }
-        return createdChannels.contains(where: \.kind.isForum) ? .forums : nil
-    }
-
     /// With threads, but without posts.
     var createdChannels: [Channel] {
         switch self {

@@ -90,11 +90,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
 
     func unwatch(_ userID: UserID, on node: NodeID) {
         watchers.end(userID, on: node)
-        guard watchers.hasManyAbsent, loop.now >= keepsWatchersUntil, state?.isDeleted == false,
-            loop.services.system.everyOwnerSpeaks(.v10)
-        else {
-            return
-        }
+        guard watchers.hasManyAbsent, loop.now >= keepsWatchersUntil, state?.isDeleted == false else { return }
         publish(GuildEvent(.channelUpdate, body: [], audience: .nobody, control: .forgotten(watchers.forgetAbsent())))
     }
 

@@ -9,11 +9,11 @@ enum GuildNotice: WireCodable, Equatable {
     case userChanged(UserID)
     /// Messages that go with a ban: what is left of them when the guild's node dies is deleted by the next one.
     case purge(MessagePurge)
-    /// Members of a large deleted guild whose actors have yet to be told. Since wire version 10.
+    /// Members of a large deleted guild whose actors have yet to be told.
     case formerMembers([UserID])
-    /// A member's message has matched a rule, whose actions are still to come. An older owner drops it.
+    /// A member's message has matched a rule, whose actions are still to come.
     case ruleHit(rule: Snowflake, by: UserID, JSON)
-    /// Work for one of the guild's channels. An older owner drops it.
+    /// Work for one of the guild's channels.
     case task(ChannelID, ChannelTask)
 
     /// Reads the payload of an outbox entry; nil for one that is none of ours.
@@ -32,7 +32,6 @@ enum GuildNotice: WireCodable, Equatable {
         switch self {
         case .userChanged(let userID): writer.variant(1, userID)
         case .purge(let purge):
-            // Nodes before wire version 7 know only the form with one author.
             if purge.authorIDs.count == 1 {
                 writer.variant(2, purge.authorIDs[0])
             } else {

@@ -21,16 +21,16 @@ extension GuildOpeningRequest: WireCodable {
         writer.value(node)
         writer.signed(largeThreshold)
         writer.bool(wantsPresences)
-        if writer.version.rawValue >= 3 { writer.bool(hasLazyMembers) }
-        if writer.version >= .readThreads { writer.list(readChannels) }
+        writer.bool(hasLazyMembers)
+        writer.list(readChannels)
     }
 
     init(from reader: inout WireReader) throws(WireError) {
         self.init(
             userID: try reader.value(), node: try reader.value(), largeThreshold: try reader.signed(),
             wantsPresences: try reader.bool())
-        if reader.version.rawValue >= 3 { hasLazyMembers = try reader.bool() }
-        if reader.version >= .readThreads { readChannels = try reader.list() }
+        hasLazyMembers = try reader.bool()
+        readChannels = try reader.list()
     }
 }
 
@@ -40,13 +40,12 @@ struct GuildOpening {
     var visibility: ChannelVisibility
     /// The `d` of GUILD_CREATE, without `unavailable`.
     var body: [UInt8]
-    /// Nothing from a node of an earlier build.
     var mentions = GuildMentions()
     /// Whether the online members were left out, as the session wished.
     var hasLazyMembers = false
-    /// The member's roles; nil from an owner of wire version 6 or less.
-    var roles: [RoleID]?
-    /// The threads among the request's `readChannels` that the member sees; none from an owner of wire version 7 or less.
+    /// The member's roles.
+    var roles: [RoleID] = []
+    /// The threads among the request's `readChannels` that the member sees.
     var readThreads: Set<ChannelID> = []
 
     /// Whether READY may show the member's read state of a channel or thread.
@@ -59,19 +58,19 @@ extension GuildOpening: WireCodable {
         writer.visibility(visibility)
         writer.byteArray(body)
         writer.value(mentions)
-        if writer.version.rawValue >= 3 { writer.bool(hasLazyMembers) }
-        if writer.version >= .watch { writer.list(roles ?? []) }
-        if writer.version >= .readThreads { writer.list(Array(readThreads)) }
+        writer.bool(hasLazyMembers)
+        writer.list(roles)
+        writer.list(Array(readThreads))
     }
 
     init(from reader: inout WireReader) throws(WireError) {
         let position = try reader.value(StreamPosition.self)
         let visibility = try reader.visibility()
         self.init(position: position, visibility: visibility, body: try reader.byteArray())
-        if !reader.isAtEnd { mentions = try reader.value() }
-        if reader.version.rawValue >= 3 { hasLazyMembers = try reader.bool() }
-        if reader.version >= .watch { roles = try reader.list() }
-        if reader.version >= .readThreads { readThreads = Set(try reader.list(of: ChannelID.self)) }
+        mentions = try reader.value()
+        hasLazyMembers = try reader.bool()
+        roles = try reader.list()
+        readThreads = Set(try reader.list(of: ChannelID.self))
     }
 }
 
@@ -80,11 +79,11 @@ package struct GuildMentions: Equatable {
     /// Below every id that was given since.
     package var since = MessageID(0)
     package var channels: [ChannelID] = []
-    /// The heads of those in which the member's count may have changed lately; nil from an owner of wire version 6 or less.
-    package var recent: [ChannelHead]?
+    /// The heads of those in which the member's count may have changed lately.
+    package var recent: [ChannelHead] = []
     /// Whether the owner began less than `WatchOpening.freshness` ago. `recent` then lacks the deletions under the one before.
     package var isOwnerNew = false
-    /// The heads of the channels whose last message may be deleted; none from an owner of wire version 10 or less.
+    /// The heads of the channels whose last message may be deleted.
     package var deletedTails: [ChannelHead] = []
 }
 
@@ -93,9 +92,9 @@ extension GuildMentions: WireCodable {
         writer.record { writer in
             writer.value(since)
             writer.list(channels)
-            if writer.version >= .watch { writer.list(recent ?? []) }
-            if writer.version >= .readThreads { writer.bool(isOwnerNew) }
-            if writer.version >= .v11 { writer.list(deletedTails) }
+            writer.list(recent)
+            writer.bool(isOwnerNew)
+            writer.list(deletedTails)
         }
     }
 
@@ -103,9 +102,9 @@ extension GuildMentions: WireCodable {
         self = try reader.record { fields throws(WireError) in
             GuildMentions(
                 since: try fields.value(), channels: try fields.list(),
-                recent: fields.version >= .watch ? try fields.list(of: ChannelHead.self) : nil,
-                isOwnerNew: fields.version >= .readThreads ? try fields.bool() : false,
-                deletedTails: fields.version >= .v11 ? try fields.list(of: ChannelHead.self) : [])
+                recent: try fields.list(of: ChannelHead.self),
+                isOwnerNew: try fields.bool(),
+                deletedTails: try fields.list(of: ChannelHead.self))
         }
     }
 }

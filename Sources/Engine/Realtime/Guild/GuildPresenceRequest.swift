@@ -4,7 +4,7 @@ import FluxCore
 /// How does the user look to the members of a guild?
 struct GuildPresenceRequest: WireCodable, Equatable {
     var guildID: GuildID
-    /// More members of the same slot, whose actors share the user's loop. An owner of wire version 11 or less does not get them.
+    /// More members of the same slot, whose actors share the user's loop.
     var others: [UserID]
 
     init(guildID: GuildID, others: [UserID] = []) {
@@ -14,19 +14,19 @@ struct GuildPresenceRequest: WireCodable, Equatable {
 
     func encode(to writer: inout WireWriter) {
         writer.value(guildID)
-        if writer.version >= .v12 { writer.list(others) }
+        writer.list(others)
     }
 
     init(from reader: inout WireReader) throws(WireError) {
         self.init(guildID: try reader.value())
-        if reader.version >= .v12 { others = try reader.list() }
+        others = try reader.list()
     }
 }
 
 /// The response to a `GuildPresenceRequest`.
 struct GuildPresenceResponse: WireCodable, Equatable {
     var own: MemberPresence
-    /// In the order of the request. Somebody without an actor is offline. An older owner sends none.
+    /// In the order of the request. Somebody without an actor is offline.
     var others: [MemberPresence]
 
     init(own: MemberPresence, others: [MemberPresence] = []) {
@@ -36,11 +36,11 @@ struct GuildPresenceResponse: WireCodable, Equatable {
 
     func encode(to writer: inout WireWriter) {
         writer.value(own)
-        if writer.version >= .v12 { writer.list(others) }
+        writer.list(others)
     }
 
     init(from reader: inout WireReader) throws(WireError) {
         self.init(own: try reader.value())
-        if reader.version >= .v12 { others = try reader.list() }
+        others = try reader.list()
     }
 }

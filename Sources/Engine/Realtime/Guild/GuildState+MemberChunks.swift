@@ -16,16 +16,6 @@ extension GuildState {
             rest: Array(found.dropFirst(GuildLimits.chunk)))
     }
 
-    /// The bodies of all chunks that answer a request, at least one.
-    mutating func chunks(for request: MemberRequest) -> [[UInt8]] {
-        let (found, missing) = members(for: request)
-        let count = max(1, MemberChunk.count(of: found.count))
-        return (0..<count).map { index in
-            let part = found[(index * GuildLimits.chunk)..<min(found.count, (index + 1) * GuildLimits.chunk)]
-            return chunk(part, index: index, count: count, missing: missing, request)
-        }
-    }
-
     private func members(for request: MemberRequest) -> (found: [UserID], missing: [UserID]) {
         if request.wantsOnline { return (presences.keys.sorted(), []) }
         guard !request.userIDs.isEmpty else {

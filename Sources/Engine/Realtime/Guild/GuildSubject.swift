@@ -28,10 +28,6 @@ protocol GuildSubject: Sendable {
     static func writeOpening(
         for userID: UserID, in visibility: ChannelVisibility, to writer: inout JSONWriter, _ state: inout GuildState
     )
-    /// Answers a command that the guild's owner is too old to know; nil if it cannot.
-    static func fallback(
-        for command: GuildCommand, on guildID: GuildID, _ services: RealtimeServices
-    ) async throws -> CommandReply?
 }
 
 extension GuildSubject {
@@ -45,15 +41,10 @@ extension GuildSubject {
     static func writeOpening(
         for userID: UserID, in visibility: ChannelVisibility, to writer: inout JSONWriter, _ state: inout GuildState
     ) {}
-    static func fallback(
-        for command: GuildCommand, on guildID: GuildID, _ services: RealtimeServices
-    ) async throws -> CommandReply? { nil }
 }
 
 /// A change of a subject's state. Everything but `apply` is asked before the commit, and sees the state without the plan's changes.
 protocol SubjectChange: Sendable {
-    /// The wire version that every owner needs, because an older one would not enforce this.
-    var versionOfCluster: WireVersion? { get }
     func statements(_ state: GuildState) -> [Statement]
     /// Its entries in the audit log.
     func deeds(of operation: GuildOperation, _ state: GuildState) -> [Deed]
@@ -64,7 +55,6 @@ protocol SubjectChange: Sendable {
 }
 
 extension SubjectChange {
-    var versionOfCluster: WireVersion? { nil }
     func auditScope(named: [ChannelID], _ state: GuildState) -> AuditScope? { nil }
 }
 
@@ -91,21 +81,4 @@ extension GuildState {
     }
 
     mutating func show(_ new: VoiceState, at now: Timestamp) -> [GuildEvent] { GuildVoice.show(new, at: now, &self) }
-}
-
-extension RealtimeServices {
-    /// Asks the guild's owner, or the subjects' fallbacks if that does not know the operation.
-    func perform(_ command: GuildCommand, on guildID: GuildID) async throws -> CommandReply {
-        do { return try await guild(guildID).perform(command) } catch CallError.unknownTarget {
-            for subject in GuildState.subjects {
-                if let reply = try await subject.fallback(for: command, on: guildID, self) { return reply }
-            }
-            throw CallError.unknownTarget
-        }
-    }
-
-    /// An encoded `MemberAccess`. Fallbacks ask for it, so that they too refuse strangers.
-    func access(of caller: Caller, in guildID: GuildID) async throws -> CommandReply {
-        try await guild(guildID).perform(GuildCommand(caller: caller, operation: .access(.none)))
-    }
 }

@@ -24,7 +24,6 @@ extension ChannelActor {
 
     /// The floor keeps later ids above `id`, and the log entry keeps the head's seq. So a message without a seq may then be the newest.
     private func announceHistory(upTo id: MessageID) async throws {
-        guard !services.system.hasOwner(olderThan: ImportOperation.since) else { throw APIError.needsUpgrade }
         try await services.reserveIdentifiers(above: id)
         state.yieldHistory(upTo: id)
         try await loop.commit(

@@ -67,7 +67,6 @@ final class LoopMemberLists {
         list.isAsking = false
         switch result {
         case .success(let page): list.updates.take(page)
-        case .failure(.unknownTarget): list.updates.becameUnavailable()
         // The next tick asks again.
         case .failure: return
         }

@@ -5,7 +5,7 @@ struct MemberListUpdates {
     let range: MemberListRange
     /// Counts the changes; 0 until the guild has answered.
     private(set) var version = 0
-    /// The latest page, always with its rows. Nil while the guild's owner has no member lists.
+    /// The latest page, always with its rows. Nil until the guild has answered.
     private(set) var page: MemberListPage?
     /// What has changed since the version before; nil if that had no page.
     private var change: StreamEvent?
@@ -23,11 +23,6 @@ struct MemberListUpdates {
         } else if new.groups != old.groups || new.memberCount != old.memberCount {
             advance(event(changed: nil))
         }
-    }
-
-    /// The guild's owner is an older node.
-    mutating func becameUnavailable() {
-        if page.take() != nil || version == 0 { advance(nil) }
     }
 
     /// Returns what brings a client from an earlier version to this one.
@@ -54,8 +49,6 @@ struct MemberListUpdates {
         if let page {
             writer.field("member_count", page.memberCount)
             writer.field("groups", raw: page.groups)
-        } else {
-            writer.field("unavailable", true)
         }
         if let changed, let rows = page?.rows {
             writer.field("user_ids", rows.map(\.userID))

@@ -2,7 +2,7 @@ import Distributed
 import FluxCluster
 import FluxCore
 
-/// Tells other nodes who is connected to this one. Each node has one, under its number. An older node refuses the call.
+/// Tells other nodes who is connected to this one. Each node has one, under its number.
 distributed actor OnlineList: KeyedActor {
     typealias ActorSystem = ClusterActorSystem
 

@@ -42,8 +42,6 @@ extension RealtimeLoop {
             session.dispatch(StreamEvent(kind: .guildMembersChunk, body: chunk.body))
         case .failure(.refused):
             _ = session.members.ended(question.number)
-        case .failure(.unknownTarget):
-            return askForAllMembers(question, for: session)
         case .failure:
             session.members.failed(question.number)
             let (key, services, home) = (session.key, services, index)
@@ -53,21 +51,5 @@ extension RealtimeLoop {
             return
         }
         answerMembers(of: session)
-    }
-
-    /// The guild's owner speaks version 1, in which the whole answer is one reply.
-    private func askForAllMembers(_ question: MemberRequestQueue.Question, for session: Session) {
-        let (key, userID, services, home) = (session.key, session.userID, services, index)
-        Task {
-            let request = question.request
-            let chunks = try? await services.guild(request.guildID).members(request, for: userID)
-            services.reach(key, from: home) { session in
-                guard session.members.ended(question.number) else { return }
-                for body in chunks?.bodies ?? [] {
-                    session.dispatch(StreamEvent(kind: .guildMembersChunk, body: body))
-                }
-                session.loop.answerMembers(of: session)
-            }
-        }
     }
 }

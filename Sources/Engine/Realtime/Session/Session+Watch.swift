@@ -59,9 +59,9 @@ extension Session {
     func prepareWatching(_ id: GuildID, _ guild: GuildOpening, ready: ReadyCounts?, outdated: Set<ChannelID>?) {
         guard let watchList else { return }
         var mentions = guild.mentions
-        if let outdated, mentions.recent != nil { mentions.channels.removeAll { !outdated.contains($0) } }
+        if let outdated { mentions.channels.removeAll { !outdated.contains($0) } }
         var opening = WatchOpening(
-            roles: guild.roles ?? roles(in: guild.body), isLarge: guild.hasLazyMembers, mentions: mentions,
+            roles: guild.roles, isLarge: guild.hasLazyMembers, mentions: mentions,
             isFresh: ready?.isFresh == true)
         opening.isAfterReady = ready == nil
         opening.outdated = outdated?.sorted()
@@ -77,11 +77,6 @@ extension Session {
             }
         }
         loop.registry.watching.open(id, opening, for: watchList)
-    }
-
-    /// The member's roles in a GUILD_CREATE, for an owner of wire version 6 or less.
-    private func roles(in guild: [UInt8]) -> [RoleID] {
-        ReadyBody.member(userID, in: guild)?["roles"]?.arrayValue?.compactMap(\.snowflakeValue) ?? []
     }
 }
 

@@ -246,21 +246,7 @@ distributed actor SessionActor: KeyedActor {
         }
         switch result {
         case .success(let opening): return opening.map(Answer.opened) ?? .refused
-        case .failure(.unknownTarget): return await askOlderOwner(id, request: request)
         case .failure: return .notNow
-        }
-    }
-
-    /// An owner of wire version 10 or less takes no batches.
-    private func askOlderOwner(_ id: GuildID, request: GuildOpeningRequest) async -> Answer {
-        do {
-            return try await CallOptions.$current.withValue(CallOptions(deadline: LoopGuildOpenings.timeout)) {
-                .opened(try await loop.services.guild(id).open(request))
-            }
-        } catch let error as APIError where error.code == APIError.unknownGuild.code {
-            return .refused
-        } catch {
-            return .notNow
         }
     }
 

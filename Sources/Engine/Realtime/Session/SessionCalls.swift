@@ -4,8 +4,7 @@ import FluxCluster
 enum SessionCalls {
     /// Tells the actor system what each call does.
     static func register(in system: ClusterActorSystem) {
-        system.register(void: "close", number: 55, firstName: "$s12FluxRealtime12SessionActorC5closeyys6UInt16VYaKFTE")
-        { (session: SessionActor, arguments) in
+        system.register(void: "close", number: 55) { (session: SessionActor, arguments) in
             try await session.close(arguments.next())
         }
     }

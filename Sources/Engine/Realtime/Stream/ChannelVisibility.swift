@@ -33,14 +33,14 @@ public final class ChannelVisibility: Sendable, Hashable {
 extension WireWriter {
     mutating func visibility(_ visibility: ChannelVisibility) {
         list(Array(visibility.channels))
-        if version >= .hiddenHistory { list(Array(visibility.withoutHistory)) }
+        list(Array(visibility.withoutHistory))
     }
 }
 
 extension WireReader {
     mutating func visibility() throws(WireError) -> ChannelVisibility {
         let channels = try list(of: ChannelID.self)
-        let withoutHistory = version >= .hiddenHistory ? try list(of: ChannelID.self) : []
+        let withoutHistory = try list(of: ChannelID.self)
         return ChannelVisibility(Set(channels), withoutHistory: Set(withoutHistory))
     }
 }

@@ -12,7 +12,7 @@ package struct RelayRegistration: WireCodable, Equatable {
     package var view: RelayView
     /// Whose sessions listen to it there, each session once.
     package var listeners: [UserID]
-    /// Whether one of those sessions hears the guild's presences. An older node does not say.
+    /// Whether one of those sessions hears the guild's presences.
     var hearsPresences = true
 
     package init(node: NodeID, number: UInt64, position: StreamPosition?, view: RelayView, listeners: [UserID]) {
@@ -29,13 +29,13 @@ package struct RelayRegistration: WireCodable, Equatable {
         writer.optional(position)
         writer.value(view)
         writer.list(listeners)
-        if writer.version.rawValue >= 7 { writer.bool(hearsPresences) }
+        writer.bool(hearsPresences)
     }
 
     package init(from reader: inout WireReader) throws(WireError) {
         self.init(
             node: try reader.value(), number: try reader.unsigned(), position: try reader.optional(),
             view: try reader.value(), listeners: try reader.list())
-        if reader.version.rawValue >= 7 { hearsPresences = try reader.bool() }
+        hearsPresences = try reader.bool()
     }
 }

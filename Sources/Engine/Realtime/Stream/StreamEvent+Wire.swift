@@ -33,7 +33,7 @@ package struct WireStreamEvent: WireCodable, Equatable {
             fields.optional(event.subject)
             fields.optional(event.mark)
             fields.optional(event.control)
-            if fields.version >= .watch { fields.optional(event.mentioned) }
+            fields.optional(event.mentioned)
         }
     }
 
@@ -50,7 +50,7 @@ package struct WireStreamEvent: WireCodable, Equatable {
             return StreamEvent(
                 position: position, kind: kind, body: body, audience: audience, intents: intents, subject: subject,
                 control: control, mark: mark,
-                mentioned: fields.version >= .watch ? try fields.optional(Mentioned.self) : nil)
+                mentioned: try fields.optional(Mentioned.self))
         }
     }
 }
@@ -62,11 +62,11 @@ extension Audience: WireCodable {
         case .viewers(let channel):
             writer.byte(2)
             writer.value(channel)
-        case .threadReaders(let users, let parent) where writer.version >= .hiddenHistory:
+        case .threadReaders(let users, let parent):
             writer.byte(5)
             writer.list(users)
             writer.value(parent)
-        case .users(let users), .threadReaders(let users, _):
+        case .users(let users):
             writer.byte(3)
             writer.list(users)
         case .nobody: writer.byte(4)
@@ -79,7 +79,7 @@ extension Audience: WireCodable {
         case 2: self = .viewers(of: try reader.value())
         case 3: self = .users(try reader.list())
         case 4: self = .nobody
-        case 5 where reader.version >= .hiddenHistory:
+        case 5:
             self = .threadReaders(try reader.list(), parent: try reader.value())
         case let other: throw .unknownCase(UInt64(other))
         }
@@ -106,11 +106,11 @@ extension StreamMark: WireCodable {
             writer.value(head)
             writer.eventKind(kind)
             writer.optional(messageID)
-        case .headAndVersion(let head, let version) where writer.version >= .v11:
+        case .headAndVersion(let head, let version):
             writer.byte(3)
             writer.value(head)
             writer.unsigned(version)
-        case .version(let version), .headAndVersion(_, let version):
+        case .version(let version):
             writer.byte(2)
             writer.unsigned(version)
         }
@@ -122,7 +122,7 @@ extension StreamMark: WireCodable {
             let head = try reader.value(ChannelHead.self)
             self = .log(head, try reader.eventKind(), messageID: try reader.optional(MessageID.self))
         case 2: self = .version(try reader.unsigned())
-        case 3 where reader.version >= .v11: self = .headAndVersion(try reader.value(), version: try reader.unsigned())
+        case 3: self = .headAndVersion(try reader.value(), version: try reader.unsigned())
         case let other: throw .unknownCase(UInt64(other))
         }
     }
@@ -131,15 +131,12 @@ extension StreamMark: WireCodable {
 extension StreamControl: WireCodable {
     public func encode(to writer: inout WireWriter) {
         switch self {
-        case .access(let changes) where writer.version >= .v10:
+        case .access(let changes):
             writer.byte(10)
             writer.value(SharedAccessChanges(changes: changes))
-        case .forgotten(let userIDs) where writer.version >= .v10:
+        case .forgotten(let userIDs):
             writer.byte(9)
             writer.list(userIDs)
-        case .access(let changes):
-            writer.byte(1)
-            writer.list(changes)
         case .memberRemoved(let userID):
             writer.byte(2)
             writer.value(userID)
@@ -151,7 +148,7 @@ extension StreamControl: WireCodable {
             writer.byte(5)
             writer.value(loginID)
         case .credentialsRevoked: writer.byte(6)
-        case .broken, .forgotten: writer.byte(8)
+        case .broken: writer.byte(8)
         case .guildLeft(let guildID):
             writer.byte(7)
             writer.value(guildID)
@@ -160,7 +157,6 @@ extension StreamControl: WireCodable {
 
     public init(from reader: inout WireReader) throws(WireError) {
         switch try reader.byte() {
-        case 1: self = .access(try reader.list())
         case 2: self = .memberRemoved(try reader.value())
         case 3: self = .streamEnded
         case 4: self = .guildJoined(try reader.value())
@@ -168,7 +164,7 @@ extension StreamControl: WireCodable {
         case 6: self = .credentialsRevoked
         case 7: self = .guildLeft(try reader.value())
         case 8: self = .broken
-        case 9 where reader.version >= .v10: self = .forgotten(try reader.list())
+        case 9: self = .forgotten(try reader.list())
         case 10: self = .access(try reader.value(SharedAccessChanges.self).changes)
         case let other: throw .unknownCase(UInt64(other))
         }

@@ -4,8 +4,8 @@ import FluxCore
 
 /// Replaces a changed or deleted account in the caches of every node. A node that misses the event reads the account again within a minute.
 extension RealtimeServices {
-    private static let accountDeleted = ClusterEvent(number: 25, since: .v5)
-    private static let accountChanged = ClusterEvent(number: 27, since: .v11)
+    private static let accountDeleted = ClusterEvent(number: 25)
+    private static let accountChanged = ClusterEvent(number: 27)
 
     /// Before the system starts.
     func registerChangedAccounts() {

@@ -12,7 +12,7 @@ struct ReadStateSpan: Equatable {
     var guildID: GuildID?
     /// Bytes of the entry, without a comma.
     var length: Int
-    /// As in `StoredReadState`; false from an owner of wire version 10 or less.
+    /// As in `StoredReadState`.
     var hasDeletedTail = false
 }
 
@@ -22,7 +22,7 @@ extension ReadStateSpan: WireCodable {
             fields.value(channelID)
             fields.optional(guildID)
             fields.signed(length)
-            if fields.version >= .v11 { fields.bool(hasDeletedTail) }
+            fields.bool(hasDeletedTail)
         }
     }
 
@@ -30,7 +30,7 @@ extension ReadStateSpan: WireCodable {
         self = try reader.record { fields throws(WireError) in
             ReadStateSpan(
                 channelID: try fields.value(), guildID: try fields.optional(), length: try fields.signed(),
-                hasDeletedTail: fields.version >= .v11 ? try fields.bool() : false)
+                hasDeletedTail: try fields.bool())
         }
     }
 }

@@ -7,7 +7,7 @@ struct SessionAttachment: Equatable {
     var isBot: Bool
     var loginID: LoginID?
     var presence: SessionPresence
-    /// Of its `SessionActor`. An older node sends none.
+    /// Of its `SessionActor`.
     var address: ActorAddress?
 }
 
@@ -24,7 +24,7 @@ extension SessionAttachment: WireCodable {
         self.init(
             session: SessionKey(rawValue: try reader.unsigned()), isBot: try reader.bool(),
             loginID: try reader.optional(), presence: try reader.value())
-        if !reader.isAtEnd { address = try reader.optional() }
+        address = try reader.optional()
     }
 }
 
@@ -74,7 +74,7 @@ extension UserOpening: WireCodable {
         self.init(
             position: try reader.value(), ownUser: try reader.byteArray(), guildIDs: try reader.list(),
             sections: try reader.list())
-        if !reader.isAtEnd { readStates = try reader.list() }
+        readStates = try reader.list()
     }
 }
 

@@ -18,7 +18,6 @@ struct SessionUpdate: Equatable {
     /// Where the session lives, once it has left the node that its id names.
     var home: SessionHome?
     var news: News
-    /// An older node sends none.
     var reference: SessionReference?
 }
 
@@ -48,7 +47,7 @@ extension SessionUpdate: WireCodable {
         default: throw .unknownCase(UInt64(number))
         }
         self.init(session: session, home: home, news: news)
-        if !reader.isAtEnd { reference = try reader.optional() }
+        reference = try reader.optional()
     }
 }
 

@@ -198,8 +198,8 @@ extension UserActor {
         let caller = Caller(userID: userID, isBot: user.isBot)
         do {
             let reply: CommandReply
-            // The guild knows the head without loading the channel. An older one answers in its turn, which may wait for this actor.
-            if let guildID = services.channels.known(id)?.guildID, !services.system.hasOwner(olderThan: .v10) {
+            // The guild knows the head without loading the channel.
+            if let guildID = services.channels.known(id)?.guildID {
                 reply = try await services.guild(guildID).perform(GuildCommand(caller: caller, operation: .channel(id)))
             } else {
                 reply = try await services.channel(id).perform(ChannelCommand(caller: caller, operation: .get))

@@ -77,30 +77,19 @@ enum UserCalls {
             user.sent(mark)
             respond(Nothing())
         }
-        system.register(
-            "perform", number: 50, firstName: "$s12FluxRealtime9UserActorC7performyAA12CommandReplyVAA0cF0VYaKFTE"
-        ) { (user: UserActor, arguments) in
+        system.register("perform", number: 50) { (user: UserActor, arguments) in
             try await user.perform(arguments.next())
         }
-        system.register(
-            "open", number: 51, firstName: "$s12FluxRealtime9UserActorC4openyAA0C7OpeningVAA17SessionAttachmentVYaKFTE"
-        ) { (user: UserActor, arguments) in
+        system.register("open", number: 51) { (user: UserActor, arguments) in
             try await user.open(arguments.next())
         }
-        system.register(
-            void: "loginEnded", number: 52,
-            firstName: "$s12FluxRealtime9UserActorC10loginEndedyy0A4Core9SnowflakeVYaKFTE"
-        ) { (user: UserActor, arguments) in
+        system.register(void: "loginEnded", number: 52) { (user: UserActor, arguments) in
             try await user.loginEnded(arguments.next())
         }
-        system.register(
-            void: "credentialsRevoked", number: 53, firstName: "$s12FluxRealtime9UserActorC18credentialsRevokedyyYaKFTE"
-        ) { (user: UserActor, _) in
+        system.register(void: "credentialsRevoked", number: 53) { (user: UserActor, _) in
             try await user.credentialsRevoked()
         }
-        system.register(
-            void: "profileChanged", number: 54, firstName: "$s12FluxRealtime9UserActorC14profileChangedyyYaKFTE"
-        ) { (user: UserActor, _) in
+        system.register(void: "profileChanged", number: 54) { (user: UserActor, _) in
             try await user.profileChanged()
         }
     }

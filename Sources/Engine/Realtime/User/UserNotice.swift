@@ -14,9 +14,9 @@ enum UserNotice: WireCodable, Equatable {
     case conversation(ChannelID)
     /// An event about the user's application to a guild, whose stream they do not get.
     case joinRequest(EventKind, JSON)
-    /// Somebody who shares a relationship or these DMs with the user has another name or picture. An older node drops it.
+    /// Somebody who shares a relationship or these DMs with the user has another name or picture.
     case peerChanged(UserID, [ChannelID])
-    /// Somebody has taken their read receipts back from these DMs. An older node drops it.
+    /// Somebody has taken their read receipts back from these DMs.
     case receiptsWithdrawn([ChannelID])
 
     /// Reads the payload of an outbox entry; nil for one that is none of ours.

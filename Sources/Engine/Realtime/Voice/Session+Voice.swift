@@ -5,9 +5,6 @@ extension Session {
     /// Sends an op 4 to the user's owner.
     func send(_ wish: VoiceStateRequest) {
         let (services, key, home) = (loop.services, key, loop.index)
-        if wish.state.channelID != nil, services.system.hasOwner(olderThan: .voice) {
-            return refuse(wish, .voiceNeedsUpgrade)
-        }
         services.system.invoke(VoiceCalls.wish, on: .user(userID), wish, replyOn: home, deadline: VoiceCalls.deadline) {
             result in
             if case .failure(let error) = result {

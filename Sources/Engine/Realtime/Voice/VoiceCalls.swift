@@ -4,12 +4,12 @@ import NIOCore
 
 /// The calls of voice by number; see `ChannelCalls`.
 enum VoiceCalls {
-    static let guild = ActorCall<GuildActor, VoiceRequest, Nothing>(number: 130, isIdempotent: true, since: .voice)
-    static let direct = ActorCall<ChannelActor, VoiceRequest, Nothing>(number: 131, isIdempotent: true, since: .voice)
+    static let guild = ActorCall<GuildActor, VoiceRequest, Nothing>(number: 130, isIdempotent: true)
+    static let direct = ActorCall<ChannelActor, VoiceRequest, Nothing>(number: 131, isIdempotent: true)
     static let wish = ActorCall<UserActor, VoiceStateRequest, Nothing>(
-        number: 132, isIdempotent: true, keepsOrder: true, since: .voice)
-    static let claim = ActorCall<UserActor, VoiceClaim, SessionStanding>(number: 133, isIdempotent: true, since: .voice)
-    static let callNews = ActorCall<UserActor, CallUpdate, Nothing>(number: 134, isIdempotent: true, since: .voice)
+        number: 132, isIdempotent: true, keepsOrder: true)
+    static let claim = ActorCall<UserActor, VoiceClaim, SessionStanding>(number: 133, isIdempotent: true)
+    static let callNews = ActorCall<UserActor, CallUpdate, Nothing>(number: 134, isIdempotent: true)
 
     /// Long enough for any change of owners: a lost wish to leave would keep its user in the channel.
     static let deadline = TimeAmount.seconds(30)

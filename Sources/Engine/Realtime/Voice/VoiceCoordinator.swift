@@ -199,7 +199,6 @@ final class VoiceCoordinator {
             case .success(let standing): coordinator.heard(standing, of: state)
             case .failure(.refused(let failure as APIError)) where failure.status == 404:
                 coordinator.heard(.unknown, of: state)
-            case .failure(.unknownTarget): coordinator.heard(.unknown, of: state)
             case .failure: break
             }
         }

@@ -25,8 +25,6 @@ extension APIError {
         status: 400, code: 30102, message: "Maximum number of speakers reached (\(VoiceLimits.speakersOnStage))")
     static let notInVoice = APIError(status: 400, code: 40032, message: "Target user is not connected to voice.")
     static let voiceIsOff = APIError(status: 403, code: 40100, message: "Voice is turned off on this server.")
-    static let voiceNeedsUpgrade = APIError(
-        status: 503, code: 40100, message: "Voice needs an upgrade of every node of the cluster.")
     static let mayNotStream = APIError(status: 403, code: 50100, message: "You may not show a camera or a screen here.")
     static let soundWhileMuted = APIError(
         status: 400, code: 50167, message: "Cannot send voice effect when user is server muted, deafened or suppressed")

@@ -66,20 +66,12 @@ extension GuildExpressions {
     func encodedSounds() -> [UInt8] {
         JSONWriter.encode { writeAll(SoundboardSound.self, as: "soundboard_sounds", to: &$0) }
     }
-
-    /// An owner of wire version 8 or less has no sounds, and libraries ask unprompted.
-    static func fallback(
-        for command: GuildCommand, on guildID: GuildID, _ services: RealtimeServices
-    ) async throws -> CommandReply? {
-        guard case .sound(.list, _) = command.operation else { return nil }
-        _ = try await services.access(of: command.caller, in: guildID)
-        return .ok { $0.json(["items": []]) }
-    }
 }
 
 extension RealtimeServices {
     /// A guild's list of sound objects.
     func sounds(of id: GuildID, for caller: Caller) async throws -> JSON? {
-        try JSON.parse(await perform(GuildCommand(caller: caller, operation: .sound(.list, id)), on: id).body)["items"]
+        try JSON.parse(await guild(id).perform(GuildCommand(caller: caller, operation: .sound(.list, id))).body)[
+            "items"]
     }
 }

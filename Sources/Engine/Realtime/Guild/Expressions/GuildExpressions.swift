@@ -168,8 +168,6 @@ enum ExpressionChange: SubjectChange {
     case sticker(Snowflake, Sticker?)
     case sound(Snowflake, SoundboardSound?)
 
-    var versionOfCluster: WireVersion? { if case .emoji(_, let new?) = self, !new.roles.isEmpty { .v7 } else { nil } }
-
     func statements(_ state: GuildState) -> [Statement] {
         switch self {
         case .emoji(let id, let new): [new.map { .putEmoji($0) } ?? .deleteEmoji(id, guildID: state.id)]

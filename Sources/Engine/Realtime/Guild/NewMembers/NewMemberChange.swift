@@ -13,8 +13,6 @@ enum NewMemberChange: SubjectChange {
     case requestChanged(GuildJoinRequest, people: [UserID: User])
     case requestDeleted(GuildJoinRequest)
 
-    var versionOfCluster: WireVersion? { NewMemberOperation.since }
-
     func statements(_ state: GuildState) -> [Statement] {
         switch self {
         case .settingsChanged(let settings): [.putNewMemberSettings(settings, of: state.id)]

@@ -132,10 +132,6 @@ enum AutoModChange: SubjectChange {
     case ruleDeleted(ModerationRule)
     case safetyChanged(GuildSafety)
 
-    var versionOfCluster: WireVersion? {
-        if case .ruleChanged(let rule) = self, rule.trigger == .spam || rule.trigger == .preset { .v7 } else { nil }
-    }
-
     func statements(_ state: GuildState) -> [Statement] {
         switch self {
         case .ruleChanged(let rule): [.putRule(rule)]

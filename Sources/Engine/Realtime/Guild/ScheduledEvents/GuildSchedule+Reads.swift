@@ -116,13 +116,4 @@ extension GuildSchedule {
         writer.key("guild_scheduled_events")
         state.schedule.writeEvents(for: userID, in: visibility, withCount: true, to: &writer, state)
     }
-
-    /// An older owner has no events, and libraries ask unprompted.
-    static func fallback(
-        for command: GuildCommand, on guildID: GuildID, _ services: RealtimeServices
-    ) async throws -> CommandReply? {
-        guard command.operation == .scheduledEvent(.list) else { return nil }
-        _ = try await services.access(of: command.caller, in: guildID)
-        return .ok { $0.json([]) }
-    }
 }

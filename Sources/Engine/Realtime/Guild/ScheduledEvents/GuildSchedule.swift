@@ -112,10 +112,6 @@ enum ScheduleChange: SubjectChange {
     case interest(Snowflake, UserID, isOn: Bool)
     case reminded(Snowflake)
 
-    var versionOfCluster: WireVersion? {
-        if case .saved(let event) = self, event.series?.rule.hasLastWeekday == true { .v11 } else { nil }
-    }
-
     func statements(_ state: GuildState) -> [Statement] {
         switch self {
         case .saved(let event): [.putEvent(event)]

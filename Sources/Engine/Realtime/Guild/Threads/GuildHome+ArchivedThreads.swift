@@ -17,11 +17,6 @@ struct ThreadUses {
     var isUnloading = false
 }
 
-extension WireVersion {
-    /// Older owners find unloaded posts, but no other unloaded threads.
-    static let unloadedThreads = WireVersion.v10
-}
-
 /// Loads archived threads for the commands and actors that use them, and unloads them afterwards.
 extension GuildHome {
     /// Keeps channels in memory until `release`. Archived threads among them are loaded.
@@ -62,9 +57,8 @@ extension GuildHome {
     /// The archived threads in memory that may be unloaded, at most `GuildLimits.cleanupRows`.
     var unusedThreads: [Channel] {
         guard let state, !state.threads.archived.isEmpty, !threadUses.isUnloading else { return [] }
-        let onlyPosts = !loop.services.system.everyOwnerSpeaks(.unloadedThreads)
         var unused: [Channel] = []
-        for id in onlyPosts ? state.threads.posts.intersection(state.threads.archived) : state.threads.archived {
+        for id in state.threads.archived {
             guard threadUses.uses[id] == nil, let thread = state.threads[id],
                 !GuildThreads.countsForSlowmode(thread, at: .now(), state)
             else { continue }
@@ -146,9 +140,7 @@ extension GuildHome {
 
 extension Realtime {
     /// Unloads the archived threads that an import or an older version has left, so that their guilds need not load them first.
-    /// Waits until every node is upgraded.
     package func unloadQuietThreads() async throws {
-        while !services.system.everyOwnerSpeaks(.unloadedThreads) { try await Task.sleep(for: .seconds(1)) }
         try await Threads(services.database).unloadQuiet()
     }
 }

@@ -16,8 +16,6 @@ package struct SessionDescription: WireCodable {
     }
 
     package func encode(to writer: inout WireWriter) {
-        // An older node would send it every event, and close at its next op 102.
-        if request.watch != nil { writer.require(.watch) }
         writer.record { fields in
             fields.value(identity.userID)
             fields.bool(identity.isBot)
@@ -31,10 +29,10 @@ package struct SessionDescription: WireCodable {
             }
             fields.optional(request.presence)
             fields.list(streams)
-            if fields.version.rawValue >= 3 { fields.bool(request.hasLazyMembers) }
+            fields.bool(request.hasLazyMembers)
             // The list itself follows with the session's state.
-            if fields.version >= .watch { fields.bool(request.watch != nil) }
-            if fields.version >= .v11 { fields.bool(request.takesRollbacks) }
+            fields.bool(request.watch != nil)
+            fields.bool(request.takesRollbacks)
         }
     }
 
@@ -55,9 +53,9 @@ package struct SessionDescription: WireCodable {
                 request: IdentifyRequest(
                     intents: intents, largeThreshold: largeThreshold, shard: shard, presence: try fields.optional()),
                 streams: try fields.list())
-            if fields.version.rawValue >= 3 { description.request.hasLazyMembers = try fields.bool() }
-            if fields.version >= .watch, try fields.bool() { description.request.watch = [] }
-            if fields.version >= .v11 { description.request.takesRollbacks = try fields.bool() }
+            description.request.hasLazyMembers = try fields.bool()
+            if try fields.bool() { description.request.watch = [] }
+            description.request.takesRollbacks = try fields.bool()
             return description
         }
     }

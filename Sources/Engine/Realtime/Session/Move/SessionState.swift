@@ -99,8 +99,8 @@ extension SessionState: WireCodable {
             fields.value(acknowledgements)
             fields.list(unroutedSends)
             fields.list(memberRequests)
-            if fields.version.rawValue >= 3 { fields.value(lazyMembers) }
-            if fields.version >= .watch { fields.optional(watch) }
+            fields.value(lazyMembers)
+            fields.optional(watch)
         }
     }
 
@@ -112,8 +112,8 @@ extension SessionState: WireCodable {
                 unavailableGuilds: try fields.list(), presence: try fields.value(), places: try fields.list(),
                 acknowledgements: try fields.value(), unroutedSends: try fields.list(),
                 memberRequests: try fields.list(),
-                lazyMembers: fields.version.rawValue >= 3 ? try fields.value() : LazyMembers(),
-                watch: fields.version >= .watch ? try fields.optional(WatchState.self) : nil)
+                lazyMembers: try fields.value(),
+                watch: try fields.optional(WatchState.self))
         }
     }
 }

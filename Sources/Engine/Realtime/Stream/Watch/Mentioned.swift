@@ -31,16 +31,6 @@ package struct Mentioned: Sendable, Equatable {
         isEdited = message.editedAt != nil
     }
 
-    /// Reads a message object, for the events of an owner of wire version 6 or less.
-    init(message: JSON) {
-        self.init(
-            author: message["author"]?["id"]?.snowflakeValue,
-            users: message["mentions"]?.arrayValue?.compactMap { $0["id"]?.snowflakeValue } ?? [],
-            roles: message["mention_roles"]?.arrayValue?.compactMap(\.snowflakeValue) ?? [],
-            everyone: message["mention_everyone"]?.boolValue ?? false)
-        isEdited = message["edited_timestamp"]?.stringValue != nil
-    }
-
     /// Whether it mentions nobody. The author does not count.
     package var isEmpty: Bool { !everyone && users.isEmpty && roles.isEmpty }
 
@@ -60,7 +50,7 @@ extension Mentioned: WireCodable {
         writer.bool(everyone)
         writer.optional(category)
         writer.bool(isEdited)
-        if writer.version >= .v11 { writer.bool(notifiesAll) }
+        writer.bool(notifiesAll)
     }
 
     package init(from reader: inout WireReader) throws(WireError) {
@@ -69,7 +59,7 @@ extension Mentioned: WireCodable {
             everyone: try reader.bool())
         category = try reader.optional()
         isEdited = try reader.bool()
-        if reader.version >= .v11 { notifiesAll = try reader.bool() }
+        notifiesAll = try reader.bool()
     }
 }
 

@@ -12,7 +12,6 @@ package struct OwnerMarks {
     /// Nil if it is the body of another MESSAGE_ACK.
     init?(body: JSON) {
         guard let channels = body["channel_ids"]?.arrayValue else { return nil }
-        // An older owner sends none.
         var versions = body.elements("versions").makeIterator()
         for (channel, id) in zip(channels, body.elements("message_ids")) {
             let version = Int64(versions.next()?.intValue ?? 0)

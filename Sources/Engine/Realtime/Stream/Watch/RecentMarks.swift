@@ -47,8 +47,6 @@ struct RecentMarks: Sendable, Equatable {
 }
 
 extension RecentMarks: WireCodable {
-    static let since = WireVersion.v8
-
     func encode(to writer: inout WireWriter) { writer.list(entries) }
 
     init(from reader: inout WireReader) throws(WireError) {

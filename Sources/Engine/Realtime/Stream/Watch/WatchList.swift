@@ -146,10 +146,10 @@ package struct WatchOpening {
     /// A change between READY's count and the snapshot is in neither, so the channels that had one lately are recounted.
     /// - Parameter isFresh: whether READY has counted for this guild, less than `freshness` ago. If not, all with mentions are.
     package init(roles: [RoleID], isLarge: Bool, mentions: GuildMentions, isFresh: Bool) {
-        let others = isFresh && mentions.recent != nil ? [] : mentions.channels.sorted()
+        let others = isFresh ? [] : mentions.channels.sorted()
         self.init(
             roles: roles, isLarge: isLarge, joinedAt: mentions.since,
-            recounts: (mentions.recent ?? []) + others.map(ChannelHead.start))
+            recounts: mentions.recent + others.map(ChannelHead.start))
         deletedTails = mentions.deletedTails
     }
 }
@@ -160,7 +160,7 @@ package struct ReadAck: Equatable {
     package var messageID: MessageID
     package var mentionCount: Int
     package var isManual: Bool
-    /// Nil in a DM, and from an owner of wire version 10 or less.
+    /// Nil in a DM.
     var guildID: GuildID?
 
     package init(channelID: ChannelID, messageID: MessageID, mentionCount: Int = 0, isManual: Bool = false) {

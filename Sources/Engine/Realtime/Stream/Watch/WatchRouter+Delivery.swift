@@ -237,7 +237,7 @@ private struct NewMessage {
         guard let id = event.messageID else { return nil }
         self.id = id
         self.guildID = guildID
-        mentioned = event.mentioned ?? Mentioned(message: event.json)
+        mentioned = event.mentioned ?? Mentioned()
         head = event.head(in: channel)
         parent = event.audience.channel
     }

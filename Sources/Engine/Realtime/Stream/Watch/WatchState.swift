@@ -48,7 +48,7 @@ extension WatchState: WireCodable {
             fields.table(rules)
             fields.table(marks)
             fields.table(guilds)
-            if fields.version >= RecentMarks.since { fields.value(recentMarks) }
+            fields.value(recentMarks)
         }
     }
 
@@ -57,7 +57,7 @@ extension WatchState: WireCodable {
             WatchState(
                 channels: try fields.list(), rules: try fields.table(), marks: try fields.table(),
                 guilds: try fields.table(),
-                recentMarks: fields.version >= RecentMarks.since ? try fields.value(RecentMarks.self) : RecentMarks())
+                recentMarks: try fields.value(RecentMarks.self))
         }
         guard channels.count <= WatchList.limit else { throw .malformed("no session watches so many channels") }
     }
@@ -71,7 +71,7 @@ extension WatchState.Guild: WireCodable {
             fields.value(joinedAt)
             fields.value(countedUpTo)
             fields.list(recounts)
-            if fields.version >= .v15 { fields.table(retracted) }
+            fields.table(retracted)
         }
     }
 
@@ -80,7 +80,7 @@ extension WatchState.Guild: WireCodable {
             Self(
                 roles: try fields.list(), isLarge: try fields.bool(), joinedAt: try fields.value(),
                 countedUpTo: try fields.value(), recounts: try fields.list(),
-                retracted: fields.version >= .v15 ? try fields.table() : [:])
+                retracted: try fields.table())
         }
     }
 }

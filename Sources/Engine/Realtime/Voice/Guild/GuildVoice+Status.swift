@@ -50,8 +50,6 @@ struct VoiceStatusChange: SubjectChange {
     let channelID: ChannelID
     let status: VoiceStatus?
 
-    var versionOfCluster: WireVersion? { status == nil ? nil : .v13 }
-
     func statements(_ state: GuildState) -> [Statement] { [.setVoiceStatus(status, of: channelID, in: state.id)] }
 
     func deeds(of operation: GuildOperation, _ state: GuildState) -> [Deed] {

@@ -4,8 +4,8 @@ import FluxCore
 /// Carries frames from sockets to their hosts, and signals back, within the node or between nodes. Safe from every thread.
 /// A frame loads no actor, so a stranger's socket costs no query.
 struct VoiceRelay: Sendable {
-    private static let frames = ClusterEvent(number: 23, since: .voice)
-    private static let signals = ClusterEvent(number: 24, since: .voice)
+    private static let frames = ClusterEvent(number: 23)
+    private static let signals = ClusterEvent(number: 24)
 
     let system: ClusterActorSystem
     let mesh: LoopMesh
