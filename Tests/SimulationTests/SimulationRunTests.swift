@@ -83,7 +83,7 @@ import Testing
         case .sendsOvertake: restless
         case .sendsOutliveOwner: talkative
         case .readWithoutLease: reading
-        case .failedMarkNotRetried: marking
+        case .missedAcksNotSent: marking
         case .watchListLostInMove, .recountBeforeCommit, .acksBypassRouter: watched
         default: eventful
         }
@@ -160,7 +160,7 @@ extension PlantedBug {
         case .guildsShareQueue, .readsNeverShed: "I8"
         case .votesOfTheDead: "I9"
         case .outboxForgotten, .outboxUnswept: "I11"
-        case .failedMarkNotRetried: "I12"
+        case .missedAcksNotSent: "I12"
         case .lostCommitsUnnoticed, .oldPrimaryKept: "I13"
         }
     }
@@ -176,7 +176,7 @@ extension PlantedBug {
         case .noFencing, .sendsOvertake: 3
         case .snapshotBeforeRegistering: 4
         case .conversationNotRetracted: 6
-        case .failedMarkNotRetried: 7
+        case .missedAcksNotSent: 7
         case .votesOfTheDead: 10
         case .conversationGapIgnored, .reactionVoidsForgotten: 12
         case .deliveryWithoutLease: 16

@@ -85,6 +85,7 @@ static const unsigned char migrations[] = {
 #embed "../../Engine/Store/Migrations/0077_voice_activity.sql" suffix(, 0,)
 #embed "../../Engine/Store/Migrations/0078_pending_pushes.sql" suffix(, 0,)
 #embed "../../Engine/Store/Migrations/0079_resumable_uploads.sql" suffix(, 0,)
+#embed "../../Engine/Store/Migrations/0080_manual_acks.sql" suffix(, 0,)
     0,
 };
 

@@ -9,16 +9,12 @@ import Testing
 final class Watcher: StreamSubscriber {
     let userID: UserID
     let watchList: WatchList?
-    let readMarks: SessionMarks?
     private var received: [String] = []
     private(set) var deletedTail: DeletedTail?
 
-    static let openedAt: Int64 = 1_000_000
-
     init(_ id: UInt64, watches: Bool = true) {
         userID = UserID(id)
-        watchList = watches ? WatchList([], at: Self.openedAt) : nil
-        readMarks = watchList ?? SessionMarks(at: Self.openedAt)
+        watchList = watches ? WatchList([]) : nil
     }
 
     func receive(_ event: StreamEvent) {
@@ -76,12 +72,14 @@ extension WatchFixture {
             for: try #require(watcher.watchList))
     }
 
-    func answer(_ batch: [RecountQueue.Question], _ count: Int, upTo seq: UInt64, relayed: Int64? = 0) {
+    func answer(
+        _ batch: [RecountQueue.Question], _ count: Int, upTo seq: UInt64, relayed: Int64? = 0, stored: UInt64 = 0
+    ) {
         let head = LogHead(seq: Int64(seq), epoch: 1, lastMessageID: MessageID(seq))
         let heads = relayed.map { [ChannelHead(channelID: channel, sequence: max($0, head.seq), epoch: 1)] } ?? []
         let answers = batch.map { asked in
             var answer = MentionCount(count: count, head: head)
-            answer.mark = asked.question.readUpTo ?? MessageID(0)
+            answer.mark = max(asked.question.readUpTo ?? MessageID(0), MessageID(stored))
             return answer
         }
         _ = recounts.finish(batch, with: answers, relayed: heads)

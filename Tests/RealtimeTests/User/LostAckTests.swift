@@ -6,7 +6,7 @@ import Testing
 @testable import FluxCommands
 @testable import FluxRealtime
 
-/// An ack is shown before its commit. If it is lost with the user's owner, open sessions return to the stored state (I5, I12).
+/// An ack is shown after its commit. If its event is lost with the user's owner, the next owner sends it (I5, I12).
 @Suite struct LostAckTests {
     private struct Badge: Equatable {
         var mark: MessageID?
@@ -25,13 +25,13 @@ import Testing
         return badge
     }
 
-    /// Sessions have been shown the mark, so the actor stores it even if the client does not retry.
-    @Test(arguments: [true, false]) func aRefusedAckIsStoredLater(clientRetries: Bool) async throws {
+    @Test func aRefusedAckIsShownOnlyOnceItsRetryIsStored() async throws {
         try await TestNode.run { node in
             let (writer, reader) = (try await node.person("writer"), try await node.person("reader"))
             let guild = try await node.guild(of: writer)
             try await node.join(reader, guild, by: writer)
             let message = try await node.say("hello", in: guild.channel, as: writer).id
+            let open = try await node.connect(reader)
             func alter(_ name: String, _ change: String) async throws {
                 try await node.database.run(Statement(PreparedQuery(name, "ALTER TABLE read_states \(change)")))
             }
@@ -45,12 +45,10 @@ import Testing
             func stored() async throws -> [MessageID?] {
                 try await ReadStates(node.database).list(of: reader.userID).map(\.state.lastMessageID)
             }
-            if clientRetries {
-                try await node.act(.acknowledge(guild.channel, message), as: reader)
-            } else {
-                while try await stored().isEmpty { try await Task.sleep(for: .milliseconds(50)) }
-            }
+            #expect(try await stored().isEmpty && open.count(.messageAck) == 0)
+            try await node.act(.acknowledge(guild.channel, message), as: reader)
             #expect(try await stored() == [message])
+            await open.until(.messageAck)
         }
     }
 
@@ -78,30 +76,28 @@ import Testing
                 try await edge.act(.acknowledge(channel, ids[1]), as: reader)
                 messages.append(ids)
             }
-            let stored = messages.map { Badge(mark: $0[1], count: 1) }
             let open = TestClient(node: edge, caller: reader, loop: 0)
             try await open.identify(watch: [guild.channel])
 
-            let all = zip(channels, messages).map { ["channel_id": JSON($0), "message_id": JSON($1[2])] as JSON }
-            let (operation, body): (UserOperation, JSON) =
-                switch loss {
-                case .read: (.acknowledgeMany, ["read_states": .array(all)])
-                case .markedUnread: (.acknowledge(channels[1], messages[1][0]), ["manual": true])
-                case .directMarkedUnread: (.acknowledge(channels[2], messages[2][0]), ["manual": true])
-                }
-            // The owner does not know that its lease is gone, so it shows the ack and cannot commit it. The caller dies with it.
-            let slot = Slot(of: reader.userID)
-            _ = try await edge.takeLeases([slot])
-            let call = Task { [reader] in try await home.act(operation, body, as: reader) }
-            defer { call.cancel() }
-            await open.until(.messageAck, count: loss == .read ? channels.count : 1)
+            // The rows of an ack whose owner dies before it publishes the event.
+            var stored = messages.map { Badge(mark: $0[1], count: 1) }
+            let version = try #require(open.ready["read_state"]?["version"]?.intValue) + 1
+            for index in loss == .read ? [0, 1, 2] : [loss == .markedUnread ? 1 : 2] {
+                let id = messages[index][loss == .read ? 2 : 0]
+                stored[index] = Badge(mark: id, count: loss == .read ? 0 : 2)
+                let state = ReadState(
+                    userID: reader.userID, channelID: channels[index], lastMessageID: id, mentionCount: 0,
+                    updatedAt: .now())
+                try await home.database.run(
+                    .setReadState(state, version: Int64(version), rewoundAt: loss == .read ? 0 : nil))
+            }
             #expect(channels.map { badge(of: $0, at: open) } != stored)
             try await cluster.takeOver(from: 0, by: 1)
-            if !edge.system.owns(slot) { try await edge.acquire([slot]) }
 
-            try await eventually("the ack is taken back") { channels.map { badge(of: $0, at: open) } == stored }
+            try await eventually("the ack is shown") { [stored] in channels.map { badge(of: $0, at: open) } == stored }
             let new = try await edge.connect(reader)
             #expect(channels.map { badge(of: $0, at: new) } == stored)
+            #expect(open.count(.messageAck) == (loss == .read ? 3 : 1))
             #expect(open.closed == nil && open.broken == nil)
         }
     }

@@ -37,22 +37,34 @@ struct UserStateTests {
         #expect(world.people[ada]?.readMarks[channel]?.version == now.milliseconds)
     }
 
-    @Test func onesOwnMessageIsReadSilently() throws {
+    @Test func onesOwnMessageMovesTheMarkButIsNoAck() throws {
         var state = try #require(PeerWorld().people[ada])
-        #expect(state.apply(state.plan(sent: MessageID(7), in: channel, at: PeerWorld().now).changes).events.isEmpty)
-        #expect(state.readMarks[channel]?.lastMessageID == MessageID(7))
-        #expect(state.plan(sent: MessageID(6), in: channel, at: PeerWorld().now).changes.isEmpty)
+        let head = state.ackHead
+        let moved = [7, 6].map { state.sent(MessageID($0), in: channel)?.lastMessageID }
+        #expect(moved == [MessageID(7), nil])
+        #expect(state.readMarks[channel]?.lastMessageID == MessageID(7) && state.ackHead == head)
     }
 
-    @Test(arguments: [(5, 7, 0), (9, 9, 1)] as [(UInt64, UInt64, Int64)])
-    func anOwnMessageMayOvertakeAPlannedAck(acked: UInt64, read: UInt64, raised: Int64) throws {
+    @Test func aNewOwnerSendsExactlyTheAcksThatARelayHasMissed() throws {
         var world = PeerWorld()
-        var state = try #require(world.people[ada])
-        let plan = try world.perform(.acknowledge(channel, MessageID(acked)), by: ada)
-        _ = state.apply(state.plan(sent: MessageID(7), in: channel, at: PeerWorld().now).changes)
-        _ = state.apply(state.rebased(plan.changes))
-        #expect(state.readMarks[channel]?.lastMessageID == MessageID(read))
-        #expect(state.readMarks[channel]?.version == PeerWorld().now.milliseconds + raised)
+        var views: [RelayView] = []
+        let acks: [(UInt64, UInt64, Bool)] = [(501, 9, false), (502, 9, false), (501, 5, true), (501, 6, false)]
+        for (channel, id, isManual) in acks {
+            // The order holds although the clock stands still.
+            try world.perform(.acknowledge(ChannelID(channel), MessageID(id)), by: ada, ["manual": .bool(isManual)]) {
+                $0.now = PeerWorld().now
+            }
+            views.append(RelayView(heads: [try #require(world.people[ada]).ackHead], version: 0))
+        }
+        let state = try #require(world.people[ada])
+        var succession = UserSuccession(epoch: 2, start: .none)
+        succession.inheritedAcks = state.ackHead
+        let sent: [[String]?] = views.map { view in
+            succession.missedAcks(view, in: state)?.missed.compactMap { ReadAck($0.json) }.map {
+                "\($0.channelID) \($0.isManual ? "back to" : "up to") \($0.messageID)"
+            }
+        }
+        #expect(sent == [["501 back to 6", "502 up to 9"], ["501 back to 6"], ["501 up to 6"], nil])
     }
 
     @Test func manyAtOnceTakeTheFurthestAndSkipWhatOneIsNotIn() throws {

@@ -173,7 +173,7 @@ struct PersonTests {
                 question(Fixture.id(998), inGuild),
             ])
             #expect(recounted.map { $0?.count } == [3, nil, 1, nil] && recounted[0]?.head == counted[0].head)
-            #expect(recounted.map { $0?.markVersion } == [1, nil, 0, nil])
+            #expect(recounted.map { $0?.mark } == [Fixture.id(1), nil, Fixture.id(3), nil])
 
             // Each message's number in its own channel; what is in another channel, or nowhere, has none.
             let sequences = try await Messages(database).sequences(of: [
@@ -194,11 +194,14 @@ struct PersonTests {
             #expect(later[0].markedCount == 5 && later[0].version == 3)
             // An own message passes a later ack of an earlier one, in either order and within one statement.
             let sentAt = Fixture.id(12).timestampMilliseconds
-            let own = Statement.setReadState(state(dm, 12), version: sentAt, rewoundAt: 0)
+            let own = Statement.setReadState(sent: Fixture.id(12), in: dm, by: ada)
             let ack = Statement.setReadState(state(dm, 11), version: sentAt + 1, rewoundAt: 0)
             for writes in [[own, ack], [ack, own], [try #require(Statement(joining: [own, ack]))]] {
                 try await database.transaction([.deleteReadState(of: ada, in: dm)] + writes)
                 #expect(try await readStates.list(of: ada).last?.state.lastMessageID == Fixture.id(12))
+                // The ack's version is stored all the same, and a count begins at the higher mark.
+                #expect(try await readStates.list(of: ada).last?.version == sentAt + 1)
+                #expect(try await readStates.count([question(ada, dm, read: 11)])[0]?.mark == Fixture.id(12))
                 try await database.run(.setReadState(state(dm, 11), version: sentAt + 3, rewoundAt: sentAt + 2))
                 #expect(try await readStates.list(of: ada).last?.state.lastMessageID == Fixture.id(11))
             }

@@ -38,7 +38,7 @@ struct ColumnsTests {
         (PendingPushes.columns.fields, PendingPushes.Queries.take),
         (PendingPushes.newsColumns.fields, PendingPushes.Queries.news),
         (ReadStates.columns.fields, ReadStates.Queries.list),
-        (ReadStates.markColumns.fields, ReadStates.Queries.marks),
+        (ReadStates.ackColumns.fields, ReadStates.Queries.marks),
         (ReadStates.Queries.countColumns.fields, ReadStates.Queries.count),
         (Relationships.columns.fields, Relationships.Queries.list),
         (Remotes.columns.fields, Remotes.Queries.list),

@@ -49,11 +49,7 @@ final class ChannelActorHost: ChannelHost {
 
     func committed(_ message: Message, movesMark: Bool) {
         services.measurements.becameFinal(message.id, at: services.clock.wallMilliseconds)
-        // A guild keeps the marks of its former members, and a group does not.
-        if movesMark, message.guildID != nil || conversation.participant(message.authorID) != nil {
-            loop.sentMarks.note(
-                SentMark(channelID: message.channelID, messageID: message.id, isStored: true), by: message.authorID)
-        }
+        if movesMark { loop.tellAuthor(of: message) }
         services.settings.previews?.note(message, in: conversation)
     }
 

@@ -144,8 +144,7 @@ extension UserActor {
                 perform(conversations.compared(DirectHead(direct.channel), of: direct.channel.id))
             }
             guard !user.isBot, !openDirects.isEmpty else { return }
-            try await loadDirectMarks()
-            // A count may have been lost with an owner.
+            // A count, or the report of an own message, may have been lost with an owner.
             recountUnreadDirects()
             for receipt in try await services.recentReceipts.value(of: userID) ?? []
             where receipt.seq > shownReceipts[receipt.channelID]?[receipt.userID] ?? 0

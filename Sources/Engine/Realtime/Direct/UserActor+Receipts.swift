@@ -4,6 +4,27 @@ import FluxStore
 
 /// Read receipts (protocol 10.3).
 extension UserActor {
+    /// Hands a receipt to the lane.
+    func commit(receipt: Change, _ pending: PendingCounters) {
+        openCounters += 1
+        pending.began()
+        let ended = { [weak self] (result: LaneOutcome.Result) in
+            pending.ended(result)
+            self?.assumeIsolated { user in
+                user.openCounters -= 1
+                guard user.openCounters == 0 else { return }
+                for waiting in exchange(&user.countersSettled, with: []) { waiting.resume() }
+            }
+        }
+        do { try loop.commit(receipt, slot: slot, epoch: epoch, completion: ended) } catch { ended(.withdrawn) }
+    }
+
+    /// Returns when no receipt is in the lane.
+    private func settleCounters() async {
+        guard openCounters > 0 else { return }
+        await withCheckedContinuation { openCounters > 0 ? countersSettled.append($0) : $0.resume() }
+    }
+
     /// Queues the receipts of a plan once they are stored, so that a client which lists them misses none.
     func announceReceipts(of plan: UserPlan) {
         let receipts = plan.changes.filter(\.isReceipt)

@@ -36,12 +36,13 @@ extension GuildActor: OutboxReader {
         // An owner that has read the new account with the guild sees no change, but its sessions still hold the old one.
         let mayBeLoaded = home.loadedAt.map { entry.createdAt < $0.adding(seconds: Self.clockSkewSeconds) } ?? false
         let changes = user.flatMap { home.state?.changes(with: $0, evenIfKnown: mayBeLoaded) } ?? []
-        guard !changes.isEmpty else { return try await commit([.takeFromOutbox(entry.id)]) }
+        // A message's batch may have stored a read mark while its author's account was being deleted.
+        let taken: [Statement] =
+            [.takeFromOutbox(entry.id)] + (user?.isDeleted == true ? [.deleteReadStates(of: userID)] : [])
+        guard !changes.isEmpty else { return try await commit(taken) }
         let plan = GuildPlan(changes: changes, reply: .nothing)
         let notices = try notices(for: plan)
-        try await commit(
-            [.takeFromOutbox(entry.id)] + home.statements(for: plan) + (notices.isEmpty ? [] : [.insertOutbox(notices)])
-        )
+        try await commit(taken + home.statements(for: plan) + (notices.isEmpty ? [] : [.insertOutbox(notices)]))
         home.apply(plan)
         guard !notices.isEmpty else { return }
         let services = services

@@ -84,11 +84,6 @@ distributed actor GuildActor: KeyedActor {
         if !stored.voiceRows.isEmpty {
             home.voiceCoordinator.restore(stored.voiceRows.compactMap(VoiceState.init(stored:)))
         }
-        for (channelID, marks) in stored.lostMarks where memory == nil {
-            for (author, id) in marks where home.state?.isMember(author) == true {
-                loop.sentMarks.note(SentMark(channelID: channelID, messageID: id, isStored: true), by: author)
-            }
-        }
         let (gone, owing) = (stored.deletedMembers, stored.channelsWithVoids)
         if !gone.isEmpty {
             Task {

@@ -10,7 +10,6 @@ struct StoredGuild {
     var version: UInt64 = 0
     var voiceRows: [JSON] = []
     var channelsWithVoids: [ChannelID] = []
-    var lostMarks: [ChannelID: [UserID: MessageID]] = [:]
     /// Who has deleted their account while an older node had the guild, which let them stay.
     var deletedMembers: [User] = []
 
@@ -42,7 +41,7 @@ struct StoredGuild {
         let bans = loaded.banCount == 0 ? [] : try await allBans(of: loaded.guild.id, services)
         return StoredGuild(
             state: GuildState(loaded, invites: invites, bans: bans), version: loaded.version,
-            voiceRows: loaded.voiceStates, channelsWithVoids: loaded.channelsWithVoids, lostMarks: loaded.lostMarks,
+            voiceRows: loaded.voiceStates, channelsWithVoids: loaded.channelsWithVoids,
             deletedMembers: loaded.members.filter(\.user.isDeleted).map(\.user))
     }
 

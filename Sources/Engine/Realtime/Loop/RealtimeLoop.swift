@@ -35,7 +35,6 @@ final class RealtimeLoop: @unchecked Sendable {
     private(set) lazy var guildOpenings = LoopGuildOpenings(loop: self)
     private(set) lazy var arrivals = LoopArrivals(host: self)
     private(set) lazy var departures = LoopDepartures(host: self)
-    private(set) lazy var sentMarks = SentMarks(loop: self)
     private(set) lazy var rollCall = RollCall(loop: self)
     private(set) lazy var voice = LoopVoice(loop: self)
     private(set) lazy var gainedSlots = GainedSlots(loop: self)
@@ -115,7 +114,6 @@ final class RealtimeLoop: @unchecked Sendable {
     func install() {
         verify()
         Self.thread.currentValue = self
-        registry.watching.onLostMark = { [weak self] user, mark in self?.sentMarks.note(mark, by: user) }
         registry.watching.recounts.onWork = { [unowned self] in recountMentions() }
         registry.watching.recounts.checkAccess = { [unowned self] in checkAccess($0, $1) }
     }

@@ -44,14 +44,6 @@ extension Session {
         }
     }
 
-    /// Notes READY's read marks in a session without `watch`, where nothing would restore the count that a needless correction clears.
-    func noteReadMarks(in opening: UserOpening) {
-        guard watchList == nil, let readMarks, !opening.readStates.isEmpty else { return }
-        for ack in opening.entries(of: "read_state").compactMap({ ReadAck($0) }) {
-            readMarks.marks[ack.channelID] = ack.messageID
-        }
-    }
-
     /// Prepares the subscription to a guild whose snapshot is here.
     /// - Parameters:
     ///   - ready: nil if the guild comes after READY.

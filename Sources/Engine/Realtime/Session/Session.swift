@@ -50,7 +50,6 @@ final class Session: StreamSubscriber, @unchecked Sendable {
     var lazyMembers = LazyMembers()
     /// Nil unless it watches channels (protocol 10.7).
     let watchList: WatchList?
-    let readMarks: SessionMarks?
     /// The last op 102 that came before READY.
     var earlyWatch: WatchRequest?
     /// Ops 31 and 43 that came before READY.
@@ -84,9 +83,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
         self.request = request
         self.loop = loop
         identifiedAt = loop.now
-        let now = Timestamp.now().milliseconds
-        watchList = request.watch.map { WatchList($0, at: now) }
-        readMarks = watchList ?? (identity.isBot ? nil : SessionMarks(at: now))
+        watchList = request.watch.map { WatchList($0) }
         ring = ReplayRing(maximumCount: limits.replayEvents, maximumCost: limits.replayBytes)
     }
 
@@ -279,7 +276,7 @@ final class Session: StreamSubscriber, @unchecked Sendable {
             unroutedSends: unroutedSends.flatMap { channel, sends in
                 sends.map { SessionState.UnroutedSend(channelID: channel, ticket: $0.ticket, body: $0.body) }
             },
-            memberRequests: members.requests, lazyMembers: lazyMembers, watch: readMarks?.state)
+            memberRequests: members.requests, lazyMembers: lazyMembers, watch: watchList?.state)
     }
 
     /// Takes over what another node knows of the session. Streams and open requests are taken up by the caller.
@@ -292,13 +289,12 @@ final class Session: StreamSubscriber, @unchecked Sendable {
         presence = state.presence
         lazyMembers = state.lazyMembers
         acknowledgements = state.acknowledgements
-        readMarks?.arrived()
         restore(state.watch)
     }
 
     /// Takes over what it watched on another loop or node, once it has subscribed here.
     func restore(_ watch: WatchState?) {
-        if let watch, let readMarks { loop.registry.watching.restore(watch, into: readMarks) }
+        if let watch, let watchList { loop.registry.watching.restore(watch, into: watchList) }
     }
 
     func becameReady() { if phase == .opening { phase = .ready } }

@@ -117,7 +117,6 @@ distributed actor SessionActor: KeyedActor {
             }
             sendReady(opening, guilds: guilds)
             session.readNotificationSettings(in: opening)
-            session.noteReadMarks(in: opening)
             let counts = ReadyCounts(opening, age: loop.now - start, countedUpTo: countedUpTo, tailHeads: tailHeads)
             loop.registry.becomeLive(ownEvents, at: opening.position, visibility: nil)
             for guild in guilds { takeIn(guild.answer, of: guild.id, ready: counts, outdated: mentioned) }

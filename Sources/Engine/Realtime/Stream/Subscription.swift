@@ -11,8 +11,6 @@ package protocol StreamSubscriber: AnyObject {
     func hearsCrowd(of key: StreamKey) -> Bool
     /// Nil for a subscriber that gets the events of all its channels (protocol 10.7).
     var watchList: WatchList? { get }
-    /// Its `watchList`, if it has one. Nil for a bot.
-    var readMarks: SessionMarks? { get }
     /// The subscription is over: the member was removed or the stream ended.
     /// - Parameter isInDoubt: a later owner says that the member was removed than the one that gave the snapshot. That one may have lost
     ///   the stream and not known it: what the subscriber knows from elsewhere may be newer than the removal.
@@ -25,7 +23,6 @@ package protocol StreamSubscriber: AnyObject {
 
 extension StreamSubscriber {
     package var watchList: WatchList? { nil }
-    package var readMarks: SessionMarks? { watchList }
     package func hearsCrowd(of key: StreamKey) -> Bool { true }
     package func receive(_ run: EventRun) { for event in run.events { receive(event) } }
 }

@@ -106,13 +106,7 @@ package final class SubscriptionRegistry {
             else { continue }
             subscription.subscriber.subscriptionBroken(key)
         }
-        if key.kind == .user {
-            for list in subscribers(of: key).compactMap(\.watchList) { watching.forgetWhatWasTold(to: list) }
-        }
         for event in succession.corrections { deliver(event, of: key) }
-        if key.kind == .guild {
-            for list in subscribers(of: key).compactMap(\.watchList) { watching.repeatOwnMarks(of: list) }
-        }
         stream.position = max(stream.position, succession.start)
         settleWaiting(in: stream)
     }

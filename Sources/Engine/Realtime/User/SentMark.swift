@@ -23,6 +23,18 @@ extension SentMark: WireCodable {
     }
 }
 
+extension RealtimeLoop {
+    /// Reports a committed message to its author's actor, which counts the unread messages of DMs. It has no use for those of guilds,
+    /// except in wire version 15, where an older ack would replace their marks.
+    func tellAuthor(of message: Message) {
+        guard message.guildID == nil || services.system.isOwner(of: Slot(of: message.authorID), olderThan: .v16) else {
+            return
+        }
+        let mark = SentMark(channelID: message.channelID, messageID: message.id, isStored: true)
+        services.system.invoke(UserCalls.sent, on: .user(message.authorID), mark, replyOn: index) { _ in }
+    }
+}
+
 extension Message {
     /// Whether it marks its channel as read for its author (protocol 9.2).
     var acksForAuthor: Bool { belongs(to: authorID) && kind != .pollResult && flags & MessageLimits.scheduledFlag == 0 }

@@ -18,8 +18,6 @@ struct DirectRecounts {
 extension UserActor {
     /// In milliseconds. It is longer than an own message's mark takes to come.
     private static var recountDelay: Int { 200 }
-    /// The most read marks that one opening repeats.
-    private static var repeatedMarkLimit: Int { 100 }
 
     /// Recounts what an event may change. - Returns: its body; that of an ack with its guild, where its sessions recount.
     func followBadges(_ kind: EventKind, body: [UInt8]) -> [UInt8] {
@@ -45,8 +43,7 @@ extension UserActor {
     }
 
     /// Makes up for what a READY may lack, because Postgres was behind this actor.
-    /// - Parameter unstored: `unstoredMarks` before `stored` was read. Later marks follow READY as events.
-    func correctReady(_ stored: [StoredReadState], unstored: Set<ChannelID>, hasMissedEvents: Bool) {
+    func correctReady(_ stored: [StoredReadState], hasMissedEvents: Bool) {
         for entry in stored where entry.guildID == nil {
             let id = entry.state.channelID
             // A message that is both in READY and after it is counted twice.
@@ -56,31 +53,10 @@ extension UserActor {
                 recount(id)
             }
         }
-        guard !unstored.isEmpty else { return }
-        let versions = Dictionary(stored.map { ($0.state.channelID, $0.version) }, uniquingKeysWith: max)
-        let newer = unstored.compactMap { state.readMarks[$0] }.filter { $0.version > versions[$0.channelID] ?? 0 }
-        for mark in newer.sorted(by: { $0.lastMessageID < $1.lastMessageID }).suffix(Self.repeatedMarkLimit) {
-            repeatMark(mark)
-        }
     }
-
-    /// `WatchRouter` passes it to the sessions that lack it.
-    func repeatMark(_ mark: ReadMark) { emit(.messageAck, body: mark.event.body, audience: .nobody) }
 
     func recountUnreadDirects() {
         for id in openDirects where isUnread(id) { recount(id) }
-    }
-
-    /// Learns the marks that own messages have stored in DMs, in case their owners died before they told this actor.
-    func loadDirectMarks() async throws(StoreError) {
-        let questions = openDirects.filter { isUnread($0) }.map { MentionQuestion(userID: userID, channelID: $0) }
-        guard !questions.isEmpty, let answers = try await services.mentionCounts.value(of: questions), isCurrent else {
-            return
-        }
-        for case (let id, let answer?) in zip(questions.map(\.channelID), answers)
-        where answer.mark > mark(in: id) && answer.markVersion > state.readMarks[id]?.rewoundAt ?? 0 {
-            sent(SentMark(channelID: id, messageID: answer.mark, isStored: true))
-        }
     }
 
     private func mark(in id: ChannelID) -> MessageID { state.readMarks[id]?.lastMessageID ?? MessageID(0) }
@@ -136,6 +112,8 @@ extension UserActor {
             directRecounts.entries[id] = nil
             return
         }
+        // The DM's owner may have died before it reported an own message.
+        if answer.mark > mark(in: id), turns.isIdle { showSent(answer.mark, in: id) }
         guard answer.mark == mark(in: id),
             conversations.head(of: id)?.lastSequence ?? answer.head.seq == answer.head.seq
         else { return }

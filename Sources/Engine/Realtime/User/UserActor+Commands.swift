@@ -41,26 +41,14 @@ extension UserActor {
             plan = try state.plan(command, try await planning(for: command))
             if plan.changes.isEmpty, command.operation.isRecorded { try await commitNothing() }
             try await carryOut(plan, pending, record(of: command, answered: plan.reply))
-            rewriteUnstoredMarks(of: command, pending)
         }
-        // How far one has read is written at most once a second; who acknowledges next need not wait for that.
+        // A receipt is written at most once a second; who acknowledges next need not wait for that.
         try await pending.outcome().get()
         announceReceipts(of: plan)
         return plan.reply
     }
 
-    /// An ack that moves no mark may repeat one that is in flight, or whose write has failed. Its response waits for that mark (I3).
-    private func rewriteUnstoredMarks(of command: UserCommand, _ pending: PendingCounters) {
-        let channels: [ChannelID] =
-            switch command.operation {
-            case .acknowledge(let id, _): [id]
-            case .acknowledgeMany: UserState.acknowledgements(in: command.body).map(\.channelID)
-            default: []
-            }
-        for id in channels where markWrites[id]?.pending !== pending { rewriteMark(in: id, pending) }
-    }
-
-    /// Commits the changes of a plan in one mutation, and coalesced values beside it; then applies them and tells of them.
+    /// Commits the changes of a plan in one mutation, and receipts beside it; then applies them and tells of them.
     /// - Parameter record: the command that they carry out, if it may come again.
     func carryOut(_ plan: UserPlan, _ pending: PendingCounters, _ record: PerformedCommand? = nil) async throws {
         guard !plan.changes.isEmpty else { return }
@@ -74,8 +62,8 @@ extension UserActor {
         speaking.locale = plan.locale ?? user.locale
         let statements = writes.statements + (speaking == user ? [] : [.updateUser(speaking)])
         if !statements.isEmpty { try await commit(statements, record) }
-        plan.changes = state.rebased(plan.changes)
-        for counter in state.writes(for: plan.changes, at: .now()).counters { commit(counter, pending) }
+        for receipt in writes.receipts { commit(receipt: receipt, pending) }
+        if let marks = writes.marks { try await loop.commit(marks, slot: slot, epoch: epoch).get() }
         var outcome = state.apply(plan.changes.filter { !$0.isReceipt })
         outcome.events += updates
         if speaking != user { showProfile(speaking, shown: .part) }
@@ -171,7 +159,7 @@ extension UserActor {
     }
 
     /// Where an ack may go to.
-    private enum Reachable {
+    enum Reachable {
         case guild
         case direct(Channel)
     }
@@ -211,7 +199,7 @@ extension UserActor {
     /// Those of the channels that the user is in, as a member of the guild or as a recipient. What is not at hand is read
     /// in one query.
     /// - Throws: `APIError.unknownChannel` if one alone is asked for and does not exist; `StoreError`.
-    private func reachable(_ ids: [ChannelID]) async throws -> [ChannelID: Reachable] {
+    func reachable(_ ids: [ChannelID]) async throws -> [ChannelID: Reachable] {
         var reachable: [ChannelID: Reachable] = [:]
         var unknown: [ChannelID] = []
         for id in Set(ids) {
@@ -236,29 +224,5 @@ extension UserActor {
             }
         }
         return reachable
-    }
-
-    // MARK: Reading
-
-    /// The user has sent a message: everything up to it counts as read, and a message request as accepted.
-    func sent(_ mark: SentMark) {
-        // A mark comes a moment late, and would bring back the read state of an account that is deleted or a group that is left meanwhile.
-        guard !user.isDeleted, !leftGroups.contains(mark.channelID) else {
-            if mark.isStored { Task { try? await self.commit([.deleteReadState(of: userID, in: mark.channelID)]) } }
-            return
-        }
-        guard !isBeingDeleted else { return loop.sentMarks.note(mark, by: userID) }
-        if state.isMessageRequest(mark.channelID) { Task { await self.acceptMessageRequest(mark.channelID) } }
-        let (former, sentAt) = (state.readMarks[mark.channelID], mark.messageID.timestamp)
-        guard mark.isStored || former?.lastMessageID != mark.messageID else { return }
-        // After a later ack, the stored mark needs a higher version than the message gave it.
-        let isStored = mark.isStored && former?.version ?? 0 < sentAt.milliseconds
-        let plan = state.plan(sent: mark.messageID, in: mark.channelID, at: isStored ? sentAt : .now())
-        for counter in isStored ? [] : state.writes(for: plan.changes, at: .now()).counters {
-            commit(counter, PendingCounters())
-        }
-        _ = state.apply(plan.changes)
-        // Only a session knows whether it has missed the message, or has taken an old one for its mark.
-        if let current = state.readMarks[mark.channelID] { repeatMark(current) }
     }
 }

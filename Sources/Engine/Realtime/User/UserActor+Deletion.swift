@@ -20,8 +20,6 @@ extension UserActor {
             try await commitNothing()
             return .nothing
         }
-        isBeingDeleted = true
-        defer { isBeingDeleted = false }
         // Writes still in flight would bring deleted data back.
         await settleOpenings()
         let channels: [Channel]

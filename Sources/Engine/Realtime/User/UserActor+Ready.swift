@@ -24,9 +24,8 @@ extension UserActor {
     }
 
     /// The sections, of parts that were just read, and where in them the read states are.
-    /// - Parameter unstored: `unstoredMarks` before they were read.
     func personSections(
-        _ parts: ReadyParts, unstored: Set<ChannelID>
+        _ parts: ReadyParts
     ) async throws -> (sections: [UserOpening.Section], readStates: [ReadStateSpan]) {
         if parts.directMessages.count == DirectMessages.pageLimit {
             directActivity.omit(openDirects.subtracting(parts.directMessages.map(\.channel.id)))
@@ -53,13 +52,7 @@ extension UserActor {
                 for friendID in state.friendIDs { friends.online[friendID]?.write(to: &writer, guildID: nil) }
                 writer.endArray()
             },
-            section("read_state") { writer in
-                readStates = state.writeReadStates(
-                    stored, unstored: unstored.union(unstoredMarks), at: .now(), to: &writer
-                ) {
-                    services.channels.known($0)?.guildID
-                }
-            },
+            section("read_state") { readStates = state.writeReadStates(stored, to: &$0) },
             section("user_settings") { $0.json(state.settings.shown(locale: state.locale)) },
         ]
         for subject in UserSubject.all {
@@ -94,44 +87,24 @@ extension UserState {
         writer.endArray()
     }
 
-    /// Writes the stored read states, or those still being stored where they are newer. - Returns: where each entry stands.
-    /// - Parameter guild: that of a channel which is not stored yet.
-    func writeReadStates(
-        _ stored: [StoredReadState], unstored: Set<ChannelID>, at now: Timestamp, to writer: inout JSONWriter,
-        guild: (ChannelID) -> GuildID?
-    ) -> [ReadStateSpan] {
-        var unwritten = unstored
+    /// - Returns: where each entry stands.
+    func writeReadStates(_ stored: [StoredReadState], to writer: inout JSONWriter) -> [ReadStateSpan] {
         var spans: [ReadStateSpan] = []
-        func write(_ state: ReadState, _ guildID: GuildID?, _ entry: StoredReadState? = nil) {
-            let start = writer.bytes.count + (spans.isEmpty ? 0 : 1)
-            state.write(to: &writer, lastPinAt: entry?.lastPinAt, lastSeq: entry?.head.seq, epoch: entry?.head.epoch)
-            spans.append(
-                ReadStateSpan(
-                    channelID: state.channelID, guildID: guildID, length: writer.bytes.count - start,
-                    hasDeletedTail: entry?.hasDeletedTail == true))
-        }
         writer.beginObject()
         writer.key("entries")
         writer.beginArray()
         for entry in stored {
             var shown = entry.state
-            unwritten.remove(shown.channelID)
-            if let mark = readMarks[shown.channelID], mark.version > entry.version {
-                shown.lastMessageID = mark.lastMessageID
-                shown.mentionCount = mark.markedCount
-            }
             if entry.guildID == nil, isMessageRequest(shown.channelID) { shown.mentionCount = 0 }
-            write(shown, entry.guildID, entry)
-        }
-        // A channel's first mark may have no row yet.
-        for mark in unwritten.sorted().compactMap({ readMarks[$0] }) {
-            write(
-                ReadState(
-                    userID: userID, channelID: mark.channelID, lastMessageID: mark.lastMessageID,
-                    mentionCount: mark.markedCount, updatedAt: now), guild(mark.channelID))
+            let start = writer.bytes.count + (spans.isEmpty ? 0 : 1)
+            shown.write(to: &writer, lastPinAt: entry.lastPinAt, lastSeq: entry.head.seq, epoch: entry.head.epoch)
+            spans.append(
+                ReadStateSpan(
+                    channelID: shown.channelID, guildID: entry.guildID, length: writer.bytes.count - start,
+                    hasDeletedTail: entry.hasDeletedTail))
         }
         writer.endArray()
-        writer.field("version", readMarks.values.map(\.version).max() ?? 0)
+        writer.field("version", markVersion)
         writer.field("partial", false)
         writer.endObject()
         return spans

@@ -34,8 +34,6 @@ distributed actor UserActor: KeyedActor {
     var directRecounts = DirectRecounts()
     /// The groups that the user has left last. Events from before may still be on their way.
     var leftGroups: [ChannelID] = []
-    /// Whether the account's deletion is being committed. It may still fail.
-    var isBeingDeleted = false
     /// How far the conversations were shown.
     var conversations: ConversationLogs
     /// The seq of the last receipt that was shown, by conversation and reader.
@@ -68,11 +66,9 @@ distributed actor UserActor: KeyedActor {
     @Boxed private var fresh: FreshUser?
     /// Whether the outbox was looked into since the activation.
     var isCaughtUp = false
-    /// Coalesced values whose fate is not known.
+    /// How many receipts are in the lane.
     var openCounters = 0
-    /// The latest write of each channel's read mark, until one is committed.
-    var markWrites: [ChannelID: MarkWrite] = [:]
-    /// Who waits until no value's fate is unknown.
+    /// Who waits until there are none.
     var countersSettled: [CheckedContinuation<Void, Never>] = []
     /// When the actor has something to do by itself.
     @Boxed var alarm: Scheduled<Void>?
@@ -133,8 +129,6 @@ distributed actor UserActor: KeyedActor {
 
     /// The unstored state that the user's next owner needs.
     var memory: UserHandoverState {
-        // A mark whose write has failed ends with this actor. The version then differs from the stored one, so the next owner takes it back.
-        let version = version &+ UInt64(markWrites.count)
         var memory = UserHandoverState(
             userID: userID, position: publisher.position, version: version, sessions: presence.memory,
             conversations: conversations.memory)
@@ -196,6 +190,7 @@ distributed actor UserActor: KeyedActor {
             let steps = memory.map { actor.recall($0) } ?? []
             actor.succession.inheritedVersion = actor.version
             actor.succession.inheritedHeads = actor.conversations.heads
+            actor.succession.inheritedAcks = actor.state.ackHead
             actor.perform(steps)
             actor.showMemberships(storedGuilds)
             if actor.loop.slotMoves != slotMoves, !actor.directs.isEmpty { actor.compareSoon() }
@@ -208,31 +203,23 @@ distributed actor UserActor: KeyedActor {
     distributed func open(_ attachment: SessionAttachment) async throws -> UserOpening {
         // A change that arrives while the parts are read is sent twice, in them and after them, but is never missed (I6).
         var position = publisher.position
-        var unstored = unstoredMarks
         var parts = try await readyParts(isBot: attachment.isBot)
         if parts.outbox.isEmpty {
             isCaughtUp = true
         } else {
             // READY lists no guild that the user has been put out of, though the guild's hint may be lost.
             await takeFromOutbox()
-            (position, unstored) = (publisher.position, unstoredMarks)
+            position = publisher.position
             parts = try await readyParts(isBot: attachment.isBot)
         }
         let hasMissedEvents = position != publisher.position
-        // Postgres has kept an own message's mark over a later ack, and this actor has yet to hear of that message.
-        for stored in parts.readStates {
-            guard let mark = state.readMarks[stored.state.channelID], mark.version > stored.version,
-                stored.version > mark.rewoundAt, stored.state.lastMessageID > mark.lastMessageID
-            else { continue }
-            sent(SentMark(channelID: mark.channelID, messageID: stored.state.lastMessageID, isStored: true))
-        }
         presence.begin(attachment)
         if isComparisonDeferred { compareSoon() }
         refreshChosenPresence()
         announcePresence(anew: true)
         showCalls(to: attachment.session)
-        let (sections, readStates) = attachment.isBot ? ([], []) : try await personSections(parts, unstored: unstored)
-        correctReady(parts.readStates, unstored: unstored, hasMissedEvents: hasMissedEvents)
+        let (sections, readStates) = attachment.isBot ? ([], []) : try await personSections(parts)
+        correctReady(parts.readStates, hasMissedEvents: hasMissedEvents)
         var writer = JSONWriter()
         user.writeOwn(to: &writer)
         return UserOpening(
@@ -293,7 +280,7 @@ distributed actor UserActor: KeyedActor {
         let audience = kind.mayNameSession ? .users([userID]) : audience
         let mark: StreamMark? =
             switch shown {
-            case .all: .version(version)
+            case .all: state.streamMark(of: kind, version: version)
             case .marked(let mark): mark
             case .part: nil
             }
@@ -308,7 +295,7 @@ distributed actor UserActor: KeyedActor {
     var version: UInt64 { stateDigest() &+ conversations.digest }
 
     /// The view of a relay that is fully up to date.
-    var view: RelayView { RelayView(heads: conversations.heads, version: version) }
+    var view: RelayView { RelayView(heads: conversations.heads + [state.ackHead], version: version) }
 
     /// `version` without the conversations' logs.
     func stateDigest() -> UInt64 {

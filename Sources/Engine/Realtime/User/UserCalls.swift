@@ -73,10 +73,7 @@ enum UserCalls {
             user.receive(news.receipt)
             respond(Nothing())
         }
-        system.register(sent) { user, mark, respond in
-            user.sent(mark)
-            respond(Nothing())
-        }
+        system.register(sent) { user, mark, respond in user.sent(mark, respond) }
         system.register("perform", number: 50) { (user: UserActor, arguments) in
             try await user.perform(arguments.next())
         }

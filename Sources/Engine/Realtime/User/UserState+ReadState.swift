@@ -47,23 +47,20 @@ extension UserState {
             })
     }
 
-    /// The user sent a message: everything up to it counts as read.
-    func plan(sent messageID: MessageID, in channelID: ChannelID, at now: Timestamp) -> UserPlan {
-        guard !isBot,
-            let mark = mark(messageID, in: channelID, markedCount: 0, isManual: false, isSilent: true, at: now)
-        else {
-            return UserPlan()
-        }
-        return UserPlan(changes: [.read(mark)])
+    /// A user's acks form a log under the user's id, numbered by their versions. So a relay knows the last one that it has passed on.
+    package var ackHead: ChannelHead { ChannelHead(channelID: userID, sequence: markVersion, epoch: 0) }
+
+    /// The mark of a change's last event.
+    package func streamMark(of kind: EventKind, version: UInt64) -> StreamMark {
+        kind == .messageAck ? .headAndVersion(ackHead, version: version) : .version(version)
     }
 
-    /// Fits planned marks to those that own messages have set since, which wait for no turn.
-    func rebased(_ changes: [UserChange]) -> [UserChange] {
-        changes.compactMap { change in
-            guard case .read(var mark) = change, let current = readMarks[mark.channelID] else { return change }
-            mark.version = max(mark.version, current.version + 1)
-            if mark.isManual { mark.rewoundAt = mark.version }
-            return mark.isManual || mark.lastMessageID >= current.lastMessageID ? .read(mark) : nil
+    /// One MESSAGE_ACK for each mark that has changed after a version. It is a correction if the mark may have gone back.
+    func acks(after version: Int64) -> [StreamEvent] {
+        readMarks.values.filter { $0.version > version }.sorted { $0.channelID < $1.channelID }.map { mark in
+            var mark = mark
+            if mark.rewoundAt > version { (mark.version, mark.rewoundAt) = (0, 0) }
+            return StreamEvent(kind: .messageAck, body: mark.event.body)
         }
     }
 
@@ -102,24 +99,23 @@ extension UserState {
         guard planning.newestMessages[channelID] != MessageID(0),
             let mark = mark(
                 planning.written(messageID, in: channelID), in: channelID, markedCount: markedCount,
-                isManual: isManual, isSilent: false, at: planning.now)
+                isManual: isManual, at: planning.now)
         else { return [] }
         return [.read(mark)] + [receipt(for: mark, planning)].compactMap(\.self)
     }
 
     /// The new mark; nil where it would not change anything.
     private func mark(
-        _ messageID: MessageID, in channelID: ChannelID, markedCount: Int, isManual: Bool, isSilent: Bool,
-        at now: Timestamp
+        _ messageID: MessageID, in channelID: ChannelID, markedCount: Int, isManual: Bool, at now: Timestamp
     ) -> ReadMark? {
         let former = readMarks[channelID]
         let isForward = messageID > former?.lastMessageID ?? Snowflake(0)
         let clears = messageID == former?.lastMessageID && (former?.markedCount ?? 0) > 0
         guard isManual || isForward || clears else { return nil }
-        let version = max((former?.version ?? 0) + 1, now.milliseconds, messageID.timestampMilliseconds)
+        let version = max(max(former?.version ?? 0, markVersion) + 1, now.milliseconds)
         return ReadMark(
             channelID: channelID, lastMessageID: messageID, markedCount: markedCount, version: version,
-            isSilent: isSilent, isManual: isManual, rewoundAt: isManual ? version : former?.rewoundAt ?? 0)
+            rewoundAt: isManual ? version : former?.rewoundAt ?? 0)
     }
 
     /// Returns the receipt for the DM's other recipients, if any of them may see it.

@@ -1,48 +1,35 @@
 import FluxCore
 import FluxStore
 
-/// How changes are made durable: one mutation for those that belong together, and values of which the latest counts.
+/// How the changes of one plan are made durable.
 package struct UserWrites: Sendable {
-    /// A value that the lane may leave out when a later one follows within a second.
-    struct Counter: Sendable {
-        var key: CounterKey
-        var statement: Statement
-    }
-
     /// All or nothing, in this order; may be empty.
     package var statements: [Statement] = []
-    var counters: [Counter] = []
+    /// An ack's marks, which come without `statements`.
+    package var marks: Change?
+    /// The lane may leave one out when a later one follows within a second.
+    var receipts: [Change] = []
 }
 
-extension CounterKey {
-    /// How far a user has read in a channel.
-    static func readState(_ userID: UserID, _ channelID: ChannelID) -> CounterKey {
-        CounterKey(kind: 1, userID, channelID)
-    }
-
-    /// How far a user lets the others of a DM know.
-    static func receipt(_ userID: UserID, _ channelID: ChannelID) -> CounterKey {
-        CounterKey(kind: 2, userID, channelID)
+extension Change {
+    /// As a counter, it shares one statement with all marks of its batch. Its key is new, so it does not wait for an earlier write.
+    static func marks(_ statement: Statement, of userID: UserID, number: UInt64) -> Change {
+        .counter(CounterKey(kind: 1, userID, Snowflake(number)), statement)
     }
 }
 
 extension UserState {
     /// The writes of the changes of one plan.
     package func writes(for changes: [UserChange], at now: Timestamp) -> UserWrites {
-        var writes = UserWrites()
+        var (writes, marks) = (UserWrites(), [Statement]())
         for change in changes {
             switch change {
             case .relationship(let side, _): writes.statements.append(.setRelationship(side))
             case .noticeSent(let entry): writes.statements.append(.insertOutbox(entry))
             case .noticeTaken(let id): writes.statements.append(.takeFromOutbox(id))
-            case .read(let mark):
-                writes.counters.append(
-                    UserWrites.Counter(
-                        key: .readState(userID, mark.channelID), statement: statement(for: mark, at: now)))
+            case .read(let mark): marks.append(statement(for: mark, at: now))
             case .receipt(let receipt, _):
-                writes.counters.append(
-                    UserWrites.Counter(
-                        key: .receipt(userID, receipt.channelID), statement: .setReceipt(receipt)))
+                writes.receipts.append(.counter(CounterKey(kind: 2, userID, receipt.channelID), .setReceipt(receipt)))
             case .settings(let settings, _):
                 writes.statements.append(.setSettings(settings.json.encoded(), userID: userID))
             case .receiptsWithdrawn(let channelIDs):
@@ -51,6 +38,7 @@ extension UserState {
                 writes.statements.append(subject.table.setting(id, to: value, of: userID))
             }
         }
+        writes.marks = Statement(joining: marks).map { .marks($0, of: userID, number: UInt64(markVersion)) }
         return writes
     }
 

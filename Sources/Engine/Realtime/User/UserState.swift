@@ -14,7 +14,10 @@ package struct UserState: Sendable {
     /// The language of the account, where the settings name none.
     let locale: String
     package private(set) var relationships: [UserID: RelationshipSide] = [:]
+    /// The stored marks are at least these: the user's messages in guilds move them only in Postgres.
     private(set) var readMarks: [ChannelID: ReadMark] = [:]
+    /// The version of the user's last ack.
+    private(set) var markVersion: Int64 = 1
     private(set) var settings: UserSettings
     /// The values of each `UserSubject`.
     private(set) var entries: [PersonalTable: PersonalTable.Entries]
@@ -32,6 +35,7 @@ package struct UserState: Sendable {
         for side in loaded.relationships { relationships[side.peerID] = side }
         for stored in loaded.readStates where stored.version > 0 {
             readMarks[stored.state.channelID] = ReadMark(stored)
+            markVersion = max(markVersion, stored.version)
         }
         digest = computeDigest()
     }
@@ -88,6 +92,16 @@ package struct UserState: Sendable {
         throttle.withdraw(from: [channelID])
     }
 
+    /// Takes in the mark that an own message has stored. - Returns: the mark, if it has moved.
+    mutating func sent(_ id: MessageID, in channelID: ChannelID) -> ReadMark? {
+        let former = readMarks[channelID]
+        guard id > former?.lastMessageID ?? MessageID(0) else { return nil }
+        let version = max((former?.version ?? 0) + 1, id.timestampMilliseconds)
+        readMarks[channelID] = ReadMark(
+            channelID: channelID, lastMessageID: id, version: version, rewoundAt: former?.rewoundAt ?? 0)
+        return readMarks[channelID]
+    }
+
     /// Makes durable changes the state.
     package mutating func apply(_ changes: [UserChange]) -> UserOutcome {
         var outcome = UserOutcome()
@@ -105,7 +119,8 @@ package struct UserState: Sendable {
             break
         case .read(let mark):
             readMarks[mark.channelID] = mark
-            if !mark.isSilent { outcome.events.append(mark.event) }
+            markVersion = max(markVersion, mark.version)
+            outcome.events.append(mark.event)
         case .receipt(let receipt, let recipients):
             throttle.offer(ReceiptThrottle.Outgoing(receipt: receipt, recipients: recipients))
         case .settings(let settings, let patch):
@@ -155,7 +170,7 @@ extension ReadMark {
     init(_ stored: StoredReadState) {
         self.init(
             channelID: stored.state.channelID, lastMessageID: stored.state.lastMessageID,
-            markedCount: stored.markedCount, version: stored.version, isSilent: false, isManual: false)
+            markedCount: stored.markedCount, version: stored.version, rewoundAt: stored.rewoundAt)
     }
 
     /// MESSAGE_ACK.

@@ -26,6 +26,8 @@ package struct UserSuccession {
     package var inheritedVersion: UInt64 = 0
     /// Where the logs of the user's DMs stood then.
     package var inheritedHeads: [ChannelHead] = []
+    /// `UserState.ackHead` as it was then.
+    package var inheritedAcks: ChannelHead?
     /// The most DMs whose missed events a relay is sent; with more it begins anew.
     static let maximumGaps = 32
 
@@ -64,16 +66,23 @@ package struct UserSuccession {
         return gaps.sorted { $0.shown.channelID < $1.shown.channelID }
     }
 
+    /// The acks that earlier owners have stored, and that a relay has not passed on (I12).
+    package func missedAcks(_ shown: RelayView, in state: UserState) -> ChannelCorrection? {
+        guard let seen = shown.heads[state.userID]?.sequence, seen < inheritedAcks?.sequence ?? 0 else { return nil }
+        return ChannelCorrection(channelID: state.userID, standsUpTo: seen, missed: state.acks(after: seen))
+    }
+
     /// How the stream goes on.
     /// - Parameters:
     ///   - position: the last event that the relay passed on; nil for a new relay.
     ///   - shown: what it has shown.
     ///   - corrections: one for each of its `gaps`, or none.
+    ///   - acks: its `missedAcks`.
     ///   - last: the last event given out, up to which listeners have seen `view`.
     ///   - emitted: what was given out after a position; nil if that is not held.
     package func next(
         after position: StreamPosition?, _ shown: RelayView, corrections: [ChannelCorrection] = [],
-        last: StreamPosition, view: @autoclosure () -> RelayView,
+        acks: ChannelCorrection? = nil, last: StreamPosition, view: @autoclosure () -> RelayView,
         emitted: (StreamPosition) -> [StreamEvent]?
     ) -> Next {
         let begins = Next(continuation: .begins(last, view()), replayed: [], needsResend: false)
@@ -83,9 +92,9 @@ package struct UserSuccession {
             return Next(continuation: .goesOn, replayed: missed, needsResend: false)
         }
         if let position, succeeds(position, shown) || !corrections.isEmpty, let since = emitted(start) {
+            let view = RelayView(heads: inheritedHeads + [inheritedAcks].compactMap(\.self), version: inheritedVersion)
             return Next(
-                continuation: .succeeds(
-                    start, RelayView(heads: inheritedHeads, version: inheritedVersion), corrections), replayed: since,
+                continuation: .succeeds(start, view, corrections + [acks].compactMap(\.self)), replayed: since,
                 needsResend: position != inherited)
         }
         return begins

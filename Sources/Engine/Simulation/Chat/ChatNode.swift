@@ -50,7 +50,6 @@ final class ChatNode {
     var broken: BrokenSessions?
     /// Whether recounts of mentions are queued or in flight.
     var isRecounting = false
-    var lostMarks: [(author: UserID, channel: ChannelID, id: MessageID)] = []
     /// Where each channel's log stood when it was last recounted.
     var recountedHeads: [ChannelID: ChannelHead] = [:]
 
@@ -81,7 +80,6 @@ final class ChatNode {
         relays = RelayHub(loopCount: 1, node: identity.id, ways: outbox.ways(world: world))
         outbox.node = self
         registry.watching.recounts.onWork = { [unowned self] in recountMentions() }
-        registry.watching.onLostMark = { [unowned self] in noteLost($1, by: $0) }
     }
 
     var id: NodeID { identity.id }

@@ -41,7 +41,7 @@ final class ChatSession: StreamSubscriber {
         self.client = client
         self.connection = connection
         userID = client.userID
-        watchList = client.watch.map { WatchList($0.wanted, at: node.timestamp.milliseconds) }
+        watchList = client.watch.map { WatchList($0.wanted) }
         self.node = node
         ring = Self.ring(of: node)
         register()
@@ -51,10 +51,7 @@ final class ChatSession: StreamSubscriber {
     init(arriving key: SessionKey, of userID: UserID, node: ChatNode) {
         self.key = key
         self.userID = userID
-        watchList = node.world.clients[ChatClient.number(of: userID)].watch.map { _ in
-            WatchList([], at: node.timestamp.milliseconds)
-        }
-        watchList?.arrived()
+        watchList = node.world.clients[ChatClient.number(of: userID)].watch.map { _ in WatchList([]) }
         self.node = node
         ring = Self.ring(of: node)
         phase = .ready

@@ -50,10 +50,10 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     case watchListLostInMove
     /// A recount of mentions is taken although Postgres has not reached the event that caused it.
     case recountBeforeCommit
-    /// A MESSAGE_ACK goes straight to the session that asked, so its node does not announce the next message.
+    /// A MESSAGE_ACK goes straight to the client, so its node does not announce the next message.
     case acksBypassRouter
-    /// A read mark that sessions have been shown is not written again after its write has failed.
-    case failedMarkNotRetried
+    /// A user's new owner does not send a relay the acks that it has missed.
+    case missedAcksNotSent
     /// A node takes a new server to have all of its commits.
     case lostCommitsUnnoticed
     /// A node stays on an old primary although a peer has told it of the new one.

@@ -40,9 +40,7 @@ struct SimulatedChannelHost: ChannelHost {
         message.guildID != nil && home.node.world.clients[ChatClient.number(of: message.authorID)].watch != nil
     }
 
-    func committed(_ message: Message, movesMark: Bool) {
-        if movesMark { home.node.noteSent(message.id, in: message.channelID, by: message.authorID, isStored: true) }
-    }
+    func committed(_ message: Message, movesMark: Bool) {}
 
     func failed(_ message: Message) {}
 

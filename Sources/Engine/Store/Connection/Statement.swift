@@ -12,7 +12,7 @@ public struct Statement: Sendable {
     }
 
     /// One statement with the rows of all these, which have one query. Nil unless every parameter is a column of numbers.
-    init?(joining statements: [Statement]) {
+    package init?(joining statements: [Statement]) {
         guard let query = statements.first?.query else { return nil }
         var columns = [[Int64]](repeating: [], count: query.parameterTypes.count)
         for statement in statements {

@@ -103,5 +103,6 @@ public struct Migration: Sendable {
         Migration(77, "voice_activity", oldestReader: 11),
         Migration(78, "pending_pushes", oldestReader: 11),
         Migration(79, "resumable_uploads", oldestReader: 11),
+        Migration(80, "manual_acks", oldestReader: 11),
     ]
 }

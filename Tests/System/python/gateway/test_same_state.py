@@ -412,7 +412,7 @@ def test_a_node_that_thaws_shows_the_acks_that_it_has_missed(own_cluster):
 
 
 @pytest.mark.long
-def test_a_drain_takes_back_a_refused_ack(own_cluster):
+def test_a_refused_ack_is_shown_neither_before_nor_after_a_drain(own_cluster):
     cluster = own_cluster(2)
     staying, leaving = cluster.nodes
     ada, bob = person_on(leaving), person_on(staying)
@@ -423,12 +423,13 @@ def test_a_drain_takes_back_a_refused_ack(own_cluster):
     plain, watching = ada.connect(), ada.connect(watch=[])
     sql(cluster.database, "ALTER TABLE read_states ADD CHECK (false) NOT VALID")
     assert ada.request("POST", f"/channels/{channel}/messages/{refused['id']}/ack", {}).status_code >= 500
-    for session in plain, watching:
-        session.expect("MESSAGE_ACK", message_id=refused["id"])
     run(cluster.program, "node", "drain", "--admin", leaving.admin_url)
+    ada.patch("/users/@me", {"global_name": "Later"})
     for session in plain, watching:
-        session.expect("MESSAGE_ACK", message_id=stored["id"], manual=True)
-    watching.expect("MENTIONS_UPDATE", message_id=stored["id"], mention_count=1)
+        session.expect("USER_UPDATE")
+        assert "MESSAGE_ACK" not in [event["t"] for event in session.passed]
+    [entry] = ada.connect().ready["read_state"]["entries"]
+    assert (entry["last_message_id"], entry["mention_count"]) == (stored["id"], 1)
 
 
 @pytest.mark.long

@@ -82,8 +82,6 @@ def test_a_late_message_is_read_only_if_its_account_stays(own_cluster, deletion)
         if deletion != "is committed":
             message.release()
             sent.result()
-            # Nothing shows when the mark has reached its author's actor.
-            time.sleep(1)
         account.release(fails=deletion == "fails")
         assert deleted.result().is_success == (deletion != "fails")
         message.release()

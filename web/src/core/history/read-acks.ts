@@ -16,10 +16,14 @@ export class ReadAcks {
   }
 
   mark(channel: Id, message: Id): void {
+    if (this.#queue(channel, message) && this.#timer === undefined) this.flush();
+  }
+
+  #queue(channel: Id, message: Id): boolean {
     const pending = this.#pending.get(channel);
-    if (pending && compareIds(message, pending) <= 0) return;
+    if (pending && compareIds(message, pending) <= 0) return false;
     this.#pending.set(channel, message);
-    if (this.#timer === undefined) this.flush();
+    return true;
   }
 
   /** Tells what has not been told yet. */
@@ -37,9 +41,10 @@ export class ReadAcks {
     try {
       await this.#requests.ack(marks);
     } catch (error) {
-      // A transient failure is retried with the next ack or `flush`.
+      // The server keeps no ack that it could not store.
       if (!(error instanceof ApiError) || (error.status !== 0 && error.status < 500 && error.status !== 429)) return;
-      for (const [channel, message] of marks) if (!this.#pending.has(channel)) this.#pending.set(channel, message);
+      for (const [channel, message] of marks) this.#queue(channel, message);
+      if (error.status >= 500) this.#timer ??= setTimeout(() => this.flush(), throttleMs);
     }
   }
 }

@@ -30,10 +30,7 @@ extension GuildActor {
             .messageCreate, body: body.bytes, in: post.id,
             LogMark(sequence: new.message.seq, messageID: post.id, mentioned: Mentioned(new.message)))
         home.accepted(new.message, from: new.command.caller)
-        if movesMark {
-            home.loop.sentMarks.note(
-                SentMark(channelID: post.id, messageID: post.id, isStored: true), by: new.message.authorID)
-        }
+        if movesMark { home.loop.tellAuthor(of: new.message) }
         return post
     }
 }

@@ -10,6 +10,8 @@ struct Recount {
     var shown: Int?
     /// Whether the client may also take the channel for read when it is not, or the other way round.
     var checksUnread: Bool
+    /// Whether the client's mark may be above the stored one. No ack or own message cancels such a recount.
+    var checksMark = false
     /// Whether the session is known to see the channel if it is a private thread. If not, and it is no member, the owner is asked.
     var isReader = true
     /// The thread's seq before the owner was asked. Its yes covers nothing later: an archived thread may be lost without an event (I7).
@@ -82,7 +84,7 @@ package final class RecountQueue {
             case .session(let guild, let channel):
                 var question = MentionQuestion(
                     userID: guild.subscription?.subscriber.userID ?? UserID(0), channelID: channel,
-                    readUpTo: guild.list.marks[channel], guildID: guild.id)
+                    readUpTo: recount?.checksMark == true ? nil : guild.list.marks[channel], guildID: guild.id)
                 if question.search == .marked { question.parents = guild.revealed?.sorted() ?? [] }
                 return question
             case .viewers(let activity, _): return MentionQuestion(channelID: activity.id)
@@ -109,9 +111,11 @@ package final class RecountQueue {
     /// Queues a recount, in place of the one that is queued or in flight.
     func request(
         _ needed: ChannelHead, for guild: WatchedGuild, shown: Int? = nil, checksUnread: Bool = false,
-        isReader: Bool = true
+        checksMark: Bool = false, isReader: Bool = true
     ) {
-        let recount = Recount(needed: needed, shown: shown, checksUnread: checksUnread, isReader: isReader)
+        let recount = Recount(
+            needed: needed, shown: shown, checksUnread: checksUnread || checksMark, checksMark: checksMark,
+            isReader: isReader)
         request(recount, for: .session(guild, needed.channelID))
     }
 
@@ -131,6 +135,7 @@ package final class RecountQueue {
         if let former {
             if recount.needed.isBehind(former.needed) { recount.needed = former.needed }
             if former.checksUnread { recount.checksUnread = true }
+            if former.checksMark { recount.checksMark = true }
             if former.isReader { recount.isReader = true }
         }
         target.recount = recount
@@ -182,9 +187,11 @@ package final class RecountQueue {
         for (position, asked) in batch.enumerated() {
             let (target, channel) = (asked.target, asked.question.channelID)
             guard var recount = target.recount, recount.ticket == asked.ticket else { continue }
-            if case .session(let guild, _) = target, answers?[position]?.markVersion ?? 0 > guild.list.knownVersion {
-                // The mark may have overtaken its MESSAGE_ACK, and would hide the messages that were withheld.
-                recount.checksUnread = true
+            if case .session(let guild, _) = target, let mark = answers?[position]?.mark,
+                mark != guild.list.marks[channel] ?? MessageID(0)
+            {
+                // The client may lack this mark, which would hide the messages that were withheld.
+                (recount.shown, recount.checksUnread) = (nil, true)
             }
             if recount.checksUnread, let activity = target.index.channels[channel], activity.newest == nil,
                 let head = activity.deletion?.head, recount.needed.isBehind(head)
@@ -245,7 +252,7 @@ package final class RecountQueue {
     private func found(_ found: [ChannelID: ChannelID], by search: MentionQuestion.Search, for guild: WatchedGuild) {
         var found = found
         let revealed = search == .marked ? exchange(&guild.revealed, with: []) : nil
-        // Postgres may not have these marks yet.
+        // The mark of an own message may not be committed yet.
         for id in guild.list.marks.keys where search == .marked && guild.sees(id) {
             found[id] = guild.index.channels[id]?.audience.channel ?? id
         }
@@ -253,7 +260,7 @@ package final class RecountQueue {
             // A channel that came into view by itself has its own recount.
             if let revealed, id == parent || !revealed.contains(parent) { continue }
             // The readers of a private thread's last event may not be today's.
-            request(.start(of: id), for: guild, checksUnread: search == .marked, isReader: false)
+            request(.start(of: id), for: guild, checksMark: search == .marked, isReader: false)
         }
     }
 
@@ -275,6 +282,11 @@ package final class RecountQueue {
             if tail != nil || newest <= answer.mark { activity?.arm(guild) }
         }
         guard answer.count != recount.shown else { return }
+        if answer.mark == MessageID(0) {
+            guild.list.marks[channel] = nil
+        } else {
+            guild.list.mark(answer.mark, in: channel, isManual: true)
+        }
         subscriber.receive(.mentions(answer.count, after: answer.mark, in: channel, of: guild.id))
     }
 

@@ -71,13 +71,6 @@ extension StreamEvent {
         }
     }
 
-    /// A manual MESSAGE_ACK that corrects a client's mark.
-    static func correctedMark(_ id: MessageID, in channel: ChannelID) -> StreamEvent {
-        let mark = ReadMark(
-            channelID: channel, lastMessageID: id, markedCount: 0, version: 0, isSilent: false, isManual: true)
-        return StreamEvent(kind: .messageAck, body: mark.event.body)
-    }
-
     /// WATCH_ACK.
     static func watching(_ heads: [ChannelHead], nonce: String?) -> StreamEvent {
         var writer = JSONWriter()

@@ -1,11 +1,14 @@
 import FluxCore
+import FluxStore
 
 /// What one session watches, and what decides which events of other channels it gets (protocol 10.7).
 ///
 /// Nothing here grows with the channels that the session merely may view. Confined to the session's loop, and changed by its `WatchRouter`.
-package final class WatchList: SessionMarks {
+package final class WatchList {
     /// The most channels of a list.
     package static let limit = 100
+    /// The most marks that are kept: as many as READY lists. Beyond that, the lowest is forgotten.
+    static let markLimit = ReadStates.pageLimit
 
     /// In the client's order, each once. Access is checked at delivery, so any id may stand here.
     package internal(set) var channels: [ChannelID]
@@ -13,12 +16,23 @@ package final class WatchList: SessionMarks {
     var rules: [GuildID: NotificationRule] = [:]
     /// One for each subscription to a guild.
     var guilds: [GuildID: WatchedGuild] = [:]
+    /// The read marks that the client has been sent since READY, whose own marks may be higher.
+    var marks: [ChannelID: MessageID] = [:]
 
-    /// - Parameter now: as for `SessionMarks`.
-    package init(_ channels: [ChannelID], at now: Int64) {
-        self.channels = Self.distinct(channels)
-        super.init(at: now)
+    package init(_ channels: [ChannelID]) { self.channels = Self.distinct(channels) }
+
+    /// Moves a read mark as the client does: only forward, unless by hand. - Returns: the mark.
+    @discardableResult
+    func mark(_ id: MessageID, in channel: ChannelID, isManual: Bool = false) -> MessageID {
+        if marks[channel] == nil, marks.count >= Self.markLimit, let oldest = marks.min(by: { $0.value < $1.value }) {
+            marks[oldest.key] = nil
+        }
+        let mark = isManual ? id : max(id, marks[channel] ?? id)
+        marks[channel] = mark
+        return mark
     }
+
+    func hasRead(_ id: MessageID, in channel: ChannelID) -> Bool { marks[channel].map { $0 >= id } ?? false }
 
     static func distinct(_ channels: [ChannelID]) -> [ChannelID] {
         var seen: Set<ChannelID> = []

@@ -84,10 +84,11 @@ extension WatchRouter {
     private func count(_ message: NewMessage, for guild: WatchedGuild) {
         let channel = message.head.channelID
         if message.mentioned.author == guild.subscription?.subscriber.userID {
-            if message.id <= guild.list.rewound[channel] ?? MessageID(0) {
-                // Its mark and a later manual ack have overtaken it in the user's stream.
-                recounts.request(message.head, for: guild, checksUnread: true)
-            } else if guild.list.mark(message.id, in: channel, by: .ownMessage) == message.id {
+            let mark = guild.list.mark(message.id, in: channel)
+            if guild.recounts[channel]?.checksMark == true || message.id <= guild.countedUpTo {
+                // A later manual ack may have overtaken it.
+                recounts.request(message.head, for: guild, checksMark: true)
+            } else if mark == message.id {
                 guild.recounts[channel] = nil
             } else if guild.recounts[channel] != nil {
                 // A later ack has overtaken it. If the channel has come into view since, only the recount brings that mark back.
@@ -154,14 +155,9 @@ extension WatchRouter {
     }
 
     private func recount(_ channel: ChannelID, after event: StreamEvent, for guild: WatchedGuild) {
-        if event.kind == .messageDelete, event.mentioned?.author == guild.subscription?.subscriber.userID,
-            let id = event.messageID, guild.list.retract(id, in: channel)
-        {
-            // The recount would come too late: a successor's ids may be lower, and an ack or an own message cancels it.
-            let mark = guild.list.marks[channel] ?? MessageID(0)
-            guild.subscription?.subscriber.receive(.correctedMark(mark, in: channel))
-        }
-        recounts.request(event.head(in: channel), for: guild)
+        // Only a retraction names an author, whose client has taken the message for an ack.
+        let isOwn = event.mentioned?.author == guild.subscription?.subscriber.userID
+        recounts.request(event.head(in: channel), for: guild, checksMark: isOwn)
     }
 
     /// Follows the members' own GUILD_MEMBER_UPDATE, for their roles.

@@ -12,8 +12,6 @@ package final class WatchRouter {
     var lastDelivery: UInt64 = 0
     /// How many times an event was handed to a subscriber here.
     var deliveries: UInt64 = 0
-    /// Called with an own message whose mark may have been lost with an owner.
-    package var onLostMark: (UserID, SentMark) -> Void = { _, _ in }
 
     // MARK: Subscriptions
 
@@ -52,9 +50,9 @@ package final class WatchRouter {
         let counted = (opening.recounts + tails).map(\.channelID) + guild.earlyAcks.map(\.channelID)
         guard !counted.isEmpty || !guild.index.channels.isEmpty else { return }
         let states = opening.readStates?()
-        // READY may have shown a mark that Postgres does not have yet.
+        // A recount that finds READY's mark and count sends nothing.
         for channel in counted {
-            if let id = states?[channel]?.messageID, id != MessageID(0) { list.mark(id, in: channel, by: .ack) }
+            if let id = states?[channel]?.messageID, id != MessageID(0) { list.mark(id, in: channel) }
         }
         let shortened = Set(opening.deletedTails.map(\.channelID))
         for head in opening.recounts + tails {
@@ -74,9 +72,8 @@ package final class WatchRouter {
     }
 
     /// Gives a session that has moved here its marks and its list back. Call it after subscribing, and before the streams go on.
-    package func restore(_ state: WatchState, into shown: SessionMarks) {
-        (shown.marks, shown.recentMarks) = (state.marks, state.recentMarks)
-        guard let list = shown as? WatchList else { return }
+    package func restore(_ state: WatchState, into list: WatchList) {
+        list.marks = state.marks
         replaceChannels(of: list, with: state.channels)
         list.rules = state.rules
         for guild in list.orderedGuilds {
@@ -85,7 +82,7 @@ package final class WatchRouter {
             (guild.joinedAt, guild.countedUpTo) = (former.joinedAt, former.countedUpTo)
             for head in former.recounts {
                 if head.channelID == MentionQuestion.Search.marked.id { guild.revealed = nil }
-                recounts.request(head, for: guild, checksUnread: true, isReader: false)
+                recounts.request(head, for: guild, checksMark: true, isReader: false)
             }
             guild.arrivedWithRetractions = Set(former.retracted.keys)
             for (channel, id) in former.retracted.sorted(by: { $0.key < $1.key }) {
@@ -107,7 +104,7 @@ package final class WatchRouter {
         guard !change.revealed.isEmpty else { return }
         for event in change.revealed where event.kind == .channelCreate {
             let channel = event.json
-            if let head = ChannelHead(ofUsed: channel) { recounts.request(head, for: guild, checksUnread: true) }
+            if let head = ChannelHead(ofUsed: channel) { recounts.request(head, for: guild, checksMark: true) }
             // A channel without a message may still have private threads.
             guard let id = channel["id"]?.snowflakeValue else { continue }
             guild.revealed?.insert(id)
@@ -124,24 +121,6 @@ package final class WatchRouter {
         if change.mayEndAccess { guild.doubtThreads() }
         guard change.leavers?.contains(where: { $0 == guild.subscription?.subscriber.userID }) != false else { return }
         for head in change.heads { recounts.request(head, for: guild, checksUnread: true) }
-    }
-
-    /// A guild's owner has died, perhaps with the marks of the user's last messages, which nobody waits for.
-    func repeatOwnMarks(of list: WatchList) {
-        guard let user = list.guilds.values.first?.subscription?.subscriber.userID else { return }
-        for mark in list.ownMarks { onLostMark(user, mark) }
-    }
-
-    /// The user has a new owner, and an ack may have been lost with the former one.
-    func forgetWhatWasTold(to list: WatchList) {
-        // Postgres has all that is left of the former owner's marks, perhaps also one that the session never got.
-        let repeated = list.ownMarks
-        list.recentMarks = RecentMarks()
-        for mark in repeated { list.recentMarks.append(mark.messageID, in: mark.channelID, by: .ownMessage) }
-        for guild in list.orderedGuilds where guild.isLive {
-            guild.index.remove(guild)
-            guild.index.add(guild)
-        }
     }
 
     // MARK: The list
@@ -201,9 +180,16 @@ package final class WatchRouter {
 
     /// Follows an event of the user's stream, after the session has got it.
     func follow(_ event: StreamEvent, for subscriber: any StreamSubscriber) {
-        if event.kind == .messageAck { return followAck(event, for: subscriber) }
         guard let list = subscriber.watchList else { return }
         switch event.kind {
+        case .messageAck:
+            guard let ack = ReadAck(event.json) else { return }
+            // The mark of an own message in a DM is for nobody, because only watching sessions get back the count that it clears.
+            if event.audience == .nobody {
+                guard !list.hasRead(ack.messageID, in: ack.channelID) else { return }
+                subscriber.receive(StreamEvent(kind: event.kind, body: event.body))
+            }
+            acknowledged(ack, for: list)
         case _ where event.changesBlock:
             for guild in list.orderedGuilds { recounts.search(.mentioned, for: guild) }
         case .userGuildSettingsUpdate: setNotifications(event.json, for: list)
@@ -228,13 +214,13 @@ package final class WatchRouter {
             }
         }
         // Perhaps a thread whose first event has yet to reach this loop.
-        list.mark(ack.messageID, in: ack.channelID, by: ack.isManual ? .manualAck : .ack)
+        list.mark(ack.messageID, in: ack.channelID, isManual: ack.isManual)
     }
 
     /// The client now takes the channel for read and has the ack's count. Both are wrong if newer messages have come.
     private func read(_ ack: ReadAck, in guild: WatchedGuild) {
         let (channel, list) = (ack.channelID, guild.list)
-        let mark = list.mark(ack.messageID, in: channel, by: ack.isManual ? .manualAck : .ack)
+        let mark = list.mark(ack.messageID, in: channel, isManual: ack.isManual)
         let activity = guild.sees(channel) ? guild.index.channels[channel] : nil
         // Until it is live, the session is elsewhere in the stream than the loop.
         let newest = guild.isLive ? activity?.newest : nil
@@ -245,15 +231,17 @@ package final class WatchRouter {
                 activity.arm(guild)
             }
         }
-        let isNewestKnown = newest != nil
-        // A later mark has overtaken the ack. If the channel has come into view since, only the recount brings that mark back.
-        let mayLackMark = ack.messageID < mark && guild.recounts[channel] != nil
-        if isNewestKnown, !mayLackMark, ack.mentionCount == 0, activity?.hasNoMentions(after: mark) == true {
+        // An own message may have been stored before or after a manual ack, and their events come in different streams.
+        let checksMark = ack.isManual || guild.recounts[channel]?.checksMark == true
+        // A queued recount may owe the client a later mark than the ack's.
+        let mayLackMark = guild.recounts[channel] != nil && ack.messageID < max(mark, newest ?? mark)
+        if newest != nil, !checksMark, !mayLackMark, activity?.hasNoMentions(after: mark) == true {
             guild.recounts[channel] = nil
         } else {
             recounts.request(
-                activity?.head ?? .start(of: channel), for: guild, shown: mayLackMark ? nil : ack.mentionCount,
-                checksUnread: !isNewestKnown, isReader: activity != nil)
+                activity?.head ?? .start(of: channel), for: guild,
+                shown: mayLackMark && ack.messageID < mark ? nil : ack.mentionCount, checksUnread: newest == nil,
+                checksMark: checksMark, isReader: activity != nil)
         }
     }
 }

@@ -1,7 +1,7 @@
 import FluxCluster
 import FluxCore
 
-/// A `WatchList` on its way to another loop or node. Of a session without one, it holds only the read marks.
+/// A `WatchList` on its way to another loop or node.
 ///
 /// It does not say which channels the client knows to be unread, so CHANNEL_UNREAD may repeat after a move.
 package struct WatchState: Sendable, Equatable {
@@ -20,16 +20,14 @@ package struct WatchState: Sendable, Equatable {
     var rules: [GuildID: NotificationRule]
     var marks: [ChannelID: MessageID]
     var guilds: [GuildID: Guild]
-    var recentMarks: RecentMarks
 }
 
-extension SessionMarks {
+extension WatchList {
     /// The list as of now, at the session's places in its streams.
     package var state: WatchState {
-        let list = self as? WatchList
-        return WatchState(
-            channels: list?.channels ?? [], rules: list?.rules ?? [:], marks: marks,
-            guilds: (list?.guilds ?? [:]).mapValues { guild in
+        WatchState(
+            channels: channels, rules: rules, marks: marks,
+            guilds: guilds.mapValues { guild in
                 let tails = guild.index.channels.values.compactMap(\.tailCheck)
                 let retracted = guild.index.channels.compactMapValues(\.retractedUpTo)
                 return WatchState.Guild(
@@ -37,7 +35,7 @@ extension SessionMarks {
                     countedUpTo: guild.countedUpTo,
                     recounts: (tails + guild.recounts.values).map(\.needed).sorted { $0.channelID < $1.channelID },
                     retracted: retracted.filter { guild.sees($0.key) || guild.arrivedWithRetractions.contains($0.key) })
-            }, recentMarks: recentMarks)
+            })
     }
 }
 
@@ -48,7 +46,8 @@ extension WatchState: WireCodable {
             fields.table(rules)
             fields.table(marks)
             fields.table(guilds)
-            fields.value(recentMarks)
+            // Version 15 expects one more list.
+            if fields.version < .v16 { fields.list([MessageID]()) }
         }
     }
 
@@ -56,8 +55,7 @@ extension WatchState: WireCodable {
         self = try reader.record { fields throws(WireError) in
             WatchState(
                 channels: try fields.list(), rules: try fields.table(), marks: try fields.table(),
-                guilds: try fields.table(),
-                recentMarks: try fields.value(RecentMarks.self))
+                guilds: try fields.table())
         }
         guard channels.count <= WatchList.limit else { throw .malformed("no session watches so many channels") }
     }

@@ -35,11 +35,12 @@ extension ChatNode {
         guard people.userActivations[userID]?.count == 1 else { return }
         let society = world.society
         world.read(for: self) {
-            (person: $0.person(userID, in: society), readMarks: $0.readMarks[userID] ?? [:])
+            (person: $0.person(userID, in: society), readMarks: $0.marks(of: userID))
         } _: { [self] stored in
             var owner: UserOwner?
-            if let stored, let loaded = stored.person, owned[slot] == epoch {
-                owner = UserOwner(loaded, readMarks: stored.readMarks, node: self, epoch: epoch)
+            if let stored, var loaded = stored.person, owned[slot] == epoch {
+                loaded.readStates = stored.readMarks
+                owner = UserOwner(loaded, node: self, epoch: epoch)
                 people.users[userID] = owner
             }
             // Only now: whoever waited for the stream asks while the owner is made.

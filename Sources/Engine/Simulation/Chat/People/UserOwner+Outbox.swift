@@ -14,7 +14,7 @@ extension UserOwner {
         decide(command, about: peerID, respond)
     }
 
-    private func decide(_ command: UserCommand, about peerID: UserID, _ respond: @escaping (Snowflake?) -> Void) {
+    func decide(_ command: UserCommand, about peerID: UserID, _ respond: @escaping (Snowflake?) -> Void) {
         guard isActive else { return respond(nil) }
         turns.enter { [self] in
             guard isActive, let plan = try? state.plan(command, planning) else {

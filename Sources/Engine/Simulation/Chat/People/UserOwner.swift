@@ -15,10 +15,6 @@ final class UserOwner {
     @exclusivity(unchecked) private(set) var state: UserState
     @exclusivity(unchecked) private var conversations: ConversationLogs
     private(set) var isActive = true
-    var readMarks: [ChannelID: StoredMark]
-    /// The channels whose latest mark is not committed.
-    var unstoredMarks: Set<ChannelID> = []
-    var hasCorrectedMarks = false
 
     // Changes, one after the other.
     let turns = Turns()
@@ -33,13 +29,12 @@ final class UserOwner {
     private var isComparisonDue = false
     private var isComparisonDeferred = false
 
-    init(_ loaded: LoadedUser, readMarks: [ChannelID: StoredMark], node: ChatNode, epoch: Epoch) {
+    init(_ loaded: LoadedUser, node: ChatNode, epoch: Epoch) {
         userID = loaded.user.id
         self.node = node
         self.epoch = epoch
         slot = Slot(of: loaded.user.id)
         state = UserState(loaded)
-        self.readMarks = readMarks
         conversations = ConversationLogs(of: loaded.user.id)
         for direct in loaded.directMessages { conversations.begin(direct.channel) }
         let key = StreamKey.user(loaded.user.id)
@@ -51,6 +46,7 @@ final class UserOwner {
         let steps = memory.map { conversations.recall($0.conversations) } ?? []
         succession.inheritedVersion = version
         succession.inheritedHeads = conversations.heads
+        succession.inheritedAcks = state.ackHead
         if let memory, memory.version == version { succession.inherited = memory.position }
         perform(steps)
         if memory?.conversations.isEmpty == false { compareSoon() }
@@ -59,7 +55,7 @@ final class UserOwner {
     /// The unstored state that the user's next owner needs.
     var memory: UserHandoverState {
         UserHandoverState(
-            userID: userID, position: publisher.position, version: version &+ UInt64(unstoredMarks.count), sessions: [],
+            userID: userID, position: publisher.position, version: version, sessions: [],
             conversations: conversations.memory)
     }
 
@@ -68,7 +64,7 @@ final class UserOwner {
     var position: StreamPosition { publisher.position }
     /// Stands for all durable things that the user's sessions are shown.
     var version: UInt64 { state.digest &+ conversations.digest }
-    private var view: RelayView { RelayView(heads: conversations.heads, version: version) }
+    private var view: RelayView { RelayView(heads: conversations.heads + [state.ackHead], version: version) }
     /// Whether no call is in flight.
     var isQuiet: Bool { turns.isIdle && waitingLooks.isEmpty }
     /// Whether nothing is in flight.
@@ -112,8 +108,9 @@ final class UserOwner {
         node.leases.grant(to: request.node, at: node.now)
         var shown = request.view
         if world.bug == .staleUserViewKept { shown = RelayView(version: succession.inheritedVersion) }
+        let acks = world.bug == .missedAcksNotSent ? nil : succession.missedAcks(shown, in: state)
         let next = succession.next(
-            after: request.position, shown, corrections: corrections, last: publisher.position, view: view
+            after: request.position, shown, corrections: corrections, acks: acks, last: publisher.position, view: view
         ) {
             node.relays.emitted(key, after: $0)
         }
@@ -122,10 +119,7 @@ final class UserOwner {
             now: node.now)
         perform(conversations.followed())
         compareIfDeferred()
-        if next.needsResend {
-            correctMarks()
-            compareSoon()
-        }
+        if next.needsResend { compareSoon() }
         // Only the case's name, because a view's heads print in another order each time.
         trace(
             "node \(request.node), that stands at \(request.position.map { "\($0)" } ?? "-"): "
@@ -178,7 +172,8 @@ final class UserOwner {
     ) {
         node.relays.publish(
             publisher.next(
-                kind, body: body, audience: audience, control: control, mark: version.map(StreamMark.version)),
+                kind, body: body, audience: audience, control: control,
+                mark: version.map { state.streamMark(of: kind, version: $0) }),
             of: key)
     }
 
@@ -301,12 +296,17 @@ final class UserOwner {
         openCommits += 1
         node.people.openStatements += 1
         do {
-            try node.commit(.statements(writes.statements), slot: slot, epoch: epoch) { [self] result in
+            try node.commit(writes.marks ?? .statements(writes.statements), slot: slot, epoch: epoch) { [self] result in
                 openCommits -= 1
                 node.people.openStatements -= 1
                 guard isActive, result == .committed else { return completion(false) }
                 let events = state.apply(plan.changes).events
                 for (index, event) in events.enumerated() {
+                    if event.kind == .messageAck, world.bug == .acksBypassRouter {
+                        world.clients[ChatClient.number(of: userID)].heardOfBadges(
+                            StreamEvent(kind: event.kind, body: event.body))
+                        continue
+                    }
                     emit(event.kind, body: event.body, version: index == events.count - 1 ? version : nil)
                 }
                 for target in plan.notices.compactMap(\.target) { node.hint(target.id) }

@@ -11,7 +11,7 @@ extension ChatSession {
 
     /// Passes an ack to the user's owner.
     func markRead(_ ack: ReadAck) {
-        node.tell(userID, { [self] in $0.acknowledge(ack, from: self) }, { _ in })
+        node.tell(userID, { $0.acknowledge(ack) }, { _ in })
     }
 
     /// Takes the person's notification settings, which never change here.

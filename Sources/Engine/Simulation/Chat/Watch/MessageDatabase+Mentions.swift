@@ -20,9 +20,20 @@ extension MessageDatabase {
         let ids = values.map { Snowflake(UInt64(bitPattern: $0)) }
         let stored = readMarks[ids[0]]?[ids[1]] ?? StoredMark(messageID: MessageID(0), version: 0)
         let (id, version, rewoundAt) = (ids[2], values[4], values[5])
-        let isLater = stored.version < version && (stored.messageID <= id || stored.version < rewoundAt)
-        guard isLater || stored.messageID < id && version == id.timestampMilliseconds else { return }
-        readMarks[ids[0], default: [:]][ids[1]] = StoredMark(messageID: id, version: max(version, stored.version))
+        guard stored.version < version || version == 1 && stored.messageID < id else { return }
+        readMarks[ids[0], default: [:]][ids[1]] = StoredMark(
+            messageID: rewoundAt > stored.rewoundAt ? id : max(id, stored.messageID),
+            version: max(version, stored.version), rewoundAt: max(rewoundAt, stored.rewoundAt))
+    }
+
+    /// Returns what `UserLoading` reads.
+    func marks(of userID: UserID) -> [StoredReadState] {
+        (readMarks[userID] ?? [:]).map { channel, mark in
+            let state = ReadState(
+                userID: userID, channelID: channel, lastMessageID: mark.messageID, mentionCount: 0,
+                updatedAt: mark.messageID.timestamp)
+            return StoredReadState(state, version: mark.version, rewoundAt: mark.rewoundAt)
+        }
     }
 
     /// Returns what `ReadStates.list` reads.
@@ -46,13 +57,12 @@ extension MessageDatabase {
             for id in (readMarks[userID] ?? [:]).keys { answer.found[id] = id }
             return answer
         }
-        let mark = question.readUpTo ?? readMarks[userID]?[channel]?.messageID ?? MessageID(0)
+        let mark = max(question.readUpTo ?? MessageID(0), readMarks[userID]?[channel]?.messageID ?? MessageID(0))
         guard let count = userID == UserID(0) ? 0 : mentions(of: userID, in: channel, after: mark) else { return nil }
         let log = log(of: channel)
         let head = LogHead(seq: log.head.sequence, epoch: log.head.epoch, lastMessageID: log.order.last)
         var answer = MentionCount(count: count, head: head)
         (answer.mark, answer.deletedTail) = (mark, log.deletedTail)
-        if question.readUpTo == nil { answer.markVersion = readMarks[userID]?[channel]?.version ?? 0 }
         return answer
     }
 

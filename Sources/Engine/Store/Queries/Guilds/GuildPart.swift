@@ -154,24 +154,6 @@ extension GuildPart {
         for row in rows { loaded.channelsWithVoids.append(try row.id(0)) }
     }
 
-    /// The read marks that each channel's last messages have just set. Their authors' actors may not have been told.
-    static let lostMarks = GuildPart(
-        "lostMarks", limit: 10_000,
-        """
-        SELECT m.author_id, c.id, m.id FROM channels c
-        CROSS JOIN LATERAL (
-            SELECT id FROM messages WHERE channel_id = c.id AND \(MessageSpans.bound(in: "c.id")) ORDER BY id DESC LIMIT 1) newest
-        CROSS JOIN LATERAL (
-            SELECT id, author_id FROM messages
-            WHERE channel_id = c.id AND id BETWEEN newest.id - \(1_000 << 22) AND newest.id ORDER BY id DESC LIMIT 100) m
-        WHERE \(isLoaded) AND (newest.id >> 22) + 1420070400000 > date_part('epoch', now() - interval '1 minute') * 1000
-            AND (SELECT last_message_id = m.id AND version = (m.id >> 22) + 1420070400000
-                FROM read_states WHERE user_id = m.author_id AND channel_id = c.id)
-        """
-    ) { rows, loaded throws(StoreError) in
-        for row in rows { loaded.lostMarks[try row.id(1), default: [:]][try row.id(0)] = try row.id(2) }
-    }
-
     static let absentMutes = GuildPart(
         "absentMutes", limit: 100_000,
         "SELECT user_id, mute, deaf, left_at FROM absent_mutes WHERE guild_id = wanted.id"

@@ -38,13 +38,12 @@ public struct LoadedGuild: Sendable, Equatable {
     package var voiceStatuses: [ChannelID: VoiceStatus] = [:]
     /// The channels and threads that have voids among their newest entries, whether answered or not.
     public var channelsWithVoids: [ChannelID] = []
-    package var lostMarks: [ChannelID: [UserID: MessageID]] = [:]
 
     /// They are read in this order, so a part may add to the channels or threads before it.
     static let parts: [GuildPart] = [
         .guild, .roles, .channels, .overwrites, .members, .emojis, .timeOuts, .mentions, .threads, .threadMembers,
         .rules, .safety, .stages, .voiceStates, .voids, .absentMutes, .stickers, .scheduledEvents, .newMembers,
-        .publications, .sounds, .retentions, .deletedTails, .voiceStatuses, .lostMarks,
+        .publications, .sounds, .retentions, .deletedTails, .voiceStatuses,
     ]
 
     public init(

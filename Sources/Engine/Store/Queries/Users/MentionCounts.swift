@@ -15,7 +15,7 @@ package struct MentionQuestion: Sendable, Hashable {
     /// 0 asks only for the channel's head and newest message.
     package var userID: UserID
     package var channelID: ChannelID
-    /// How far the person has read, if the caller knows: the stored read state may lag. Nil uses the stored one.
+    /// How far the person has read at least, as by a message that is not committed yet. A higher stored mark counts instead.
     package var readUpTo: MessageID?
     /// Only a search needs it.
     package var guildID: GuildID
@@ -40,8 +40,6 @@ package struct MentionCount: Sendable, Equatable {
     package var head: LogHead
     /// The read mark; 0 if there is none.
     package var mark = MessageID(0)
-    /// The version of the stored mark; 0 if there is none, or if the question brought its own.
-    package var markVersion: Int64 = 0
     package var deletedTail: DeletedTail?
     /// The channel of a thread.
     package var parentID: ChannelID?
@@ -110,7 +108,6 @@ extension ReadStates.Queries {
         let count: Int = row["CASE WHEN \(isCounted) THEN \(badge(of: "asked.user_id", after: mark)) ELSE 0 END"]
         var answer = MentionCount(count: count, head: row.read(LogHead.columns))
         (answer.mark, answer.deletedTail) = (row[mark], row.read(DeletedTail.columns))
-        answer.markVersion = row["coalesce(stored.mark_version, 0)"]
         answer.parentID = row["CASE WHEN thread.id IS NOT NULL THEN c.parent_id END"]
         answer.isClosed = row["c.kind = 12 AND thread.is_joined IS NOT TRUE"]
         answer.guildVersion = UInt64(bitPattern: row["coalesce((SELECT version FROM guilds WHERE id = c.guild_id), 0)"])
@@ -127,10 +124,9 @@ extension ReadStates.Queries {
         LEFT JOIN LATERAL (
             SELECT id, archived, (SELECT true FROM thread_members WHERE thread_id = c.id AND user_id = asked.user_id) AS is_joined
             FROM threads WHERE id = c.id OFFSET 0) thread ON true
-        LEFT JOIN LATERAL (
-            SELECT last_message_id, version FROM read_states
-            WHERE NOT asked.is_read AND user_id = asked.user_id AND channel_id = c.id OFFSET 0) stored (mark_id, mark_version) ON true
-        CROSS JOIN LATERAL (SELECT CASE WHEN asked.is_read THEN asked.after_id ELSE stored.mark_id END OFFSET 0) AS mark (id)
+        CROSS JOIN LATERAL (
+            SELECT greatest(CASE WHEN asked.is_read THEN asked.after_id END,
+                (SELECT last_message_id FROM read_states WHERE user_id = asked.user_id AND channel_id = c.id)) OFFSET 0) AS mark (id)
         \(ChannelRow.heads)
         WHERE asked.user_id = 0 OR member.user_id IS NOT NULL OR asked.user_id = ANY (c.recipients)
         """, [.int8Array, .int8Array, .boolArray, .int8Array])

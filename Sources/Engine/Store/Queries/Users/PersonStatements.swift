@@ -39,8 +39,8 @@ extension Statement {
     }
 
     /// How far the person has read; `state.mentionCount` is what was marked unread by hand. `version` grows with each
-    /// change, an older one that comes late changes nothing. The values are arrays, so that a lane joins those of a batch.
-    /// - Parameter rewoundAt: the version at which the mark was last set by hand, by default this one. A stored mark goes back only if it is older.
+    /// ack, and an older one that comes late changes nothing. The values are arrays, so that a lane joins those of a batch.
+    /// - Parameter rewoundAt: the version of the channel's last manual ack, by default this one. Only a new one moves the mark back.
     public static func setReadState(_ state: ReadState, version: Int64, rewoundAt: Int64? = nil) -> Statement {
         Statement(
             Queries.setReadState,
@@ -50,12 +50,20 @@ extension Statement {
             ])
     }
 
-    /// A message counts as read by its author. The mark's version is the message's time, and such a mark passes any lower one.
+    /// A message counts as read by its author.
     package static func setReadState(ofAuthor message: Message) -> Statement {
+        setReadState(sent: message.id, in: message.channelID, by: message.authorID)
+    }
+
+    /// It is no ack, so it has version 1, which passes any lower mark and leaves that mark's version.
+    package static func setReadState(sent id: MessageID, in channelID: ChannelID, by userID: UserID) -> Statement {
         let state = ReadState(
-            userID: message.authorID, channelID: message.channelID, lastMessageID: message.id, mentionCount: 0,
-            updatedAt: message.id.timestamp)
-        return setReadState(state, version: message.id.timestampMilliseconds, rewoundAt: 0)
+            userID: userID, channelID: channelID, lastMessageID: id, mentionCount: 0, updatedAt: id.timestamp)
+        return setReadState(state, version: 1, rewoundAt: 0)
+    }
+
+    package static func deleteReadStates(of userID: UserID) -> Statement {
+        Statement(Queries.deleteReadStates, [.id(userID)])
     }
 
     package static func deleteReadState(of userID: UserID, in channelID: ChannelID) -> Statement {
@@ -122,20 +130,23 @@ extension Statement {
             """, [.int8, .int8, .int8])
 
         // The lanes of a user and of a channel both write a mark. They lock its rows in one order, so they cannot deadlock.
+        // A batch has at most one ack of a user, because each waits for the one before.
         static let setReadState = PreparedQuery(
             "readStates.set",
             """
-            INSERT INTO read_states AS r (user_id, channel_id, last_message_id, mention_count, version)
-            SELECT DISTINCT ON (user_id, channel_id) user_id, channel_id, message_id, mention_count, version
+            INSERT INTO read_states AS r (user_id, channel_id, last_message_id, mention_count, version, rewound_at)
+            SELECT user_id, channel_id, max(message_id), min(mention_count), max(version), max(rewound_at)
             FROM unnest($1, $2, $3, $4, $5, $6) AS mark (user_id, channel_id, message_id, mention_count, version, rewound_at)
-            ORDER BY user_id, channel_id, version < max(rewound_at) OVER (PARTITION BY user_id, channel_id), message_id DESC, version DESC
-            ON CONFLICT (user_id, channel_id) DO UPDATE SET last_message_id = excluded.last_message_id,
-                mention_count = excluded.mention_count, version = greatest(r.version, excluded.version)
-            WHERE r.last_message_id < excluded.last_message_id AND excluded.version = (excluded.last_message_id >> 22) + 1420070400000
-                OR r.version < excluded.version AND (r.last_message_id <= excluded.last_message_id OR EXISTS (
-                    SELECT FROM unnest($1, $2, $6) AS mark (user_id, channel_id, rewound_at)
-                    WHERE mark.user_id = r.user_id AND mark.channel_id = r.channel_id AND rewound_at > r.version))
+            GROUP BY 1, 2 HAVING (SELECT is_deleted_person(is_bot, username) FROM users WHERE id = user_id) IS NOT TRUE ORDER BY 1, 2
+            ON CONFLICT (user_id, channel_id) DO UPDATE SET
+                last_message_id = greatest(excluded.last_message_id, CASE WHEN excluded.rewound_at <= r.rewound_at THEN r.last_message_id END),
+                mention_count = excluded.mention_count, version = greatest(r.version, excluded.version),
+                rewound_at = greatest(r.rewound_at, excluded.rewound_at)
+            WHERE r.version < excluded.version OR excluded.version = 1 AND r.last_message_id < excluded.last_message_id
             """, [.int8Array, .int8Array, .int8Array, .int4Array, .int8Array, .int8Array])
+
+        static let deleteReadStates = PreparedQuery(
+            "readStates.deleteAll", "DELETE FROM read_states WHERE user_id = $1", [.int8])
 
         static let deleteReadState = PreparedQuery(
             "readStates.delete", "DELETE FROM read_states WHERE user_id = $1 AND channel_id = $2", [.int8, .int8])

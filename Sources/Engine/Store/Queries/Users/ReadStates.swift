@@ -8,11 +8,19 @@ public struct StoredReadState: Sendable, Equatable {
     /// The count that the person's client supplied when it marked the channel unread by hand.
     public var markedCount: Int
     public var version: Int64
+    /// The version of the last manual ack, or 0. Only `UserLoading` reads it.
+    package var rewoundAt: Int64 = 0
     /// Where the channel itself stands.
     public var head = LogHead()
     public var lastPinAt: Timestamp?
     /// Whether the channel's last message is unread and deleted.
     package var hasDeletedTail = false
+}
+
+extension StoredReadState {
+    package init(_ state: ReadState, version: Int64, rewoundAt: Int64) {
+        self.init(state: state, markedCount: state.mentionCount, version: version, rewoundAt: rewoundAt)
+    }
 }
 
 /// Reads of read states. No count is stored: they are taken from the index of mentions.
@@ -66,6 +74,12 @@ public struct ReadStates: Sendable {
             userID: row["wanted.id"], channelID: channelID, lastMessageID: last, mentionCount: 0,
             updatedAt: last.timestamp)
         return StoredReadState(state: state, markedCount: row["k.mention_count"], version: row["k.version"])
+    }
+
+    static let ackColumns = Columns<StoredReadState> { row in
+        var stored = row.read(markColumns)
+        stored.rewoundAt = row["k.rewound_at"]
+        return stored
     }
 
     static let columns = Columns<StoredReadState> { row in
@@ -165,7 +179,7 @@ public struct ReadStates: Sendable {
 
         static let marks = PreparedQuery.forEach(
             "readStates.marks", order: 1, [.int4],
-            "SELECT \(markColumns) FROM read_states k WHERE user_id = wanted.id ORDER BY last_message_id DESC LIMIT $2")
+            "SELECT \(ackColumns) FROM read_states k WHERE user_id = wanted.id ORDER BY last_message_id DESC LIMIT $2")
 
         // OFFSET 0 fixes the order of the join. Without statistics the planner would read every channel for each person.
         static let list = PreparedQuery.forEach(

@@ -68,7 +68,7 @@ public struct UserLoading: Sendable {
             loaded[id] = LoadedUser(
                 user: user, relationships: try (relationships[id] ?? []).map(Relationships.columns.read),
                 directMessages: try (directMessages[id] ?? []).map(DirectMessages.columns.read),
-                readStates: try (readStates[id] ?? []).map(ReadStates.markColumns.read),
+                readStates: try (readStates[id] ?? []).map(ReadStates.ackColumns.read),
                 settings: try Settings.read(settings[id] ?? []),
                 guildIDs: guildIDs,
                 outbox: try (outbox[id] ?? []).map(Outbox.columns.read))
