@@ -103,9 +103,12 @@ import Testing
 
     @Test func aPictureBeyondTheMemoryOrTheTimeFailsAlone() throws {
         let (large, whole) = (Self.png(side: 4_000), ImageConversion(width: 4_000, height: 4_000, format: .webp))
-        let converter = ImageConverter(memory: 48 << 20)
-        #expect(throws: ImageConverter.Failure.self) { try converter.convert(large, whole) }
-        try converter.check()
+        let small = ImageConverter(memory: 48 << 20)
+        #expect(throws: ImageConverter.Failure.self) { try small.convert(large, whole) }
+        try small.check()
+        small.stopWorkers(idleFor: .zero)
+        // This one has enough memory, so that only the time can end the conversion.
+        let converter = ImageConverter()
         #expect(throws: ImageConverter.Failure.failed("it takes too long")) {
             try converter.convert(large, whole, seconds: 0)
         }
