@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import test from "node:test";
+import nodeTest from "node:test";
 import { ApiError, unreadableFileCode } from "../api/api";
 import type { Message } from "../model/types";
 import { flushPromises } from "../test/channel";
@@ -81,19 +81,33 @@ async function rest(): Promise<void> {
   for (let turn = 0; turn < 10; turn += 1) await flushPromises();
 }
 
-/** Holds the clock for one test, so that a busy machine ends no wait early. The returned function lets time pass. */
-function holdClock(context: { after(run: () => void): void }): (ms: number) => Promise<void> {
-  const clock = Date.now;
-  let now = clock();
-  Date.now = () => now;
-  context.after(() => {
-    Date.now = clock;
+/** A test in which time passes only by `pass`, so that a busy machine ends no wait early. Timers without a delay run as usual. */
+function test(name: string, run: (pass: (ms: number) => void) => void | Promise<void>): void {
+  nodeTest(name, async () => {
+    const real = { setTimeout, clearTimeout };
+    const realNow = Date.now;
+    const timers = new Set<{ due: number; fire(): void }>();
+    let now = realNow();
+    Date.now = () => now;
+    Object.assign(globalThis, {
+      setTimeout(fire: () => void, ms = 0) {
+        if (ms <= 1) return real.setTimeout(fire, ms);
+        const timer = { due: now + ms, fire };
+        timers.add(timer);
+        return timer;
+      },
+      clearTimeout: (timer: never) => timers.delete(timer) || real.clearTimeout(timer),
+    });
+    try {
+      await run((ms) => {
+        now += ms;
+        for (const timer of timers) if (timer.due <= now && timers.delete(timer)) timer.fire();
+      });
+    } finally {
+      Date.now = realNow;
+      Object.assign(globalThis, real);
+    }
   });
-  return async (ms) => {
-    now += ms;
-    await new Promise((done) => setTimeout(done, ms));
-    await rest();
-  };
 }
 
 test("what is written offline goes out once each, in order, from two tabs", async () => {
@@ -149,8 +163,7 @@ test("what was written before the disk was ready goes out once, and is kept unti
   assert.deepEqual([sender.stored, first.pending("1"), await storage.all()], [["early"], [], []]);
 });
 
-test("a lost answer is asked for again under the same nonce, and nothing overtakes it", async (context) => {
-  const pass = holdClock(context);
+test("a lost answer is asked for again under the same nonce, and nothing overtakes it", async (pass) => {
   const { storage, sender, first, write } = browser();
   await first.open(storage);
   sender.errors = ["silent"];
@@ -158,13 +171,13 @@ test("a lost answer is asked for again under the same nonce, and nothing overtak
   write("b");
   await rest();
   assert.deepEqual([sender.tried, first.pending("1").length], [["a"], 2]);
-  await pass(1100);
+  pass(1100);
+  await rest();
   assert.deepEqual([sender.tried, sender.stored, first.pending("1")], [["a", "a", "b"], ["a", "b"], []]);
 });
 
-test("a retry is not forgotten when its timer fires a millisecond early", async (context) => {
+test("a retry is not forgotten when its timer fires a millisecond early", async () => {
   const { storage, sender, first, write } = browser();
-  holdClock(context);
   let now = Date.now();
   await first.open(storage);
   sender.errors = [new ApiError(0, 0, "no answer")];
@@ -177,8 +190,7 @@ test("a retry is not forgotten when its timer fires a millisecond early", async 
   assert.deepEqual(sender.stored, ["a"]);
 });
 
-test("what failed for want of a line goes out as soon as there is one", async (context) => {
-  holdClock(context);
+test("what failed for want of a line goes out as soon as there is one", async () => {
   const { storage, sender, first, write } = browser();
   await first.open(storage);
   sender.errors = [new ApiError(0, 0, "no answer")];
@@ -218,8 +230,7 @@ test("a refusal stays with its reason and lets others pass; it goes out when ask
   assert.deepEqual([sender.stored, first.pending("1"), await storage.all()], [["c", "a"], [], []]);
 });
 
-test("slow mode is waited for", async (context) => {
-  const pass = holdClock(context);
+test("slow mode is waited for", async (pass) => {
   const { storage, sender, first, write } = browser();
   await first.open(storage);
   sender.errors = [new ApiError(429, 0, "slowly", {}, 0.3)];
@@ -228,7 +239,8 @@ test("slow mode is waited for", async (context) => {
   const [waiting] = first.pending("1");
   assert.equal(waiting?.state, "waits");
   assert.ok((waiting?.until ?? 0) > Date.now());
-  await pass(400);
+  pass(400);
+  await rest();
   assert.deepEqual(sender.stored, ["a"]);
 });
 
@@ -307,16 +319,19 @@ const upload = (blob = new Blob(["bytes"])) => ({
   files: [{ file: Object.assign(blob, { name: "clip" }) as File }],
 });
 
-test("an upload that takes long, or keeps failing, holds up no text", async () => {
+test("an upload that takes long, or keeps failing, holds up no text", async (pass) => {
   for (const trouble of ["slow" as const, new ApiError(0, 0, "no answer")]) {
     const { storage, sender, first, write } = browser();
     await first.open(storage);
     sender.errors = [trouble];
     first.send("1", upload());
     write("a");
+    while (sender.tried.length === 0) await flushPromises();
+    if (trouble === "slow") pass(1000);
     while (sender.stored.length === 0) await flushPromises();
     assert.deepEqual(sender.stored, ["a"]);
     sender.go();
+    pass(1000);
     while (first.pending("1").length > 0) await flushPromises();
     assert.deepEqual(sender.stored, ["a", "clip"]);
   }
