@@ -5,6 +5,7 @@ import signal
 import socket
 import time
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
 
 import httpx
 import pytest
@@ -171,22 +172,25 @@ def test_a_push_that_fails_is_sent_again(cluster, club, device):
 @pytest.mark.long
 def test_a_push_service_that_hangs_holds_up_nobody_else(own_cluster, device):
     cluster = own_cluster(1)
-    ada, ben = (Client(cluster.nodes[0].url).register() for _ in range(2))
-    channel = ada.post(f"/guilds/{ada.post('/guilds', {'name': 'Own'})['id']}/channels", {"name": "talk"})["id"]
-    ada.invite(ben, channel)
-    note = ada.send(channel, "note")
-    for one in ada, ben:
-        remind(one, note)
+    # More people wait than the job has workers.
+    ben, *waiting = (Client(cluster.nodes[0].url).register() for _ in range(21))
+    channel = ben.post(f"/guilds/{ben.post('/guilds', {'name': 'Own'})['id']}/channels", {"name": "talk"})["id"]
+    note = ben.send(channel, "note")
+    remind(ben, note)
     ben.put("/users/@me/push", device.subscription)
-    with socket.create_server(("127.0.0.1", 0)) as silent:
+    with socket.create_server(("127.0.0.1", 0)) as silent, ExitStack() as requests:
         silent.settimeout(TIMEOUT)
-        ada.put("/users/@me/push", {**device.subscription, "endpoint": f"http://127.0.0.1:{silent.getsockname()[1]}/topic"})
-        let_time_come(cluster, ada)
-        with silent.accept()[0]:
-            let_time_come(cluster, ben)
-            assert device.receive()["reminder"]["id"] == note["id"]
-            # Her first try has not timed out yet.
-            assert sql(cluster.database, f"SELECT count(*) FROM reminder_pushes WHERE user_id = {ada.id} AND due < created_at + '1 minute'") == "1"
+        for one in waiting:
+            ben.invite(one, channel)
+            remind(one, note)
+            one.put("/users/@me/push", {**device.subscription, "endpoint": f"http://127.0.0.1:{silent.getsockname()[1]}/{one.id}"})
+        let_time_come(cluster, *waiting)
+        for _ in waiting:
+            requests.enter_context(silent.accept()[0])
+        let_time_come(cluster, ben)
+        assert device.receive()["reminder"]["id"] == note["id"]
+        # None of their first tries has timed out yet.
+        assert sql(cluster.database, f"SELECT count(*) FROM reminder_pushes WHERE user_id <> {ben.id} AND due < created_at + '1 minute'") == "20"
 
 
 @pytest.mark.long

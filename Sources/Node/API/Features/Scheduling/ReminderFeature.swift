@@ -17,6 +17,7 @@ public struct ReminderFeature: Feature {
     private let reminders: Reminders
     private let client: WebPushClient
     private let sources: [Reminder.Kind: ReminderSource]
+    private let tasks = PushTasks()
 
     /// - Parameter sources: those of other features' subjects.
     public init(
@@ -34,6 +35,7 @@ public struct ReminderFeature: Feature {
         [
             Job("reminders.fire", due: .reminders, in: database) { try await fire($0.keys[1], of: $0.keys[0]) },
             Job("reminders.push", due: .reminderPushes, in: database) { try await push($0) },
+            Job("reminders.send") { await tasks.run() },
             Job("orphaned_entries.remove", due: .orphanedEntries, in: database) { try await removeOrphan($0) },
         ]
     }
@@ -108,21 +110,27 @@ public struct ReminderFeature: Feature {
     private func push(_ item: DueTable.Item) async throws {
         let (user, login) = (item.keys[0], item.keys[2])
         guard let (reminder, firedAt) = try await reminders.push(item) else { return }
-        if let device = try await client.subscriptions.find(of: login), var shown = try await show(reminder, to: user),
-            try await !services.reach(of: user).wantsQuiet
-        {
-            let text = try await pushText(of: reminder, shown, for: user)
-            shown["text"] = JSON.string(text.text)
-            if !text.phrases.isEmpty { shown["phrases"] = JSON.array(text.phrases.map(\.json)) }
-            let outcome = try await client.send(
-                ["type": "reminder", "reminder": .object(shown)], topic: "reminder \(reminder.id)", to: device,
-                of: login)
-            let age = (item.now.milliseconds - firedAt.milliseconds) / 1_000
-            if case .failed(_, let backoff) = outcome, age < Self.pushSeconds {
-                return try await reminders.postponePush(item, bySeconds: max(Self.firstRetrySeconds, age, backoff))
+        guard let device = try await client.subscriptions.find(of: login),
+            var shown = try await show(reminder, to: user), try await !services.reach(of: user).wantsQuiet
+        else { return try await reminders.finishPush(item) }
+        let text = try await pushText(of: reminder, shown, for: user)
+        shown["text"] = JSON.string(text.text)
+        if !text.phrases.isEmpty { shown["phrases"] = JSON.array(text.phrases.map(\.json)) }
+        let payload: JSON = ["type": "reminder", "reminder": .object(shown)]
+        let age = (item.now.milliseconds - firedAt.milliseconds) / 1_000
+        // The job's few workers must not wait for a push service. The request times out before the row is given out again.
+        tasks.start {
+            _ = await client.record(for: user) {
+                let outcome = try await client.send(payload, topic: "reminder \(reminder.id)", to: device, of: login)
+                if case .failed(_, let backoff) = outcome, age < Self.pushSeconds {
+                    let least = outcome == .busy ? 1 : Self.firstRetrySeconds
+                    try await reminders.postponePush(item, bySeconds: max(least, age, backoff))
+                } else {
+                    try await reminders.finishPush(item)
+                }
+                return outcome
             }
         }
-        try await reminders.finishPush(item)
     }
 
     private func pushText(of reminder: Reminder, _ shown: JSONObject, for user: UserID) async throws -> PushText {
