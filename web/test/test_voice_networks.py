@@ -3,17 +3,20 @@
 test/run gives them a network namespace of their own, whose addresses are HOST and HOST_V6.
 """
 
+import base64
 import os
 import shutil
 import subprocess
 import time
 from contextlib import ExitStack
+from pathlib import Path
 
 import pytest
 from support.media_line import MediaLine
 from support.nodes import Cluster, free_port, serve
 from support.people import CHROMIUM, FLAGS
 from support.webdriver import FirefoxWithSpeakers
+from test_voice_speech import hears_nothing_for_ten_seconds, speech
 from voices import button, gather, grows, guest, hears, hears_only_on_the_left, join, needs_guests, sees, share, stands_still, stats, total, uploaded_layers, watch
 
 HOST, HOST_V6 = "10.77.0.1", "fd77::1"
@@ -256,6 +259,20 @@ def test_firefox_is_told_why_it_cannot_call_its_own_machine(node, come, address,
     ada.until(lambda: bool(ada.texts("[aria-label='Search messages']")), True)
     ada.press("Lounge")
     ada.until(lambda: cause in "".join(ada.texts(".toasts")), True)
+
+
+def test_firefox_sends_speech_and_no_typing(node, come, tmp_path):
+    files = {name: base64.b64encode(Path(path).read_bytes()).decode() for name, path in speech("files", tmp_path).items()}
+    started = node({"listen": f"{HOST}:0"})
+    ada, ben = come("ada", started, "firefox"), come("ben", started, "chromium")
+    gather(ada, ben, sound="recording", autoSensitivity=True)
+    join(ada)
+    join(ben)
+    ada.until(lambda: ada.page.evaluate("() => 'play' in window"), True)
+    ada.page.evaluate("(file) => play(file)", files["speech"])
+    hears(ben)
+    ada.page.evaluate("(file) => play(file)", files["typing"])
+    hears_nothing_for_ten_seconds(ben)
 
 
 def rejoin(person):

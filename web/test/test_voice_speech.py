@@ -53,16 +53,20 @@ def two(server, playing, people):
     return ada, ben
 
 
+def hears_nothing_for_ten_seconds(person):
+    stands_still(person)
+    energy, samples = total(person, "audio", "totalAudioEnergy"), total(person, "audio", "totalSamplesReceived")
+    person.until(lambda: total(person, "audio", "totalSamplesReceived") > samples + 10 * 48_000, True)
+    assert total(person, "audio", "totalAudioEnergy") - energy < 0.001
+
+
 @pytest.mark.parametrize("sound", ["typing"])
 def test_typing_is_not_sent(two):
     ada, ben = two
     assert "speech-model" not in (ROOT / "web/dist/sw.js").read_text()
     with ada.page.expect_request_finished(lambda request: "speech-model" in request.url):
         join(ada)
-    stands_still(ben)
-    energy, samples = total(ben, "audio", "totalAudioEnergy"), total(ben, "audio", "totalSamplesReceived")
-    ben.until(lambda: total(ben, "audio", "totalSamplesReceived") > samples + 10 * 48_000, True)
-    assert total(ben, "audio", "totalAudioEnergy") - energy < 0.001
+    hears_nothing_for_ten_seconds(ben)
     ada.page.get_by_role("link", name="Voice settings").click()
     ada.page.get_by_role("switch", name="Automatic input sensitivity").uncheck()
     hears(ben)

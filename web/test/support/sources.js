@@ -32,6 +32,20 @@ const sources = {
     return player;
   },
 
+  /** Silent until a test gives `play` a sound file in Base64, which then repeats. */
+  recording(audio) {
+    const output = new GainNode(audio);
+    let player;
+    window.play = async (file) => {
+      const buffer = await audio.decodeAudioData(Uint8Array.from(atob(file), (one) => one.charCodeAt(0)).buffer);
+      player?.stop();
+      player = new AudioBufferSourceNode(audio, { buffer, loop: true });
+      player.connect(output);
+      player.start();
+    };
+    return output;
+  },
+
   microphone(kind) {
     const audio = new AudioContext();
     const output = new MediaStreamAudioDestinationNode(audio, { channelCount: 1 });
