@@ -19,6 +19,7 @@ def environment(options: Options) -> dict[str, str]:
     variables = {
         "FLUX_SEED": os.environ.get("FLUX_SEED", str(options.seed)),
         "FLUX_TEST_LONG": str(int(options.level == "long")),
+        "FLUX_TEST_SLOW": os.environ.get("FLUX_TEST_SLOW", "1"),
         "FLUX_FUZZ": "full" if options.fuzz else os.environ.get("FLUX_FUZZ", "" if options.level == "long" else "quick"),
         "TSAN_OPTIONS": f"halt_on_error=1 suppressions='{ROOT}/scripts/tsan.suppressions' {os.environ.get('TSAN_OPTIONS', '')}",
     }

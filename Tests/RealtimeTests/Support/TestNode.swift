@@ -78,6 +78,8 @@ final class TestNode: Sendable {
         // A loaded machine must not look like a lender that is not there.
         settings.lenderTimeout = 30_000
         settings.sendBatching = batching
+        var (limits, laneLimits) = (limits, laneLimits)
+        (limits.overload, laneLimits.overload) = (.lenient, .lenient)
         let realtime = try Realtime(
             on: Realtime.Foundations(
                 system: system, mesh: mesh, database: database,

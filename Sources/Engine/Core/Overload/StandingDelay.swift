@@ -2,7 +2,7 @@
 /// A value without I/O; times are in milliseconds.
 package struct StandingDelay: Sendable {
     /// The delay that a queue may have, and how long it may exceed it.
-    package struct Rule: Sendable {
+    package struct Rule: Sendable, Hashable {
         package var target: UInt64
         package var interval: UInt64
 
@@ -10,12 +10,8 @@ package struct StandingDelay: Sendable {
             (self.target, self.interval) = (target, interval)
         }
 
-        /// The rule of a node. Everything takes ten times as long without optimisation.
-        #if DEBUG
-            package static let node = Rule(target: 1_000, interval: 5_000)
-        #else
-            package static let node = Rule()
-        #endif
+        /// For tests and the demo, where everything takes ten times as long: they are not optimised, and share their machine.
+        package static let lenient = Rule(target: 1_000, interval: 5_000)
     }
 
     package let rule: Rule

@@ -7,12 +7,12 @@ import NIOCore
 /// The shell of `SendThrottle`: measures its loop's lag while there are sends. Confined to its loop.
 final class LoopLoad {
     private unowned let loop: RealtimeLoop
-    private var throttle = SendThrottle(rule: .node)
+    private var throttle: SendThrottle
     private var isMeasuring = false
     private var laneIsLateUntil: UInt64 = 0
     private let shedSends = Counter(label: "flux_shed_total", dimensions: [("kind", "send")])
 
-    init(loop: RealtimeLoop) { self.loop = loop }
+    init(loop: RealtimeLoop) { (self.loop, throttle) = (loop, SendThrottle(rule: loop.limits.overload)) }
 
     var sendsNeedRoom: Bool { throttle.needsRoom(at: loop.now) || loop.now < laneIsLateUntil }
 
@@ -22,7 +22,7 @@ final class LoopLoad {
         let now = loop.now
         if throttle.allows(guild, at: now) {
             guard !throttle.isQuiet(guild, at: now), loop.services.lanes.isOverloaded(slot) else { return }
-            laneIsLateUntil = now + StandingDelay.Rule.node.interval
+            laneIsLateUntil = now + loop.limits.overload.interval
         }
         shedSends.increment()
         throw .overloaded

@@ -75,7 +75,7 @@ final class LoopSessions {
 
     private func beginOpenings() {
         openings.yields = loop.load.sendsNeedRoom
-        if openings.delay(at: loop.now) > StandingDelay.Rule.node.target { services.askForRoom() }
+        if openings.delay(at: loop.now) > services.limits.overload.target { services.askForRoom() }
         while let key = openings.next(at: loop.now) {
             guard let session = sessions[key] else {
                 openings.finished()
@@ -140,7 +140,7 @@ final class LoopSessions {
     }
 
     private func sweepOpenings(at now: UInt64) {
-        let interval = StandingDelay.Rule.node.interval
+        let interval = services.limits.overload.interval
         for key in openings.shed(after: Self.longestWait, at: now) {
             guard let session = sessions[key] else { continue }
             shedOpenings.increment()

@@ -1,3 +1,5 @@
+import FluxCore
+
 /// Bounds of sessions.
 public struct SessionLimits: Sendable {
     /// How long a session waits for its client, in milliseconds.
@@ -17,6 +19,7 @@ public struct SessionLimits: Sendable {
     public var concurrentOpenings = 256
     /// How many sessions may wait for their turn on one loop; beyond, clients are told to come back.
     public var waitingOpenings = 20_000
+    package var overload = StandingDelay.Rule()
 
     public init() {}
 }

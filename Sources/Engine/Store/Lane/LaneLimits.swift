@@ -1,9 +1,12 @@
+import FluxCore
+
 /// The bounds of one lane (I8).
 public struct LaneLimits: Sendable, Hashable {
     /// Mutations that a lane holds, those in flight included. At the bound `append` refuses.
     public var rows: Int = 100_000
     /// Memory that a lane's mutations hold.
     public var bytes: Int = 64 << 20
+    package var overload = StandingDelay.Rule()
     /// Nothing is accepted while the oldest mutation is older than this.
     public var age: Duration = .seconds(30)
     /// A mutation that has waited this long and is in no batch in flight is withdrawn.

@@ -34,7 +34,7 @@ final class LaneWriter: Sendable {
         self.configuration = configuration
         fence = LaneFence(identity: identity, lane: number)
         lane = Locked(Lane(limits: limits))
-        backlog = Locked(CommitBacklog(batchRows: limits.batchRows, rule: .node))
+        backlog = Locked(CommitBacklog(batchRows: limits.batchRows, rule: limits.overload))
         drainTime = limits.drain
         wakeup = try Wakeup()
         metrics = LaneMetrics(lane: number)

@@ -24,7 +24,7 @@ package final class ReadAdmission: Sendable {
     ///   - guildOfChannel: answers from memory, or not at all.
     ///   - metric: the name of the gauge of waiting reads.
     package init(
-        concurrency: Int, rule: StandingDelay.Rule = .node, mustYield: @escaping @Sendable () -> Bool = { false },
+        concurrency: Int, rule: StandingDelay.Rule = .init(), mustYield: @escaping @Sendable () -> Bool = { false },
         guildOfChannel: @escaping @Sendable (ChannelID) -> GuildID? = { _ in nil },
         metric: String = "flux_reads_waiting"
     ) {

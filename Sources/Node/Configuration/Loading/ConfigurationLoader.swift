@@ -1,3 +1,5 @@
+import FluxCore
+
 /// Puts a node's configuration together: defaults, under the file, under the environment, under the command line.
 ///
 /// All problems are found in one pass, so that a file is mended once and not line by line.
@@ -20,7 +22,9 @@ public struct ConfigurationLoader: Sendable {
     }
 
     /// Variables with our prefix that are no keys of the configuration.
-    static let reservedVariables: Set<String> = ["FLUX_CONFIG", "FLUX_FUZZ", "FLUX_ADMIN", RehearsedWire.variable]
+    static let reservedVariables: Set<String> = [
+        "FLUX_CONFIG", "FLUX_FUZZ", "FLUX_ADMIN", RehearsedWire.variable, StandingDelay.Rule.variable,
+    ]
 
     private let file: String?
     private let environment: [String: String]

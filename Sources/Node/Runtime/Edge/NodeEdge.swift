@@ -80,10 +80,10 @@ package struct NodeEdge: Sendable {
         services.messageLength = { shared.current(\.chat.messageLength) }
         let concurrentReads = 16 * max(2, engine.system.mesh.count)
         let socketReads = ReadAdmission(
-            concurrency: concurrentReads, guildOfChannel: { realtime.knownGuild(of: $0) },
+            concurrency: concurrentReads, rule: .node, guildOfChannel: { realtime.knownGuild(of: $0) },
             metric: "flux_socket_reads_waiting")
         admission = ReadAdmission(
-            concurrency: concurrentReads, mustYield: { realtime.needsRoom || socketReads.isOverloaded },
+            concurrency: concurrentReads, rule: .node, mustYield: { realtime.needsRoom || socketReads.isOverloaded },
             guildOfChannel: { realtime.knownGuild(of: $0) })
         services.admission = admission
         services.mediaBase = MediaBase(address.origin, signer: engine.proxySigner)

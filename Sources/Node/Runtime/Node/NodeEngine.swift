@@ -66,9 +66,11 @@ struct NodeEngine: Sendable {
             limits: sessionLimits(configuration.limits),
             settings: settings,
             makeLanes: { onOutcomes in
-                try LanePool(
+                var limits = LaneLimits()
+                limits.overload = .node
+                return try LanePool(
                     configuration: store.configuration, identity: registration.identity,
-                    lanes: configuration.database.lanes, logger: logger, onOutcomes: onOutcomes)
+                    lanes: configuration.database.lanes, limits: limits, logger: logger, onOutcomes: onOutcomes)
             })
         var foundations = ClusterDependencies(
             realtime: realtime, heartbeats: store.control, leases: store.leases, logger: logger)
@@ -99,6 +101,7 @@ struct NodeEngine: Sendable {
 
     private static func sessionLimits(_ limits: NodeConfiguration.Limits) -> SessionLimits {
         var result = SessionLimits()
+        result.overload = .node
         result.resumeMilliseconds = UInt64(TimeAmount(limits.sessionResume).nanoseconds / 1_000_000)
         result.replayEvents = limits.replayEvents
         result.replayBytes = limits.replayBytes
