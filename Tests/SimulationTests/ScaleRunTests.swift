@@ -24,8 +24,8 @@ import Testing
         var model = ScaleModel()
         (model.nodes, model.loops, model.load, model.nodeCost) = (2, 1, 0, 1)
         var storm = ReturnStorm(model, seed: 1)
-        let time = storm.run(sessions: 24_000)
+        let time = storm.run(sessions: 25_000)
         #expect(storm.refusals > 2_000)
-        #expect(time > .seconds(23))
+        #expect(time > .seconds(24))
     }
 }

@@ -65,8 +65,7 @@ public final class RealtimeServices: Sendable {
     private let draining = Atomic<Bool>(false)
     private let roomNeededUntil = Atomic<UInt64>(0)
     private let openingManyUntil = Atomic<UInt64>(0)
-    private let returningGuilds = Atomic<Int>(0)
-    /// How many large guilds this node is reading from Postgres.
+    /// How many large guilds this node is reading from Postgres, and for how many guilds' new owners its relays wait.
     let loadingGuilds = Atomic<Int>(0)
     private let apart = Atomic<Bool>(false)
     private let members = NIOLockedValueBox<[NodeID: Health]?>(nil)
@@ -152,11 +151,6 @@ public final class RealtimeServices: Sendable {
     var isOpeningMany: Bool { clock.milliseconds < openingManyUntil.load(ordering: .relaxed) }
 
     func noteManyOpenings() { openingManyUntil.store(clock.milliseconds + 500, ordering: .relaxed) }
-
-    /// Whether a relay of this node waits for a guild's new owner to continue its stream.
-    var isGuildReturning: Bool { returningGuilds.load(ordering: .relaxed) > 0 }
-
-    func addReturningGuilds(_ count: Int) { returningGuilds.add(count, ordering: .relaxed) }
 
     /// This node's number, which is part of its ids.
     var nodeID: UInt16 { system.identity.id.rawValue }

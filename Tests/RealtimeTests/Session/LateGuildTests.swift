@@ -167,7 +167,7 @@ import Testing
             let other = (node.mesh.index(of: StreamKey.guild(guild.id).slot) + 1) % node.mesh.count
             let seen: [[String]] = await withCheckedContinuation { continuation in
                 node.realtime.services.run(on: other) { loop in
-                    let deadline = loop.now
+                    let deadline = loop.now + 60_000
                     let waiters: [(name: String, user: UserID, until: UInt64)] = [
                         ("in flight", member.userID, deadline), ("queued", member.userID, deadline),
                         ("patient", owner.userID, .max),
@@ -186,7 +186,7 @@ import Testing
                         }
                     }
                     var steps: [[String]] = []
-                    for late: UInt64 in [4_000, 4_001, 5_000] {
+                    for late: UInt64 in [0, 1, 1_000] {
                         loop.guildOpenings.expire(at: deadline + late)
                         steps.append(answers.withLockedValue { $0 })
                     }

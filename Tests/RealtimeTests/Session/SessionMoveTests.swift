@@ -204,7 +204,7 @@ import Testing
         try await TestCluster.run(nodes: 2) { cluster in
             let (first, member, session) = try await sessionOfADeadNode(in: cluster)
             await withTaskGroup { group in
-                for _ in 0..<StrandedStep.concurrentSearches * 5 {
+                for _ in 0..<LoopArrivals<RealtimeLoop>.concurrentSearches * 5 {
                     group.addTask {
                         let client = TestClient(node: first, caller: member, loop: 0)
                         do {

@@ -9,21 +9,18 @@ import OrderedCollections
 final class PresenceQuestions: @unchecked Sendable {
     /// How many members of a slot share a call. A call for each would take most of a large guild's loop after a take-over.
     private static let batchSize = 32
+    private static let concurrentCalls = 32
 
     private weak var home: GuildHome?
     private var unasked: OrderedDictionary<Slot, OrderedSet<UserID>> = [:]
     private var inFlight = 0
-    private var pace: PresencePace
 
-    init(of home: GuildHome) {
-        self.home = home
-        pace = PresencePace(ownerBeganAt: home.presenceBacklog.beganAt)
-    }
+    init(of home: GuildHome) { self.home = home }
 
     /// Whether a member list would show people as offline only because they have not been asked yet.
     var isLearning: Bool { inFlight > 0 && isPatient }
 
-    private var isPatient: Bool { home.map { pace.isPatient(at: $0.loop.now) } ?? false }
+    private var isPatient: Bool { home.map { $0.loop.now < $0.presenceBacklog.beganAt + ClientTimeout.total } ?? false }
 
     /// Asks those of these members of whom nothing is known.
     func ask(_ users: [UserID]) {
@@ -42,10 +39,7 @@ final class PresenceQuestions: @unchecked Sendable {
     private func enqueue(_ users: [UserID]) {
         guard let home, home.isCurrent else { return }
         for userID in users { unasked[Slot(of: userID), default: []].append(userID) }
-        let memberCount = home.state?.members.count ?? 0
-        let concurrent = pace.concurrentCalls(
-            memberCount: memberCount, isLoopOpeningMany: home.loop.sessions.isOpeningMany, at: home.loop.now)
-        while inFlight < concurrent, !unasked.isEmpty {
+        while inFlight < Self.concurrentCalls, !unasked.isEmpty {
             // The slots take turns, so that one without an owner holds up no other.
             var (slot, waiting) = unasked.removeFirst()
             let batch = (0..<min(Self.batchSize, waiting.count)).map { _ in waiting.removeLast() }
@@ -56,9 +50,6 @@ final class PresenceQuestions: @unchecked Sendable {
                 UserCalls.presenceInGuild, on: .user(batch[0]),
                 GuildPresenceRequest(guildID: home.guildID, others: Array(batch.dropFirst())), replyOn: home.loop.index
             ) { self.heard($0, from: batch, known: known) }
-        }
-        if !unasked.isEmpty, pace.isPatient(at: home.loop.now), memberCount > PresenceBacklog.smallGuild {
-            home.loop.sessions.expectLag()
         }
     }
 

@@ -9,10 +9,8 @@ final class LoopGuildOpenings {
     typealias Completion = @Sendable (Result<GuildOpening?, CallError>) -> Void
 
     /// A session that gives up on a slow owner lists the guild as unavailable, and retries after READY.
-    static let timeout: TimeAmount = .seconds(10)
+    static let timeout: TimeAmount = .milliseconds(Int64(ClientTimeout.guildCall))
     private static let batchSize = 128
-    /// How long after its deadline a request still waits for a call in flight, in milliseconds.
-    private static let grace: UInt64 = 4_000
 
     private unowned let loop: RealtimeLoop
     /// The first ones of each guild are in flight. One that has expired has no completion.
@@ -20,9 +18,9 @@ final class LoopGuildOpenings {
 
     init(loop: RealtimeLoop) { self.loop = loop }
 
-    /// - Parameter deadline: after this time, the request fails instead of waiting for another call.
+    /// - Parameter deadline: after this time, the request fails.
     func open(_ id: GuildID, _ request: GuildOpeningRequest, until deadline: UInt64, completion: @escaping Completion) {
-        guard max(loop.now, Self.grace) - Self.grace <= deadline else { return completion(.failure(.timedOut)) }
+        guard loop.now <= deadline else { return completion(.failure(.timedOut)) }
         waiting[id, default: []].append((request, deadline, completion))
         if waiting[id]?.count == 1 { ask(id) }
     }
@@ -39,12 +37,9 @@ final class LoopGuildOpenings {
         guard let all = waiting.removeValue(forKey: id) else { return }
         // After a failure, those behind the batch would only wait for the same owner again.
         let count = (try? result.get().entries.count) ?? all.count
-        let (rest, now) = (all.dropFirst(count), loop.now)
-        if rest.contains(where: { $0.deadline > now }) {
-            waiting[id] = rest.filter { $0.deadline > now }
-            ask(id)
-        }
-        for waiter in rest where waiter.deadline <= now { waiter.completion?(.failure(.timedOut)) }
+        let rest = all.dropFirst(count).filter { $0.completion != nil }
+        waiting[id] = rest.isEmpty ? nil : rest
+        ask(id)
         for (index, waiter) in all.prefix(count).enumerated() {
             let answer = result.map { $0[index] }
             waiter.completion?(answer)
@@ -56,9 +51,8 @@ final class LoopGuildOpenings {
 
     /// Once a second. A call's whole timeout on top of READY's deadline would exceed the client's timeout.
     func expire(at now: UInt64) {
-        guard now > Self.grace else { return }
         for (id, all) in waiting {
-            for index in all.indices where all[index].deadline < now - Self.grace {
+            for index in all.indices where all[index].deadline < now {
                 waiting[id]?[index].completion = nil
                 all[index].completion?(.failure(.timedOut))
             }

@@ -4,16 +4,11 @@ import FluxCommands
 import FluxCore
 import FluxStore
 import Metrics
-import Synchronization
 
 /// The sessions of one event loop: begins, resumes, moves and ends them. Confined to its loop.
 final class LoopSessions {
 
     typealias Completion = (Result<any SessionHandle, SessionRefusal>) -> Void
-
-    /// How long a session waits for its turn to open, in milliseconds. One that is shed comes back on a new connection, which costs
-    /// nearly as much as its opening and so delays the others further. Hence this is close to the 30 s that the web client waits.
-    private static let longestWait: UInt64 = 20_000
 
     private unowned let loop: RealtimeLoop
     private let services: RealtimeServices
@@ -23,6 +18,8 @@ final class LoopSessions {
     private var openings: OpeningQueue<SessionKey>
     /// The sessions that have a place among the openings, and since when.
     private var places: [SessionKey: UInt64] = [:]
+    /// Openings that have begun and not finished, with or without a place.
+    private var begun = 0
     private var isSortingOpenings = false
     private let shedOpenings = Counter(label: "flux_shed_total", dimensions: [("kind", "opening")])
     /// Callbacks that wait for sessions on their way to this loop.
@@ -39,7 +36,7 @@ final class LoopSessions {
     var connectedUsers: [UserID] { sessions.values.compactMap { $0.isDetached ? nil : $0.userID } }
     var detachedCount: Int { sessions.values.reduce(0) { $0 + ($1.isDetached ? 1 : 0) } }
     var watchingCount: Int { sessions.values.count { $0.watchList != nil } }
-    var isOpeningMany: Bool { places.count > openings.concurrent / 8 }
+    var unfinishedOpenings: Int { openings.waitingCount + begun }
     subscript(key: SessionKey) -> Session? { sessions[key] }
 
     // MARK: Identify
@@ -53,6 +50,7 @@ final class LoopSessions {
         }
         let key = SessionKey(nodeID: services.nodeID, random: UInt64.random(in: 0...UInt64.max))
         guard !services.isDraining else { return completion(.failure(.invalidSession(resumable: false))) }
+        loop.arrivals.admission.identified()
         guard openings.enqueue(key, at: loop.now) else {
             shedOpenings.increment()
             // After INVALID_SESSION a client would identify again at once.
@@ -66,17 +64,10 @@ final class LoopSessions {
         beginOpenings()
     }
 
-    var hasRoomToOpen: Bool { openings.hasRoom }
-
-    func expectOpening() { openings.expect() }
-
-    /// A large guild has much to do on this loop, so a dead node's clients come after it.
-    func expectLag() { openings.expectLag() }
-
     private func beginOpenings() {
         openings.yields = loop.load.sendsNeedRoom
         if openings.delay(at: loop.now) > services.limits.overload.target { services.askForRoom() }
-        while let key = openings.next(at: loop.now) {
+        while let key = openings.next() {
             guard let session = sessions[key] else {
                 openings.finished()
                 continue
@@ -87,9 +78,10 @@ final class LoopSessions {
                 continue
             }
             places[key] = loop.now
+            begun += 1
             actor.assumeIsolated { $0.beginOpening() }
         }
-        if isOpeningMany { services.noteManyOpenings() }
+        if places.count > openings.concurrent / 8 { services.noteManyOpenings() }
         sortOpenings()
         loop.arrivals.beginStranded()
     }
@@ -134,14 +126,15 @@ final class LoopSessions {
 
     /// READY has left, or the session could not be opened.
     func openingFinished(_ key: SessionKey) {
-        if sessions[key]?.phase == .ready { openings.noteOpened() }
-        if places.removeValue(forKey: key) == nil { openings.slowFinished() } else { openings.finished() }
+        if sessions[key]?.phase == .ready { loop.arrivals.admission.opened() }
+        if places.removeValue(forKey: key) != nil { openings.finished() }
+        begun -= 1
         beginOpenings()
     }
 
     private func sweepOpenings(at now: UInt64) {
         let interval = services.limits.overload.interval
-        for key in openings.shed(after: Self.longestWait, at: now) {
+        for key in openings.shed(after: ClientTimeout.queue, at: now) {
             guard let session = sessions[key] else { continue }
             shedOpenings.increment()
             end(session, with: .unknownError)
@@ -149,14 +142,14 @@ final class LoopSessions {
         // Those that only wait for a slow guild must not keep new connections of other guilds out.
         for (key, since) in places where now > since + 2 * interval && sessions[key]?.isAnnounced == true {
             places[key] = nil
-            openings.becameSlow()
+            openings.finished()
         }
-        openings.tick(at: now)
-        if services.loadingGuilds.load(ordering: .relaxed) > 0 { expectLag() }
+        // A timer overtakes the loop's queue, so it would not see the lag.
         services.mesh.post(to: loop.index) {
-            if let loop = RealtimeLoop.current { loop.sessions.openings.observe(lag: loop.now - min(now, loop.now)) }
+            guard let loop = RealtimeLoop.current else { return }
+            loop.arrivals.admission.tick(lag: loop.now - min(now, loop.now), at: now)
+            loop.sessions.beginOpenings()
         }
-        beginOpenings()
     }
 
     // MARK: Resume

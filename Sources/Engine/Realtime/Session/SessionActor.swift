@@ -23,10 +23,7 @@ distributed actor SessionActor: KeyedActor {
     private static let concurrentGuilds = 16
 
     /// How long an owner is waited for, in milliseconds.
-    private static let timeout: UInt64 = 30_000
-    /// For how many milliseconds after IDENTIFY a READY waits for a guild. The time in `OpeningQueue` counts, because the web
-    /// client gives up after 30 s, and its new connection would add to the load.
-    private static let readyTimeout: UInt64 = 15_000
+    private static let timeout = ClientTimeout.total
     /// How long a guild is left alone that could not be had, in milliseconds: at first, and after many times at most.
     private static let backoffs = (first: 250, longest: 4_000)
 
@@ -218,7 +215,7 @@ distributed actor SessionActor: KeyedActor {
             request.readChannels = read[id]?.map(\.channelID) ?? []
             return request
         }
-        let deadline = max(session.identifiedAt + Self.readyTimeout, loop.now + 1_000)
+        let deadline = max(session.identifiedAt + ClientTimeout.answer, loop.now + ClientTimeout.backlog)
         // A task group would cost a trip through another thread.
         if ids.count == 1 { return [(ids[0], await ask(ids[0], request: request(ids[0]), until: deadline))] }
         var answers: [GuildID: Answer] = [:]

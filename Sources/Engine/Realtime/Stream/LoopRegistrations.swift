@@ -9,7 +9,7 @@ final class LoopRegistrations {
     /// How often the queue is looked at while streams wait.
     private static let retryInterval: TimeAmount = .milliseconds(100)
     /// A guild's new owner may be slow, and a retry would make it read all listeners and its channels' logs again.
-    private static let returningTimeout: TimeAmount = .seconds(15)
+    private static let returningTimeout: TimeAmount = .milliseconds(Int64(ClientTimeout.answer))
 
     /// The sessions of this node that listen to a stream.
     private struct Listeners {
@@ -39,7 +39,7 @@ final class LoopRegistrations {
 
     private func askNext() {
         // Thousands of loading users would take the processor from the guild that a dead node's clients wait for.
-        queue.holdUsers(loop.arrivals.strandedCount > 0 && services.isGuildReturning, at: loop.now)
+        queue.holdUsers(loop.arrivals.strandedCount > 0 && loop.isGuildLoading, at: loop.now)
         while let key = queue.next(at: loop.now, { [loop] in Self.prospect(of: $0, on: loop) }) {
             guard let relay = loop.relays.returning(key) else { continue }
             let (registration, position, view) = (relay.registration, relay.position, relay.view)
@@ -83,9 +83,9 @@ final class LoopRegistrations {
         request.hearsPresences = listeners.hearPresences
         let (services, asked) = (services, loop.now)
         let isGuildReturning = key.kind == .guild && position != nil
-        if isGuildReturning { services.addReturningGuilds(1) }
+        if isGuildReturning { services.loadingGuilds.add(1, ordering: .relaxed) }
         let finished: @Sendable (Result<RelayWelcome, CallError>) -> Void = { result in
-            if isGuildReturning { services.addReturningGuilds(-1) }
+            if isGuildReturning { services.loadingGuilds.subtract(1, ordering: .relaxed) }
             guard let loop = RealtimeLoop.current else { return }
             defer { if position != nil { loop.registrations.finished(key) } }
             switch result {

@@ -14,8 +14,6 @@ struct RegistrationQueue {
 
     /// A guild takes longer to load than a user.
     private static let placesOfAGuild = 2
-    /// In milliseconds. A large guild on a busy machine can take over 20 s to load, and loading users would slow it further.
-    private static let longestHold: UInt64 = 30_000
 
     /// How many users' streams are asked for at a time.
     let places: Int
@@ -52,7 +50,7 @@ struct RegistrationQueue {
     /// While it is wanted, only guilds get their turn. A guild that never loads holds the waiting users once, for a limited time.
     mutating func holdUsers(_ isWanted: Bool, at now: UInt64) {
         heldSince = users.isEmpty ? nil : heldSince ?? (isWanted ? now : nil)
-        holdsUsers = isWanted && now <= (heldSince ?? now) + Self.longestHold
+        holdsUsers = isWanted && now <= (heldSince ?? now) + ClientTimeout.total
     }
 
     /// Returns the stream to ask for, if there is one and a place for it. Guilds go first, because they carry the messages.

@@ -139,6 +139,7 @@ final class ChatClient {
             let key = SessionKey(nodeID: node.id.rawValue, random: world.lastSession)
             let session = ChatSession(key, client: self, connection: connection, node: node)
             self.session = session
+            node.arrivals.admission.identified()
             session.open()
         }
     }

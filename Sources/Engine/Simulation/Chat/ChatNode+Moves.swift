@@ -12,6 +12,7 @@ extension ChatNode: SessionMoveHost {
 
         var userID: UserID { client.userID }
         var waited: UInt64 { 0 }
+        var skipsSearch: Bool { false }
 
         func mayResume(from loginID: LoginID?) -> Bool { true }
         func sendQueued() -> Bool { false }
@@ -25,6 +26,8 @@ extension ChatNode: SessionMoveHost {
     var limits: SessionLimits {
         var limits = SessionLimits()
         limits.resumeMilliseconds = ChatSession.timeout
+        // So that a few returning clients already have to wait.
+        limits.concurrentOpenings = 8
         return limits
     }
 
@@ -45,9 +48,8 @@ extension ChatNode: SessionMoveHost {
     func reaches(_ node: NodeID) -> Bool { world.nodes[node]?.isRunning == true }
     func isOver(_ node: NodeID) -> Bool { world.cluster.isOver(node, at: id) }
     func hasDied(_ node: NodeID) -> Bool { isOver(node) }
-    /// Openings cost nothing here, so the room follows the clock.
-    var openingRoom: OpeningRoom { [.full, .guildIsLoading, .free, .free, .free][Int(now / 1_000 % 5)] }
-    func expectOpening() {}
+    var unfinishedOpenings: Int { sessions.values.count { $0.phase == .opening } }
+    var isGuildLoading: Bool { false }
 
     func send(_ message: SessionMoveMessage, to peer: NodeID) -> Bool {
         world.send(from: self, to: peer) { [id] in $0.receive(message, from: id) }

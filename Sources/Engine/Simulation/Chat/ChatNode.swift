@@ -159,6 +159,7 @@ final class ChatNode {
         }
         checkBounds()
         relays.sweep(at: now, mayDeliver: mayDeliver)
+        arrivals.admission.tick(lag: 0, at: now)
         arrivals.sweep(at: now)
         for session in sessions.values.sorted(by: { $0.number < $1.number }) { session.sweep() }
         for (peer, heads) in relays.takeHeads().sorted(by: { $0.key < $1.key }) {

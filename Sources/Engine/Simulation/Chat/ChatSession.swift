@@ -87,6 +87,7 @@ final class ChatSession: StreamSubscriber {
             guard let snapshots else { return end(tellingClient: true) }
             if isWrong { for guild in guilds where snapshots.guilds[guild.id] != nil { subscribe(to: guild.key) } }
             phase = .ready
+            node.arrivals.admission.opened()
             let ready = StreamEvent(kind: .ready, body: [])
             let sequence = ring.append(ready)
             deliver { $0.opened(snapshots, sequence: sequence) }

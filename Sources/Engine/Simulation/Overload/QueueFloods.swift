@@ -60,7 +60,7 @@ enum QueueFloods {
                 if request.guild == quiet { return "an opening of the quiet guild was shed" }
                 shed += 1
             }
-            let round = (0..<places).compactMap { _ in queue.next(at: now) }
+            let round = (0..<places).compactMap { _ in queue.next() }
             if isFlood, round.count < places { return "a place stayed free while sessions waited" }
             for request in round {
                 if request.guild == quiet, now > request.since + 500 { return "the quiet guild's opening waited" }

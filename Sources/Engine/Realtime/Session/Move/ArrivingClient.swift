@@ -8,6 +8,7 @@ struct ArrivingClient: ResumingClient {
     let identity: GatewayIdentity
     let transport: any SessionTransport
     let completion: LoopSessions.Completion
+    var skipsSearch = false
 
     var userID: UserID { identity.userID }
     var waited: UInt64 { transport.openingMilliseconds }

@@ -20,29 +20,11 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     static var maximum: Int { 4_096 }
     /// How long an owner is waited for that cannot be asked now, before it is asked again, in milliseconds.
     private static var backoff: Int64 { 100 }
+    /// Each user may have to be read from Postgres, and this fills one batch.
+    static var concurrentSearches: Int { 128 }
 
-    private struct Stranded {
-        let key: SessionKey
-        let client: Host.Client
-        /// When the client began to wait for an answer.
-        let since: UInt64
-        /// When it was last told to go on waiting.
-        var toldAt: UInt64?
-
-        init(_ key: SessionKey, _ client: Host.Client, at now: UInt64) {
-            (self.key, self.client, since) = (key, client, now - min(now, client.waited))
-        }
-
-        /// Only the first of a queue is checked for its deadline, so the queue must stay sorted.
-        func insert(into queue: inout Deque<Stranded>) {
-            var (low, high) = (0, queue.count)
-            while low < high {
-                let middle = (low + high) / 2
-                if queue[middle].since <= since { low = middle + 1 } else { high = middle }
-            }
-            queue.insert(self, at: low)
-        }
-    }
+    /// A waiting client, and when it last heard from this node.
+    private typealias Stranded = (key: SessionKey, client: Host.Client, since: UInt64)
 
     /// A session on its way.
     private struct Arriving {
@@ -71,8 +53,7 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     private var lost: Deque<Stranded> = []
     /// Questions to users' actors that have no answer yet.
     private var searches = 0
-    /// Whether a client was told to identify since the last `sweep`.
-    private var hasAdmitted = false
+    package lazy var admission = ReturnAdmission(places: host.limits.concurrentOpenings)
 
     package init(host: Host) { self.host = host }
 
@@ -86,8 +67,13 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     /// A client wants a session that is not on this node.
     package func bring(_ key: SessionKey, for client: Host.Client) {
         guard let holder = holder(of: key), !host.reaches(holder) else { return begin(key, for: client) }
+        enqueue(key, client, isLost: client.skipsSearch)
+    }
+
+    private func enqueue(_ key: SessionKey, _ client: Host.Client, isLost: Bool) {
         guard strandedCount < host.limits.waitingOpenings else { return client.refuse(resumable: true) }
-        Stranded(key, client, at: host.now).insert(into: &stranded)
+        let waiter = (key, client, host.now - min(host.now, client.waited))
+        if isLost { lost.append(waiter) } else { stranded.append(waiter) }
         beginStranded()
     }
 
@@ -96,48 +82,29 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     }
 
     func beginStranded() {
-        beginSearches()
-        admitLost()
-    }
-
-    private func admitLost() {
-        while let first = lost.first, !host.isDraining,
-            StrandedStep.admits(waited: host.now - first.since, room: host.openingRoom, isFavoured: !hasAdmitted)
-        {
-            lost.removeFirst()
-            hasAdmitted = true
-            host.expectOpening()
-            first.client.refuse(resumable: false)
-        }
-    }
-
-    /// Answers those who have heard nothing for long. If all of them reconnected, that would take the processor from the openings.
-    private func answerLost(at now: UInt64) {
-        for var waiter in exchange(&lost, with: []) {
-            if host.isDraining || now > (waiter.toldAt ?? waiter.since) + StrandedStep.longestWait {
-                guard !host.isDraining, waiter.client.sendQueued() else {
-                    waiter.client.refuse(resumable: true)
-                    continue
-                }
-                waiter.toldAt = now
-            }
-            lost.append(waiter)
-        }
-    }
-
-    private func beginSearches() {
         while let first = stranded.first {
-            let step = StrandedStep(
-                waited: host.now - first.since, hasHolderDied: holder(of: first.key).map(host.hasDied) == true,
-                searches: searches, lost: lost.count, room: host.openingRoom)
-            if step != .wait { stranded.removeFirst() }
-            switch step {
-            case .wait: return
-            case .search: begin(first.key, for: first.client)
-            case .giveUp: first.insert(into: &lost)
-            case .retryLater: first.client.refuse(resumable: true)
-            }
+            let isFull = searches >= Self.concurrentSearches
+            // Nearly all of a dead node's sessions are gone, so their clients do not wait long for a search.
+            let isLate =
+                lost.count >= Self.concurrentSearches || isFull && host.now > first.since + ClientTimeout.backlog
+            let isLost = isLate && holder(of: first.key).map(host.hasDied) == true
+            guard isLost || !isFull else { break }
+            stranded.removeFirst()
+            if isLost { lost.append(first) } else { begin(first.key, for: first.client) }
         }
+        guard !lost.isEmpty, !host.isDraining else { return }
+        let count = admission.admit(
+            of: lost.count, unfinished: host.unfinishedOpenings, isGuildLoading: host.isGuildLoading)
+        // They all leave the queue first, because an opening calls this again.
+        for waiter in (0..<count).map({ _ in lost.removeFirst() }) { waiter.client.refuse(resumable: false) }
+    }
+
+    /// Answers a client that has heard nothing for long. - Returns: nil if it was sent away.
+    private func keep(_ waiter: Stranded) -> Stranded? {
+        guard host.isDraining || host.now > waiter.since + ClientTimeout.answer else { return waiter }
+        if !host.isDraining, waiter.client.sendQueued() { return (waiter.key, waiter.client, host.now) }
+        waiter.client.refuse(resumable: true)
+        return nil
     }
 
     private func begin(_ key: SessionKey, for client: Host.Client) {
@@ -359,9 +326,7 @@ package final class LoopArrivals<Host: SessionMoveHost> {
         arriving.session?.end()
         for key in way.heads.keys.sorted(by: { $0.id < $1.id }) { host.stopWatching(key, as: way.userID) }
         guard let client = arriving.client else { return }
-        guard !resumable, lost.count < host.limits.waitingOpenings else { return client.refuse(resumable: true) }
-        Stranded(way.key, client, at: host.now).insert(into: &lost)
-        admitLost()
+        if resumable { client.refuse(resumable: true) } else { enqueue(way.key, client, isLost: true) }
     }
 
     package func linkLost(to peer: NodeID) {
@@ -375,9 +340,8 @@ package final class LoopArrivals<Host: SessionMoveHost> {
 
     /// Once a second: nobody waits for ever, and who has not heard whether a session is settled asks again.
     package func sweep(at now: UInt64) {
-        hasAdmitted = false
         beginStranded()
-        answerLost(at: now)
+        (stranded, lost) = (Deque(stranded.compactMap(keep)), Deque(lost.compactMap(keep)))
         for ticket in arrivals.keys.sorted() { advance(ticket) { $0.timedOut(at: now) } }
         for ticket in claims.keys.sorted() {
             guard let claimed = claims[ticket], let claim = claimed.session.claim else { continue }

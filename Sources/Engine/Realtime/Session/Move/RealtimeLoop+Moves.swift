@@ -9,12 +9,8 @@ extension RealtimeLoop: SessionMoveHost {
     var limits: SessionLimits { services.limits }
     var directory: SessionDirectory { services.sessions }
     var isDraining: Bool { services.isDraining }
-
-    var openingRoom: OpeningRoom {
-        sessions.hasRoomToOpen ? services.isGuildReturning ? .guildIsLoading : .free : .full
-    }
-
-    func expectOpening() { sessions.expectOpening() }
+    var unfinishedOpenings: Int { sessions.unfinishedOpenings }
+    var isGuildLoading: Bool { services.loadingGuilds.load(ordering: .relaxed) > 0 }
 
     func makeTicket() -> UInt64 { SessionMoves.ticket(onLoop: index) }
 

@@ -44,9 +44,8 @@ package protocol SessionMoveHost: AnyObject {
     // MARK: Sessions
 
     func session(_ key: SessionKey) -> HostedSession?
-    var openingRoom: OpeningRoom { get }
-    /// Keeps room for a client that is told to open a new session.
-    func expectOpening()
+    var unfinishedOpenings: Int { get }
+    var isGuildLoading: Bool { get }
     /// Makes a session that buffers events. Nobody finds it until `takeIn`.
     func makeSession(_ key: SessionKey, _ description: SessionDescription) -> HostedSession
     /// Gives a session the state from its former holder. It then waits for its client.
@@ -96,6 +95,8 @@ package protocol ResumingClient {
     var sequence: UInt64 { get }
     /// How long it has waited for an answer already, in milliseconds.
     var waited: UInt64 { get }
+    /// Whether a new session costs it so little that one on an unreachable node is not worth a search.
+    var skipsSearch: Bool { get }
 
     /// Whether it may have a session that this login of its user holds.
     func mayResume(from loginID: LoginID?) -> Bool
