@@ -38,6 +38,8 @@ final class ChatClient {
     @exclusivity(unchecked) var sendOrder = SendOrder()
     /// The relationships of the client's user.
     var relationships: [UserID: Relationship.Kind] = [:]
+    /// The parts of its last READY, and then those of its first.
+    lazy var heldParts = [HeldParts(seed: UInt64(number), keepsContent: true)]
 
     init(number: Int, world: ChatWorld) {
         self.number = number
@@ -219,6 +221,7 @@ final class ChatClient {
         isOnSession()
         world.auditor.trace(world.now, "client \(number) opens \(sessionName)")
         relationships = snapshot.user.relationships
+        if watch != nil { compareParts(with: snapshot) }
         beginWatching(snapshot)
         let isFirst = !hasOpened
         hasOpened = true
