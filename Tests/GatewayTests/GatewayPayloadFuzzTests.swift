@@ -21,6 +21,7 @@ import Testing
         ],
         ["token": "jwt", "session_id": "0123456789abcdef", "seq": 1337],
         ["token": nil, "session_id": "0123456789abcdef", "seq": nil],
+        ["seq": 1, "identify": ["parts": ["seed": 1, "nonce": 1, "hashes": "abcdefgh"], "request": ["nonce": "1"]]],
     ]
     private static let codes: Set<GatewayCloseCode> = [
         .undecodable, .authenticationFailed, .invalidSequence, .invalidShard, .invalidIntents,

@@ -89,6 +89,7 @@ final class FakeSessions: SessionService, @unchecked Sendable {
 
 /// One session. It writes what it is asked into the service's journal.
 final class FakeSession: SessionHandle {
+    let hasUnavailableGuilds = false
     private unowned let service: FakeSessions
     private(set) weak var transport: (any SessionTransport)?
     private(set) var sequence: UInt64 = 1

@@ -14,6 +14,7 @@ final class AttachedSession: SessionHandle {
     }
 
     var identifier: String { key.description }
+    var hasUnavailableGuilds: Bool { held?.unavailableGuilds.isEmpty == false }
 
     func end() {
         follow(nil)

@@ -5,6 +5,8 @@ import FluxCore
 public protocol SessionHandle: AnyObject {
     /// The `session_id` that READY told the client.
     var identifier: String { get }
+    /// Whether a GUILD_CREATE is still to follow READY.
+    var hasUnavailableGuilds: Bool { get }
 
     /// A heartbeat came. - Parameter acknowledged: its `d`, the last sequence number that the client has; nil before the first.
     func heartbeat(acknowledged: UInt64?)

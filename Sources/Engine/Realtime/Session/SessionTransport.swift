@@ -6,6 +6,8 @@ public protocol SessionTransport: AnyObject {
     var isFromBotRun: Bool { get }
     /// The time since HELLO or INVALID_SESSION, while IDENTIFY or RESUME has no answer.
     var openingMilliseconds: UInt64 { get }
+    /// Whether the client's RESUME opens a new session if its own is gone.
+    var canIdentify: Bool { get }
 
     /// Puts one dispatch into the connection's buffer: `{"op":0,"s":sequence,"t":event.kind,"d":event.body}`.
     /// It leaves with the connection's next write, as its `Urgency` says. Runs once per subscriber: it must not hop or wait.
@@ -36,6 +38,7 @@ public protocol SessionTransport: AnyObject {
 extension SessionTransport {
     public var isFromBotRun: Bool { false }
     public var openingMilliseconds: UInt64 { 0 }
+    public var canIdentify: Bool { false }
     public func sendQueued() -> Bool { false }
 
     public func deliver(_ run: EventRun, first: UInt64) {

@@ -77,7 +77,8 @@ extension GatewayHandler {
             heartbeat(payload, envelope)
         case .perform(.lazyRequest):
             loop.expectResponse(on: self)
-            if session?.followMemberList(Self.body(payload, envelope)) == false {
+            let body = Self.body(payload, envelope)
+            if !takeClaim(in: body, for: .memberListUpdate) || session?.followMemberList(body) == false {
                 close(WebSocketCloseCode(.undecodable))
             }
         case .perform(let opcode):
@@ -132,7 +133,7 @@ extension GatewayHandler {
         }
     }
 
-    private func perform(_ opcode: GatewayOpcode, _ body: JSON) {
+    func perform(_ opcode: GatewayOpcode, _ body: JSON) {
         loop.expectResponse(on: self)
         if refusesForToken(opcode, body) { return }
         let isDecodable: Bool
@@ -145,7 +146,8 @@ extension GatewayHandler {
             return
         case .presenceUpdate: isDecodable = session?.updatePresence(body) ?? true
         case .voiceStateUpdate: isDecodable = session?.updateVoiceState(body) ?? true
-        case .requestGuildMembers: isDecodable = session?.requestMembers(body) ?? true
+        case .requestGuildMembers:
+            isDecodable = takeClaim(in: body, for: .guildMembersChunk) && session?.requestMembers(body) ?? true
         case .soundboardRequest: isDecodable = session?.requestSounds(body) ?? true
         case .channelInfoRequest: isDecodable = session?.requestChannelInfo(body) ?? true
         case .watch: isDecodable = session?.watch(body) ?? true
@@ -161,13 +163,18 @@ extension GatewayHandler {
     private func identify(_ body: JSON) {
         do throws(SessionRefusal) {
             let payload = try IdentifyPayload(body, version: upgrade?.query.version ?? .unnamed)
-            authenticate(payload.token) { identity in
-                do throws(SessionRefusal) {
-                    let request = try payload.request(as: identity)
-                    self.gateway.sessions.identify(request, as: identity, over: self) { self.established($0) }
-                } catch {
-                    self.refused(error)
-                }
+            authenticate(payload.token) { self.openSession(payload, as: $0) }
+        } catch {
+            refused(error)
+        }
+    }
+
+    private func openSession(_ payload: IdentifyPayload, as identity: GatewayIdentity) {
+        guard case .none = ending else { return }
+        do throws(SessionRefusal) {
+            gateway.sessions.identify(try payload.request(as: identity), as: identity, over: self) { result in
+                if case .success = result, let claim = payload.claim { self.add(claim) }
+                self.established(result)
             }
         } catch {
             refused(error)
@@ -176,12 +183,19 @@ extension GatewayHandler {
 
     private func resume(_ body: JSON) {
         do throws(SessionRefusal) {
-            let payload = try ResumePayload(body)
+            let payload = try ResumePayload(body, version: upgrade?.query.version ?? .unnamed)
             state.acceptsQueue = payload.acceptsQueue
+            canIdentify = payload.identify != nil
             authenticate(payload.token) { identity in
                 self.gateway.sessions.resume(
                     payload.sessionIdentifier, after: payload.sequence, as: identity, over: self
-                ) { self.established($0) }
+                ) { result in
+                    guard case .failure(.invalidSession(resumable: false)) = result, let identify = payload.identify
+                    else { return self.established(result) }
+                    // Restarts the client's timeout, as INVALID_SESSION would have. An opening may take 25 of its 30 s.
+                    if self.openingMilliseconds > 5_000 { _ = self.sendQueued() }
+                    self.openSession(identify, as: identity)
+                }
             }
         } catch {
             refused(error)

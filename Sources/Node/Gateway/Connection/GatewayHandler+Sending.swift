@@ -36,6 +36,7 @@ extension GatewayHandler {
     /// Adds dispatches. Half of the room is enough for a write, so that waiting alone never makes the connection hold events back.
     @inline(__always)
     private func take(_ run: EventRun, first: UInt64, urgency: Urgency) {
+        let run = claims == nil ? run : inParts(run)
         loop.counters.deliveries += run.events.count
         if first != runs.sequences.upperBound { writeRuns() }
         runs.append(run, first: first)

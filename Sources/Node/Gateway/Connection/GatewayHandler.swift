@@ -54,6 +54,10 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
     var identity: GatewayIdentity?
     /// Checked again at each heartbeat. Nil for a person, and during a check.
     var botToken: String?
+    /// At most one for each kind of event. Nil instead of empty, because every delivery tests it.
+    var claims: [PendingClaim]?
+    /// Whether the client's RESUME carries an IDENTIFY.
+    var canIdentify = false
     var openRequests: UInt8 = 0
     /// Payloads that came between IDENTIFY and READY.
     var heldBack: [(opcode: GatewayOpcode, body: JSON)] = []

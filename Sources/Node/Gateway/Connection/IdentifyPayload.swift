@@ -15,6 +15,7 @@ struct IdentifyPayload {
     var takesRollbacks: Bool
     var wantsMergedMembers: Bool
     var watch: [ChannelID]?
+    var claim: PendingClaim?
     /// The intents of a bot that names none, in a version that allows that.
     private var defaultIntents: Intents?
 
@@ -40,6 +41,10 @@ struct IdentifyPayload {
         if let list = fields["watch"], !list.isNull {
             guard let channels = WatchRequest.channels(list) else { throw .close(.undecodable) }
             watch = channels
+        }
+        if let parts = fields["parts"], !parts.isNull {
+            guard let held = PartsClaim(parts) else { throw .close(.undecodable) }
+            claim = PendingClaim(kind: .ready, claim: held, request: fields["request"]?.objectValue.map(JSON.object))
         }
         let threshold = fields["large_threshold"]?.coercedInt ?? Self.thresholds.lowerBound
         largeThreshold = min(max(threshold, Self.thresholds.lowerBound), Self.thresholds.upperBound)
@@ -85,12 +90,15 @@ struct ResumePayload {
     /// The last sequence number that the client has.
     var sequence: UInt64
     var acceptsQueue: Bool
+    /// Opens a new session if this one is gone. Its token is ignored.
+    var identify: IdentifyPayload?
 
     /// - Throws: the code to close with.
-    init(_ body: JSON) throws(SessionRefusal) {
+    init(_ body: JSON, version: APIVersion = .v10) throws(SessionRefusal) {
         guard let fields = body.objectValue else { throw .close(.undecodable) }
         token = try GatewayToken.read(fields["token"])
         acceptsQueue = fields["queue"] == true
+        if let body = fields["identify"], !body.isNull { identify = try IdentifyPayload(body, version: version) }
         // Both are null if the connection broke before READY. That must get INVALID_SESSION: after a close, libraries resume again.
         sessionIdentifier = fields["session_id"]?.stringValue ?? ""
         switch fields["seq"] {

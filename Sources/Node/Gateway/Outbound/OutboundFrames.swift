@@ -36,8 +36,10 @@ struct OutboundFrames {
     /// Bytes that are waiting.
     var byteCount: Int { buffer.readableBytes }
 
+    var convertsEvents: Bool { olderVersion != nil || hidesEmail }
+
     /// Whether events are written as they are, without compression or conversion.
-    var isVerbatim: Bool { compression == nil && olderVersion == nil && !hidesEmail }
+    var isVerbatim: Bool { compression == nil && !convertsEvents }
 
     /// Makes room for payloads in one step. Compressed ones need far less.
     mutating func expect(_ byteCount: Int) {

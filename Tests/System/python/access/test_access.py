@@ -13,7 +13,7 @@ from types import SimpleNamespace
 import httpx
 import pytest
 from access_scene import KEEPER, Names, Scene
-from access_table import ANYWHERE, DM, ENTRIES, EVENTS, EXEMPT, GROUP, GUILD, GUILD_CHATS, HISTORY, LAST_ENTRIES, LOSSES, SCOPES, VIEW
+from access_table import ANYWHERE, DM, ENTRIES, EVENTS, EXEMPT, GROUP, GUILD, GUILD_CHATS, HISTORY, LAST_ENTRIES, LOSSES, SCOPES, TEXT, VIEW
 from harness.client import Client
 from harness.dashboard import Dashboard
 from harness.visitor import Visitor, public_pages
@@ -142,6 +142,10 @@ class Run:
         """Of each member and their bot: the sessions that saw the loss, from here on, and new ones."""
         sessions = []
         for member in self.scene.members.values():
+            request = {"nonce": "first", "type": "events", "channel_id": self.scene.channels[TEXT], "after_seq": 0}
+            in_parts = self.scene.listen(member, watch=[], parts={"seed": 1, "nonce": 1, "hashes": ""}, request=request)
+            in_parts.wait("op:104")
+            sessions.append(SimpleNamespace(member=member, listener=in_parts, start=0))
             for client in member, member.bot:
                 for session, start in (client.session, len(client.session.frames)), (self.scene.listen(client), 0):
                     sessions.append(SimpleNamespace(member=member, listener=session, start=start))

@@ -246,7 +246,7 @@ class Opcode:
         socket = self.open(node or self.world.node, closing)
         frame = encoded({"op": self.op, "d": change(self.valid(self.world))})
         heartbeat = {"op": 3, "d": 7} if self.is_voice else {"op": 1, "d": None}
-        answers = {1: (4,), 3: (6,)}.get(self.op) if self.is_voice else {2: (0,), 6: (9,), 100: (101,), 103: (104,)}.get(self.op)
+        answers = {1: (4,), 3: (6,)}.get(self.op) if self.is_voice else {2: (0,), 6: (0, 9), 100: (101,), 103: (104,)}.get(self.op)
 
         def send():
             with closing:

@@ -565,19 +565,20 @@ FORMS = {
     "POST /oauth2/token/revoke": {"token": "x"},
 }
 
+PARTS = {"seed": 1, "nonce": 1, "hashes": "abcdefgh"}
 # A client's payloads, by the names of `GatewayOpcode`: the number and the body. None stands for one whose body is never parsed.
 GATEWAY = {
     "identify": (2, lambda w: {"token": w.owner.token, "properties": {"os": "linux"}, "presence": {"activities": [{"name": "Go"}]},
-                               "watch": [w.channel], "capabilities": 16}),
-    "resume": (6, lambda w: {"token": w.owner.token, "session_id": "x", "seq": 0}),
+                               "watch": [w.channel], "capabilities": 16, "parts": PARTS, "request": GATEWAY["request"][1](w)}),
+    "resume": (6, lambda w: {"token": w.owner.token, "session_id": "x", "seq": 0, "identify": {"parts": PARTS}}),
     "presenceUpdate": (3, lambda w: {"status": "idle", "activities": [{"name": "Go", "state": "Won", "emoji": {"name": "👍"}}]}),
     "voiceStateUpdate": (4, lambda w: {"guild_id": w.guild, "channel_id": w.room}),
-    "requestGuildMembers": (8, lambda w: {"guild_id": w.guild, "query": "p", "limit": 1, "user_ids": [w.user]}),
+    "requestGuildMembers": (8, lambda w: {"guild_id": w.guild, "query": "p", "limit": 1, "user_ids": [w.user], "parts": PARTS}),
     "messageSend": (100, lambda w: {"channel_id": w.channel, "nonce": fresh(), **MESSAGE}),
     "watch": (102, lambda w: {"channels": [w.channel], "nonce": "n"}),
     "request": (103, lambda w: {"type": "events", "channel_id": w.channel, "after_seq": 0, "epoch": 0, "or_newest": 50, "nonce": "n"}),
     "heartbeat": (1, None), "callConnect": (13, None), "guildSubscriptions": (37, None), "timeSpent": (41, None),
-    "lazyRequest": (14, lambda w: {"guild_id": w.guild, "channel_id": w.channel, "range": [0, 199]}),
+    "lazyRequest": (14, lambda w: {"guild_id": w.guild, "channel_id": w.channel, "range": [0, 199], "parts": PARTS}),
     "soundboardRequest": (31, lambda w: {"guild_ids": [w.guild]}),
     "channelInfoRequest": (43, lambda w: {"guild_id": w.guild, "fields": ["status"]}),
 }
