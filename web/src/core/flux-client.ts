@@ -3,6 +3,7 @@ import { remoteMentions } from "./account/remote-mentions";
 import { type AuthResponse, type Login, TokenRefresher } from "./account/token-refresher";
 import { type Api, ApiError } from "./api/api";
 import { fetchJson, HttpApi, jsonRequest } from "./api/http";
+import { wait } from "./api/rate-limit";
 import { createUploader } from "./api/upload";
 import type { Client, Limits, MemberFilter, Phase } from "./client";
 import { serverNow } from "./clock";
@@ -10,6 +11,7 @@ import { Database } from "./database/database";
 import { emit } from "./event-bus";
 import { Gateway } from "./gateway/gateway";
 import { Op, type Payload } from "./gateway/payloads";
+import { StoredParts } from "./gateway/stored-parts";
 import { ChannelHistories } from "./history/channel-histories";
 import { DatabaseHistoryStorage } from "./history/history-storage";
 import { now } from "./i18n/times";
@@ -33,6 +35,8 @@ import { ChannelWatch } from "./watch/channel-watch";
 
 const maintenanceIntervalMs = 10_000;
 const snapshotDelayMs = 2000;
+/** IDENTIFY waits this long for what is stored. */
+const storageTimeoutMs = 1000;
 const snapshotIntervalMs = 30_000;
 /** The message length limit of older nodes, which do not report it. */
 const defaultMessageLength = 2000;
@@ -64,15 +68,22 @@ export class FluxClient implements Client {
   readonly api: Api = new HttpApi(this.#auth);
   readonly upload = createUploader(this.#auth);
 
-  readonly #gateway = new Gateway({
+  readonly #gateway: Gateway = new Gateway({
     auth: this.#auth,
     dispatch: (t, d) => this.#dispatch(t, d),
     onLoggedOut: () => {
       void this.#deleteCopies();
       this.#endSession();
     },
-    onIdentify: () => this.watch.identify(),
+    onIdentify: async () => {
+      const request = await Promise.race([this.#firstRequest(), wait(storageTimeoutMs)]);
+      return { watch: this.watch.identify(), request: request ?? undefined };
+    },
   });
+  readonly #storedParts = new StoredParts(
+    this.#gateway.parts,
+    (id) => this.store.channels.peek(id) ?? this.store.guilds.peek(id),
+  );
   readonly connection = this.#gateway.status;
   readonly watch: ChannelWatch = new ChannelWatch(this.store, (d) => this.send({ op: Op.watch, d }));
 
@@ -109,7 +120,7 @@ export class FluxClient implements Client {
     },
   });
   readonly #missingMembers = new MissingMembers(this.store, (guild, users) =>
-    this.#gateway.requestMembers(guild, { users }),
+    this.#gateway.requestMembers(guild, { users }, true),
   );
   readonly #sideEffects = new SideEffects(this.api, this.store, this.#missingMembers);
 
@@ -197,6 +208,7 @@ export class FluxClient implements Client {
 
   /** Others may sit here next. What was written and not sent stays for its author. */
   async #deleteCopies(): Promise<void> {
+    this.#storedParts.close();
     await this.#database?.clear(["channels", "state"]).catch(() => {});
     await globalThis.caches?.delete("pictures").catch(() => {});
   }
@@ -260,6 +272,7 @@ export class FluxClient implements Client {
         database.get<{ ready: unknown }>("state", snapshotKey),
         this.drafts.open(new DatabaseDraftStorage(database)),
         this.outbox.open(new DatabaseJobStorage(database)),
+        keepsCopies() && this.#storedParts.open(database),
       ]);
       void histories.prune().catch(() => {});
       if (!saved || this.store.me.get()) return;
@@ -268,6 +281,15 @@ export class FluxClient implements Client {
     } catch {
       this.hasStorage.set(false);
     }
+  }
+
+  /** Waits for what is stored, and returns the catch-up of the channel on screen. */
+  async #firstRequest(): Promise<object | undefined> {
+    await this.#opened;
+    // The stored state is drawn first, which opens the channel.
+    if (!this.isSynced.get() && !document.hidden) await wait(0);
+    const { open } = this.watch;
+    return open ? this.histories.catchUpRequest(open) : undefined;
   }
 
   /** The page may be gone in a moment. */
@@ -283,7 +305,9 @@ export class FluxClient implements Client {
     this.#saveTimer = undefined;
     this.#savedAt = Date.now();
     const ready = keepsCopies() && this.#background?.snapshot();
-    if (ready) this.#database?.write([{ shelf: "state", put: { key: snapshotKey, ready } }]).catch(() => {});
+    if (!ready) return;
+    this.#database?.write([{ shelf: "state", put: { key: snapshotKey, ready } }]).catch(() => {});
+    this.#storedParts.save();
   }
 
   /** Clears all state. Drafts and unsent messages stay in the user's database. */
@@ -291,6 +315,7 @@ export class FluxClient implements Client {
     writeLogin(undefined);
     this.hasLogin = false;
     this.#gateway.stop();
+    this.#storedParts.close();
     this.#otherTabs?.close();
     this.#database = undefined;
     batch(() => {
@@ -342,6 +367,8 @@ export class FluxClient implements Client {
     if (t === "MENTIONS_UPDATE") this.#onMentionsUpdate(d as MentionsUpdate);
     applyEvent(this.store, t, d);
     if (t === "READY") this.isSynced.set(true);
+    if (/^((GUILD|CHANNEL|THREAD)_DELETE|THREAD_LIST_SYNC|GUILD_CREATE|READY)$/.test(t))
+      void this.#opened.then(() => this.#storedParts.deleteLost());
     this.watch.handleEvent(t, d);
     this.histories.handleEvent(t, d);
     emit(t as never, d as never);

@@ -47,7 +47,7 @@ class Scene:
         return [event["d"] for event in self.events if event.get("t") == name]
 
     def _watched(self) -> set[str] | None:
-        last = [payload["d"] for payload in self.sent if payload["op"] in (2, 102)][-1]
+        last = [payload["d"].get("identify", payload["d"]) for payload in self.sent if payload["op"] in (2, 6, 102)][-1]
         if "watch" in last:
             return set(last["watch"])
         return set(last["channels"]) if any(ack.get("nonce") == last["nonce"] for ack in self.received("WATCH_ACK")) else None

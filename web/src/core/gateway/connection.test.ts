@@ -52,6 +52,7 @@ test("begins a session, and takes it up again after a loss", () => {
   assert.deepEqual(line.deeds, [{ type: "connect", socket: 1, renew: false }]);
   line.payload(Op.hello, { d: { heartbeat_interval: 40_000 } });
   assert.deepEqual(line.sent, [Op.identify]);
+  const [identify] = (line.deeds as Action[]).flatMap((action) => (action.type === "send" ? [action.payload.d] : []));
   line.payload(Op.dispatch, { t: "READY", s: 1, d: { session_id: "one" } });
   line.payload(Op.dispatch, { t: "MESSAGE_CREATE", s: 2, d: {} });
   assert.equal(line.connection.state.at, "open");
@@ -60,7 +61,7 @@ test("begins a session, and takes it up again after a loss", () => {
   assert.equal(line.connection.state.at, "waiting");
   line.due();
   line.payload(Op.hello, { d: { heartbeat_interval: 40_000 } });
-  const d = { token: null, session_id: "one", seq: 2, queue: true };
+  const d = { token: null, session_id: "one", seq: 2, queue: true, identify };
   assert.deepEqual(line.deeds, [{ type: "send", payload: { op: Op.resume, d } }]);
   line.payload(Op.dispatch, { t: "RESUMED", s: 3, d: {} });
   assert.equal(line.connection.state.at, "open");

@@ -213,15 +213,13 @@ export class Connection {
   /** The token is null because the upgrade request's cookie carries it. */
   #identifyOrResume(): Action {
     const session = this.#session;
-    if (session) {
-      const d = { token: null, session_id: session.id, seq: session.s, queue: true };
-      return { type: "send", payload: { op: Op.resume, d } };
-    }
-    this.#hasPresenceChanged = false;
+    if (!session) this.#hasPresenceChanged = false;
     const properties = { os: "web", browser: "Flux", device: "" };
     const extensions = { lazy_members: true, rollbacks: true };
     const d = { token: null, properties, large_threshold: 250, ...extensions, presence: this.#presence };
-    return { type: "send", payload: { op: Op.identify, d } };
+    if (!session) return { type: "send", payload: { op: Op.identify, d } };
+    const resume = { token: null, session_id: session.id, seq: session.s, queue: true, identify: d };
+    return { type: "send", payload: { op: Op.resume, d: resume } };
   }
 
   #tick(now: number): Action[] {
@@ -250,7 +248,9 @@ export class Connection {
 
   #wake(now: number): Action[] {
     const { at } = this.#state;
-    if (at === "waiting" || (at === "opening" && !this.#heartbeat.every && now >= this.#helloBy))
+    // The server has closed a connection that has left out a whole heartbeat.
+    const isDead = at === "open" && now > this.#heartbeat.at + this.#heartbeat.every;
+    if (isDead || at === "waiting" || (at === "opening" && !this.#heartbeat.every && now >= this.#helloBy))
       return [...this.#close({ at: "idle" }, resumableCloseCode), ...this.#connect(now)];
     if (at !== "open") return [];
     const spareAt = now + Math.max(spareAfterMs, 2 * this.#roundTripMs);

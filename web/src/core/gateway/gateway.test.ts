@@ -22,7 +22,7 @@ async function open(context: TestContext) {
     auth: { ensureFresh: async () => {} } as Auth,
     dispatch: (t) => seen.push(t),
     onLoggedOut() {},
-    onIdentify: () => [],
+    onIdentify: async () => ({ watch: [] }),
   });
   context.after(() => {
     gateway.stop();

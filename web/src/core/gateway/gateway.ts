@@ -4,6 +4,7 @@ import type { ConnectionStatus, MemberFilter } from "../client";
 import type { Id } from "../model/types";
 import { batch, Cell } from "../reactive";
 import { type Action, Connection, type Input } from "./connection";
+import { HeldParts } from "./parts";
 import { Op, type Payload, parsePayloads, type SocketResponse } from "./payloads";
 
 /** The server's confirmation that a message sent over the gateway is stored. */
@@ -18,8 +19,8 @@ export interface GatewayDeps {
   /** Takes an event. All events that come close together are one change to whoever watches. */
   dispatch(t: string, d: unknown): void;
   onLoggedOut(): void;
-  /** Returns the channels that a new session watches. */
-  onIdentify(): readonly Id[];
+  /** Resolves to the channels that a new session watches, and the request that it will probably make first. */
+  onIdentify(): Promise<{ watch: readonly Id[]; request?: object | undefined }>;
 }
 
 interface PendingRequest {
@@ -31,10 +32,13 @@ interface PendingRequest {
 const frameMs = 16;
 /** The server responds within 30 s, if only with an error. */
 const responseTimeoutMs = 35_000;
+const sessionLostCloseCode = 4003;
+const earlyNonce = "first";
 
 /** The I/O around `Connection`: it owns the WebSocket and the timer, performs the actions, and reports page events. */
 export class Gateway {
   readonly status = new Cell<ConnectionStatus>({ state: "connecting" });
+  readonly parts = new HeldParts();
   readonly #deps: GatewayDeps;
   readonly #connection = new Connection(Math.random);
   #socket: WebSocket | undefined;
@@ -50,6 +54,8 @@ export class Gateway {
   /** The requests in flight, by nonce. */
   readonly #pending = new Map<string, PendingRequest>();
   #nonces = 0;
+  /** The request that went with IDENTIFY, as JSON. It has a `response` once READY shows that the server will answer. */
+  #early: { request: string; response?: Promise<unknown> } | undefined;
 
   constructor(deps: GatewayDeps) {
     this.#deps = deps;
@@ -59,7 +65,11 @@ export class Gateway {
   watchPage(): void {
     const update = () => this.#handle({ type: "page", online: navigator.onLine, visible: !document.hidden });
     for (const name of ["online", "offline"]) addEventListener(name, update);
-    document.addEventListener("visibilitychange", update);
+    document.addEventListener("visibilitychange", () => {
+      // The failures of a page in a pocket say nothing about the attempt that begins now.
+      if (!document.hidden && this.status.get().state === "reconnecting") this.status.set({ state: "connecting" });
+      update();
+    });
     addEventListener("pageshow", () => this.wake());
     update();
   }
@@ -70,6 +80,8 @@ export class Gateway {
 
   stop(): void {
     this.#handle({ type: "stop" });
+    this.#events = [];
+    this.parts.clear();
   }
 
   wake(onAlive?: () => void): void {
@@ -86,12 +98,13 @@ export class Gateway {
     return this.#request({ op: Op.send, d: message }, message.nonce) as Promise<SendAck>;
   }
 
-  /** The members arrive as events before the promise resolves. */
-  async requestMembers(guild: Id, which: MemberFilter): Promise<void> {
+  /** The members arrive as events before the promise resolves. `inParts` is for those that every session asks for. */
+  async requestMembers(guild: Id, which: MemberFilter, inParts = false): Promise<void> {
     const chosen = "users" in which ? { user_ids: which.users } : which;
     this.#nonces += 1;
     const nonce = `members ${this.#nonces}`;
-    const d = { guild_id: guild, limit: 100, presences: true, ...chosen, nonce };
+    const parts = inParts && this.isOpen ? this.parts.claim("GUILD_MEMBERS_CHUNK") : undefined;
+    const d = { guild_id: guild, limit: 100, presences: true, ...chosen, nonce, parts };
     await this.#request({ op: Op.members, d }, nonce);
   }
 
@@ -100,7 +113,9 @@ export class Gateway {
     if (!this.#connection.takesRequests || !this.#connection.isOnline) return undefined;
     this.#nonces += 1;
     const nonce = `request ${this.#nonces}`;
-    const response = await this.#request({ op: Op.request, d: { ...request, nonce } }, nonce).catch(() => undefined);
+    const early = this.#early?.request === JSON.stringify(request) ? this.#early.response : undefined;
+    if (early) this.#early = undefined;
+    const response = await (early ?? this.#request({ op: Op.request, d: { ...request, nonce } }, nonce).catch(() => {}));
     // A page must not overtake the events before it, or their reactions would count twice.
     if (this.#events.length > 0) this.#flushNow();
     return response as SocketResponse | undefined;
@@ -108,7 +123,10 @@ export class Gateway {
 
   /** Sends a payload that has no response. It is dropped while there is no session. */
   send(payload: Payload): void {
-    if (this.isOpen) this.#post(payload);
+    if (!this.isOpen) return;
+    const { op, d } = payload as { op: number; d: { range?: unknown } };
+    const isList = op === Op.memberList && d.range;
+    this.#post(isList ? { op, d: { ...d, parts: this.parts.claim("MEMBER_LIST_UPDATE") } } : payload);
   }
 
   get isOpen(): boolean {
@@ -117,6 +135,11 @@ export class Gateway {
 
   #request(payload: Payload, nonce: string): Promise<unknown> {
     if (!this.isOpen) return Promise.reject(networkError());
+    this.#post(payload);
+    return this.#response(nonce);
+  }
+
+  #response(nonce: string): Promise<unknown> {
     return new Promise((resolve, reject) => {
       const timer = setTimeout(() => this.#pending.get(nonce)?.reject(networkError()), responseTimeoutMs);
       const end = () => {
@@ -133,7 +156,6 @@ export class Gateway {
           reject(error);
         },
       });
-      this.#post(payload);
     });
   }
 
@@ -169,19 +191,19 @@ export class Gateway {
         this.#socket = this.#spare?.socket;
         this.#spare = undefined;
         return;
-      case "send": {
-        const { op, d } = action.payload;
-        this.#post(op === Op.identify ? { op, d: { ...(d as object), watch: this.#deps.onIdentify() } } : { op, d });
+      case "send":
+        if (action.payload.op === Op.identify || action.payload.op === Op.resume) void this.#identify(action.payload);
+        else this.#post(action.payload);
         return;
-      }
       case "close":
         this.#currentSocket = 0;
         this.#socket?.close(action.code);
-        this.#socket = this.#onAlive = undefined;
+        this.#socket = this.#onAlive = this.#early = undefined;
         for (const pending of [...this.#pending.values()]) pending.reject(networkError());
         return;
       case "dispatch":
         this.#events.push(action);
+        if (action.t === "READY") this.#onReady(action.d as object);
         return;
       case "forward": {
         const response = action.payload.d as { nonce: string };
@@ -190,6 +212,35 @@ export class Gateway {
         if (action.payload.op === Op.heartbeatAck) this.#onHeartbeatAck();
         return;
       }
+    }
+  }
+
+  /** Sends IDENTIFY, or the RESUME that carries it, with what the client holds and shows. */
+  async #identify({ op, d }: Payload): Promise<void> {
+    const socket = this.#socket;
+    const { watch, request } = await this.#deps.onIdentify();
+    if (socket !== this.#socket) return;
+    this.#early = request && { request: JSON.stringify(request) };
+    const more = { watch, parts: this.parts.claim("READY"), request: request && { ...request, nonce: earlyNonce } };
+    const body = d as { identify?: object };
+    this.#post({ op, d: { ...body, ...(body.identify ? { identify: { ...body.identify, ...more } } : more) } });
+  }
+
+  #onReady(d: object): void {
+    if (this.#early && "parts" in d) this.#early.response = this.#response(earlyNonce).catch(() => {});
+    this.#updateStatus();
+    // From here on payloads go to the new session, so nobody may go on with the old one's state.
+    this.#flushNow();
+  }
+
+  /** Returns an event's own `d`. If the stored parts are damaged, a session without them begins. */
+  #whole(t: string, d: unknown): unknown {
+    try {
+      return this.parts.take(t, d) ?? null;
+    } catch {
+      this.parts.clear();
+      this.#handle({ type: "closed", socket: this.#currentSocket, code: sessionLostCloseCode });
+      return undefined;
     }
   }
 
@@ -244,7 +295,11 @@ export class Gateway {
     const events = this.#events;
     this.#events = [];
     batch(() => {
-      for (const { t, d } of events) {
+      for (const { t, d: sent } of events) {
+        const d = this.#whole(t, sent);
+        if (d === undefined) return;
+        // Whoever asks after such an event may need a newer response.
+        if (this.#early && !/^(READY|MEMBER_LIST|GUILD_MEMBERS|PRESENCE|SESSIONS|TYPING)/.test(t)) this.#early = undefined;
         this.#deps.dispatch(t, d);
         if (t === "GUILD_MEMBERS_CHUNK") this.#onMembersChunk(d as Chunk);
       }

@@ -9,8 +9,8 @@ import { applyEvent, type Block, messageIdOf, replaceMessage, withNewer, withOld
 import { ChannelHistory } from "./channel-history";
 import { Ephemeral } from "./ephemeral";
 import type { Histories, Timeline } from "./histories";
-import { HistoryLoader, type LoaderDeps, pageSize } from "./history-loader";
-import { HistoryRequests, type SocketRequest } from "./history-requests";
+import { cursorAt, HistoryLoader, type LoaderDeps, pageSize } from "./history-loader";
+import { HistoryRequests, logRequest, type SocketRequest } from "./history-requests";
 import { type CachedHistory, type HistoryStorage, noopHistoryStorage } from "./history-storage";
 import { asLogEvent, isImport } from "./log";
 import { ReadAcks } from "./read-acks";
@@ -223,6 +223,13 @@ export class ChannelHistories implements Histories {
     // The edit's event has come, and its link previews may have followed.
     if (t === "MESSAGE_UPDATE" && shown?.edited_timestamp === (d as Message).edited_timestamp) return;
     history.setBlock(applyEvent(block, event, this.#me, history.following));
+  }
+
+  /** The request with which a new session catches up on a channel, if messages of it are held. */
+  async catchUpRequest(channel: Id): Promise<object | undefined> {
+    const history = this.#histories.get(channel);
+    const place = history?.block ? history.position : (await this.cached(channel))?.place;
+    return place && logRequest(cursorAt(channel, place, history?.following !== false && !history?.block?.hasNewer));
   }
 
   /** Catches up after READY on the watched channels whose log position has changed, open ones first. */

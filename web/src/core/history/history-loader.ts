@@ -8,7 +8,7 @@ import type { Subscription } from "../watch/watch-list";
 import { type Block, emptyBlock, maxMessages } from "./block";
 import type { ChannelHistory } from "./channel-history";
 import type { Timeline } from "./histories";
-import type { HistoryRequests, Page } from "./history-requests";
+import type { Cursor, HistoryRequests, Page } from "./history-requests";
 import { isComplete, isImport, type LogPosition, type LogResponse } from "./log";
 
 export interface LoaderDeps {
@@ -33,6 +33,11 @@ export const pageSize = 50;
 const transientCodes = [0, 130_000];
 /** The error code for somebody who may view a channel, but not its history. */
 const missingPermissions = 50_013;
+
+/** A reader at the end who is far behind wants the newest page instead of the events. */
+export function cursorAt(id: Id, { seq, epoch }: LogPosition, isAtEnd: boolean): Cursor {
+  return { id, after_seq: seq, epoch, ...(isAtEnd && { or_newest: pageSize }) };
+}
 
 /**
  * Asks the server for pages, and for what was missed. A history is *current* once it has been compared with the channel's position in the
@@ -183,7 +188,7 @@ export class HistoryLoader {
     try {
       const cursors = requested.map(({ id, place, history }) => {
         const isAtEnd = !this.isCurrent(id, history) && history.following && !history.block?.hasNewer;
-        return { id, after_seq: place.seq, epoch: place.epoch, ...(isAtEnd && { or_newest: pageSize }) };
+        return cursorAt(id, place, isAtEnd);
       });
       const logs = await this.#requests.logs(cursors);
       for (const one of requested) {

@@ -7,8 +7,10 @@ import type { LogResponse } from "./log";
 export type Page = { before?: Id; after?: Id; around?: Id };
 /** Resolves to undefined if no response can come. */
 export type SocketRequest = (request: object) => Promise<SocketResponse | undefined>;
-type Cursor = { id: Id; after_seq: number; epoch: number; or_newest?: number };
+export type Cursor = { id: Id; after_seq: number; epoch: number; or_newest?: number };
 type Log = ({ id: Id } & LogResponse) | { id: Id; error: { code: number } };
+
+export const logRequest = ({ id, ...cursor }: Cursor): object => ({ type: "events", channel_id: id, ...cursor });
 
 /** The requests of a change of channels. They cost the server less over the socket. Whatever fails there is left to REST. */
 export class HistoryRequests {
@@ -29,8 +31,8 @@ export class HistoryRequests {
   logs(channels: Cursor[]): Promise<Log[]> {
     const rest = async () => ((await this.#api.post("/channels/events", { channels })) as { channels: Log[] }).channels;
     if (!channels[0] || channels.length > 1) return rest();
-    const { id, ...cursor } = channels[0];
-    return this.#send({ type: "events", channel_id: id, ...cursor }, rest, (log) => [{ id, ...(log as LogResponse) }]);
+    const { id } = channels[0];
+    return this.#send(logRequest(channels[0]), rest, (log) => [{ id, ...(log as LogResponse) }]);
   }
 
   ack(marks: [channel: Id, message: Id][]): Promise<unknown> {

@@ -52,6 +52,12 @@ export class ChannelWatch implements Watch {
     return this.#list.subscription(channel, !this.#store.channels.peek(channel)?.guild_id);
   }
 
+  /** The channel whose messages are on screen, unless there are several. */
+  get open(): Id | undefined {
+    const [first, second] = new Set(this.#views.get().flatMap(({ channel, isOpen }) => (isOpen ? channel : [])));
+    return second || this.isHidden.get() ? undefined : first;
+  }
+
   /** Returns the list for IDENTIFY. */
   identify(): readonly Id[] {
     const channels = this.#wanted.get();

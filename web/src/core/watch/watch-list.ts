@@ -21,6 +21,7 @@ export interface WatchAck {
 export class WatchList {
   /** The last list that was sent, or undefined if it may have been lost. */
   #sent: readonly Id[] | undefined;
+  #initial: readonly Id[] = [];
   #state: "off" | "idle" | "pending" = "off";
   #nonce = 0;
   readonly #watched = new Map<Id, Subscription>();
@@ -37,10 +38,9 @@ export class WatchList {
     return isDirect || !this.#isGranted ? this.#session : this.#watched.get(channel);
   }
 
-  /** IDENTIFY carries this list. */
+  /** IDENTIFY carries this list. It has no effect if the old session is resumed. */
   identify(channels: readonly Id[]): void {
-    this.#sent = channels;
-    this.#state = "off";
+    this.#initial = channels;
   }
 
   /** An older node does not grant the list, and would close the connection at a change. */
@@ -48,9 +48,10 @@ export class WatchList {
     this.#isGranted = isGranted;
     this.#session = { isHeadKnown: true, isImplicit: true };
     this.#watched.clear();
+    this.#sent = this.#initial;
+    this.#state = isGranted ? "idle" : "off";
     if (!isGranted) return;
-    this.#state = "idle";
-    for (const id of this.#sent ?? []) this.#watched.set(id, { isHeadKnown: true });
+    for (const id of this.#sent) this.#watched.set(id, { isHeadKnown: true });
   }
 
   resumed(): void {

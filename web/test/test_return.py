@@ -1,0 +1,103 @@
+"""A page that comes back names what it holds, and gets the open channel's news with READY."""
+
+import json
+
+import pytest
+from playwright.sync_api import expect
+from support import watch
+from support.chat import say
+from support.watch import Scene
+
+scene = watch.scene
+
+# The server no longer knows the session, as after a night.
+LOSE_SESSION = """{
+    const { send } = WebSocket.prototype;
+    WebSocket.prototype.send = function (frame) { send.call(this, frame.replace(/"session_id":"\\w+"/, '"session_id":"gone"')); };
+}"""
+# The node then answers as an older one.
+WITHOUT_PARTS = """{
+    const { send } = WebSocket.prototype;
+    WebSocket.prototype.send = function (frame) {
+        send.call(this, JSON.stringify(JSON.parse(frame), (key, value) => (["parts", "identify"].includes(key) ? undefined : value)));
+    };
+}"""
+
+
+def stored(it: Scene) -> str:
+    return json.dumps([one for one in it.ada.kept("state") if one["key"].startswith("parts")])
+
+
+def visit(it: Scene) -> None:
+    say(it.ben, it.tour, "evening")
+    it.ada.go(it.tour["address"])
+    expect(it.texts().last).to_have_text("evening")
+
+
+def sleep(it: Scene) -> None:
+    it.ada.set_offline(True)
+    say(it.ben, it.tour, "morning")
+    it.sent.clear()
+    it.ada.set_offline(False)
+    expect(it.texts().last).to_have_text("morning")
+
+
+def took_one_trip(it: Scene, op: int) -> None:
+    assert [one["op"] for one in it.sent if one["op"] in (2, 6, 102, 103) and one["d"].get("type") != "ack"] == [op]
+    assert "gear" not in json.dumps(it.received("READY")[-1])
+    expect(it.link("gear")).to_be_visible()
+
+
+@pytest.mark.gate
+def test_a_page_that_slept_or_was_discarded_returns_in_one_trip(scene):
+    it = scene(LOSE_SESSION)
+    visit(it)
+    sleep(it)
+    took_one_trip(it, 6)
+
+    it.ada.until(lambda: "ready 1" in [one["key"] for one in it.ada.kept("state")], True)
+    it.ada.go("/api/v10/gateway")
+    it.ada.context.clear_cookies(name="flux_access")
+    it.page.evaluate("localStorage['flux.login'] = JSON.stringify({ ...JSON.parse(localStorage['flux.login']), until: 0 })")
+    say(it.ben, it.tour, "noon")
+    it.sent.clear()
+    it.ada.go(it.tour["address"])
+    expect(it.texts().last).to_have_text("noon")
+    took_one_trip(it, 2)
+
+
+def test_an_older_node_is_asked_step_by_step(scene):
+    it = scene(LOSE_SESSION + WITHOUT_PARTS)
+    visit(it)
+    sleep(it)
+    assert [one["op"] for one in it.sent if one["op"] in (2, 6)] == [6, 2]
+
+
+def test_stored_parts_go_with_a_channel_and_with_the_login(scene):
+    it = scene()
+    visit(it)
+    it.ada.until(lambda: "gear" in stored(it), True)
+    it.ada.call("DELETE", f"/channels/{it.gear['channel']}")
+    it.ada.until(lambda: "gear" in stored(it), False)
+    it.page.reload()
+    it.ada.until(lambda: "tour" in stored(it), True)
+    it.ada.call("POST", "/auth/logout", {})
+    it.ada.until(lambda: stored(it), "[]")
+
+
+def test_damaged_parts_are_replaced(scene):
+    it = scene()
+    visit(it)
+    it.ada.until(lambda: "gear" in stored(it), True)
+    held, = [one for one in it.ada.kept("state") if one["key"] == "parts READY"]
+    it.ada.go("/api/v10/gateway")
+    it.page.evaluate("""async (held) => {
+        const opening = indexedDB.open((await indexedDB.databases())[0].name);
+        await new Promise((done) => { opening.onsuccess = done; });
+        const { transaction } = opening.result.transaction("state", "readwrite").objectStore("state").put(held);
+        await new Promise((done) => { transaction.oncomplete = done; });
+    }""", held | {"parts": [part[:12] for part in held["parts"]]})
+    say(it.ben, it.tour, "morning")
+    it.ada.go(it.tour["address"])
+    expect(it.texts().last).to_have_text("morning")
+    it.ada.until(lambda: "gear" in stored(it), True)
