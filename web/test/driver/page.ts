@@ -6,6 +6,7 @@ import type { Payload } from "../../src/core/gateway/payloads";
 import type { Id } from "../../src/core/model/types";
 import { Computed } from "../../src/core/reactive";
 import { client } from "../../src/core/start";
+import { comeBack, goAway } from "./socket";
 import { view } from "./view";
 
 const { store, histories, watch } = client;
@@ -65,6 +66,8 @@ new Computed(otherServers).subscribe(() => {});
 const page = {
   settle,
   wake,
+  goAway,
+  comeBack,
   hasSession: () => client.connection.get().state === "open",
 
   /** Returns whether the person can see the channel. */

@@ -60,7 +60,7 @@ def compare_once(world, host, users, turn, pause):
     people = [one for one in users if one is not world.bot]
     bot = Bot.open(world, turn) if world.bot in users else None
     places = host.run([[one.tab.id, "ask", "place"] for one in people])
-    tabs = [Tab(host, one, world.serving[(turn + index) % len(world.serving)]) for index, one in enumerate(people)]
+    tabs = [Tab(host, one, world.serving[(turn + index) % len(world.serving)], is_plain=True) for index, one in enumerate(people)]
     host.run([[tab.id, "ask", "visit", place] for tab, place in zip(tabs, places)])
     # Calls follow READY as events.
     time.sleep(pause / 4)

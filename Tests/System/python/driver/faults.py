@@ -5,6 +5,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 import httpx
+from harness.machine import run, sql
 from nodes import wait_for
 from rest import HANG
 
@@ -94,17 +95,56 @@ def postgres(play, node, count):
     play.operate(count // 2)
 
 
+def stop_nodes(play):
+    play.serve([])
+    for one in play.cluster.nodes:
+        one.process.terminate()
+    for one in play.cluster.nodes:
+        assert one.process.wait(HANG) == 0, f"{one.name} ended with {one.process.returncode}"
+
+
+def start_nodes(play):
+    for one in play.cluster.nodes:
+        one.launch()
+    recover(play)
+
+
 def restart(play, node, count):
     """Of all nodes at once, so that they know only what is stored."""
     with play.same_answers():
-        play.serve([])
-        for one in play.cluster.nodes:
-            one.process.terminate()
-        for one in play.cluster.nodes:
-            assert one.process.wait(HANG) == 0, f"{one.name} ended with {one.process.returncode}"
-        for one in play.cluster.nodes:
-            one.launch()
-        recover(play)
+        stop_nodes(play)
+        start_nodes(play)
+
+
+def night(play, node, count):
+    """The tabs lose their sessions and miss the operations, losses of access among them. They return with the parts that they hold."""
+    for tab in play.world.tabs():
+        tab.lead(node)
+        tab.ask("goAway")
+        wait_for("the session to end", lambda tab=tab: not tab.ask("hasSession"), HANG)
+    if count:
+        play.operate(count)
+    for tab in play.world.tabs():
+        tab.ask("comeBack")
+    play.wait_for_clients()
+
+
+def restore(play, node, count):
+    """The tabs hold parts of a state that the database then loses. Random operations would leave the world with lost accounts and tokens."""
+    database, dump = play.cluster.database, play.cluster.home / "flux.dump"
+    run("pg_dump", "--format=custom", "--file", dump, database)
+    for tab in play.world.tabs():
+        client = tab.person.at(node, retries=True)
+        client.request("POST", f"/channels/{tab.ask('place')['channel']}/messages", {"content": "lost @everyone"})
+        for guild in client.get("/users/@me/guilds"):
+            client.request("POST", f"/guilds/{guild['id']}/channels", {"name": "lost"})
+        client.post("/guilds", {"name": "Lost"})
+    night(play, node, 0)
+    stop_nodes(play)
+    sql(database, "DROP SCHEMA public CASCADE; CREATE SCHEMA public")
+    run("pg_restore", "--dbname", database, dump)
+    run(play.cluster.program, "postgres", "restored", "--database-url", database)
+    start_nodes(play)
 
 
 def idle(play, node, count):
@@ -125,4 +165,4 @@ def idle(play, node, count):
         play.open_clients()
 
 
-FAULTS = {fault.__name__: fault for fault in (kill, freeze, drain, postgres, restart, idle)}
+FAULTS = {fault.__name__: fault for fault in (kill, freeze, drain, postgres, restart, idle, night, restore)}

@@ -17,11 +17,11 @@ def bundle(folder):
 class Tab:
     numbers = itertools.count()
 
-    def __init__(self, host, person, node):
+    def __init__(self, host, person, node, is_plain=False):
         self.host, self.person, self.id, self.is_idle = host, person, next(self.numbers), False
         self.lead(node)
         # The driver renews the token.
-        self.do("load", json.dumps({"user": person.id, "until": 2**50}))
+        self.do("load", json.dumps({"user": person.id, "until": 2**50, "isPlain": is_plain}))
 
     def do(self, *call):
         return self.host.run([[self.id, *call]])[0]
