@@ -26,7 +26,11 @@ package struct HeldParts: Sendable {
         guard keepsContent else { return Self.content(of: text) }
         let between = Self.content(of: text).split(separator: EventParts.placeholder, omittingEmptySubsequences: false)
         let fillings = Self.content(of: values).split(separator: EventParts.separator, omittingEmptySubsequences: false)
-        return between.count == fillings.count ? zip(between, fillings).flatMap { $0 + $1 } : nil
+        guard between.count == fillings.count else { return nil }
+        return zip(between, fillings).reduce(into: [UInt8]()) { whole, pair in
+            whole += pair.0
+            whole += pair.1
+        }
     }
 
     private func resolve(_ entries: JSON?) -> [String]? {

@@ -11,6 +11,7 @@ struct ArrivingClient: ResumingClient {
     var skipsSearch = false
 
     var userID: UserID { identity.userID }
+    var skipsSearch: Bool { transport.canIdentify }
     var waited: UInt64 { transport.openingMilliseconds }
 
     func mayResume(from loginID: LoginID?) -> Bool { identity.mayResume(from: loginID) }
