@@ -37,8 +37,10 @@ public final class RealtimeServices: Sendable {
     let userLoading: BatchLoader<UserID, LoadedUser>
     let readyParts: BatchLoader<UserID, ReadyParts>
     let readStateLists: BatchLoader<UserID, [StoredReadState]>
-    /// Mentions of people in channels that they have never opened.
-    let unopenedMentions: BatchLoader<UnopenedChannels, [ChannelID: Int]>
+    let storedReadStates: BatchLoader<ReadStateRequest, [StoredReadState]>
+    let badgeSources: BatchLoader<UserID, BadgeSources>
+    let mentionLists: BatchLoader<[MentionCache.Key], [Snowflake: MentionList]>
+    let mentionCache = MentionCache()
     let mentionCounts: BatchLoader<[MentionQuestion], [MentionCount?]>
     /// People's conversations, open and closed.
     let conversationLists: BatchLoader<UserID, [DirectMessage]>
@@ -111,10 +113,10 @@ public final class RealtimeServices: Sendable {
         mentionCounts = BatchLoader(gathers: true) { lists throws(StoreError) in
             try await readStates.count(lists: lists)
         }
-        unopenedMentions = BatchLoader(gathers: true) { questions throws(StoreError) in
-            let counts = try await readStates.unopened(questions)
-            return Dictionary(uniqueKeysWithValues: questions.map { ($0, counts[$0.userID] ?? [:]) })
-        }
+        storedReadStates = BatchLoader { requests throws(StoreError) in try await readStates.find(requests) }
+        badgeSources = BatchLoader(gathers: true) { ids throws(StoreError) in try await readStates.sources(of: ids) }
+        let cache = mentionCache
+        mentionLists = BatchLoader { keys throws(StoreError) in try await cache.load(keys, from: database) }
         conversationLists = BatchLoader(gathers: true) { ids throws(StoreError) in try await loading.directMessages(ids)
         }
         recentReceipts = BatchLoader(gathers: true) { ids throws(StoreError) in

@@ -155,7 +155,13 @@ struct WireSample {
                 readThreads: [ChannelID(6)]))
         add(GuildOpeningRequests([.init(userID: user, node: node, largeThreshold: 50, wantsPresences: true)]))
         let shared = GuildOpening(position: position, visibility: ChannelVisibility([channel]), body: [])
-        add(GuildOpeningBatch(bytes: [1, 2, 3], entries: [nil, .init(opening: shared, ranges: [0..<1, 2..<3])]))
+        let pinned = GuildHeads.Head(
+            id: channel, viewedWith: channel, log: DirectHead(lastSequence: 2),
+            lastPinAt: Timestamp(milliseconds: 1_780_000_000_000), hasDeletedTail: true)
+        add(
+            GuildOpeningBatch(
+                bytes: [1, 2, 3], entries: [nil, .init(opening: shared, ranges: [0..<1, 2..<3])],
+                heads: GuildHeads(version: .init(epoch: 1, number: 2), channels: [pinned])))
         add(
             UserOpening(
                 position: position, ownUser: [1], guildIDs: [GuildID(9)], sections: [.init(name: "n", json: [2])],

@@ -39,7 +39,9 @@ import Testing
         let watchers = try [4, 5].map { (read: UInt64) in
             var opening = WatchOpening(roles: [], isLarge: false)
             opening.epoch = 1
-            opening.readStates = { [channel: ReadAck(channelID: channel, messageID: MessageID(read))] }
+            opening.readStates = [
+                ReadState(userID: UserID(read), channelID: channel, lastMessageID: MessageID(read), updatedAt: .now())
+            ]
             return try join(read, opening)
         }
         publish(.messageCreate, 6)
@@ -123,7 +125,7 @@ import Testing
         // The thread's last event says the opposite.
         publishInThread(.messageUpdate, to: mayView ? [] : [1])
         var opening = WatchOpening(roles: [], isLarge: false)
-        opening.isAfterReady = true
+        opening.arrival = .later(shownMarks: nil)
         let watcher = try join(1, opening)
         var search = MentionCount(count: 0, head: LogHead())
         search.found = [ChannelID(71): channel]
@@ -157,7 +159,7 @@ import Testing
 
     @Test func anAccessCheckCoversNoLaterMessage() throws {
         var opening = WatchOpening(roles: [], isLarge: false)
-        (opening.isAfterReady, opening.outdated) = (true, [ChannelID(71)])
+        opening.outdated = [ChannelID(71)]
         let watcher = try join(1, opening)
         recounts.checkAccess = { _, answer in answer(true) }
         #expect(!isToldOfThread(watcher))
@@ -170,7 +172,7 @@ import Testing
         var checks: [(Bool?) -> Void] = []
         recounts.checkAccess = { checks.append($1) }
         var opening = WatchOpening(roles: [], isLarge: false)
-        (opening.isAfterReady, opening.outdated) = (true, [ChannelID(71)])
+        opening.outdated = [ChannelID(71)]
         let watchers = try (0...RecountQueue.accessCheckLimit).map { try join(UInt64($0 + 1), opening) }
         let last = try #require(watchers.last)
         #expect(!isToldOfThread(last) && !isToldOfThread(last) && checks.count == RecountQueue.accessCheckLimit)
@@ -185,7 +187,7 @@ import Testing
         let (silent, answering) = (StreamKey.guild(GuildID(8)), key.id)
         recounts.checkAccess = { question, answer in if question.guildID == answering { answer(true) } }
         var opening = WatchOpening(roles: [], isLarge: false)
-        (opening.isAfterReady, opening.outdated) = (true, [ChannelID(71)])
+        opening.outdated = [ChannelID(71)]
         for id: UInt64 in 2...100 {
             let other = Watcher(id)
             let (subscription, _) = registry.register(other, to: silent)

@@ -74,7 +74,7 @@ import Testing
 
     @Test func anOwnMessageOutdatesTheRecountOfAQuietThread() throws {
         var opening = WatchOpening(roles: [], isLarge: false)
-        (opening.isAfterReady, opening.outdated) = (true, [ChannelID(71)])
+        opening.outdated = [ChannelID(71)]
         let watcher = try join(1, opening)
         #expect(questions().map(\.readUpTo) == [nil])
         let body: JSON = ["channel_id": "71", "message_id": "5"]

@@ -16,6 +16,7 @@ struct DerivedTableTests {
             var standing = try await fill(database)
             try await forgetDerivedRows(database)
             var number: UInt64 = 100
+            var countedInMemory = 0
             repeat {
                 for backfill in Backfill.allCases { try await backfill.step(in: database, rows: 4) }
                 number += 1
@@ -30,10 +31,22 @@ struct DerivedTableTests {
                 let named = standing.filter {
                     $0.mentionEveryone || $0.mentions.contains(ada) || $0.mentionRoles == [role]
                 }
-                let question = UnopenedChannels(
-                    userID: ada, channels: Dictionary(uniqueKeysWithValues: channels.map { ($0, MessageID(0)) }))
-                let counts = try await ReadStates(database).unopened([question])[ada]
-                #expect(counts == Dictionary(grouping: named, by: \.channelID).mapValues(\.count))
+                let person = try #require(try await ReadStates(database).sources(of: [ada])[ada])
+                let keys = person.keys(in: guild, at: nil)
+                let lists = try #require(try await MentionCache().load([keys], from: database)[keys])
+                let counter = MentionCounter(for: person, in: guild, lists: lists)
+                for last in [message(20).id, ReadStateRequest.unbounded] {
+                    var request = ReadStateRequest(userID: ada)
+                    for id in channels { request.channels[id] = last }
+                    let found = try await ReadStates(database).find([request])[request]?.map(\.state)
+                    for id in channels {
+                        let expected = named.count { $0.channelID == id && $0.id <= last }
+                        #expect(found?.first { $0.channelID == id }?.mentionCount == expected)
+                        guard let count = counter.count(in: id, after: MessageID(0), upTo: last) else { continue }
+                        #expect(count == expected)
+                        countedInMemory += 1
+                    }
+                }
                 let inbox = try await Mentions(database).list(of: ada, Mentions.Filter(), limit: 10, at: Fixture.moment)
                 #expect(inbox.map(\.messageID) == Array(named.map(\.id).reversed().prefix(10)))
                 for channel in channels {
@@ -42,7 +55,7 @@ struct DerivedTableTests {
                 }
                 #expect(try await Channels(database).find(message(number).channelID)?.lastSeq == Int64(number))
             } while try await !Backfill.pending(in: database).isEmpty
-            #expect(number > 105)
+            #expect(number > 105 && countedInMemory > 0)
             try await run("DELETE FROM messages", database)
             #expect(try await run("SELECT 1 FROM mentions", database).isEmpty)
         }

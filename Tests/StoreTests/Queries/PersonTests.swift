@@ -278,7 +278,6 @@ struct PersonTests {
                 #expect(try await loaded.outbox == Outbox(database).pending(for: id, kind: 3))
                 #expect(parts[id]?.outbox == loaded.outbox)
                 #expect(parts[id]?.directMessages == loaded.directMessages.filter(\.isOpen))
-                #expect(try await parts[id]?.readStates == ReadStates(database).list(of: id))
             }
             // The last one has nothing, and the others have something of everything.
             let (first, last) = (try #require(together[ids[0]]), try #require(together[ids[4]]))

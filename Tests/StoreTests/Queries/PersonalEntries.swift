@@ -14,7 +14,7 @@ extension Statement {
 
 extension Database {
     func entries(_ table: PersonalTable, of userID: UserID) async throws -> PersonalTable.Entries {
-        try table.read(await run(table.listing([userID])))
+        try PersonalTable.read(await run(PersonalTable.listing([userID])))[table] ?? [:]
     }
 
     func notes(of userID: UserID) async throws -> [UserID: String] {

@@ -60,7 +60,9 @@ struct PlanTests {
             for (index, sql) in script.enumerated() {
                 try await database.run(Statement(PreparedQuery("mentions.fill.\(index)", sql)))
             }
-            for query in [ReadStates.Queries.list, ReadStates.Queries.count, ReadStates.Queries.unopened] {
+            for query in [
+                ReadStates.Queries.list, ReadStates.Queries.count, ReadStateRequest.query, BadgeSources.query,
+            ] {
                 let plan = try await plan(of: query, in: database, asLookUp: true).joined(separator: "\n")
                 #expect(plan.contains("mentions_pkey") && !plan.contains("mentions_recent"), "\(query.name):\n\(plan)")
             }

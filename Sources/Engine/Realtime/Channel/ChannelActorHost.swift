@@ -9,6 +9,7 @@ final class ChannelActorHost: ChannelHost {
     private let body: ChannelEventBody
     private let slot: Slot
     private let conversation: any Conversation
+    private lazy var home = conversation as? GuildHome
     private let loop: RealtimeLoop
 
     init(body: ChannelEventBody, slot: Slot, conversation: any Conversation, loop: RealtimeLoop) {
@@ -46,6 +47,8 @@ final class ChannelActorHost: ChannelHost {
     func movesMark(_ message: Message) -> Bool {
         message.acksForAuthor && conversation.participant(message.authorID)?.user.isBot == false
     }
+
+    func settled(_ sequence: SequenceNumber, in id: ChannelID) { home?.state?.mentionChanges.settled(sequence, in: id) }
 
     func committed(_ message: Message, movesMark: Bool) {
         services.measurements.becameFinal(message.id, at: services.clock.wallMilliseconds)

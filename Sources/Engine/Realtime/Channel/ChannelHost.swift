@@ -23,6 +23,8 @@ package protocol ChannelHost {
         lastMessageID: MessageID?)
     /// Whether a new message moves its author's read mark. It is asked before the commit, during which the author may be removed (I12).
     func movesMark(_ message: Message) -> Bool
+    /// A logged change is durable, or never will be.
+    func settled(_ sequence: SequenceNumber, in id: ChannelID)
     /// A new message is durable.
     func committed(_ message: Message, movesMark: Bool)
     /// A message that somebody sent will never be durable.

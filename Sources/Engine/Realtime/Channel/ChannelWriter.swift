@@ -185,7 +185,7 @@ package final class ChannelWriter<Host: ChannelHost> {
         do throws(StoreError) {
             try host.commit(change, epoch: state.epoch) { [weak self] result in
                 guard let self else { return }
-                if result == .lost { isOver = true }
+                if result == .lost { isOver = true } else { host.settled(sequence, in: state.id) }
                 let ready = state.settled(sequence, isDurable: result == .committed)
                 finished(self, result)
                 for resume in ready { resume() }

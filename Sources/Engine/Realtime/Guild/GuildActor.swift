@@ -257,13 +257,11 @@ distributed actor GuildActor: KeyedActor {
     /// Members' sessions ask for the guild. Its events are wanted from here on; each answer says as of where it is.
     func openBatch(_ requests: [GuildOpeningRequest]) -> GuildOpeningBatch {
         let position = home.publisher.position
-        guard var batch = home.state?.openings(requests, at: position) else {
+        guard let batch = home.state?.openings(requests, at: position, since: home.succession.start) else {
             return GuildOpeningBatch(bytes: [], entries: requests.map { _ in nil })
         }
-        let isOwnerNew = loop.now < home.presenceBacklog.beganAt + WatchOpening.freshness
         for (index, request) in zip(batch.entries.indices, requests) {
             guard let isLazy = batch.entries[index]?.opening.hasLazyMembers else { continue }
-            batch.entries[index]?.opening.mentions.isOwnerNew = isOwnerNew
             home.watch(request.userID, on: request.node)
             if request.wantsPresences, !isLazy { home.presenceBacklog.isHeard = true }
         }

@@ -115,6 +115,8 @@ final class GuildHome: Conversation, @unchecked Sendable {
         reviewVoice(after: plan.changes)
         for case .subject(ThreadChange.updated(let thread)) in plan.changes where thread.thread?.isArchived == false {
             storedAsLoaded(thread.id)
+            // `MentionCache` lacks an unloaded thread's imported mentions.
+            state?.mentionChanges.version += 1
         }
         unloadThreads()
         cleanUp()
@@ -170,11 +172,8 @@ final class GuildHome: Conversation, @unchecked Sendable {
     }
 
     func publish(_ kind: EventKind, body: [UInt8], in channelID: ChannelID, _ entry: LogMark?) {
-        let mark = entry.map { entry in
-            StreamMark.log(
-                ChannelHead(channelID: channelID, sequence: entry.sequence, epoch: epoch), kind,
-                messageID: entry.messageID)
-        }
+        let head = entry.map { ChannelHead(channelID: channelID, sequence: $0.sequence, epoch: epoch) }
+        let mark = head.map { StreamMark.log($0, kind, messageID: entry?.messageID) }
         if state?.threads[channelID] != nil { count(kind, body: body, about: entry?.messageID, inThread: channelID) }
         let audience = state?.audience(of: channelID) ?? .nobody
         var mentioned = entry?.mentioned
@@ -184,10 +183,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
             mentioned?.notifiesAll = state?.guild.notifiesOfAllMessages(memberCount: count) ?? false
         }
         state?.noteTail(kind, of: entry?.messageID, in: channelID)
-        let isDeletion = kind == .messageDelete || kind == .messageDeleteBulk
-        if let changed = mentioned ?? (isDeletion ? Mentioned(everyone: true) : nil), !changed.isEmpty {
-            state?.note(changed, of: entry?.messageID, in: channelID, at: .now())
-        }
+        if let head { state?.mentionChanges.published(kind, at: head, mentioned) }
         publish(GuildEvent(kind, body: body, audience: audience), mark, mentioned: mentioned)
     }
 

@@ -11,8 +11,8 @@ struct GuildOpeningRequest: Equatable {
     var largeThreshold: Int
     var wantsPresences: Bool
     var hasLazyMembers = false
-    /// The guild's channels and threads in which the member has a read state.
-    var readChannels: [ChannelID] = []
+    /// Only from wire version 15, which counts before the snapshot: the channels and threads with a read state.
+    var readChannels: [ChannelID]?
 }
 
 extension GuildOpeningRequest: WireCodable {
@@ -22,7 +22,7 @@ extension GuildOpeningRequest: WireCodable {
         writer.signed(largeThreshold)
         writer.bool(wantsPresences)
         writer.bool(hasLazyMembers)
-        writer.list(readChannels)
+        if writer.version < .v16 { writer.list(readChannels ?? []) }
     }
 
     init(from reader: inout WireReader) throws(WireError) {
@@ -30,12 +30,12 @@ extension GuildOpeningRequest: WireCodable {
             userID: try reader.value(), node: try reader.value(), largeThreshold: try reader.signed(),
             wantsPresences: try reader.bool())
         hasLazyMembers = try reader.bool()
-        readChannels = try reader.list()
+        if reader.version < .v16 { readChannels = try reader.list(of: ChannelID.self) }
     }
 }
 
 /// The guild as a member sees it, at a point of its stream.
-struct GuildOpening {
+package struct GuildOpening {
     var position: StreamPosition
     var visibility: ChannelVisibility
     /// The `d` of GUILD_CREATE, without `unavailable`.
@@ -45,15 +45,17 @@ struct GuildOpening {
     var hasLazyMembers = false
     /// The member's roles.
     var roles: [RoleID] = []
-    /// The threads among the request's `readChannels` that the member sees.
+    /// The private threads in memory that the member sees, or those among the request's `readChannels`.
     var readThreads: Set<ChannelID> = []
+    /// Those of its batch; nil from an owner of wire version 15.
+    package var heads: GuildHeads?
 
     /// Whether READY may show the member's read state of a channel or thread.
     func showsReadState(of id: ChannelID) -> Bool { visibility.contains(id) || readThreads.contains(id) }
 }
 
 extension GuildOpening: WireCodable {
-    func encode(to writer: inout WireWriter) {
+    package func encode(to writer: inout WireWriter) {
         writer.value(position)
         writer.visibility(visibility)
         writer.byteArray(body)
@@ -63,7 +65,7 @@ extension GuildOpening: WireCodable {
         writer.list(Array(readThreads))
     }
 
-    init(from reader: inout WireReader) throws(WireError) {
+    package init(from reader: inout WireReader) throws(WireError) {
         let position = try reader.value(StreamPosition.self)
         let visibility = try reader.visibility()
         self.init(position: position, visibility: visibility, body: try reader.byteArray())
@@ -74,14 +76,15 @@ extension GuildOpening: WireCodable {
     }
 }
 
-/// Where in a guild somebody was notified since a member came: only there it has to be counted how often the member was.
+/// What a member's badges depend on, besides `GuildHeads`.
 package struct GuildMentions: Equatable {
-    /// Below every id that was given since.
+    /// Below the ids of all messages since the member joined.
     package var since = MessageID(0)
+    /// The active threads that the member has joined. Wire version 15 also lists the channels that may have mentions.
     package var channels: [ChannelID] = []
-    /// The heads of those in which the member's count may have changed lately.
+    /// The heads of the channels in which Postgres may lack a change of the member's count or mark.
     package var recent: [ChannelHead] = []
-    /// Whether the owner began less than `WatchOpening.freshness` ago. `recent` then lacks the deletions under the one before.
+    /// Makes a session of wire version 15 recount its badges above zero.
     package var isOwnerNew = false
     /// The heads of the channels whose last message may be deleted.
     package var deletedTails: [ChannelHead] = []

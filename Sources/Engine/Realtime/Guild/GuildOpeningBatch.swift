@@ -22,10 +22,12 @@ struct GuildOpeningBatch {
     var bytes: [UInt8]
     /// In the order of the requests; nil for somebody who is no member. A full batch leaves out the last ones.
     var entries: [Entry?]
+    var heads: GuildHeads?
 
     subscript(index: Int) -> GuildOpening? {
         guard let entry = entries[index] else { return nil }
         var opening = entry.opening
+        opening.heads = heads
         opening.body.reserveCapacity(entry.ranges.reduce(0) { $0 + $1.count })
         for range in entry.ranges { opening.body.append(contentsOf: bytes[range]) }
         return opening
@@ -36,11 +38,13 @@ extension GuildOpeningBatch: WireCodable {
     func encode(to writer: inout WireWriter) {
         writer.byteArray(bytes)
         writer.list(entries.map(OptionalEntry.init))
+        if writer.version >= .v16 { writer.optional(heads) }
     }
 
     init(from reader: inout WireReader) throws(WireError) {
         bytes = try reader.byteArray()
         entries = try reader.list(of: OptionalEntry.self).map(\.entry)
+        if reader.version >= .v16 { heads = try reader.optional() }
         for case let entry? in entries {
             // No body has a part twice, so none is larger than the batch.
             var room = bytes.count

@@ -1,4 +1,5 @@
 import FluxCore
+import FluxStore
 
 /// The guild data that a member's session is shown when it opens (protocol 6.6, GUILD_CREATE).
 extension GuildState {
@@ -6,7 +7,10 @@ extension GuildState {
     private static let batchBytes = 4 << 20
 
     /// Answers the sessions that open: at least the first, and the others until the batch is full.
-    mutating func openings(_ requests: [GuildOpeningRequest], at position: StreamPosition, now: Timestamp = .now())
+    mutating func openings(
+        _ requests: [GuildOpeningRequest], at position: StreamPosition, since start: StreamPosition = .none,
+        now: Timestamp = .now()
+    )
         -> GuildOpeningBatch
     {
         var json = SharedJSON()
@@ -15,27 +19,28 @@ extension GuildState {
             let opening = opening(request, at: position, now: now, writingTo: &json)
             entries.append(opening.map { .init(opening: $0, ranges: json.finish()) })
         }
-        return GuildOpeningBatch(bytes: json.bytes, entries: entries)
+        return GuildOpeningBatch(bytes: json.bytes, entries: entries, heads: guildHeads(since: start))
     }
 
     /// Nil for those who are no members.
     private mutating func opening(
         _ request: GuildOpeningRequest, at position: StreamPosition, now: Timestamp, writingTo json: inout SharedJSON
     ) -> GuildOpening? {
-        guard !isDeleted, let visibility = visibility(of: request.userID) else { return nil }
+        guard var answer = opening(for: request.userID, at: position) else { return nil }
         let isLarge = members.count > request.largeThreshold
         let isLazy = request.hasLazyMembers && isLarge
         writeBody(
-            for: request.userID, in: visibility, isLarge: isLarge, wantsPresences: request.wantsPresences && !isLazy,
+            for: request.userID, in: answer.visibility, isLarge: isLarge,
+            wantsPresences: request.wantsPresences && !isLazy,
             to: &json)
-        var answer = GuildOpening(
-            position: position, visibility: visibility, body: [],
-            mentions: mentions(for: request.userID, in: visibility, at: now))
         answer.hasLazyMembers = isLazy
-        answer.roles = members[request.userID]?.member.roles
-        for id in request.readChannels {
-            if let thread = threads[id], sees(request.userID, thread) { answer.readThreads.insert(id) }
-        }
+        guard let read = request.readChannels else { return answer }
+        // The session has counted already, so it recounts whatever may have changed since.
+        answer.readThreads = Set(read.compactMap { threads[$0] }.filter { sees(request.userID, $0) }.map(\.id))
+        answer.mentions.channels += channels.keys.filter(answer.visibility.contains)
+        answer.mentions.recent += answer.mentions.channels.compactMap(channel)
+            .filter { $0.lastActivity > now.adding(seconds: -40) }.map { ChannelHead(DirectHead($0), of: $0.id) }
+        answer.mentions.isOwnerNew = true
         return answer
     }
 
@@ -74,25 +79,41 @@ extension GuildState {
         json.end("}")
     }
 
-    /// The channels in view in which somebody was notified since the member came.
-    package mutating func mentions(for userID: UserID, in visibility: ChannelVisibility, at now: Timestamp)
-        -> GuildMentions
-    {
-        guard let member = members[userID]?.member else { return GuildMentions() }
+    /// - Parameter start: where this owner's stream began.
+    package func guildHeads(since start: StreamPosition) -> GuildHeads {
+        let heads = channelsAndThreads.lazy.filter { $0.thread?.isArchived != true }.map {
+            GuildHeads.Head(
+                id: $0.id, viewedWith: $0.thread == nil ? $0.id : $0.kind == .privateThread ? nil : $0.parentID,
+                log: DirectHead($0), lastPinAt: $0.lastPinAt, hasDeletedTail: deletedTails.contains($0.id))
+        }
+        let version = MentionCache.Version(epoch: start.epoch, number: start.number + mentionChanges.version)
+        return GuildHeads(version: version, channels: Array(heads))
+    }
+
+    /// A member's snapshot without its body and heads.
+    package mutating func opening(for userID: UserID, at position: StreamPosition) -> GuildOpening? {
+        guard !isDeleted, let member = members[userID]?.member, let visibility = visibility(of: userID) else {
+            return nil
+        }
         let arrival = Snowflake.lowest(atMilliseconds: member.joinedAt.milliseconds)
-        let newest = newestMentions.filter {
-            $0.value > arrival && (visibility.contains($0.key) || follows(userID, thread: $0.key, in: visibility))
+        let joined = (threads.joined[userID] ?? []).filter { follows(userID, thread: $0, in: visibility) }
+        var mentions = GuildMentions(since: arrival, channels: Array(joined))
+        for (head, concerned) in mentionChanges.pending.reversed()
+        where concerned.author == userID || concerned.includes(userID, roles: []) {
+            let isSeen = threads[head.channelID].map { sees(userID, $0) } ?? visibility.contains(head.channelID)
+            if isSeen, mentions.recent.allSatisfy({ $0.channelID != head.channelID }) { mentions.recent.append(head) }
         }
-        let recent = recentMentions.channels(among: newest, of: member, at: now).compactMap(channel).map {
-            ChannelHead(channelID: $0.id, sequence: $0.lastSeq, epoch: $0.epoch)
-        }
-        var mentions = GuildMentions(since: arrival, channels: Array(newest.keys), recent: recent)
         for id in deletedTails.sorted() {
             guard let channel = channel(id), channel.lastMessageID ?? arrival > arrival else { continue }
             guard visibility.contains(id) || threads.active.contains(id) && sees(userID, channel) else { continue }
             mentions.deletedTails.append(ChannelHead(channelID: id, sequence: channel.lastSeq, epoch: channel.epoch))
         }
-        return mentions
+        let closed = (threads.activePlaces().filter(\.isPrivate).map(\.id) + threads.archived).compactMap {
+            threads[$0]
+        }
+        return GuildOpening(
+            position: position, visibility: visibility, body: [], mentions: mentions, roles: member.roles,
+            readThreads: Set(closed.filter { $0.kind == .privateThread && sees(userID, $0) }.map(\.id)))
     }
 
     /// Follows a channel's event for `deletedTails`.
@@ -102,15 +123,6 @@ extension GuildState {
         } else if kind == .messageDeleteBulk || kind == .messageDelete && id == channel(channelID)?.lastMessageID {
             deletedTails.insert(channelID)
         }
-    }
-
-    /// A channel has published a new message or a deletion.
-    package mutating func note(_ mentioned: Mentioned, of id: MessageID?, in channelID: ChannelID, at now: Timestamp) {
-        guard !mentioned.isEmpty else { return }
-        // Ids may run ahead of the clock.
-        let moment = max(id ?? MessageID(0), Snowflake.lowest(atMilliseconds: now.milliseconds + 1))
-        newestMentions[channelID] = max(moment, newestMentions[channelID] ?? moment)
-        recentMentions.append(mentioned, in: channelID, at: moment)
     }
 
     /// In a large guild: the member's own, and everyone with a presence if these are shown.

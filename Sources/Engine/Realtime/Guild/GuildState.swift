@@ -28,9 +28,7 @@ package struct GuildState {
     /// Of members who are not offline.
     private(set) var presences: [UserID: Presence] = [:]
 
-    /// When a message that notified anybody was last sent or deleted, as an id, for the channels that have one.
-    var newestMentions: [ChannelID: MessageID] = [:]
-    var recentMentions = RecentMentions()
+    package var mentionChanges = MentionChanges()
     /// The channels whose last message may be deleted. Postgres knows.
     var deletedTails: Set<ChannelID> = []
     var threads = ThreadTable()
@@ -75,8 +73,6 @@ package struct GuildState {
     package init(_ loaded: LoadedGuild, invites: [Invite], bans: [Ban]) {
         guild = loaded.guild
         deletedTails = loaded.deletedTails
-        newestMentions = loaded.newestMentions
-        recentMentions.unknownUpTo = loaded.newestMentions.values.max() ?? Snowflake(0)
         for role in loaded.roles { roles[role.id] = role.isEveryone ? Self.everyone(of: role) : role }
         for channel in loaded.channels { insert(channel) }
         members.reserveCapacity(loaded.members.count)
@@ -194,7 +190,6 @@ extension GuildState {
         guard let old = channels.removeValue(forKey: id) else { return nil }
         countOverwrites(of: old, by: -1)
         countChild(old, by: -1)
-        newestMentions[id] = nil
         deletedTails.remove(id)
         bodies.forgetChannel(id)
         bodies.forgetChannelOrder()
@@ -313,7 +308,6 @@ extension GuildState {
 
     mutating func forget(thread id: ChannelID) {
         threads.remove(id)
-        newestMentions[id] = nil
         deletedTails.remove(id)
     }
 }

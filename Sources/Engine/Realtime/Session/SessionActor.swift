@@ -31,19 +31,6 @@ distributed actor SessionActor: KeyedActor {
     /// does not know it yet knows nothing of those who have joined since.
     private static let toleratedRefusals = 4
 
-    /// A guild's answer to a session that asks for it.
-    private enum Answer {
-        case opened(GuildOpening)
-        /// The user is no member.
-        case refused
-        /// It cannot be had now: its slot has no owner, or Postgres is away.
-        case notNow
-
-        var opening: GuildOpening? {
-            if case .opened(let opening) = self { opening } else { nil }
-        }
-    }
-
     init(_ session: Session, loop: RealtimeLoop, system: ClusterActorSystem) {
         actorSystem = system
         self.session = session
@@ -90,33 +77,26 @@ distributed actor SessionActor: KeyedActor {
         do {
             guard let ownEvents = session.subscribe(to: .user(session.userID)) else { return }
             session.presence = initialPresence
-            let start = loop.now
             guard var opening = try await openUser() else { return }
             session.isAnnounced = true
             guard session.phase == .opening else { return loop.users.sessionEnded(session, watching: []) }
             let guildIDs = opening.guildIDs.filter(session.serves)
             for id in guildIDs { session.subscribe(to: .guild(id)) }
-            var guilds = await openGuilds(guildIDs, readStates: opening.readStates)
-            guilds = await withUnloadedThreads(guilds, among: opening.readStates)
-            let countedUpTo = await completeReadStates(of: &opening, guilds)
-            let tailHeads = await addDeletedTails(to: &opening, guilds)
-            var mentioned: Set<ChannelID>?
-            if session.watchList != nil, countedUpTo != nil, loop.now - start >= WatchOpening.freshness,
-                guilds.contains(where: { $0.answer.opening?.mentions.channels.isEmpty == false })
-            {
-                mentioned = await loop.services.mentionedChannels(of: session.userID)
-            }
-            guard session.phase == .opening else {
-                for guild in guilds where guild.answer.opening != nil {
-                    loop.users.stopWatching(guild.id, as: session.userID)
-                }
-                return
-            }
-            sendReady(opening, guilds: guilds)
+            var guilds = await openGuilds(guildIDs)
+            defer { for id in guilds.keys { loop.users.stopWatching(id, as: session.userID) } }
+            let badges = try await completeReadStates(of: &opening, guilds)
+            let tailHeads = await addDeletedTails(to: &opening, guilds, badges)
+            guard session.phase == .opening else { return }
+            sendReady(opening, guilds: guildIDs.map { ($0, guilds[$0]?.body) })
             session.readNotificationSettings(in: opening)
-            let counts = ReadyCounts(opening, age: loop.now - start, countedUpTo: countedUpTo, tailHeads: tailHeads)
             loop.registry.becomeLive(ownEvents, at: opening.position, visibility: nil)
-            for guild in guilds { takeIn(guild.answer, of: guild.id, ready: counts, outdated: mentioned) }
+            for id in guildIDs where session.subscriptions[.guild(id)] != nil {
+                if let guild = guilds.removeValue(forKey: id) {
+                    takeIn(guild, of: id, badges, .withReady(tailHeads: tailHeads))
+                } else {
+                    Task { await self.openGuild(id, hasBeenAsked: true) }
+                }
+            }
             if let request = session.earlyWatch.take() { session.watch(request) }
             for request in exchange(&session.earlyRequests, with: []) { session.answer(request) }
         } catch let error as APIError where error.code == APIError.unknownUser.code {
@@ -142,24 +122,23 @@ distributed actor SessionActor: KeyedActor {
             }
             mayAsk = false
             guard wants(id, subscription) else { return }
-            let answer = await ask(id, request: guildRequest)
-            var outdated: Set<ChannelID>?
-            if let guild = answer.opening, let marks = shownMarks.removeValue(forKey: id), wants(id, subscription),
-                session.watchList != nil, session.unavailableGuilds.contains(id)
-            {
-                outdated = await loop.services.outdatedChannels(of: userID, in: id, guild.mentions, shown: marks)
-            }
-            guard wants(id, subscription) else {
-                // It has ended, or moved to another loop, where it asks for the guild itself.
-                if answer.opening != nil { loop.users.stopWatching(id, as: userID) }
-                return
-            }
-            if case .notNow = answer { continue }
-            if case .refused = answer, refusals < Self.toleratedRefusals, !session.doubtedLosses.contains(id) {
+            guard case .success(let answer) = await ask(id, request: guildRequest) else { continue }
+            guard let guild = answer else {
+                guard wants(id, subscription) else { return }
                 refusals += 1
-                continue
+                if refusals <= Self.toleratedRefusals, !session.doubtedLosses.contains(id) { continue }
+                return session.leaveGuild(id)
             }
-            return takeIn(answer, of: id, ready: nil, outdated: outdated)
+            var (shown, badges) = (shownMarks[id], OpeningBadges?.none)
+            if wants(id, subscription), session.watchList != nil {
+                badges = try? await loop.services.badges(of: userID, in: [id: guild]) { shown?[$0] != nil }
+            }
+            if wants(id, subscription), badges != nil || session.watchList == nil {
+                shownMarks[id] = nil
+                if !session.unavailableGuilds.contains(id) { shown = nil }
+                return takeIn(guild, of: id, badges, .later(shownMarks: shown))
+            }
+            loop.users.stopWatching(id, as: userID)
         }
     }
 
@@ -208,124 +187,69 @@ distributed actor SessionActor: KeyedActor {
             hasLazyMembers: session.request.hasLazyMembers)
     }
 
-    private func openGuilds(_ ids: [GuildID], readStates: [ReadStateSpan]) async -> [(id: GuildID, answer: Answer)] {
-        let (common, read) = (guildRequest, Dictionary(grouping: readStates, by: \.guildID))
-        let request = { @Sendable (id: GuildID) in
-            var request = common
-            request.readChannels = read[id]?.map(\.channelID) ?? []
-            return request
-        }
+    private func openGuilds(_ ids: [GuildID]) async -> [GuildID: GuildOpening] {
+        let request = guildRequest
         let deadline = max(session.identifiedAt + ClientTimeout.answer, loop.now + ClientTimeout.backlog)
         // A task group would cost a trip through another thread.
-        if ids.count == 1 { return [(ids[0], await ask(ids[0], request: request(ids[0]), until: deadline))] }
-        var answers: [GuildID: Answer] = [:]
-        await withTaskGroup(of: (GuildID, Answer).self) { group in
+        if ids.count == 1 {
+            return (try? await ask(ids[0], request: request, until: deadline).get()).map { [ids[0]: $0] } ?? [:]
+        }
+        var answers: [GuildID: GuildOpening] = [:]
+        await withTaskGroup(of: (GuildID, Result<GuildOpening?, CallError>).self) { group in
             var remaining = ids.makeIterator()
             for _ in 0..<Self.concurrentGuilds {
                 guard let id = remaining.next() else { break }
-                group.addTask { (id, await self.ask(id, request: request(id), until: deadline)) }
+                group.addTask { (id, await self.ask(id, request: request, until: deadline)) }
             }
             for await (id, answer) in group {
-                answers[id] = answer
+                answers[id] = try? answer.get()
                 if session.phase == .opening, let next = remaining.next() {
-                    group.addTask { (next, await self.ask(next, request: request(next), until: deadline)) }
+                    group.addTask { (next, await self.ask(next, request: request, until: deadline)) }
                 }
             }
         }
-        return ids.map { ($0, answers[$0] ?? .notNow) }
+        return answers
     }
 
-    private func ask(_ id: GuildID, request: GuildOpeningRequest, until deadline: UInt64 = .max) async -> Answer {
-        guard await loop.isFollowed(.guild(id), until: deadline) else { return .notNow }
-        let result = await withCheckedContinuation { continuation in
+    /// - Returns: nil if the user is no member.
+    private func ask(_ id: GuildID, request: GuildOpeningRequest, until deadline: UInt64 = .max) async -> Result<
+        GuildOpening?, CallError
+    > {
+        guard await loop.isFollowed(.guild(id), until: deadline) else { return .failure(.timedOut) }
+        return await withCheckedContinuation { continuation in
             loop.guildOpenings.open(id, request, until: deadline) { continuation.resume(returning: $0) }
         }
-        switch result {
-        case .success(let opening): return opening.map(Answer.opened) ?? .refused
-        case .failure: return .notNow
-        }
     }
 
-    /// A guild does not know its unloaded threads. Their read states are shown to the viewers of their channel, if public or joined.
-    private func withUnloadedThreads(_ guilds: [(id: GuildID, answer: Answer)], among readStates: [ReadStateSpan]) async
-        -> [(id: GuildID, answer: Answer)]
+    /// Adds the guilds' read states to those of the DMs. - Returns: nil for a bot.
+    private func completeReadStates(of opening: inout UserOpening, _ guilds: [GuildID: GuildOpening]) async throws
+        -> OpeningBadges?
     {
-        let openings = guilds.reduce(into: [GuildID: GuildOpening]()) { $0[$1.id] = $1.answer.opening }
-        let hidden = readStates.filter {
-            $0.guildID.flatMap { openings[$0] }?.showsReadState(of: $0.channelID) == false
-        }
-        guard !hidden.isEmpty,
-            let threads = try? await Threads(loop.services.database).places(
-                of: hidden.map(\.channelID), for: session.userID), !threads.isEmpty
-        else { return guilds }
-        let byParent = Dictionary(grouping: threads.filter(\.isOpen), by: \.parent)
-        return guilds.map { id, answer in
-            guard var opening = answer.opening else { return (id, answer) }
-            for (parent, threads) in byParent where opening.visibility.contains(parent) {
-                opening.readThreads.formUnion(threads.map(\.id))
-            }
-            return (id, .opened(opening))
-        }
-    }
-
-    /// Leaves out the channels and threads that the user may not view, where no badge could be cleared, and adds those that they have never opened
-    /// and are mentioned in.
-    /// - Returns: the id up to which those counts may include messages that are newer than the guilds' snapshots; nil if
-    ///   Postgres could not be asked.
-    private func completeReadStates(of opening: inout UserOpening, _ guilds: [(id: GuildID, answer: Answer)]) async
-        -> MessageID?
-    {
-        guard let index = opening.sections.firstIndex(where: { $0.name == "read_state" }) else { return MessageID(0) }
-        let openings = guilds.reduce(into: [GuildID: GuildOpening]()) { $0[$1.id] = $1.answer.opening }
-        let known = Set(opening.readStates.map(\.channelID))
-        var unopened: [ChannelID: MessageID] = [:]
-        for guild in openings.values {
-            for channel in guild.mentions.channels where !known.contains(channel) {
-                unopened[channel] = guild.mentions.since
+        guard let index = opening.sections.firstIndex(where: { $0.name == "read_state" }) else { return nil }
+        let directs = Set(opening.readStates.filter { $0.guildID == nil }.map(\.channelID))
+        let badges = try await loop.services.badges(of: session.userID, in: guilds) { !directs.contains($0) }
+        for id in opening.guildIDs where guilds[id] == nil {
+            shownMarks[id] = (badges.states[id] ?? []).reduce(into: [:]) {
+                $0[$1.state.channelID] = $1.state.lastMessageID
             }
         }
-        var counts: [ChannelID: Int] = [:]
-        var countedUpTo: MessageID? = MessageID(0)
-        if !unopened.isEmpty {
-            let question = UnopenedChannels(userID: session.userID, channels: unopened)
-            do { counts = try await loop.services.unopenedMentions.value(of: question) ?? [:] } catch {
-                loop.services.logger.warning("mentions could not be counted: \(error)")
-                countedUpTo = nil
-            }
-        }
-        // Only its guild knows whether a channel is hidden. Without it, the user gets their own mark, but no count or head (I7).
-        shownMarks = opening.marks(in: guilds.filter { $0.answer.opening == nil }.map(\.id))
-        let isHidden = { (span: ReadStateSpan) in
-            span.guildID.map { openings[$0]?.showsReadState(of: span.channelID) != true } ?? false
-        }
-        guard !counts.isEmpty || opening.readStates.contains(where: isHidden) else { return countedUpTo }
-        var added = counts.map { (channel: $0.key, mark: MessageID(0), count: $0.value) }
-        for (channel, mark) in shownMarks.values.joined() { added.append((channel, mark, 0)) }
+        let entries = badges.states.values.joined().map { (id: $0.state.channelID, json: $0.encoded()) }
         opening.sections[index].json = opening.readStates.select(
-            from: opening.sections[index].json, where: { !isHidden($0) },
-            adding: added.sorted { $0.channel < $1.channel }.map { channel, mark, count in
-                let state = ReadState(
-                    userID: session.userID, channelID: channel, lastMessageID: mark, mentionCount: count,
-                    updatedAt: .now())
-                var writer = JSONWriter()
-                state.write(to: &writer, lastSeq: nil, epoch: nil)
-                return writer.bytes
-            })
-        // The second is for the clock of the guild's owner.
-        return counts.isEmpty ? countedUpTo : .lowest(atMilliseconds: loop.services.clock.wallMilliseconds + 1_000)
+            from: opening.sections[index].json, where: { $0.guildID == nil },
+            adding: entries.sorted { $0.id < $1.id }.map(\.json))
+        return badges
     }
 
     /// Tells a watching session which channels end in deleted messages. - Returns: the seq at which Postgres had each.
-    private func addDeletedTails(to opening: inout UserOpening, _ guilds: [(id: GuildID, answer: Answer)]) async
-        -> [ChannelID: SequenceNumber]
-    {
-        guard session.watchList != nil else { return [:] }
-        let openings = guilds.reduce(into: [GuildID: GuildOpening]()) { $0[$1.id] = $1.answer.opening }
-        var channels = Set(openings.values.flatMap(\.mentions.deletedTails).map(\.channelID))
-        for span in opening.readStates where span.hasDeletedTail {
-            let isShown = span.guildID.map { openings[$0]?.showsReadState(of: span.channelID) == true } ?? true
-            if isShown { channels.insert(span.channelID) }
+    private func addDeletedTails(
+        to opening: inout UserOpening, _ guilds: [GuildID: GuildOpening], _ badges: OpeningBadges?
+    ) async -> [ChannelID: SequenceNumber] {
+        guard session.watchList != nil, let badges else { return [:] }
+        var channels = Set(guilds.values.flatMap(\.mentions.deletedTails).map(\.channelID))
+        for span in opening.readStates where span.hasDeletedTail && span.guildID == nil {
+            channels.insert(span.channelID)
         }
+        for entry in badges.states.values.joined() where entry.hasDeletedTail { channels.insert(entry.state.channelID) }
         let questions = channels.sorted().map { MentionQuestion(channelID: $0) }
         guard !questions.isEmpty, let answers = try? await loop.services.mentionCounts.value(of: questions) else {
             return [:]
@@ -345,14 +269,14 @@ distributed actor SessionActor: KeyedActor {
         return heads
     }
 
-    private func sendReady(_ opening: UserOpening, guilds: [(id: GuildID, answer: Answer)]) {
+    private func sendReady(_ opening: UserOpening, guilds: [(id: GuildID, body: [UInt8]?)]) {
         let isBot = session.identity.isBot
         let ready = ReadyBody(
             sessionID: session.identifier, resumeURL: session.gatewayURL, opening: opening,
-            guilds: guilds.map { ($0.id, $0.answer.opening?.body) }, shard: session.request.shard, isBot: isBot,
+            guilds: guilds, shard: session.request.shard, isBot: isBot,
             userID: session.userID, isWatching: session.watchList != nil,
             hasMergedMembers: session.request.wantsMergedMembers)
-        session.unavailableGuilds = Set(guilds.lazy.filter { isBot || $0.answer.opening == nil }.map(\.id))
+        session.unavailableGuilds = Set(guilds.lazy.filter { isBot || $0.body == nil }.map(\.id))
         session.becameReady()
         session.dispatch(StreamEvent(kind: .ready, body: ready.encoded()))
         // Only READY tells the session's id, so no client that resumes can lack it.
@@ -361,33 +285,19 @@ distributed actor SessionActor: KeyedActor {
     }
 
     /// Shows the client a guild, unless READY has, and lets its events follow.
-    /// - Parameter ready: nil if the guild comes after READY.
-    private func takeIn(_ answer: Answer, of id: GuildID, ready: ReadyCounts?, outdated: Set<ChannelID>?) {
-        let sinceReady = ready == nil
-        guard let subscription = session.subscriptions[.guild(id)] else {
-            if answer.opening != nil { loop.users.stopWatching(id, as: session.userID) }
-            return
+    private func takeIn(_ guild: GuildOpening, of id: GuildID, _ badges: OpeningBadges?, _ when: WatchOpening.Arrival) {
+        guard let subscription = session.subscriptions[.guild(id)] else { return }
+        session.doubtedLosses.remove(id)
+        if guild.hasLazyMembers { session.lazyMembers.guilds.insert(id) } else { session.lazyMembers.guilds.remove(id) }
+        if session.unavailableGuilds.remove(id) != nil {
+            dispatchGuild(ReadyBody.becameAvailable(guild.body))
+        } else if case .later = when {
+            dispatchGuild(guild.body)
         }
-        switch answer {
-        case .opened(let opening):
-            session.doubtedLosses.remove(id)
-            if opening.hasLazyMembers {
-                session.lazyMembers.guilds.insert(id)
-            } else {
-                session.lazyMembers.guilds.remove(id)
-            }
-            if session.unavailableGuilds.remove(id) != nil {
-                dispatchGuild(ReadyBody.becameAvailable(opening.body))
-            } else if sinceReady {
-                dispatchGuild(opening.body)
-            }
-            session.prepareWatching(id, opening, ready: ready, outdated: outdated)
-            loop.registry.becomeLive(subscription, at: opening.position, visibility: opening.visibility)
-        case .refused where sinceReady:
-            session.leaveGuild(id)
-        case .refused, .notNow:
-            Task { await self.openGuild(id, hasBeenAsked: true) }
+        if let list = session.watchList, let badges {
+            loop.registry.watching.open(id, WatchOpening(id, guild, badges, when), for: list)
         }
+        loop.registry.becomeLive(subscription, at: guild.position, visibility: guild.visibility)
     }
 
     private func dispatchGuild(_ body: [UInt8]) {

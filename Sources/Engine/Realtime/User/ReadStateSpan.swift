@@ -1,8 +1,8 @@
 import FluxCluster
 import FluxCore
 
-/// Where one channel's entry stands in the `read_state` of READY. The user's actor writes them all; which of them a session shows is
-/// known when the guilds have said what the user may view.
+/// Where one channel's entry stands in the `read_state` of READY. The session replaces those of guilds, which only an owner of wire
+/// version 15 writes.
 struct ReadStateSpan: Equatable {
     /// The bytes before the first entry.
     static let prefix = Array(#"{"entries":["#.utf8)

@@ -9,6 +9,8 @@ struct SessionAttachment: Equatable {
     var presence: SessionPresence
     /// Of its `SessionActor`.
     var address: ActorAddress?
+    /// Whether the session finds its guilds' read states itself. One of wire version 15 does not.
+    var countsGuilds = true
 }
 
 extension SessionAttachment: WireCodable {
@@ -25,6 +27,7 @@ extension SessionAttachment: WireCodable {
             session: SessionKey(rawValue: try reader.unsigned()), isBot: try reader.bool(),
             loginID: try reader.optional(), presence: try reader.value())
         address = try reader.optional()
+        countsGuilds = reader.version >= .v16
     }
 }
 

@@ -7,20 +7,36 @@ import FluxStore
 extension UserActor {
     /// Returns the parts of READY that Postgres knows better than the actor. They were read with the account, or are read now in a batch
     /// with those of other opening sessions. A bot needs little, and nothing when Postgres is away.
-    func readyParts(isBot: Bool) async throws(APIError) -> ReadyParts {
+    func readyParts(for session: SessionAttachment) async throws(APIError) -> ReadyParts {
         do throws(StoreError) {
-            if var fresh = takeFreshParts() {
-                if !isBot, !state.readMarks.isEmpty || !directs.isEmpty {
-                    fresh.readStates = try await services.readStateLists.value(of: userID) ?? []
-                }
-                return fresh
+            let fresh = takeFreshParts()
+            var parts = fresh ?? ReadyParts()
+            if fresh == nil {
+                await settleOpenings()
+                parts = try await services.readyParts.value(of: userID) ?? parts
             }
-            await settleOpenings()
-            return try await services.readyParts.value(of: userID) ?? ReadyParts()
+            guard !session.isBot else { return parts }
+            parts.readStates =
+                try await session.countsGuilds
+                ? directReadStates(parts) : services.readStateLists.value(of: userID) ?? []
+            return parts
         } catch {
-            guard isBot else { throw .notCommitted }
+            guard session.isBot else { throw .notCommitted }
             return ReadyParts()
         }
+    }
+
+    /// Postgres is asked only for the DMs that are unread, or closed with a mark.
+    private func directReadStates(_ parts: ReadyParts) async throws(StoreError) -> [StoredReadState] {
+        var (states, request) = ([StoredReadState](), ReadStateRequest(userID: userID))
+        for id in directs.keys where state.readMarks[id] != nil { request.channels[id] = MessageID(0) }
+        for channel in parts.directMessages.map(\.channel) {
+            let read = StoredReadState(of: userID, ifRead: channel, mark: state.readMarks[channel.id]?.lastMessageID)
+            request.channels[channel.id] = read == nil ? MessageID(0) : nil
+            if let read { states.append(read) }
+        }
+        if !request.channels.isEmpty { states += try await services.storedReadStates.value(of: request) ?? [] }
+        return states.sorted { $0.state.channelID < $1.state.channelID }
     }
 
     /// The sections, of parts that were just read, and where in them the read states are.

@@ -203,14 +203,14 @@ distributed actor UserActor: KeyedActor {
     distributed func open(_ attachment: SessionAttachment) async throws -> UserOpening {
         // A change that arrives while the parts are read is sent twice, in them and after them, but is never missed (I6).
         var position = publisher.position
-        var parts = try await readyParts(isBot: attachment.isBot)
+        var parts = try await readyParts(for: attachment)
         if parts.outbox.isEmpty {
             isCaughtUp = true
         } else {
             // READY lists no guild that the user has been put out of, though the guild's hint may be lost.
             await takeFromOutbox()
             position = publisher.position
-            parts = try await readyParts(isBot: attachment.isBot)
+            parts = try await readyParts(for: attachment)
         }
         let hasMissedEvents = position != publisher.position
         presence.begin(attachment)

@@ -37,8 +37,12 @@ extension ReadySnapshot {
         let relationships = user.relationships.sorted { $0.key < $1.key }.map { id, kind -> JSON in
             ["id": JSON(id), "type": JSON(Int(kind.rawValue))]
         }
-        let readStates = user.readStates.sorted { $0.key < $1.key }.map { id, state -> JSON in
-            ["id": JSON(id), "last_message_id": JSON(state.messageID), "mention_count": JSON(state.mentionCount)]
+        let states = badges?.states.values.joined().map(\.state) ?? []
+        let readStates = states.sorted { $0.channelID < $1.channelID }.map { state -> JSON in
+            [
+                "id": JSON(state.channelID), "last_message_id": JSON(state.lastMessageID),
+                "mention_count": JSON(state.mentionCount),
+            ]
         }
         return [
             "guilds": .array(guilds), "private_channels": .array(user.heads.keys.sorted().map(channel)),

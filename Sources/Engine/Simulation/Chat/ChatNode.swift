@@ -52,6 +52,7 @@ final class ChatNode {
     var isRecounting = false
     /// Where each channel's log stood when it was last recounted.
     var recountedHeads: [ChannelID: ChannelHead] = [:]
+    let mentionCache = MentionCache()
 
     // Serving.
     var sessions: [SessionKey: ChatSession] = [:]

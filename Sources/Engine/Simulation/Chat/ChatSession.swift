@@ -97,7 +97,7 @@ final class ChatSession: StreamSubscriber {
             for guild in guilds {
                 guard let subscription = subscriptions[guild.key] else { continue }
                 if let snapshot = snapshots.guilds[guild.id] {
-                    follow(subscription, from: snapshot, ready: snapshots)
+                    follow(subscription, from: snapshot, snapshots.badges, .withReady(tailHeads: [:]))
                 } else {
                     openLater(guild, subscription)
                 }
@@ -125,29 +125,27 @@ final class ChatSession: StreamSubscriber {
 
     /// Production's order, on which the mention counts of a watching session rely.
     private func takeUserFirst(_ guilds: [ChatGuild], _ completion: @escaping (ReadySnapshot?) -> Void) {
-        let start = node.now
         takeUser { [self] user in
             guard let user else { return completion(nil) }
             take(guilds[...], [:]) { [self] guilds in
                 guard let guilds else { return completion(nil) }
-                countUnopened(ReadySnapshot(guilds: guilds, user: user)) { [self] in
-                    var snapshot = $0
-                    if node.now - start >= WatchOpening.freshness { snapshot.isFresh = false }
-                    completion(snapshot)
+                countBadges(in: guilds) { [self] badges in
+                    if badges == nil { stopWatching(guilds) }
+                    completion(badges.map { ReadySnapshot(guilds: guilds, user: user, badges: $0) })
                 }
             }
         }
     }
 
     private func takeUser(_ completion: @escaping (UserSnapshot?) -> Void) {
-        let (userID, isWatching) = (userID, watchList != nil)
+        let userID = userID
         node.relays.whenReady(.user(userID)) { [self] isReady in
             guard isReady, phase == .opening else { return completion(nil) }
             node.call(Slot(of: userID), deadline: .seconds(5)) {
                 (owner: ChatNode, respond: @escaping (UserSnapshot?) -> Void) in
                 owner.user(userID) { owner in
                     guard let owner else { return respond(nil) }
-                    if isWatching { owner.openWithReadStates(respond) } else { owner.open(respond) }
+                    owner.open(respond)
                 }
             } _: {
                 completion($0)
@@ -323,9 +321,7 @@ extension ChatSession: MovableSession {
 struct ReadySnapshot {
     let guilds: [GuildID: GuildSnapshot]
     var user: UserSnapshot
-    /// As in `WatchOpening`.
-    var isFresh = true
-    var countedUpTo = MessageID(0)
+    var badges: OpeningBadges?
 
     /// Where a channel stands, as far as this says.
     func head(of channel: ChannelID) -> (sequence: SequenceNumber, epoch: Epoch) {

@@ -9,7 +9,6 @@ final class GuildOwner: ChannelHome {
     let guild: ChatGuild
     let node: ChatNode
     let epoch: Epoch
-    let beganAt: UInt64
     @exclusivity(unchecked) var publisher: StreamPublisher
     let succession: StreamSuccession
     /// Who may do what, and where each channel stands.
@@ -33,7 +32,6 @@ final class GuildOwner: ChannelHome {
         self.guild = guild
         self.node = node
         self.epoch = epoch
-        beganAt = node.now
         state = GuildState(stored.guild, invites: stored.invites, bans: [])
         version = stored.guild.version
         publisher = StreamPublisher(key: guild.key, epoch: epoch, at: node.now)
@@ -74,9 +72,7 @@ final class GuildOwner: ChannelHome {
         state?.advance(head.channelID, lastMessageID: lastMessageID, lastSequence: head.sequence, epoch: head.epoch)
         newestMessages[head.channelID] = lastMessageID
         state?.noteTail(kind, of: message, in: head.channelID)
-        if let changed = mentioned ?? (kind == .messageDelete ? Mentioned(everyone: true) : nil) {
-            state?.note(changed, of: message, in: head.channelID, at: moment)
-        }
+        state?.mentionChanges.published(kind, at: head, mentioned)
         var mentioned = mentioned
         if kind == .messageCreate { mentioned?.category = guild.id }
         let event = publisher.next(
@@ -184,7 +180,7 @@ struct GuildSnapshot {
     let newestMessages: ChannelMap<MessageID>
     /// The member's.
     let roles: [RoleID]
-    let mentions: GuildMentions
+    let opening: GuildOpening
 }
 
 extension ChannelEventPage {

@@ -40,6 +40,10 @@ struct SimulatedChannelHost: ChannelHost {
         message.guildID != nil && home.node.world.clients[ChatClient.number(of: message.authorID)].watch != nil
     }
 
+    func settled(_ sequence: SequenceNumber, in id: ChannelID) {
+        (home as? GuildOwner)?.state?.mentionChanges.settled(sequence, in: id)
+    }
+
     func committed(_ message: Message, movesMark: Bool) {}
 
     func failed(_ message: Message) {}

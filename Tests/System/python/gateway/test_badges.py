@@ -153,6 +153,29 @@ def test_a_role_counts_for_those_who_held_it(club):
     tab.shows(channel, 1)
 
 
+@pytest.mark.long
+def test_an_opening_during_a_commit_gets_its_outcome(own_cluster):
+    cluster = own_cluster(1)
+    owner, member = (Client(cluster.nodes[0].url).register() for _ in range(2))
+    guild = owner.post("/guilds", {"name": "Club"})["id"]
+    channel = owner.post(f"/guilds/{guild}/channels", {"name": "talk"})["id"]
+    owner.invite(member, channel)
+    first, = say(owner, channel, "@everyone")
+    send, delete = lambda: say(owner, channel, "@everyone"), lambda: owner.delete(f"/channels/{channel}/messages/{first}")
+    for change, action, fails, count in [("INSERT", send, True, 1), ("INSERT", send, False, 2), ("UPDATE", delete, True, 2), ("UPDATE", delete, False, 1)]:
+        hold = Hold(cluster, f"{change} ON messages")
+        with ThreadPoolExecutor() as pool:
+            done = pool.submit(action)
+            hold.until_reached()
+            tab = Tab(member)
+            hold.release(fails)
+        hold.release()
+        assert (done.exception() is not None) == fails
+        assert stored(member, channel) == ("0", count)
+        if not fails:
+            tab.shows(channel, count)
+
+
 def test_a_newcomer_to_a_group_has_only_the_notice(person):
     owner, *others, newcomer = (person() for _ in range(4))
     for friend in *others, newcomer:

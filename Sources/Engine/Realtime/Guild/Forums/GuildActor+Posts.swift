@@ -29,6 +29,7 @@ extension GuildActor {
         home.publish(
             .messageCreate, body: body.bytes, in: post.id,
             LogMark(sequence: new.message.seq, messageID: post.id, mentioned: Mentioned(new.message)))
+        home.state?.mentionChanges.settled(new.message.seq, in: post.id)
         home.accepted(new.message, from: new.command.caller)
         if movesMark { home.loop.tellAuthor(of: new.message) }
         return post

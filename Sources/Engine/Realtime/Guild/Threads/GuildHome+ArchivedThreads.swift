@@ -38,7 +38,6 @@ extension GuildHome {
             threadUses.uses[thread.id]?.wasLoaded = true
             state?.load(thread: thread)
             // Its messages were not read with it.
-            state?.newestMentions[thread.id] = thread.lastMessageID
             state?.deletedTails.insert(thread.id)
             if state?.threads[thread.id] != nil { threadUses.storedAsUnloaded.insert(thread.id) }
         }

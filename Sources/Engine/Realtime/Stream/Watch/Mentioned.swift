@@ -62,34 +62,3 @@ extension Mentioned: WireCodable {
         notifiesAll = try reader.bool()
     }
 }
-
-/// A guild's latest changes of mentions. They tell a session that opens which of its counts may have missed one. Times are ids.
-struct RecentMentions: Sendable, Equatable {
-    private static let limit = 256
-    /// A change may wait 30 s for its commit, and a count may be `WatchOpening.freshness` old.
-    private static let windowMilliseconds: Int64 = 40_000
-
-    private struct Entry: Equatable {
-        let mentioned: Mentioned
-        let channelID: ChannelID
-        let moment: Snowflake
-    }
-
-    private var entries: [Entry] = []
-    /// Changes up to this moment are not among the entries.
-    var unknownUpTo = Snowflake(0)
-
-    mutating func append(_ mentioned: Mentioned, in channelID: ChannelID, at moment: Snowflake) {
-        if entries.count >= Self.limit { unknownUpTo = max(unknownUpTo, entries.removeFirst().moment) }
-        entries.append(Entry(mentioned: mentioned, channelID: channelID, moment: moment))
-    }
-
-    /// The channels in which the member's count may have changed lately. - Parameter newest: each channel's last change.
-    func channels(among newest: [ChannelID: Snowflake], of member: Member, at now: Timestamp) -> [ChannelID] {
-        let start = Snowflake.lowest(atMilliseconds: now.milliseconds - Self.windowMilliseconds)
-        let changed = newest.filter { $0.value > start }
-        guard !changed.isEmpty, unknownUpTo <= start else { return changed.keys.sorted() }
-        let own = entries.filter { $0.moment > start && $0.mentioned.whenDeleted.includes(member.userID, roles: []) }
-        return Set(own.map(\.channelID)).intersection(changed.keys).sorted()
-    }
-}

@@ -126,45 +126,33 @@ extension Sequence<WatchedGuild> {
 
 /// What a guild's snapshot tells about a watching session's member.
 package struct WatchOpening {
-    /// Counts that are older than this, in milliseconds, may have missed more than a guild's recent changes.
-    package static let freshness: UInt64 = 5_000
-
-    package var roles: [RoleID]
-    /// Whether the guild came without its members.
-    package var isLarge: Bool
-    /// Below the ids of all messages since the member joined.
-    package var joinedAt: MessageID
-    /// The channels whose count in READY may have missed a change, each with the head that Postgres must have reached for a new one.
-    package var recounts: [ChannelHead]
-    /// READY's counts may include the messages up to this one, though they are after the snapshot.
-    package var countedUpTo = MessageID(0)
-    /// As in `GuildMentions`, and the seq at which READY has looked at each.
-    var deletedTails: [ChannelHead] = []
-    var tailHeads: [ChannelID: SequenceNumber] = [:]
-    /// Whether the guild comes after READY, and so without read states.
-    package var isAfterReady = false
-    /// If READY had its marks all the same, the channels whose badges differ from that. Some may be hidden.
-    var outdated: [ChannelID]?
-    /// The epoch of the snapshot.
-    package var epoch: Epoch = 0
-    /// Returns READY's read states, and is called only if they are needed. Nil for a guild that comes after READY.
-    package var readStates: (() -> [ChannelID: ReadAck])?
-
-    package init(roles: [RoleID], isLarge: Bool, joinedAt: MessageID = MessageID(0), recounts: [ChannelHead] = []) {
-        self.roles = roles
-        self.isLarge = isLarge
-        self.joinedAt = joinedAt
-        self.recounts = recounts
+    package enum Arrival {
+        /// With the seq at which READY has looked at each deleted tail.
+        case withReady(tailHeads: [ChannelID: SequenceNumber])
+        /// With the marks that READY showed, if it listed the guild.
+        case later(shownMarks: [ChannelID: MessageID]?)
     }
 
-    /// A change between READY's count and the snapshot is in neither, so the channels that had one lately are recounted.
-    /// - Parameter isFresh: whether READY has counted for this guild, less than `freshness` ago. If not, all with mentions are.
-    package init(roles: [RoleID], isLarge: Bool, mentions: GuildMentions, isFresh: Bool) {
-        let others = isFresh ? [] : mentions.channels.sorted()
+    var roles: [RoleID]
+    /// Whether the guild came without its members.
+    var isLarge: Bool
+    var mentions = GuildMentions()
+    /// The epoch of the snapshot.
+    var epoch: Epoch = 0
+    var arrival = Arrival.withReady(tailHeads: [:])
+    var readStates: [ReadState]?
+    /// Their counts may include the messages up to this one, though they are after the snapshot.
+    var countedUpTo = MessageID(0)
+    /// The threads whose badges are not known. Some may be hidden.
+    var outdated: [ChannelID] = []
+}
+
+extension WatchOpening {
+    package init(_ id: GuildID, _ guild: GuildOpening, _ badges: OpeningBadges, _ arrival: Arrival) {
         self.init(
-            roles: roles, isLarge: isLarge, joinedAt: mentions.since,
-            recounts: mentions.recent + others.map(ChannelHead.start))
-        deletedTails = mentions.deletedTails
+            roles: guild.roles, isLarge: guild.hasLazyMembers, mentions: guild.mentions, epoch: guild.position.epoch,
+            arrival: arrival, readStates: badges.states[id]?.map(\.state) ?? [],
+            countedUpTo: badges.countedUpTo[id] ?? MessageID(0), outdated: badges.outdated[id] ?? [])
     }
 }
 
@@ -184,10 +172,10 @@ package struct ReadAck: Equatable {
         self.isManual = isManual
     }
 
-    /// Reads a MESSAGE_ACK, or an entry of READY's `read_state`.
+    /// Reads a MESSAGE_ACK.
     init?(_ body: JSON) {
-        guard let channelID = (body["channel_id"] ?? body["id"])?.snowflakeValue else { return nil }
-        let messageID = (body["message_id"] ?? body["last_message_id"])?.snowflakeValue ?? MessageID(0)
+        guard let channelID = body["channel_id"]?.snowflakeValue else { return nil }
+        let messageID = body["message_id"]?.snowflakeValue ?? MessageID(0)
         self.init(
             channelID: channelID, messageID: messageID, mentionCount: body["mention_count"]?.intValue ?? 0,
             isManual: body["manual"] == true)

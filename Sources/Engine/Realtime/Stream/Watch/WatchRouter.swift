@@ -39,23 +39,38 @@ package final class WatchRouter {
     package func open(_ guildID: GuildID, _ opening: WatchOpening, for list: WatchList) {
         guard let guild = list.guilds[guildID] else { return }
         (guild.roles, guild.isLarge) = (opening.roles, opening.isLarge)
-        (guild.joinedAt, guild.countedUpTo) = (opening.joinedAt, opening.countedUpTo)
-        if opening.isAfterReady, let outdated = opening.outdated {
-            for id in outdated { recounts.request(.start(of: id), for: guild, isReader: false) }
-        } else if opening.isAfterReady {
+        (guild.joinedAt, guild.countedUpTo) = (opening.mentions.since, opening.countedUpTo)
+        for id in opening.outdated { recounts.request(.start(of: id), for: guild, isReader: false) }
+        var tails = opening.mentions.deletedTails
+        var states: [ChannelID: ReadState]?
+        switch opening.arrival {
+        case .withReady(let tailHeads):
+            tails.removeAll { tailHeads[$0.channelID] == $0.sequence }
+            states = opening.readStates?.reduce(into: [:]) { $0[$1.channelID] = $1 }
+        case .later(let shown):
+            for state in (opening.readStates ?? []).sorted(by: { $0.channelID < $1.channelID }) {
+                let (id, mark) = (state.channelID, state.lastMessageID)
+                guard shown.map({ state.mentionCount > 0 || $0[id] != mark }) ?? (mark == MessageID(0)) else {
+                    continue
+                }
+                // An ack that the client has got meanwhile may be newer than the count.
+                if guild.earlyAcks.isEmpty {
+                    guild.subscription?.subscriber.receive(
+                        .mentions(state.mentionCount, after: mark, in: id, of: guildID))
+                } else {
+                    recounts.request(.start(of: id), for: guild, checksMark: true, isReader: false)
+                }
+            }
+            guard shown == nil else { break }
             guild.revealed = nil
             recounts.search(.marked, for: guild)
         }
-        let tails = opening.deletedTails.filter { opening.tailHeads[$0.channelID] != $0.sequence }
-        let counted = (opening.recounts + tails).map(\.channelID) + guild.earlyAcks.map(\.channelID)
-        guard !counted.isEmpty || !guild.index.channels.isEmpty else { return }
-        let states = opening.readStates?()
         // A recount that finds READY's mark and count sends nothing.
-        for channel in counted {
-            if let id = states?[channel]?.messageID, id != MessageID(0) { list.mark(id, in: channel) }
+        for channel in (opening.mentions.recent + tails).map(\.channelID) + guild.earlyAcks.map(\.channelID) {
+            if let id = states?[channel]?.lastMessageID, id != MessageID(0) { list.mark(id, in: channel) }
         }
-        let shortened = Set(opening.deletedTails.map(\.channelID))
-        for head in opening.recounts + tails {
+        let shortened = Set(opening.mentions.deletedTails.map(\.channelID))
+        for head in opening.mentions.recent + tails {
             recounts.request(
                 head, for: guild, shown: states.map { $0[head.channelID]?.mentionCount ?? 0 },
                 checksUnread: shortened.contains(head.channelID))
@@ -65,7 +80,7 @@ package final class WatchRouter {
         // another owner has shown.
         for (id, activity) in guild.index.channels where activity.audience == .viewers(of: id) {
             guard let newest = activity.newest, activity.head?.epoch == opening.epoch, !shortened.contains(id),
-                newest > max(list.marks[id] ?? states[id]?.messageID ?? MessageID(0), guild.joinedAt)
+                newest > max(list.marks[id] ?? states[id]?.lastMessageID ?? MessageID(0), guild.joinedAt)
             else { continue }
             guild.shownUnread[id] = newest
         }

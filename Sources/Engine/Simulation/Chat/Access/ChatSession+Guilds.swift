@@ -69,9 +69,15 @@ extension ChatSession {
                     openLater(guild, subscription, refusals: refusals + 1)
                 case .refused?: leave(guild)
                 case .opened(let snapshot)?:
-                    doubtedLosses.remove(guild.id)
-                    receive(StreamEvent(kind: .guildCreate, body: Self.body(of: guild, snapshot)))
-                    follow(subscription, from: snapshot, ready: nil)
+                    countBadges(in: [guild.id: snapshot]) { [self] badges in
+                        guard wants(guild, subscription), badges != nil || watchList == nil else {
+                            stopWatching(guild.key)
+                            return openLater(guild, subscription, refusals: refusals)
+                        }
+                        doubtedLosses.remove(guild.id)
+                        receive(StreamEvent(kind: .guildCreate, body: Self.body(of: guild, snapshot)))
+                        follow(subscription, from: snapshot, badges, .later(shownMarks: nil))
+                    }
                 }
             }
         }
@@ -83,9 +89,14 @@ extension ChatSession {
     }
 
     /// Lets a guild's events follow what the client was told of it.
-    /// - Parameter ready: nil if the guild comes after READY.
-    func follow(_ subscription: Subscription, from snapshot: GuildSnapshot, ready: ReadySnapshot?) {
-        prepareWatching(subscription.key.id, snapshot, ready: ready)
+    func follow(
+        _ subscription: Subscription, from snapshot: GuildSnapshot, _ badges: OpeningBadges?,
+        _ arrival: WatchOpening.Arrival
+    ) {
+        if let watchList, let badges {
+            let id = subscription.key.id
+            node.registry.watching.open(id, WatchOpening(id, snapshot.opening, badges, arrival), for: watchList)
+        }
         continueStream(subscription, after: snapshot.position, visibility: snapshot.visibility)
     }
 

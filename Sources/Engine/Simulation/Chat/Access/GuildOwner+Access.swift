@@ -34,16 +34,16 @@ extension GuildOwner {
     /// A member's session asks for the guild.
     func open(_ userID: UserID, on peer: NodeID) -> Opening {
         guard let visibility = state?.visibility(of: userID),
-            var mentions = state?.mentions(for: userID, in: visibility, at: moment)
+            var opening = state?.opening(for: userID, at: position)
         else { return .refused }
         watch(userID, on: peer)
-        mentions.isOwnerNew = node.now < beganAt + WatchOpening.freshness
+        opening.heads = state?.guildHeads(since: succession.start)
         return .opened(
             GuildSnapshot(
                 position: publisher.position, visibility: visibility,
                 heads: Dictionary(uniqueKeysWithValues: (state?.heads ?? []).map { ($0.channelID, $0) }),
                 newestMessages: newestMessages, roles: roles[userID] ?? [],
-                mentions: mentions))
+                opening: opening))
     }
 
     func watch(_ userID: UserID, on peer: NodeID) { watchers.begin(userID, on: peer, at: publisher.position) }

@@ -30,7 +30,6 @@ struct GuildRows {
                 users[member.userID].map { GuildMember(member: member, user: $0) }
             },
             inviteCount: 1, banCount: 0, version: version)
-        for channel in channels { loaded.newestMentions[channel.id] = log(channel.id).newestMention }
         loaded.deletedTails = Set(channels.map(\.id).filter { log($0).deletedTail != nil })
         return loaded
     }

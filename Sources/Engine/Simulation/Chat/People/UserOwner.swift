@@ -325,6 +325,4 @@ struct UserSnapshot {
     let position: StreamPosition
     var relationships: [UserID: Relationship.Kind] = [:]
     var heads: [ChannelID: DirectHead] = [:]
-    /// Only for a watching session.
-    var readStates: [ChannelID: ReadAck] = [:]
 }

@@ -43,8 +43,8 @@ extension ChatClient {
             watch.roles[guild.id] = snapshot.guilds[guild.id]?.roles
             for channel in guild.channels {
                 guard let badge = watch.badges[channel] else { continue }
-                let state = snapshot.user.readStates[channel]
-                badge.readMark = state?.messageID ?? MessageID(0)
+                let state = snapshot.badges?.states[guild.id]?.map(\.state).first { $0.channelID == channel }
+                badge.readMark = state?.lastMessageID ?? MessageID(0)
                 badge.droppedMark = MessageID(0)
                 badge.deletedTail = nil
                 badge.mentions = state?.mentionCount ?? 0

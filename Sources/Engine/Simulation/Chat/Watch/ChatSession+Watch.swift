@@ -23,47 +23,28 @@ extension ChatSession {
         node.registry.watching.setNotifications(settings, for: watchList)
     }
 
-    /// Adds the mention counts of channels that have no read state to READY. Unlike the others, they are read after the snapshots.
-    func countUnopened(_ snapshot: ReadySnapshot, _ completion: @escaping (ReadySnapshot) -> Void) {
-        let questions = snapshot.guilds.values.flatMap { guild -> [MentionQuestion] in
-            guild.mentions.channels.filter { snapshot.user.readStates[$0] == nil }.map {
-                MentionQuestion(userID: userID, channelID: $0, readUpTo: guild.mentions.since)
+    /// As `RealtimeServices.badges`; nil if Postgres could not be asked, or the session does not watch.
+    func countBadges(in snapshots: [GuildID: GuildSnapshot], _ completion: @escaping (OpeningBadges?) -> Void) {
+        guard watchList != nil else { return completion(nil) }
+        let (guilds, all, userID) = (snapshots.mapValues(\.opening), world.guilds, userID)
+        world.read(for: node) {
+            $0.badgeSources(of: userID, in: all)
+        } _: { [self] (person: BadgeSources?) in
+            guard let person else { return completion(nil) }
+            let (cached, missing) = node.mentionCache.find(
+                guilds.flatMap { person.keys(in: $0.key, at: $0.value.heads?.version) })
+            world.read(for: node) { stored in
+                missing.map { stored.mentionList(of: $0.target, in: all) }
+            } _: { [self] (read: [MentionList]?) in
+                guard let read else { return completion(nil) }
+                var lists = cached
+                for (key, list) in zip(missing, read) {
+                    lists[key.target] = list
+                    node.mentionCache.insert(list, for: key)
+                }
+                completion(OpeningBadges(person, lists: lists, guilds: guilds) { _ in false })
             }
         }
-        guard !questions.isEmpty else { return completion(snapshot) }
-        world.read(for: node) { stored in
-            questions.map { stored.count($0) }
-        } _: { [self] (answers: [MentionCount?]?) in
-            var snapshot = snapshot
-            if answers == nil { snapshot.isFresh = false }
-            for (question, answer) in zip(questions, answers ?? []) {
-                guard let count = answer?.count, count > 0 else { continue }
-                snapshot.user.readStates[question.channelID] = ReadAck(
-                    channelID: question.channelID, messageID: MessageID(0), mentionCount: count)
-                snapshot.countedUpTo = .lowest(atMilliseconds: world.wallClock(of: node.id) + 1_000)
-            }
-            completion(snapshot)
-        }
-    }
-
-    /// Prepares the subscription to a guild whose snapshot is here. - Parameter ready: nil if the guild comes after READY.
-    func prepareWatching(_ id: GuildID, _ guild: GuildSnapshot, ready: ReadySnapshot?) {
-        guard let watchList else { return }
-        var opening = WatchOpening(
-            roles: guild.roles, isLarge: false, mentions: guild.mentions, isFresh: ready?.isFresh == true)
-        opening.isAfterReady = ready == nil
-        opening.epoch = guild.position.epoch
-        if let ready {
-            opening.countedUpTo = ready.countedUpTo
-            opening.readStates = { ready.user.readStates }
-            for (channel, state) in ready.user.readStates.sorted(by: { $0.key < $1.key })
-            where (!ready.isFresh || guild.mentions.isOwnerNew) && state.mentionCount > 0
-                && guild.visibility.contains(channel)
-            {
-                opening.recounts.append(ChannelHead(channelID: channel, sequence: 0, epoch: 0))
-            }
-        }
-        node.registry.watching.open(id, opening, for: watchList)
     }
 
     /// Takes over what the session watched on another node.
@@ -90,6 +71,12 @@ extension ChatSession {
 
     /// The newest decision that the node's last recount of a channel has read.
     private func lastCounted(in channel: ChannelID) -> Int? {
+        // A count that comes with its guild is as of the snapshot.
+        if case .guild(let guild)? = world.places[channel],
+            subscriptions[guild.key].map({ $0.visibility == nil }) == true
+        {
+            return nil
+        }
         let head = node.recountedHeads[channel]?.sequence ?? 0
         return world.messages.log(of: channel).entries.last { $0.sequence <= head && $0.decision != nil }?.decision
     }

@@ -36,16 +36,29 @@ extension MessageDatabase {
         }
     }
 
-    /// Returns what `ReadStates.list` reads.
-    func readStates(of userID: UserID) -> [ChannelID: (state: ReadAck, version: Int64)] {
-        var states: [ChannelID: (state: ReadAck, version: Int64)] = [:]
-        for (channel, mark) in readMarks[userID] ?? [:] {
-            guard let count = mentions(of: userID, in: channel, after: mark.messageID) else { continue }
-            states[channel] = (
-                ReadAck(channelID: channel, messageID: mark.messageID, mentionCount: count), mark.version
-            )
+    /// Returns what `ReadStates.sources` reads.
+    func badgeSources(of userID: UserID, in all: [ChatGuild]) -> BadgeSources {
+        var sources = BadgeSources(
+            userID: userID, marks: (readMarks[userID] ?? [:]).mapValues(\.messageID),
+            mentions: mentionList(of: userID, in: all))
+        for guild in all {
+            guard let member = guilds[guild.id]?.members.first(where: { $0.userID == userID }) else { continue }
+            for target in member.roles + [userID, guild.id] {
+                sources.addPeriod(
+                    of: target, in: guild.id, after: .lowest(atMilliseconds: member.joinedAt.milliseconds))
+            }
         }
-        return states
+        return sources
+    }
+
+    func mentionList(of target: Snowflake, in all: [ChatGuild]) -> MentionList {
+        let rows = all.flatMap { guild in
+            guild.channels.flatMap { log(of: $0).messages(after: MessageID(0)).reversed() }.filter {
+                $0.mentions.contains(target) || $0.mentionRoles.contains(target)
+                    || $0.mentionEveryone && guild.id == target
+            }
+        }
+        return MentionList(channels: rows.map(\.channelID), messages: rows.map(\.id), authors: rows.map(\.authorID))
     }
 
     /// Returns what `ReadStates.count` reads.
@@ -83,10 +96,5 @@ extension MessageDatabase.Log {
     var deletedTail: DeletedTail? {
         DeletedTail(
             after: order.last { rows[$0]?.isDeleted == false } ?? MessageID(0), upTo: order.last ?? MessageID(0))
-    }
-
-    /// The newest message that mentions anybody.
-    var newestMention: MessageID? {
-        order.last { id in rows[id].map { !$0.isDeleted && !Mentioned($0.original).isEmpty } ?? false }
     }
 }

@@ -23,17 +23,4 @@ extension UserOwner {
             body: ["manual": .bool(ack.isManual)])
         decide(command, about: userID) { _ in }
     }
-
-    /// As `open`, with the read states.
-    func openWithReadStates(_ respond: @escaping (UserSnapshot?) -> Void) {
-        open { [self] snapshot in
-            world.read(for: node) { [userID] in
-                $0.readStates(of: userID)
-            } _: { [self] stored in
-                guard isActive, var snapshot, let stored else { return respond(nil) }
-                snapshot.readStates = stored.mapValues(\.state)
-                respond(snapshot)
-            }
-        }
-    }
 }

@@ -91,19 +91,6 @@ extension GuildPart {
         for row in rows { loaded.absentTimeOuts[try row.id(0)] = try row.timestamp(1) }
     }
 
-    static let mentions = GuildPart(
-        "mentions", limit: channels.limit + threads.limit,
-        """
-        SELECT c.id, newest.id FROM channels c CROSS JOIN LATERAL (
-            SELECT m.id FROM messages m WHERE m.channel_id = c.id AND (\(ReadStates.Queries.mentionsAnybody))
-                AND \(MessageSpans.bound("m.id", in: "c.id"))
-            ORDER BY m.id DESC LIMIT 1) newest
-        WHERE \(isLoaded)
-        """
-    ) { rows, loaded throws(StoreError) in
-        for row in rows { loaded.newestMentions[try row.id(0)] = try row.id(1) }
-    }
-
     static let threads = GuildPart("threads", limit: 100_000, ThreadRow.ofGuild) { rows, loaded throws(StoreError) in
         loaded.threads = try rows.map(ThreadRow.columns.read).sorted { $0.id < $1.id }
     }

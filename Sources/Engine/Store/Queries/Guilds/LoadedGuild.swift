@@ -22,8 +22,6 @@ public struct LoadedGuild: Sendable, Equatable {
     public var banCount: Int
     /// Counts the guild's changes.
     public var version: UInt64
-    /// The newest message that mentions anybody, of the channels that have one.
-    public var newestMentions: [ChannelID: MessageID] = [:]
     /// The channels whose last message is deleted.
     package var deletedTails: Set<ChannelID> = []
     /// By id, each with its members and the head of its log. Most archived ones are unloaded, and left out.
@@ -41,7 +39,7 @@ public struct LoadedGuild: Sendable, Equatable {
 
     /// They are read in this order, so a part may add to the channels or threads before it.
     static let parts: [GuildPart] = [
-        .guild, .roles, .channels, .overwrites, .members, .emojis, .timeOuts, .mentions, .threads, .threadMembers,
+        .guild, .roles, .channels, .overwrites, .members, .emojis, .timeOuts, .threads, .threadMembers,
         .rules, .safety, .stages, .voiceStates, .voids, .absentMutes, .stickers, .scheduledEvents, .newMembers,
         .publications, .sounds, .retentions, .deletedTails, .voiceStatuses,
     ]

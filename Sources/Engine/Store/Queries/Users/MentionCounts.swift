@@ -64,7 +64,7 @@ package struct MentionCount: Sendable, Equatable {
 }
 
 extension ReadStates {
-    /// Counts as `list` and `unopened` do, in the order of the questions. Nil if the channel is gone, the person is no member, or a
+    /// Counts as `list` does, in the order of the questions. Nil if the channel is gone, the person is no member, or a
     /// search finds nothing.
     package func count(_ questions: [MentionQuestion]) async throws(StoreError) -> [MentionCount?] {
         let asked: [SQLValue] = [.ids(questions.map(\.userID)), .ids(questions.map(\.channelID))]

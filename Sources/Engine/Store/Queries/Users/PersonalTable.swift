@@ -28,7 +28,8 @@ public struct PersonalTable: Sendable, Hashable {
     public let isJSON: Bool
     /// The most entries of one person.
     public let limit: Int
-    private let list, put, remove, forget: PreparedQuery
+    private let selection: String
+    private let put, remove, forget: PreparedQuery
 
     private init(
         _ name: String, key: String, value: String, isJSON: Bool = false, limit: Int, guild: Table.Deletion? = nil
@@ -36,9 +37,8 @@ public struct PersonalTable: Sendable, Hashable {
         table = Table(name, guild: guild, account: .code("PersonalTable.forgetting"), export: .person)
         self.isJSON = isJSON
         self.limit = limit
-        list = .forEach(
-            "\(name).list", order: 1, [],
-            "SELECT \(key), \(value) FROM \(name) WHERE user_id = wanted.id ORDER BY \(key) LIMIT \(limit)")
+        let bytes = isJSON ? value : "convert_to(\(value), 'UTF8')"
+        selection = "\(key), \(bytes) FROM \(name) WHERE user_id = wanted.id ORDER BY \(key) LIMIT \(limit)"
         put = PreparedQuery(
             "\(name).set",
             """
@@ -64,11 +64,18 @@ public struct PersonalTable: Sendable, Hashable {
     /// Removes all of a person's entries.
     public func forgetting(_ userID: UserID) -> Statement { Statement(forget, [.id(userID)]) }
 
-    func listing(_ userIDs: [UserID]) -> Statement { Statement(list, [.ids(userIDs)]) }
+    private static let list = PreparedQuery.forEach(
+        "personalTables.list", order: nil, [],
+        all.enumerated().map { "(SELECT \($0.offset), \($0.element.selection))" }.joined(separator: " UNION ALL "))
 
-    func read(_ rows: some Sequence<Row>) throws(StoreError) -> Entries {
-        var entries: Entries = [:]
-        for row in rows { entries[try row.id(0)] = isJSON ? try row.bytes(1) : Array(try row.text(1).utf8) }
+    /// The entries of all tables.
+    static func listing(_ userIDs: [UserID]) -> Statement { Statement(list, [.ids(userIDs)]) }
+
+    static func read(_ rows: some Sequence<Row>) throws(StoreError) -> [PersonalTable: Entries] {
+        var entries: [PersonalTable: Entries] = [:]
+        for row in rows {
+            entries[all[try row.integer(0, as: Int.self)], default: [:]][try row.id(1)] = try row.bytes(2)
+        }
         return entries
     }
 }

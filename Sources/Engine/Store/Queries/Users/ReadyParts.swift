@@ -4,6 +4,7 @@ import FluxCore
 public struct ReadyParts: Sendable {
     /// The open ones.
     public var directMessages: [DirectMessage]
+    /// The actor adds these.
     public var readStates: [StoredReadState]
     /// The pending outbox entries, in id order, at most `Outbox.pageLimit`.
     public var outbox: [OutboxEntry]

@@ -7,7 +7,7 @@ public struct LoadedUser: Sendable {
     public var relationships: [RelationshipSide]
     /// Open and closed.
     public var directMessages: [DirectMessage]
-    /// Only the marks. `ReadStates.list` counts mentions when a session opens.
+    /// Only the marks. Mentions are counted when a session opens.
     public var readStates: [StoredReadState]
     /// A JSON object in UTF-8; nil if none were ever set.
     public var settings: [UInt8]?
@@ -53,7 +53,7 @@ public struct UserLoading: Sendable {
             ReadStates.marks(of: ids), Settings.statement(of: ids), Memberships.statement(of: ids),
             Outbox.statement(of: ids, kind: outboxKind),
         ]
-        let answers = try await database.lookUp(statements + PersonalTable.all.map { $0.listing(ids) })
+        let answers = try await database.lookUp(statements + [PersonalTable.listing(ids)])
         let relationships = try answers[1].byWanted()
         let directMessages = try answers[2].byWanted()
         let readStates = try answers[3].byWanted()
@@ -73,8 +73,8 @@ public struct UserLoading: Sendable {
                 guildIDs: guildIDs,
                 outbox: try (outbox[id] ?? []).map(Outbox.columns.read))
         }
-        for (table, answer) in zip(PersonalTable.all, answers.dropFirst(statements.count)) {
-            for (id, rows) in try answer.byWanted() { loaded[id]?.entries[table] = try table.read(rows) }
+        for (id, rows) in try answers[statements.count].byWanted() {
+            loaded[id]?.entries = try PersonalTable.read(rows)
         }
         return loaded
     }
@@ -92,16 +92,15 @@ public struct UserLoading: Sendable {
     /// - Parameter outboxKind: what stands for a user in the outbox's entries.
     public func readyParts(_ ids: [UserID], outboxKind: UInt8) async throws(StoreError) -> [UserID: ReadyParts] {
         let answers = try await database.lookUp([
-            DirectMessages.statement(of: ids, closed: false), ReadStates.statement(of: ids),
+            DirectMessages.statement(of: ids, closed: false),
             Outbox.statement(of: ids, kind: outboxKind),
         ])
-        let (directMessages, readStates) = (try answers[0].byWanted(), try answers[1].byWanted())
-        let outbox = try answers[2].byWanted()
+        let directMessages = try answers[0].byWanted()
+        let outbox = try answers[1].byWanted()
         var parts: [UserID: ReadyParts] = [:]
         for id in ids {
             parts[id] = ReadyParts(
                 directMessages: try (directMessages[id] ?? []).map(DirectMessages.columns.read),
-                readStates: try (readStates[id] ?? []).map(ReadStates.columns.read),
                 outbox: try (outbox[id] ?? []).map(Outbox.columns.read))
         }
         return parts

@@ -1,0 +1,101 @@
+import FluxCore
+import FluxStore
+
+/// A person's read states as of their guilds' snapshots (docs/internals/sessions.md).
+///
+/// Its sources must be read after the snapshots. They then lack only `GuildMentions.recent`, however long the opening has taken.
+package struct OpeningBadges {
+    package private(set) var states: [GuildID?: [StoredReadState]] = [:]
+    /// What is left for Postgres. Pass its answer to `complete`.
+    private(set) var request: ReadStateRequest
+    /// The threads that became active after their guild's snapshot.
+    private(set) var outdated: [GuildID: [ChannelID]] = [:]
+    /// As in `WatchOpening`.
+    private(set) var countedUpTo: [GuildID: MessageID] = [:]
+    private var uncounted: [ChannelID: StoredReadState] = [:]
+
+    /// - Parameter isWanted: whether to look up a mark whose channel is in no snapshot.
+    package init(
+        _ person: BadgeSources, lists: [Snowflake: MentionList], guilds: [GuildID: GuildOpening],
+        isWanted: (ChannelID) -> Bool
+    ) {
+        request = ReadStateRequest(userID: person.userID)
+        var marks = person.marks
+        for (guildID, guild) in guilds {
+            let counter = MentionCounter(for: person, in: guildID, lists: lists)
+            countedUpTo[guildID] = counter.newest
+            let joined = Set(guild.mentions.channels)
+            func add(_ id: ChannelID, mark: MessageID?, upTo last: MessageID, head: GuildHeads.Head?) {
+                var entry = StoredReadState(of: person.userID, in: id, mark: mark ?? MessageID(0), guildID: guildID)
+                if let head, mark != nil {
+                    entry.head = LogHead(seq: head.log.lastSequence, epoch: head.log.epoch)
+                    (entry.hasHead, entry.lastPinAt) = (true, head.lastPinAt)
+                    entry.hasDeletedTail = head.hasDeletedTail && last > entry.state.lastMessageID
+                }
+                guard let count = counter.count(in: id, after: entry.state.lastMessageID, upTo: last) else {
+                    (request.channels[id], uncounted[id]) = (last, entry)
+                    return
+                }
+                entry.state.mentionCount = count
+                if mark != nil || count > 0 { states[guildID, default: []].append(entry) }
+            }
+            guard let heads = guild.heads else {
+                // An owner of wire version 15 names no heads, but the channels with mentions.
+                for id in joined where marks[id] == nil {
+                    add(id, mark: nil, upTo: ReadStateRequest.unbounded, head: nil)
+                }
+                for id in marks.keys where guild.visibility.contains(id) {
+                    request.channels[id] = ReadStateRequest.unbounded
+                }
+                continue
+            }
+            for head in heads.channels {
+                let mark = marks.removeValue(forKey: head.id)
+                guard mark != nil || head.viewedWith == head.id || joined.contains(head.id),
+                    guild.showsReadState(of: head.viewedWith ?? head.id)
+                else { continue }
+                add(head.id, mark: mark, upTo: head.log.lastMessageID ?? MessageID(0), head: head)
+            }
+        }
+        for id in marks.keys where isWanted(id) && request.channels[id] == nil { request.channels[id] = MessageID(0) }
+    }
+
+    mutating func complete(with found: [StoredReadState], guilds: [GuildID: GuildOpening]) {
+        for stored in found where stored.hasMarkOrCount {
+            var (entry, id) = (stored, stored.state.channelID)
+            // Only a snapshot says that the person may know a count or a head (I7).
+            let onlyMark = StoredReadState(
+                of: request.userID, in: id, mark: stored.state.lastMessageID, guildID: stored.guildID)
+            if let guildID = stored.guildID, let guild = guilds[guildID] {
+                guard guild.showsReadState(of: stored.isClosed ? id : stored.parentID ?? id) else { continue }
+                countedUpTo[guildID] = [countedUpTo[guildID], stored.head.lastMessageID].compactMap(\.self).max()
+                if let known = uncounted[id] {
+                    entry = known
+                    entry.state = stored.state
+                } else if guild.heads != nil, !stored.isArchived {
+                    entry = onlyMark
+                    outdated[guildID, default: []].append(id)
+                }
+            } else if stored.guildID != nil {
+                entry = onlyMark
+            }
+            states[stored.guildID, default: []].append(entry)
+        }
+    }
+}
+
+extension RealtimeServices {
+    nonisolated(nonsending) func badges(
+        of userID: UserID, in guilds: [GuildID: GuildOpening], isWanted: (ChannelID) -> Bool
+    ) async throws(StoreError) -> OpeningBadges {
+        guard let person = try await badgeSources.value(of: userID) else { throw .corrupt("no row of read marks") }
+        let keys = guilds.flatMap { person.keys(in: $0.key, at: $0.value.heads?.version) }
+        var (lists, missing) = mentionCache.find(keys)
+        if !missing.isEmpty { lists = try await mentionLists.value(of: keys) ?? [:] }
+        var badges = OpeningBadges(person, lists: lists, guilds: guilds, isWanted: isWanted)
+        if !badges.request.channels.isEmpty {
+            badges.complete(with: try await storedReadStates.value(of: badges.request) ?? [], guilds: guilds)
+        }
+        return badges
+    }
+}
