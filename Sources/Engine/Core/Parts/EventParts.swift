@@ -35,9 +35,9 @@ package struct EventParts {
         // `shift` turns a position in the JSON into one in which all values have the same size.
         var (copied, shift, lastCut, lastID) = (0, 0, 0, 0)
         var recentIDs: UInt64 = 0
-        // The margins hold the eight bytes that are read before a colon, and the twenty after it.
+        // Eight bytes are read before each colon.
         var block = 8
-        while block + 32 <= json.count {
+        while block + 8 <= json.count {
             var colons = Self.colons(in: json.word(at: block))
             while colons != 0 {
                 let start = block + colons.trailingZeroBitCount >> 3 + 1
@@ -45,6 +45,7 @@ package struct EventParts {
                 guard let role = keys.role(of: json.word(at: start - 9)), start > copied else { continue }
                 let position = start + shift
                 if role == .id {
+                    guard start + 19 <= json.count else { continue }
                     let id = (json.word(at: start + 3) ^ json.word(at: start + 11) &* 31) &* KeyTable.multiplier
                     // Roles and users repeat, so the last four ids decide together.
                     recentIDs = recentIDs << 16 &+ id

@@ -12,7 +12,7 @@ extension ChatNode: SessionMoveHost {
 
         var userID: UserID { client.userID }
         var waited: UInt64 { 0 }
-        var skipsSearch: Bool { false }
+        var skipsSearch: Bool { client.watch != nil }
 
         func mayResume(from loginID: LoginID?) -> Bool { true }
         func sendQueued() -> Bool { false }

@@ -8,7 +8,6 @@ struct ArrivingClient: ResumingClient {
     let identity: GatewayIdentity
     let transport: any SessionTransport
     let completion: LoopSessions.Completion
-    var skipsSearch = false
 
     var userID: UserID { identity.userID }
     var skipsSearch: Bool { transport.canIdentify }
