@@ -1,0 +1,21 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+import { ApiError } from "../api/api";
+import type { HistoryRequests } from "./history-requests";
+import { ReadAcks } from "./read-acks";
+
+test("of the acks that an outage has refused, the highest is retried without another one", async () => {
+  const refusals: ((error: unknown) => void)[] = [];
+  const retried = await new Promise((resolve) => {
+    const ack = async (marks: unknown) =>
+      refusals.length < 2 ? new Promise((_, reject) => refusals.push(reject)) : resolve(marks);
+    const acks = new ReadAcks({ ack } as unknown as HistoryRequests);
+    acks.mark("1", "9");
+    acks.mark("1", "10");
+    // The second call finds nothing to send, and stops the timer.
+    acks.flush();
+    acks.flush();
+    for (const refuse of refusals) refuse(new ApiError(503, 130000, ""));
+  });
+  assert.deepEqual(retried, [["1", "10"]]);
+});
