@@ -58,13 +58,6 @@ extension RealtimeServices {
         return try await BotOwners(database).activeOwner(of: senderID).map { (.outsideBot, $0) }
     }
 
-    func hasBlock(between one: UserID, and other: UserID) async throws(StoreError) -> Bool {
-        for (own, peer) in [(one, other), (other, one)] {
-            if try await relationships.find(of: own, with: peer)?.kind == .blocked { return true }
-        }
-        return false
-    }
-
     /// Whether a person lets another one write to them, as it is stored now: friends always, others as far as a guild that both are
     /// in is open to it. A guild that has paused direct messages is closed, except for a conversation in which the person has written.
     func admission(of senderID: UserID, writingTo recipientID: UserID, in channelID: ChannelID) async throws
@@ -81,9 +74,9 @@ extension RealtimeServices {
         func answer(_ isAdmitted: Bool) -> DirectAdmission {
             DirectAdmission(isAdmitted: isAdmitted, isDuringPause: !paused.isEmpty, isForOneUse: isForOwner)
         }
-        if try await hasBlock(between: recipientID, and: senderID) { return answer(false) }
+        if try await relationships.hasBlock(between: recipientID, and: senderID) { return answer(false) }
         if author.id == recipientID { return answer(true) }
-        if isForOwner, try await hasBlock(between: recipientID, and: author.id) { return answer(false) }
+        if isForOwner, try await relationships.hasBlock(between: recipientID, and: author.id) { return answer(false) }
         if isForOwner, try await !makeSkippedRequest(channelID, from: senderID, as: author.id, to: recipientID) {
             return answer(false)
         }

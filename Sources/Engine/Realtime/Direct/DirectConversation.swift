@@ -49,7 +49,7 @@ final class DirectConversation: Conversation {
     /// Reads anew whether the recipients let one another through.
     static func isBlocked(_ channel: Channel, _ services: RealtimeServices) async throws -> Bool {
         guard channel.kind == .directMessage, channel.recipients.count == 2 else { return false }
-        return try await services.hasBlock(between: channel.recipients[0], and: channel.recipients[1])
+        return try await services.relationships.hasBlock(between: channel.recipients[0], and: channel.recipients[1])
     }
 
     /// The other one of two people; nil in a group, and for who is not in the conversation.
