@@ -40,8 +40,7 @@ public final class Database: Sendable {
     @discardableResult
     public func transaction(_ statements: [Statement], timeout: Duration? = nil) async throws(StoreError) -> [Rows] {
         let repeatable = statements.allSatisfy(\.query.isRepeatable)
-        let reusesPlans = statements.first?.query.name == Self.lookUpSettings.name
-        return try await perform(repeatable: repeatable, reusesPlans: reusesPlans, timeout: timeout) {
+        return try await perform(repeatable: repeatable, timeout: timeout) {
             connection, deadline throws(StoreError) in
             let result = try connection.commit([.begin] + statements, until: deadline)
             guard let failure = result.failure else { return Array(result.rows.dropFirst()) }
@@ -85,7 +84,7 @@ public final class Database: Sendable {
         await withCheckedContinuation { continuation in pool.whenEnded { continuation.resume() } }
     }
 
-    private func perform<Value: Sendable>(
+    func perform<Value: Sendable>(
         repeatable: Bool, reusesPlans: Bool = false, timeout: Duration?,
         _ body: @escaping @Sendable (Connection, ContinuousClock.Instant) throws(StoreError) -> Value
     ) async throws(StoreError) -> Value {
