@@ -69,6 +69,7 @@ public final class RealtimeServices: Sendable {
     private let openingManyUntil = Atomic<UInt64>(0)
     /// How many large guilds this node is reading from Postgres, and for how many guilds' new owners its relays wait.
     let loadingGuilds = Atomic<Int>(0)
+    let aloneUntil = NIOLockedValueBox(ContinuousClock.now)
     private let apart = Atomic<Bool>(false)
     private let members = NIOLockedValueBox<[NodeID: Health]?>(nil)
 
@@ -133,8 +134,7 @@ public final class RealtimeServices: Sendable {
         }
         invites = Invites(database)
         bans = Bans(database)
-        renderer = MessageRenderer(
-            users: users, messages: messages, reactions: reactions, mediaBase: settings.mediaBase)
+        renderer = MessageRenderer(users: users, messages: messages, mediaBase: settings.mediaBase)
         sessions = SessionDirectory()
         budgets = BudgetClient(system: system, clock: clock, timeout: .milliseconds(settings.lenderTimeout))
         links = StreamLinks(system: system, mesh: mesh, clock: clock, logger: logger)
@@ -182,6 +182,9 @@ public final class RealtimeServices: Sendable {
 
     /// The other members of the cluster.
     var peers: [NodeID] { members.withLockedValue { Array(($0 ?? [:]).keys) }.filter { $0 != system.identity.id } }
+
+    /// Whether no other node can have taken a slot from this one.
+    var isAlone: Bool { aloneUntil.withLockedValue { .now < $0 } && peers.isEmpty }
 
     /// Whether a node is no member, or its process held to be over: what lived there is not there any more.
     func isOver(_ node: NodeID) -> Bool {

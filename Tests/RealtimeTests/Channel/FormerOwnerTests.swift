@@ -1,5 +1,6 @@
 import FluxCluster
 import FluxCore
+import FluxStore
 import NIOConcurrencyHelpers
 import Testing
 
@@ -11,6 +12,7 @@ import Testing
     private struct Scene {
         let cluster: TestCluster
         let person: Caller
+        let guild: GuildID
         let channel: ChannelID
         let slot: Slot
         /// The channel's first owner.
@@ -31,16 +33,20 @@ import Testing
             let owner = try cluster.owner(of: slot)
             try await test(
                 Scene(
-                    cluster: cluster, person: person, channel: guild.channel, slot: slot, owner: cluster.nodes[owner],
+                    cluster: cluster, person: person, guild: guild.id, channel: guild.channel, slot: slot,
+                    owner: cluster.nodes[owner],
                     other: cluster.nodes[1 - owner]))
         }
     }
 
     /// The reader's session may have begun behind events of the next owner, so an answer without them leaves a gap (I6).
-    @Test(arguments: [false, true]) func readsGoToTheNextOwner(isLog: Bool) async throws {
+    @Test(arguments: [ChannelOperation.Page.newest, .before(.maximum), nil])
+    func readsGoToTheNextOwner(page: ChannelOperation.Page?) async throws {
+        let isLog = page == nil
         try await run { scene in
             let (owner, channel, person) = (scene.owner, scene.channel, scene.person)
             try await owner.say("one", in: channel, as: person)
+            _ = try await owner.act(.history(.newest, limit: 10), in: channel, as: person)
             try await scene.other.acquire([scene.slot])
             // The log is read before the next owner has stored anything, so Postgres's rows do not give the change away.
             if !isLog { try await scene.other.say("two", in: channel, as: person) }
@@ -48,7 +54,7 @@ import Testing
             let reading = Task {
                 defer { isAnswered.withLockedValue { $0 = true } }
                 return try await owner.act(
-                    isLog ? .events(after: 1, limit: 10, epoch: nil) : .history(.newest, limit: 10), in: channel,
+                    page.map { .history($0, limit: 10) } ?? .events(after: 1, limit: 10, epoch: nil), in: channel,
                     as: person)
             }
             while owner.database.callCount == queries, !isAnswered.withLockedValue(\.self) {
@@ -61,6 +67,53 @@ import Testing
             } else {
                 #expect(answer.arrayValue?.map { $0["content"]?.stringValue } == ["two", "one"])
             }
+        }
+    }
+
+    /// The replaced owner's memory still lets the member in, and no message gives the change away (I7).
+    @Test func aReplacedOwnerServesNoOlderPageToAKickedMember() async throws {
+        try await run { scene in
+            let (owner, member) = (scene.owner, try await scene.owner.person("member"))
+            try await owner.join(member, (scene.guild, scene.channel), by: scene.person)
+            try await owner.say("one", in: scene.channel, as: member)
+            try await owner.settle()
+            try await scene.other.acquire([scene.slot])
+            _ = try await scene.other.act(.kick(member.userID), in: scene.guild, as: scene.person)
+            let queries = owner.database.callCount
+            let reading = Task {
+                try await owner.act(.history(.before(.maximum), limit: 9), in: scene.channel, as: member)
+            }
+            try await eventually("the page is read") { owner.database.callCount > queries }
+            // Lets the page's query end before the owner hears of its successor.
+            try await owner.settle()
+            scene.cluster.tellOthers(of: [scene.slot], ownedBy: scene.other)
+            await #expect(throws: APIError.missingAccess) { try await reading.value }
+        }
+    }
+
+    /// A sole member reads its cache without asking for the lease. That ends before a newcomer can take a slot (I9).
+    @Test func nobodyTakesASlotFromANodeThatCountsAsAlone() async throws {
+        try await TestNode.run { node in
+            let (store, services) = (LeaseStore(node.database), node.realtime.services)
+            let heartbeat = ClusterHeartbeat(
+                node: try await store.nodes()[0].identity, store: store, server: ServerCheck(node.database))
+            func beat() async throws -> ContinuousClock.Instant {
+                guard case .answered(let answer) = await heartbeat.once(comparingClocks: false, isClockOff: false)
+                else {
+                    throw APIError.notCommitted
+                }
+                return answer.aloneUntil
+            }
+            let (begun, until) = (ContinuousClock.now, try await beat())
+            #expect(until > begun + ClusterHeartbeat.interval)
+            services.aloneUntil.withLockedValue { $0 = until }
+            let newcomer = try await store.register(node: 99, name: "newcomer", lanes: 1, at: .now()).identity
+            try await eventually("the heartbeat expires") {
+                try await Task.sleep(for: .milliseconds(100))
+                return try await !store.takeOver([Slot(of: Snowflake(1))], for: newcomer).isEmpty
+            }
+            #expect(!services.isAlone)
+            #expect(try await beat() <= .now)
         }
     }
 

@@ -24,6 +24,10 @@ struct HistoryTests {
                 for page in [Messages.Page.newest, .before(cursor), .after(cursor), .around(cursor)] {
                     let read = try await messages.history(page, in: channelID, guildID: nil, limit: limit)
                     #expect(read.map(\.id) == expected(page, of: ids, limit: limit), "\(page) limit \(limit)")
+                    let whole = try await messages.page(
+                        page, in: channelID, guildID: nil, limit: limit, viewer: UserID(0), bytes: .max
+                    ) { _ in false }
+                    #expect(whole.messages == read && whole.ids == read.map(\.id), "\(page) limit \(limit)")
                 }
             }
             let first = channels[0]

@@ -221,7 +221,7 @@ extension ChannelActor {
 
     func referencedBody(of message: Message) async -> Message.Referenced {
         guard message.kind == .reply else { return .absent }
-        return await services.renderer.referenced(by: [message])[message.id] ?? .deleted
+        return (try? await services.renderer.quotes(in: [message]))?[message.id] ?? .deleted
     }
 
     // MARK: Delete

@@ -20,13 +20,13 @@ extension ChannelActor {
         let shown = listed.prefix(limit)
         let messages = shown.map(\.message)
         let hasMore = listed.count > limit
-        if command.body == MessageOutline.accepted, try await !services.renderer.fits(messages) {
-            try requireHistory(of: command.caller)
+        let bodies = try await services.renderer.render(
+            messages, for: command.caller.userID, reacted: messages.map(\.id), bytes: command.replyBytes)
+        try requireHistory(of: command.caller)
+        guard let bodies else {
             return MessageOutline(messages.map(\.id), pinnedAt: legacy ? nil : shown.map(\.pinnedAt), hasMore: hasMore)
                 .reply
         }
-        let bodies = try await services.renderer.render(messages, for: command.caller.userID)
-        try requireHistory(of: command.caller)
         return .ok { writer in
             if !legacy {
                 writer.beginObject()

@@ -33,42 +33,40 @@ extension ChannelActor {
     ) async throws -> CommandReply {
         try requireHistory(of: command.caller)
         try await settleForReading()
-        try await requireLease()
-        forgetChangedNames()
-        if case .newest = page, let cached = try await cachedPage(limit: limit, for: command.caller.userID) {
-            try checkMayStillRead(command.caller)
-            return CommandReply(status: 200, body: cached.body)
+        let reader = command.caller.userID
+        if case .newest = page {
+            try await requireLease()
+            forgetChangedNames()
+            if let cached = try await cachedPage(limit: limit, for: reader) {
+                try checkMayStillRead(command.caller)
+                return CommandReply(status: 200, body: cached.body)
+            }
         }
-        let acceptsIDs = command.body == MessageOutline.accepted
-        let bytes = acceptsIDs ? Messages.pageBytes : .max
-        let listing = try await shared(.page(page, limit: limit, bytes: bytes, version: state.cache.version)) {
-            try await $0.listing(page, limit: limit, bytes: bytes)
-        }
-        guard let messages = listing.messages, acceptsIDs ? try await services.renderer.fits(messages) : true else {
-            return MessageOutline(listing.ids).reply
-        }
+        services.measurements.historyRead(.miss)
+        let stored = try await storedPage(Messages.Page(page), limit: limit, bytes: command.replyBytes, for: reader)
+        let bodies = try await services.renderer.render(stored.messages, with: stored.details)
         try checkMayStillRead(command.caller)
-        let bodies = try await services.renderer.render(
-            messages, for: command.caller.userID, withoutReactions: withoutReactions(messages))
-        return .ok { $0.list(of: bodies) { $1.raw($0) } }
+        guard stored.details.fits else { return MessageOutline(stored.ids).reply }
+        var json = JSONWriter(capacity: bodies.reduce(2) { $0 + $1.count + 1 })
+        json.list(of: bodies) { $1.raw($0) }
+        return CommandReply(status: 200, body: json.bytes)
     }
 
-    func listing(_ page: ChannelOperation.Page, limit: Int, bytes: Int) async throws -> Messages.Listing {
-        if case .newest = page, let newest = state.finalTail.newest(limit) {
-            return Messages.Listing(ids: newest.map(\.id), messages: newest)
-        }
-        let listing: Messages.Listing
-        do {
-            listing = try await services.messages.listing(
-                Messages.Page(page), in: channelID, guildID: state.guildID, limit: limit, bytes: bytes)
-        } catch { throw APIError.notCommitted }
-        guard listing.messages?.contains(where: { $0.epoch > state.epoch }) != true else { throw SlotLoss.notBegun }
-        return listing
+    /// Reads a page and checks the lease, in one statement.
+    func storedPage(_ page: Messages.Page, limit: Int, bytes: Int, for reader: UserID) async throws -> HistoryPage {
+        let stored = try? await services.messages.page(
+            page, in: channelID, guildID: state.guildID, limit: limit, viewer: reader, bytes: bytes,
+            likelyUsers: reads.authors, isCached: services.users.contains)
+        guard let stored else { throw APIError.notCommitted }
+        guard stored.leaseEpoch == state.epoch else { throw SlotLoss.notBegun }
+        if reads.authors.count > 128 { reads.authors = [] }
+        reads.authors.formUnion(stored.messages.map(\.authorID))
+        return stored
     }
 
-    /// Those of the messages that are known to have no reactions.
-    func withoutReactions(_ messages: [Message]) -> Set<MessageID> {
-        Set(messages.map(\.id).filter { state.tail[$0] != nil && !state.tail.hasReactions($0) })
+    /// Those of the messages that may have reactions.
+    func reacted(_ messages: [Message]) -> [MessageID] {
+        messages.map(\.id).filter { state.tail[$0] == nil || state.tail.hasReactions($0) }
     }
 
     func message(_ id: MessageID, _ command: ChannelCommand) async throws -> CommandReply {
@@ -111,17 +109,21 @@ extension ChannelActor {
         } else if let epoch, let (events, head) = try await cachedEvents(after: after, seenIn: epoch, limit: limit) {
             reply = LogReply(events: events, lastSequence: head, hasMore: events.last?.seq ?? head < head)
         } else {
-            reply = try await shared(.log(after: after, epoch: epoch, limit: limit, version: state.cache.version)) {
-                try await $0.storedEvents(after: after, limit: limit, epoch: epoch)
-            }
+            let key = SharedReads.Key(after: after, epoch: epoch, limit: limit, version: state.cache.version)
+            let query =
+                reads.queries[key] ?? Task(executorPreference: loop.executor) { try await self.storedEvents(key) }
+            reads.queries[key] = query
+            services.measurements.historyRead(.miss)
+            reply = try await query.value
         }
         try checkMayStillRead(command.caller)
         return CommandReply(status: 200, body: reply.encoded(epoch: state.epoch))
     }
 
-    private func storedEvents(after: SequenceNumber, limit: Int, epoch: Epoch?) async throws -> LogReply {
-        let settled = state.cache.head
-        let first = try await page(after: after, epoch: epoch, limit: limit, bytes: Messages.pageBytes)
+    private func storedEvents(_ key: SharedReads.Key) async throws -> LogReply {
+        defer { reads.queries[key] = nil }
+        let (settled, limit) = (state.cache.head, key.limit)
+        let first = try await page(after: key.after, epoch: key.epoch, limit: limit, bytes: Messages.pageBytes)
         guard first.head.epoch <= state.epoch else { throw SlotLoss.notBegun }
         var page = first
         // A client goes on from the last event that it was given, so a page of nothing but voids would hold it for ever.
@@ -151,6 +153,7 @@ extension ChannelActor {
     /// Whether no later owner exists. One that does may have published events which neither this one's memory nor Postgres holds yet,
     /// and the reader's session may have begun behind them (I6). Readers that come at once share this query.
     private func holdsLease() async throws(APIError) -> Bool {
+        if services.isAlone { return true }
         do { return try await services.leaseEpochs.value(of: slot) == state.epoch } catch { throw .notCommitted }
     }
 
@@ -168,11 +171,8 @@ extension ChannelActor {
     }
 
     func render(_ message: Message, for viewer: UserID) async throws -> [UInt8] {
-        let plain = withoutReactions([message])
-        guard let body = try await services.renderer.render([message], for: viewer, withoutReactions: plain).first
-        else {
-            throw APIError.notCommitted
-        }
+        let bodies = try await services.renderer.render([message], for: viewer, reacted: reacted([message]))
+        guard let body = bodies?.first else { throw APIError.notCommitted }
         let held = (try? conversation.permissions(of: viewer, in: channelID)) ?? []
         return held.contains(.readMessageHistory) ? body : ReplyTarget.removed(from: body) ?? body
     }
@@ -188,6 +188,11 @@ extension ChannelActor {
         try require(.readMessageHistory, of: caller)
         try requireMessages()
     }
+}
+
+extension ChannelCommand {
+    /// The most bytes of messages in its reply. Only a caller that accepts an outline can do without them.
+    var replyBytes: Int { body == MessageOutline.accepted ? Messages.pageBytes : .max }
 }
 
 extension Messages.Page {

@@ -2,83 +2,74 @@ import FluxCore
 import FluxStore
 
 /// Writes messages as REST shows them: with their authors, mentions, reactions as the viewer sees them, and what they
-/// answer (protocol 6.5). Asks Postgres once per page for each kind of thing that is not at hand.
+/// answer (protocol 6.5). What is not in memory comes from Postgres in one round trip.
 struct MessageRenderer: Sendable {
     let users: UserCache
     let messages: Messages
-    let reactions: MessageReactions
     let mediaBase: MediaBase
 
-    /// The bodies of `page`, in its order.
-    /// - Parameter withoutReactions: those of which it is known that they have no reactions.
-    /// - Throws: `.notCommitted` if Postgres cannot be asked.
+    /// The bodies of `page`, in its order. Nil if they exceed `bytes`.
+    /// - Parameter reacted: those that may have reactions.
     func render(
-        _ page: [Message], for viewer: UserID, withoutReactions: Set<MessageID> = []
-    ) async throws(APIError) -> [[UInt8]] {
-        guard let first = page.first else { return [] }
-        let referenced = await referenced(by: page)
-        do {
-            let people = try await users.users(page.accounts)
-            let asked = page.map(\.id).filter { !withoutReactions.contains($0) }
-            let counts =
-                asked.isEmpty ? [:] : try await reactions.counts(of: asked, in: first.channelID, viewer: viewer)
-            let tallies = try await messages.polls.tallies(
-                of: page.filter { $0.poll != nil }.map(\.id), in: first.channelID, viewer: viewer)
-            return page.map { message in
-                var message = message
-                // An imported poll has final results and no votes.
-                if let poll = Poll(message.poll), let tally = tallies[message.id] ?? (poll.isClosed ? nil : PollTally())
-                {
-                    message.poll = poll.showing(tally)
-                }
-                return message.encoded(
-                    with: people, reactions: counts[message.id] ?? [], referenced: referenced[message.id] ?? .absent,
-                    mediaBase: mediaBase)
-            }
-        } catch { throw .notCommitted }
+        _ page: [Message], for viewer: UserID, reacted: [MessageID], bytes: Int = .max
+    ) async throws(APIError) -> [[UInt8]]? {
+        let details = try? await messages.details(
+            of: page, reacted: reacted, viewer: viewer, bytes: bytes, isCached: users.contains)
+        // A stored reply is acknowledged even if its quote cannot be read.
+        guard details != nil || reacted.isEmpty && page.allSatisfy({ $0.poll == nil }) else { throw .notCommitted }
+        return details?.fits == false ? nil : try await render(page, with: details ?? MessageDetails())
     }
 
-    /// The messages as the cache keeps them for all readers.
-    func encode(_ page: [Message], withoutReactions: Set<MessageID>) async throws(APIError) -> [CachedMessage] {
-        guard let channelID = page.first?.channelID else { return [] }
+    func render(_ page: [Message], with details: MessageDetails) async throws(APIError) -> [[UInt8]] {
+        guard let people = try? await people(in: page, details) else { throw .notCommitted }
+        return page.map { message in
+            var message = message
+            // An imported poll has final results and no votes.
+            if let poll = Poll(message.poll),
+                let tally = details.tallies[message.id] ?? (poll.isClosed ? nil : PollTally())
+            {
+                message.poll = poll.showing(tally)
+            }
+            return message.encoded(
+                with: people, reactions: details.reactions[message.id] ?? [],
+                referenced: quote(of: message, details, people), mediaBase: mediaBase)
+        }
+    }
+
+    /// The messages as the cache keeps them for all readers. Nil if they exceed one reply.
+    func encode(_ page: [Message], reacted: [MessageID]) async throws(APIError) -> [CachedMessage]? {
         do {
-            let quoted = try await quotes(in: page)
-            let people = try await users.users(page.accounts)
-            let asked = page.map(\.id).filter { !withoutReactions.contains($0) }
-            let counts = try await reactions.counts(of: asked, in: channelID, viewer: Snowflake(0))
-            let reactors = try await reactions.userIDs(
-                of: counts.filter { CachedMessage.keepsPeople(of: $0.value) }.map(\.key), in: channelID)
+            let details = try await messages.details(
+                of: page, reacted: reacted, bytes: Messages.pageBytes, isCached: users.contains)
+            guard details.fits else { return nil }
+            let people = try await people(in: page, details)
             return page.map { message in
-                CachedMessage(
+                let (counts, reactors) = (details.reactions[message.id] ?? [], details.reactors[message.id])
+                return CachedMessage(
                     message,
                     body: message.encoded(
-                        with: people, referenced: quoted[message.id] ?? .absent, mediaBase: mediaBase),
-                    reactions: (counts[message.id] ?? []).map { ($0, reactors[message.id]?[$0.emoji.key] ?? []) })
+                        with: people, referenced: quote(of: message, details, people), mediaBase: mediaBase),
+                    reactions: counts.map { ($0, reactors?[$0.emoji.key] ?? []) })
             }
         } catch { throw .notCommitted }
-    }
-
-    /// As `quotes`, but those that cannot be read count as deleted.
-    func referenced(by page: [Message]) async -> [MessageID: Message.Referenced] {
-        if let quoted = try? await quotes(in: page) { return quoted }
-        return page.reduce(into: [:]) { if $1.reference != nil, $1.kind == .reply { $0[$1.id] = .deleted } }
     }
 
     /// Returns the message that each reply on the page refers to. Messages that are not replies are left out.
     func quotes(in page: [Message]) async throws(StoreError) -> [MessageID: Message.Referenced] {
-        let replies = page.filter { $0.reference != nil && $0.kind == .reply }
-        guard let first = replies.first else { return [:] }
-        let targets = Set(replies.compactMap(\.reference?.messageID))
-        let found = try await standing(targets, in: first.channelID, guildID: first.guildID)
-        let people = try await users.users(found.accounts)
-        var bodies: [MessageID: [UInt8]] = [:]
-        for message in found { bodies[message.id] = message.encoded(with: people, mediaBase: mediaBase) }
-        var referenced: [MessageID: Message.Referenced] = [:]
-        for reply in replies {
-            let body = reply.reference.flatMap { bodies[$0.messageID] }
-            referenced[reply.id] = body.map { .message($0) } ?? .deleted
-        }
-        return referenced
+        let replies = page.filter { $0.quotedID != nil }
+        let details = try await messages.details(of: replies, isCached: users.contains)
+        let people = try await people(in: [], details)
+        return replies.reduce(into: [:]) { $0[$1.id] = quote(of: $1, details, people) }
+    }
+
+    private func quote(of message: Message, _ details: MessageDetails, _ people: [UserID: User]) -> Message.Referenced {
+        guard let id = message.quotedID else { return .absent }
+        return details.quotes[id].map { .message($0.encoded(with: people, mediaBase: mediaBase)) } ?? .deleted
+    }
+
+    private func people(in page: [Message], _ details: MessageDetails) async throws(StoreError) -> [UserID: User] {
+        users.remember(details.users, asOf: details.readAt)
+        return try await users.users(page.accounts.union(Array(details.quotes.values).accounts))
     }
 
     /// Those of the messages that are not deleted. A page of the log can name more than one query takes.
@@ -101,18 +92,11 @@ extension Message {
         with people: [UserID: User], reactions: [ReactionCount] = [], referenced: Referenced = .absent,
         guildEvent: GuildContext? = nil, mediaBase: MediaBase
     ) -> [UInt8] {
-        var writer = JSONWriter()
+        var writer = JSONWriter(capacity: 700 + content.utf8.count)
         renewingUsers(from: people).write(
             to: &writer, author: people[authorID] ?? .deleted(authorID), mentions: mentions.compactMap { people[$0] },
             reactions: reactions, referenced: referenced, guildEvent: guildEvent, mediaBase: mediaBase)
         return writer.bytes
-    }
-}
-
-extension [Message] {
-    /// The accounts that the messages show. A webhook has none.
-    var accounts: Set<UserID> {
-        Set(lazy.filter { $0.face == nil }.map(\.authorID)).union(flatMap(\.mentions)).union(flatMap(\.copiedUsers))
     }
 }
 

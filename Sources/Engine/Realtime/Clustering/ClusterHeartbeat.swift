@@ -25,6 +25,8 @@ struct ClusterHeartbeat: Sendable {
         var reserved: Int64
         /// How far this node's clock is off, if it was looked at and by more than is allowed or unclear.
         var clock: Clock?
+        /// If this node is the only member, a newcomer cannot take its slots before this heartbeat expires, which is after this moment.
+        var aloneUntil: ContinuousClock.Instant
     }
 
     /// A comparison of clocks.
@@ -79,12 +81,13 @@ struct ClusterHeartbeat: Sendable {
             let comparison = comparingClocks ? try await compareClocks() : nil
             // A clock that is off reserves nothing: what is reserved is never given back.
             let wanted = comparison?.isOff ?? isClockOff ? 0 : clock().milliseconds + LeaseStore.reservation
+            let sent = ContinuousClock.now
             let reserved = try await store.heartbeat(node, highWaterMilliseconds: wanted)
             let rows = try await store.nodes()
             return .answered(
                 Answer(
                     members: rows.compactMap(ClusterMember.init), living: Self.living(rows), reserved: reserved,
-                    clock: comparison))
+                    clock: comparison, aloneUntil: rows.count == 1 ? sent + LeaseTimeouts().longestGap : sent))
         } catch .fenced {
             return .fenced
         } catch {

@@ -300,6 +300,7 @@ public final class ClusterNode: @unchecked Sendable {
         case .answered(let answer):
             isUnheard = false
             foundations.events.reserved(answer.reserved)
+            foundations.realtime.services.aloneUntil.withLockedValue { $0 = answer.aloneUntil }
             learn(answer.members)
             slots?.heartbeatAnswered(living: answer.living)
             if let clock = answer.clock { compared(clock) }

@@ -38,6 +38,8 @@ final class UserCache: Sendable {
         }
     }
 
+    func contains(_ id: UserID) -> Bool { cached(id) != nil }
+
     /// Those of the users that exist.
     nonisolated(nonsending) func users(_ ids: some Sequence<UserID>) async throws(StoreError) -> [UserID: User] {
         var found: [UserID: User] = [:]

@@ -15,14 +15,20 @@ struct Columns<Value>: Sendable, CustomStringConvertible {
         (fields, self.make) = (empty.fields, make)
     }
 
-    var description: String { fields.map(\.sql).joined(separator: ", ") }
+    var names: [String] { fields.map(\.sql) }
+    var description: String { names.joined(separator: ", ") }
 
     /// Throws `StoreError.corrupt` for an unexpected NULL, type or value.
-    func read(_ row: Row) throws(StoreError) -> Value {
-        var reader = RowReader(row: row)
+    func read(_ row: Row) throws(StoreError) -> Value { try read(row, from: 0) }
+
+    /// The same for columns that begin at `start`.
+    func read(_ row: Row, from start: Int) throws(StoreError) -> Value {
+        var reader = RowReader(row: row, position: start)
         let value = make(&reader)
         if let error = reader.error { throw error }
-        guard reader.position == fields.count else { throw .corrupt("\(Value.self) reads a column under a condition") }
+        guard reader.position == start + fields.count else {
+            throw .corrupt("\(Value.self) reads a column under a condition")
+        }
         return value
     }
 }

@@ -104,5 +104,6 @@ public struct Migration: Sendable {
         Migration(78, "pending_pushes", oldestReader: 11),
         Migration(79, "resumable_uploads", oldestReader: 11),
         Migration(80, "manual_acks", oldestReader: 11),
+        Migration(81, "page_reads", oldestReader: 11),
     ]
 }

@@ -1,4 +1,5 @@
 import FluxCore
+import FluxStore
 
 /// The messages whose text an encoding contains.
 package struct CachedTexts: Sendable {
@@ -7,7 +8,7 @@ package struct CachedTexts: Sendable {
 
     package init(_ message: Message? = nil) {
         self.message = message?.id
-        quoted = message?.kind == .reply ? message?.reference?.messageID : nil
+        quoted = message?.quotedID
     }
 
     func contains(where matches: (MessageID) -> Bool) -> Bool {
@@ -39,9 +40,6 @@ package final class CachedEvent: Sendable {
 
 /// A message of the newest page, encoded for every reader.
 package final class CachedMessage: Sendable {
-    /// The most reactions of a message whose people are kept.
-    static let reactionLimit = 1_000
-
     package typealias Reaction = (count: ReactionCount, users: Set<UserID>)
 
     package let id: MessageID
@@ -56,11 +54,10 @@ package final class CachedMessage: Sendable {
 
     package init(_ message: Message, body: [UInt8], reactions: [Reaction]) {
         (id, self.body, self.reactions, shown) = (message.id, body, reactions, CachedTexts(message))
-        personal = message.poll != nil || !Self.keepsPeople(of: reactions.map(\.count)) ? [message] : []
+        let count = reactions.reduce(0) { $0 + $1.count.count }
+        personal = message.poll != nil || count > MessageDetails.reactorLimit ? [message] : []
         common = Self.encode(body, reactions, for: nil)
     }
-
-    static func keepsPeople(of counts: [ReactionCount]) -> Bool { counts.reduce(0) { $0 + $1.count } <= reactionLimit }
 
     var bytes: Int {
         reactions.reduce(body.capacity * (1 + personal.count) + (reactions.isEmpty ? 0 : common.capacity) + 256) {

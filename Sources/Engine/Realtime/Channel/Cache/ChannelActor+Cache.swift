@@ -8,19 +8,23 @@ import FluxStore
 struct SharedReads {
     enum Part { case log, newest }
 
-    /// Reads with one key have the same answer. `version` is the cache's.
-    enum Key: Hashable {
-        case log(after: SequenceNumber, epoch: Epoch?, limit: Int, version: UInt64)
-        case page(ChannelOperation.Page, limit: Int, bytes: Int, version: UInt64)
+    /// Reads of the log with one key have the same answer. `version` is the cache's.
+    struct Key: Hashable {
+        let after: SequenceNumber
+        let epoch: Epoch?
+        let limit: Int
+        let version: UInt64
     }
 
     var fills: [Part: Task<ReadCache, any Error>] = [:]
     /// What the next fills have to cover.
     var oldestWanted = SequenceNumber.max
     var longestWanted = 0
-    var queries: [Key: Task<any Sendable, any Error>] = [:]
+    var queries: [Key: Task<LogReply, any Error>] = [:]
     /// The `UserCache.version` of the names in the cache.
     var names: UInt64 = 0
+    /// Of the last pages from Postgres. The next one probably has the same.
+    var authors: Set<UserID> = []
 }
 
 /// The shell around `ReadCache`. Its callers check access and the lease.
@@ -46,7 +50,8 @@ extension ChannelActor {
             })
         guard let (page, head) = found else { return nil }
         let own = page.flatMap(\.personal)
-        var rendered = own.isEmpty ? [] : try await services.renderer.render(own, for: reader)[...]
+        let bodies = own.isEmpty ? nil : try await services.renderer.render(own, for: reader, reacted: own.map(\.id))
+        var rendered = (bodies ?? [])[...]
         var json = JSONWriter(capacity: page.reduce(2) { $0 + $1.body.count + 16 + 200 * $1.reactions.count })
         json.list(of: page) { message, json in
             if !message.personal.isEmpty, let body = rendered.popFirst() {
@@ -56,22 +61,6 @@ extension ChannelActor {
             }
         }
         return (json.bytes, head)
-    }
-
-    /// Runs a read of Postgres, or joins an equal one.
-    func shared<Value: Sendable>(
-        _ key: SharedReads.Key, _ read: @escaping @Sendable (isolated ChannelActor) async throws -> Value
-    ) async throws -> Value {
-        services.measurements.historyRead(.miss)
-        let query =
-            reads.queries[key]
-            ?? Task<any Sendable, any Error> {
-                defer { self.reads.queries[key] = nil }
-                return try await withTaskExecutorPreference(self.loop.executor) { try await read(self) }
-            }
-        reads.queries[key] = query
-        guard let value = try await query.value as? Value else { throw APIError.internalFailure }
-        return value
     }
 
     func forgetChangedNames() {
@@ -139,11 +128,18 @@ extension ChannelActor {
     }
 
     private func loadNewest(_ limit: Int, missingIn cache: ReadCache, into fill: inout ReadCache.Fill) async throws {
-        guard let page = try await listing(.newest, limit: limit, bytes: Messages.pageBytes).messages else { return }
+        var newest = state.finalTail.newest(limit)
+        if newest == nil {
+            let stored = try await storedPage(.newest, limit: limit, bytes: Messages.pageBytes, for: UserID(0))
+            if stored.details.fits { newest = stored.messages }
+        }
+        guard let page = newest else { return }
         let missing = page.filter { cache.message($0.id) == nil }
         let held = page.reduce(0) { $0 + (cache.message($1.id)?.body.count ?? 0) }
-        guard held <= Messages.pageBytes, try await services.renderer.fits(missing) else { return }
-        fill.messages = try await services.renderer.encode(missing, withoutReactions: withoutReactions(missing))
+        guard held <= Messages.pageBytes,
+            let encoded = try await services.renderer.encode(missing, reacted: reacted(missing))
+        else { return }
+        fill.messages = encoded
         fill.newest = (page.map(\.id), limit)
     }
 }

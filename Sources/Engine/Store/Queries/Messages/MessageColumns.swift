@@ -29,8 +29,8 @@ enum MessageColumns {
     }
 
     /// The guild is not stored with a message: a channel never changes its own.
-    static func read(_ row: Row, guildID: GuildID?) throws(StoreError) -> StoredMessage {
-        var stored = try columns.read(row)
+    static func read(_ row: Row, from start: Int = 0, guildID: GuildID?) throws(StoreError) -> StoredMessage {
+        var stored = try columns.read(row, from: start)
         stored.message.guildID = guildID
         return stored
     }

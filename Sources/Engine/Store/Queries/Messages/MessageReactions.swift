@@ -29,29 +29,36 @@ public struct MessageReactions: Sendable {
         of messageIDs: [MessageID], in channelID: ChannelID, viewer: UserID
     ) async throws(StoreError) -> [MessageID: [ReactionCount]] {
         guard !messageIDs.isEmpty else { return [:] }
-        let asked = Set(messageIDs.prefix(Self.pageLimit))
-        let rows = try await database.lookUp(
-            Statement(
-                Queries.counts, [.ids(Array(asked)), .id(viewer), .id(channelID)] + MessageSpans.range(of: asked)))
-        return try counts(rows)
+        let asked = Array(Set(messageIDs.prefix(Self.pageLimit)))
+        return try Self.counts(await database.lookUp(Self.counting(asked, in: channelID, viewer: viewer)))
+    }
+
+    static func counting(_ ids: [MessageID], in channelID: ChannelID, viewer: UserID) -> Statement {
+        Statement(Queries.counts, [.ids(ids), .id(viewer), .id(channelID)] + MessageSpans.range(of: ids))
     }
 
     /// The same for the first messages of posts.
     package func counts(ofPosts ids: [ChannelID], viewer: UserID) async throws(StoreError) -> [MessageID:
         [ReactionCount]]
     {
-        try counts(await database.lookUp(Statement(Queries.countsOfPosts, [.ids(ids), .id(viewer)])))
+        try Self.counts(await database.lookUp(Statement(Queries.countsOfPosts, [.ids(ids), .id(viewer)])))
     }
 
-    private func counts(_ rows: Rows) throws(StoreError) -> [MessageID: [ReactionCount]] {
+    static func counts(_ rows: some Sequence<Row>, from start: Int = 0) throws(StoreError) -> [MessageID:
+        [ReactionCount]]
+    {
         var counts: [MessageID: [ReactionCount]] = [:]
         for row in rows {
-            counts[try row.id(0), default: []].append(
-                ReactionCount(
-                    emoji: emoji(try row.text(1), animated: try row.bool(2)), count: try row.integer(3),
-                    me: try row.bool(4)))
+            let (id, count) = try countColumns.read(row, from: start)
+            counts[id, default: []].append(count)
         }
         return counts
+    }
+
+    static let countColumns = Columns<(MessageID, ReactionCount)> { row in
+        let id: MessageID = row["c.message_id"]
+        let emoji = Self.emoji(row["c.emoji"], animated: row["c.emoji_animated"])
+        return (id, ReactionCount(emoji: emoji, count: row["c.count"], me: row["c.me"]))
     }
 
     /// Who put one emoji (`Emoji.key`) on a message: ids above `after`, ascending.
@@ -68,13 +75,8 @@ public struct MessageReactions: Sendable {
         return try rows.map(User.columns.read)
     }
 
-    /// Who has reacted to each of the messages, by `Emoji.key`. The caller knows from their counts that these are few.
-    package func userIDs(
-        of messageIDs: [MessageID], in channelID: ChannelID
-    ) async throws(StoreError) -> [MessageID: [String: Set<UserID>]] {
-        guard !messageIDs.isEmpty else { return [:] }
-        let rows = try await database.lookUp(
-            Statement(Queries.userIDs, [.ids(messageIDs), .id(channelID)] + MessageSpans.range(of: messageIDs)))
+    /// Who has reacted to each message, by `Emoji.key`.
+    static func userIDs(_ rows: Rows) throws(StoreError) -> [MessageID: [String: Set<UserID>]] {
         var found: [MessageID: [String: Set<UserID>]] = [:]
         for row in rows {
             let (id, key) = (try row.id(0), emoji(try row.text(1), animated: false).key)
@@ -89,7 +91,7 @@ public struct MessageReactions: Sendable {
             Statement(Queries.all, [.id(channelID), .id(messageID), .int(Self.setLimit)]))
         var sets: [(first: Int64, set: ReactionSet)] = []
         for row in rows {
-            let emoji = emoji(try row.text(0), animated: try row.bool(1))
+            let emoji = Self.emoji(try row.text(0), animated: try row.bool(1))
             let seq = try row.int(3)
             // Rows come by emoji and user, so those of one emoji are neighbours.
             if let last = sets.indices.last, sets[last].set.emoji.key == emoji.key {
@@ -123,8 +125,9 @@ public struct MessageReactions: Sendable {
         return standing
     }
 
-    private func emoji(_ key: String, animated: Bool) -> Emoji {
-        var emoji = Emoji(key: key) ?? Emoji(id: nil, name: key)
+    private static func emoji(_ key: String, animated: Bool) -> Emoji {
+        // Only a custom emoji needs parsing. Checking any other would cost more than reading its row.
+        var emoji = (key.utf8.contains(UInt8(ascii: ":")) ? Emoji(key: key) : nil) ?? Emoji(id: nil, name: key)
         emoji.animated = animated
         return emoji
     }
@@ -155,8 +158,10 @@ public struct MessageReactions: Sendable {
         static let userIDs = PreparedQuery.forEach(
             "reactions.userIDs", order: nil, [.int8, .int8, .int8],
             """
-            SELECT message_id, emoji, array_agg(user_id) FROM reactions
-            WHERE channel_id = $2 AND message_id = wanted.id AND message_id BETWEEN $3 AND $4 GROUP BY message_id, emoji
+            SELECT message_id, emoji, array_agg(user_id) FROM (
+                SELECT * FROM reactions WHERE channel_id = $2 AND message_id = wanted.id AND message_id BETWEEN $3 AND $4
+                LIMIT \(MessageDetails.reactorLimit)) r
+            GROUP BY message_id, emoji
             """)
 
         static let users = PreparedQuery(

@@ -12,6 +12,18 @@ public struct Messages: Sendable {
         case after(MessageID)
         /// Half of the limit, rounded down, below the id, and the rest from it on.
         case around(MessageID)
+
+        /// The index scans that make up the page, the newer one first. Only an ascending one includes its cursor.
+        func scans(limit: Int) -> [(isAscending: Bool, cursor: MessageID, limit: Int)] {
+            let limit = max(0, min(limit, Messages.pageLimit))
+            switch self {
+            case .newest: return [(false, .maximum, limit)]
+            case .before(let id): return [(false, id, limit)]
+            // The cursor may be 2^63 − 1, above which there is nothing.
+            case .after(let id): return id < .maximum ? [(true, Snowflake(id.rawValue + 1), limit)] : [(true, id, 0)]
+            case .around(let id): return [(true, id, limit - limit / 2), (false, id, limit / 2)]
+            }
+        }
     }
 
     /// The most messages that one call returns.
@@ -20,20 +32,7 @@ public struct Messages: Sendable {
     /// The bytes of messages that an actor puts into one reply, besides the last one (protocol 3.7).
     public static let pageBytes = 1 << 20
 
-    /// A page of history that was read within a budget of bytes.
-    public struct Listing: Sendable {
-        /// Newest first.
-        public var ids: [MessageID]
-        /// The messages of `ids`; nil if they exceed the budget.
-        public var messages: [Message]?
-
-        public init(ids: [MessageID], messages: [Message]?) {
-            self.ids = ids
-            self.messages = messages
-        }
-    }
-
-    private let database: Database
+    let database: Database
 
     public init(_ database: Database) { self.database = database }
 
@@ -44,41 +43,12 @@ public struct Messages: Sendable {
     public func history(
         _ page: Page, in channelID: ChannelID, guildID: GuildID?, limit: Int
     ) async throws(StoreError) -> [Message] {
-        try await listing(page, in: channelID, guildID: guildID, limit: limit, bytes: .max).messages ?? []
-    }
-
-    /// As `history`, but only the ids if the messages' embeds and components have more than `bytes`.
-    public func listing(
-        _ page: Page, in channelID: ChannelID, guildID: GuildID?, limit: Int, bytes: Int
-    ) async throws(StoreError) -> Listing {
-        let limit = max(0, min(limit, Self.pageLimit))
-        func statement(_ query: PreparedQuery, _ id: MessageID, _ limit: Int) -> Statement {
-            Statement(query, [.id(channelID), .id(id), .int(limit), .int(bytes)])
-        }
-        var ascending: Rows?
-        var descending: Rows?
-        switch page {
-        case .newest: descending = try await database.lookUp(statement(Queries.before, .maximum, limit))
-        case .before(let id): descending = try await database.lookUp(statement(Queries.before, id, limit))
-        case .after(let id):
-            // The cursor may be 2^63 − 1, above which there is nothing.
-            guard id < .maximum else { break }
-            ascending = try await database.lookUp(statement(Queries.from, Snowflake(id.rawValue + 1), limit))
-        case .around(let id):
-            let answers = try await database.lookUp([
-                statement(Queries.from, id, limit - limit / 2), statement(Queries.before, id, limit / 2),
-            ])
-            (ascending, descending) = (answers[0], answers[1])
+        let statements = page.scans(limit: limit).map {
+            Statement($0.isAscending ? Queries.from : Queries.before, [.id(channelID), .id($0.cursor), .int($0.limit)])
         }
         var messages: [Message] = []
-        var isWhole = true
-        for (rows, isAscending) in [(ascending, true), (descending, false)] {
-            guard let rows else { continue }
-            if let last = rows.last, try !last.bool("fits") { isWhole = false }
-            let read = try await standing(rows, guildID: guildID)
-            messages += isAscending ? read.reversed() : read
-        }
-        return Listing(ids: messages.map(\.id), messages: isWhole ? messages : nil)
+        for rows in try await database.lookUp(statements) { messages += try await standing(rows, guildID: guildID) }
+        return messages.sorted { $0.id > $1.id }
     }
 
     /// About the bytes that a message adds to a page: its text, embeds and components.
@@ -88,8 +58,11 @@ public struct Messages: Sendable {
 
     /// `size(of:)` of stored messages, without reading them.
     public func sizes(of ids: [MessageID], in channelID: ChannelID) async throws(StoreError) -> [MessageID: Int] {
-        try await database.lookUp(Statement(Queries.sizes, [.id(channelID), .ids(ids)] + MessageSpans.range(of: ids)))
-            .byID { try $0.integer(1) }
+        guard !ids.isEmpty else { return [:] }
+        return try await database.lookUp(
+            Statement(Queries.sizes, [.id(channelID), .ids(ids)] + MessageSpans.range(of: ids))
+        )
+        .byID { try $0.integer(1) }
     }
 
     /// One message, or nil if there is none or it was deleted.
@@ -135,20 +108,17 @@ public struct Messages: Sendable {
     }
 
     enum Queries {
-        static let before = page("messages.before", where: "id < $2", order: "id DESC")
-        static let from = page("messages.from", where: "id >= $2", order: "id")
+        static let before = PreparedQuery(
+            "messages.before", "SELECT \(MessageColumns.columns) \(scan(isAscending: false))", [.int8, .int8, .int4])
+        static let from = PreparedQuery(
+            "messages.from", "SELECT \(MessageColumns.columns) \(scan(isAscending: true))", [.int8, .int8, .int4])
 
-        /// Rows beyond the budget come without their extras. The last column tells which fit.
-        private static func page(_ name: String, where condition: String, order: String) -> PreparedQuery {
-            let fits = MessageColumns.fits("octet_length(m.extras)", within: "$4", order: "m.\(order)")
-            return PreparedQuery(
-                name,
-                """
-                SELECT \(MessageColumns.columns(extras: "CASE WHEN \(fits) THEN m.extras END")), \(fits) AS fits FROM (
-                    SELECT * FROM messages WHERE channel_id = $1 AND \(condition) AND \(MessageSpans.bound(in: "$1")) AND deleted_seq IS NULL
-                    ORDER BY \(order) LIMIT $3
-                ) m ORDER BY m.\(order)
-                """, [.int8, .int8, .int4, .int8])
+        /// The $3 messages of channel $1 next to the cursor $2.
+        static func scan(isAscending: Bool) -> String {
+            """
+            FROM messages m WHERE channel_id = $1 AND id \(isAscending ? ">=" : "<") $2 AND \(MessageSpans.bound(in: "$1"))
+                AND deleted_seq IS NULL ORDER BY id \(isAscending ? "ASC" : "DESC") LIMIT $3
+            """
         }
 
         static let sizes = PreparedQuery(

@@ -11,10 +11,18 @@ public struct Polls: Sendable {
         of ids: [MessageID], in channelID: ChannelID, viewer: UserID
     ) async throws(StoreError) -> [MessageID: PollTally] {
         guard !ids.isEmpty else { return [:] }
-        let rows = try await database.run(Statement(Queries.tallies, [.id(channelID), .ids(ids), .id(viewer)]))
-        return try rows.byID { row in
-            PollTally(counts: try row.ints(1).map { Int($0) }, own: Set(try row.ints(2).map { Int($0) }))
+        return try Self.tallies(
+            await database.run(Statement(Queries.tallies, [.id(channelID), .ids(ids), .id(viewer)])))
+    }
+
+    static func tallies(_ rows: some Sequence<Row>, from start: Int = 0) throws(StoreError) -> [MessageID: PollTally] {
+        var tallies: [MessageID: PollTally] = [:]
+        for row in rows {
+            let (counts, own) = (try row.ints(.position(start + 1)), try row.ints(.position(start + 2)))
+            tallies[try row.id(.position(start))] = PollTally(
+                counts: counts.map { Int($0) }, own: Set(own.map { Int($0) }))
         }
+        return tallies
     }
 
     /// Who chose an answer: ids above `after`, ascending.

@@ -1,0 +1,119 @@
+import FluxCore
+import NIOConcurrencyHelpers
+import Testing
+
+@testable import FluxCommands
+@testable import FluxRealtime
+@testable import FluxStore
+
+/// The round trips that a page of history takes, and what it shows.
+@Suite(.timeLimit(.minutes(5))) struct PageCostTests {
+    private struct Scene {
+        let node: TestNode
+        let reader: Caller
+        let channel: ChannelID
+        /// Oldest first: a quoted message, its reply with reactions, a poll, and a reply to a deleted message.
+        var ids: [MessageID] = []
+
+        init(_ node: TestNode) async throws {
+            let (reader, author, named) = (
+                try await node.person("reader"), try await node.person("author"), try await node.person("named")
+            )
+            let guild = try await node.guild(of: reader)
+            (self.node, self.reader, channel) = (node, reader, guild.channel)
+            for member in [author, named] { try await node.join(member, guild, by: reader) }
+            func send(_ body: JSON, as caller: Caller) async throws -> MessageID {
+                try #require(try await node.send(body, in: guild.channel, as: caller)["id"]?.snowflakeValue)
+            }
+            func reply(to id: MessageID) async throws -> MessageID {
+                try await send(["content": "yes", "message_reference": ["message_id": JSON(id)]], as: reader)
+            }
+            let poll: JSON = [
+                "question": ["text": "tea?"], "answers": [["poll_media": ["text": "yes"]]], "duration": 1,
+            ]
+            let gone = try await send(["content": "gone"], as: author)
+            let quoted = try await send(["content": .string("hello <@\(named.userID)>")], as: author)
+            ids = [
+                quoted, try await reply(to: quoted), try await send(["poll": poll], as: reader),
+                try await reply(to: gone),
+            ]
+            _ = try await node.act(.delete(gone), in: channel, as: author)
+            _ = try await node.act(.vote(ids[2]), ["answer_ids": [1]], in: channel, as: reader)
+            for (name, caller) in [("👍", author), ("🎉", reader), ("🎉", named)] {
+                _ = try await node.act(.addReaction(ids[1], Emoji(id: nil, name: name)), in: channel, as: caller)
+            }
+            try await node.settle()
+        }
+
+        func read(_ page: ChannelOperation.Page, limit: Int) async throws -> [JSON]? {
+            try await node.act(.history(page, limit: limit), MessageOutline.accepted, in: channel, as: reader)
+                .arrayValue
+        }
+
+        /// The fewest of several tries, because the node's timers use the same pool.
+        func trips(_ page: ChannelOperation.Page, limit: Int, isCold: Bool) async throws -> Int {
+            var fewest = Int.max
+            for _ in 0..<10 {
+                if isCold { node.realtime.services.users.forgetAll() }
+                let before = node.database.callCount
+                _ = try await read(page, limit: limit)
+                fewest = min(fewest, node.database.callCount - before)
+            }
+            return fewest
+        }
+    }
+
+    @Test func aStoredPageIsOneTripAndACachedOneNone() async throws {
+        try await TestNode.run { node in
+            let scene = try await Scene(node)
+            var expected: [JSON] = []
+            for id in scene.ids.suffix(3).reversed() {
+                expected.append(try await node.act(.message(id), in: scene.channel, as: scene.reader))
+            }
+            #expect(expected[0]["referenced_message"]?.isNull == true)
+            #expect(expected[1]["poll"]?["results"]?.elements("answer_counts").first?["me_voted"]?.boolValue == true)
+            #expect(expected[2].elements("reactions").map { $0["me"]?.boolValue } == [false, true])
+            #expect(expected[2]["referenced_message"]?.elements("mentions").first?["username"]?.stringValue == "named")
+            for page: ChannelOperation.Page in [.before(.maximum), .after(scene.ids[0]), .around(scene.ids[2])] {
+                #expect(try await scene.trips(page, limit: 3, isCold: true) == 1, "\(page)")
+                #expect(try await scene.read(page, limit: 3) == expected, "\(page)")
+            }
+
+            _ = try await node.act(.delete(scene.ids[2]), in: scene.channel, as: scene.reader)
+            #expect(try await scene.trips(.newest, limit: 2, isCold: false) == 1, "the lease")
+            node.realtime.services.aloneUntil.withLockedValue { $0 = .now + .seconds(600) }
+            #expect(try await scene.trips(.newest, limit: 2, isCold: true) == 1)
+            #expect(try await scene.trips(.newest, limit: 2, isCold: false) == 0)
+            #expect(try await scene.read(.newest, limit: 2) == [expected[0], expected[2]])
+        }
+    }
+
+    @Test func quotesCountTowardsTheBudget() async throws {
+        try await TestNode.run { node in
+            let scene = try await Scene(node)
+            let messages = Messages(node.database)
+            let both = try await messages.batch(Array(scene.ids.prefix(2)), in: scene.channel, guildID: nil)
+            let size = both.map(Messages.size).reduce(0, +)
+            for bytes in [0, size - 1, size] {
+                let page = try await messages.page(
+                    .before(scene.ids[2]), in: scene.channel, guildID: nil, limit: 1, viewer: UserID(0), bytes: bytes
+                ) { _ in false }
+                #expect(page.ids == [scene.ids[1]] && page.messages.isEmpty == (bytes < size))
+                for details in [page.details, try await messages.details(of: [both[0]], bytes: bytes) { _ in false }] {
+                    #expect(details.fits == (bytes == size) && details.quotes.isEmpty == (bytes < size))
+                }
+            }
+        }
+    }
+
+    @Test func reactionsShowBeforeTheirCountsAreFilled() async throws {
+        try await TestNode.run { node in
+            let scene = try await Scene(node)
+            let expected = try await scene.read(.before(.maximum), limit: 9)
+            for sql in ["DELETE FROM reaction_counts", "INSERT INTO backfills (name) VALUES ('reaction_counts')"] {
+                try await node.database.run(Statement(PreparedQuery(sql, sql)))
+            }
+            #expect(try await scene.read(.before(.maximum), limit: 9) == expected)
+        }
+    }
+}
