@@ -19,7 +19,12 @@ final class LaneDriver {
     /// The batch that the last `.commit` asked for.
     private(set) var batch: LaneBatch?
 
-    init(_ limits: LaneLimits = LaneLimits()) { lane = Lane(limits: limits) }
+    /// Without a `commitDelay` a test need not move the clock between batches.
+    init(_ limits: LaneLimits = LaneLimits(), commitDelay: Duration = .zero) {
+        var limits = limits
+        limits.commitDelay = commitDelay
+        lane = Lane(limits: limits)
+    }
 
     /// A lane that has connected and resolved, with these leases by slot.
     convenience init(

@@ -1,7 +1,9 @@
 import FluxCore
 
 /// The change that one mutation makes. Changes of one slot take effect in the order in which they were given to its lane.
-public enum Change: Sendable {
+///
+/// It is indirect because a lane copies it often, and a message is large.
+public indirect enum Change: Sendable {
     /// A new message; the row is its own entry in the channel's log.
     case createMessage(MessageRow)
     /// The whole new state of a message, and the event that says so.
@@ -100,6 +102,10 @@ public struct ReactionChange: Sendable, Hashable {
 }
 
 extension Change {
+    var isNewMessage: Bool {
+        if case .createMessage = self { true } else { false }
+    }
+
     /// Memory that the change holds; an estimate.
     var byteCount: Int {
         switch self {

@@ -7,7 +7,8 @@ import FluxCore
 /// A shell asks `next` what to do, does it, and reports what came of it through the other functions; each may leave
 /// outcomes for the senders, which `takeOutcomes` hands over. Times are durations since an arbitrary fixed moment.
 ///
-/// - A batch is taken of all that has gathered while the one before was in flight: group commit without a timer.
+/// - A batch is taken of all that has gathered while the one before was in flight. In a busy lane, new messages also wait
+///   for each other (`CommitDelay`). Any other change ends that wait, but for coalesced values.
 /// - At most one batch is in flight. When its answer is lost, or its fence refuses, the lane resolves: it begins a new
 ///   generation, which no copy of an earlier batch can survive, and reads from the same transaction whether the batch is
 ///   in and which slots are still owned. Whatever is no longer owned ends as `.lost`.
@@ -72,6 +73,9 @@ public struct Lane: ~Copyable {
     private var voids: Deque<LaneEntry> = []
     private var pending: Deque<LaneEntry> = []
     private var counters: LaneCounters
+    private var delay: CommitDelay
+    /// The serial of the last mutation that must not be delayed.
+    private var urgentUpTo: UInt64 = 0
 
     /// Mutations admitted since the lane began.
     private var admitted: UInt64 = 0
@@ -99,6 +103,7 @@ public struct Lane: ~Copyable {
     public init(limits: LaneLimits) {
         self.limits = limits
         counters = LaneCounters(interval: limits.counterInterval)
+        delay = CommitDelay(limits)
     }
 
     // MARK: Asking
@@ -143,6 +148,9 @@ public struct Lane: ~Copyable {
             if counters.nextDue == due { return false }
         } else {
             pending.append(entry)
+            if !mutation.change.isNewMessage { urgentUpTo = admitted }
+            // The first one has woken the shell, which waits for its deadline.
+            if pending.count > 1, delayedUntil != nil { return false }
         }
         guard isWaiting, case .ready(let notBefore) = state, now >= notBefore else { return false }
         isWaiting = false
@@ -177,10 +185,13 @@ public struct Lane: ~Copyable {
         finish(counters.remove(where: isOver), .withdrawn)
     }
 
-    /// The slot is about to be another node's: its coalesced values do not wait for their time. Returns whether the shell,
+    /// The slot is about to be another node's: its messages and coalesced values are not delayed. Returns whether the shell,
     /// if it waits, has to be woken.
     public mutating func hasten(_ slot: Slot, at now: Duration) -> Bool {
-        guard counters.hasten(slot, at: now), isWaiting, case .ready(let notBefore) = state, now >= notBefore else {
+        urgentUpTo = admitted
+        guard counters.hasten(slot, at: now) || !pending.isEmpty, isWaiting, case .ready(let notBefore) = state,
+            now >= notBefore
+        else {
             return false
         }
         isWaiting = false
@@ -272,6 +283,7 @@ public struct Lane: ~Copyable {
         failures = 0
         isDiskFull = false
         statistics.batches += 1
+        delay.committed(unacknowledged: batch.entries.count { $0.mutation.change.isNewMessage } + delayableCount)
         state = .ready(notBefore: .zero)
         finish(batch.entries, .committed)
     }
@@ -331,6 +343,14 @@ public struct Lane: ~Copyable {
 
     private var isEmpty: Bool { voids.isEmpty && retries.isEmpty && pending.isEmpty && counters.isEmpty }
 
+    /// How many new messages wait; 0 if anything among them must not be delayed.
+    private var delayableCount: Int { pending.first.map { $0.serial > urgentUpTo } == true ? pending.count : 0 }
+
+    private var delayedUntil: Duration? {
+        guard delayableCount > 0, retries.isEmpty, voids.isEmpty, !isClosed else { return nil }
+        return delay.deadline(count: pending.count, oldest: pending[0].admittedAt)
+    }
+
     /// The batch whose fate is not known.
     private var inFlight: LaneBatch? {
         switch state {
@@ -363,10 +383,12 @@ public struct Lane: ~Copyable {
     private mutating func commit(at now: Duration) -> Action {
         // Everything that could be committed before a mutation of an unknown epoch is committed by now.
         if needsResolution { return resolve(nil) }
+        if let until = delayedUntil, now < until { return wait(until: until) }
         let entries = gather(at: now)
         if !entries.isEmpty {
             let batch = LaneBatch(number: batchNumber + 1, generation: generation, entries: entries)
             state = .committing(batch)
+            delay.began(batch, at: now)
             return .commit(batch)
         }
         if needsResolution { return resolve(nil) }
@@ -412,7 +434,7 @@ public struct Lane: ~Copyable {
         return entries
     }
 
-    /// How the mutation that is next stands to the leases. Looked at where it lies: a mutation is much to copy.
+    /// How the mutation that is next stands to the leases.
     private var standingOfNext: LaneOwnership.Standing? {
         if !voids.isEmpty { return ownership.standing(of: voids[0].mutation.slot, voids[0].mutation.epoch) }
         guard !pending.isEmpty else { return nil }

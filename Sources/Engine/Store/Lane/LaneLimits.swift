@@ -18,6 +18,8 @@ public struct LaneLimits: Sendable, Hashable {
     /// One batch: enough to spread the cost of a commit, few enough that a commit stays within a few milliseconds.
     public var batchRows: Int = 512
     public var batchBytes: Int = 2 << 20
+    /// The longest that a busy lane keeps a new message waiting for others.
+    public var commitDelay: Duration = .milliseconds(8)
     /// A coalesced value is written at most once in this time.
     public var counterInterval: Duration = .seconds(1)
 
