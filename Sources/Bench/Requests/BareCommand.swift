@@ -32,7 +32,7 @@ struct BareCommand: AsyncParsableCommand {
             let message = Message(
                 id: id, channelID: Snowflake(1), guildID: nil, authorID: Snowflake(1),
                 content: try JSON.parse(body.readableBytesView)["content"]?.stringValue ?? "", seq: id.signed, epoch: 1)
-            _ = try await database.run(LaneStatements.insertMessages([MessageRow(message, idempotencyKey: nil)]))
+            _ = try await database.run(LaneStatements.insertNewMessages([MessageRow(message)]))
             return body
         }
         try await Hummingbird.Application(

@@ -84,6 +84,24 @@ struct LaneStatementsTests {
         }
     }
 
+    @Test func aSingleChangeIsNotPlannedAnew() async throws {
+        try await withDatabase { database in
+            try await database.insert([rich])
+            let statements = [
+                LaneStatements.updateMessages([MessageRow(rich)]),
+                LaneStatements.deleteMessages([MessageDeletion(channelID: channelID, messageID: rich.id, seq: 4)]),
+                LaneStatements.clearReactions([.init(channelID: channelID, messageID: rich.id, emoji: nil)]),
+                LaneStatements.removeReactions([
+                    .init(channelID: channelID, messageID: rich.id, userID: Fixture.id(1), emoji: "🦊")
+                ]),
+            ]
+            let count = PreparedQuery("plan.count", "SELECT max(custom_plans) FROM pg_prepared_statements")
+            let answers = try await database.transaction((0..<20).flatMap { _ in statements } + [Statement(count)])
+            let plans: [Int64] = try #require(answers.last).map { try $0.integer(0) }
+            #expect(plans == [5])
+        }
+    }
+
     @Test func theLastOfSeveralEditsIsWritten() async throws {
         try await withDatabase { database in
             let original = Fixture.message(10, channelID: channelID, seq: 1)

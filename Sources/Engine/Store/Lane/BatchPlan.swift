@@ -122,7 +122,7 @@ extension BatchPlan {
                     steps.append(Step(statement: statement(group), mutations: mutations))
                 }
             }
-            add(LaneStatements.insertMessages(created), unless: created.isEmpty, creating)
+            add(LaneStatements.insertNewMessages(created), unless: created.isEmpty, creating)
             add(LaneStatements.updateMessages, updated, by: \.message.id, updating)
             add(LaneStatements.deleteMessages, deleted, by: \.messageID, deleting)
             add(LaneStatements.clearReactions, reactions.clears, by: \.messageID, reacting)

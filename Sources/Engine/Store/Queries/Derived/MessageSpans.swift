@@ -15,6 +15,12 @@ enum MessageSpans {
     /// Ids of one period, which lasts 50 days, lie in one partition.
     static func period(of id: MessageID) -> UInt64 { id.rawValue >> 54 }
 
+    /// The first and the last id of a period, as SQL for BETWEEN.
+    static func bounds(of period: UInt64) -> String {
+        let first = Int64(bitPattern: period << 54)
+        return "\(first) AND \(first | (1 << 54 - 1))"
+    }
+
     /// The least and the greatest id, for BETWEEN. Postgres prunes by neither a join nor an array that it cannot see.
     static func range(of ids: some Collection<MessageID>) -> [SQLValue] { [.id(ids.min()), .id(ids.max())] }
 }

@@ -6,16 +6,21 @@ import FluxCore
 /// `clearReactions`, `removeReactions`, `addReactions` (folded by `ReactionFold`), `appendLog`. Any sequence of changes
 /// can be brought into it: a message is created before it is edited and never edited after its deletion.
 ///
-/// Each is harmless when the same batch comes twice (the lane's fence prevents that already). What is no repetition is
+/// Each public one is harmless when the same batch comes twice. What is no repetition is
 /// refused: another row under the same (channel_id, id), another log entry under the same (channel_id, seq), and a
 /// second message with a seq that is taken.
 public enum LaneStatements {
     /// New messages. A row that is there already must have the same seq and epoch, else `messages_conflict`; a seq that
     /// another message has is a violation of that partition's `…_channel_id_seq_key`.
     public static func insertMessages(_ rows: [MessageRow]) -> Statement {
+        Statement(insertMessagesQuery, insertNewMessages(rows).parameters)
+    }
+
+    /// The same, but any row that is there already is refused. That saves a look-up for each, and behind a fence no batch comes twice.
+    package static func insertNewMessages(_ rows: [MessageRow]) -> Statement {
         let messages = rows.map(\.message)
         return Statement(
-            insertMessagesQuery,
+            insertNewMessagesQuery,
             [
                 .ids(messages.map(\.channelID)), .ids(messages.map(\.id)), .intArray(messages.map(\.seq)),
                 .intArray(messages.map(\.epoch)), .ids(messages.map(\.authorID)),
@@ -34,35 +39,32 @@ public enum LaneStatements {
     /// Of several states of one message in `rows` the last one is written; a deleted message stays deleted.
     public static func updateMessages(_ rows: [MessageRow]) -> Statement {
         let messages = lastOfEach(rows.map(\.message))
-        return Statement(
-            updateMessagesQuery,
+        return updateMessagesQuery.statement(
             [
                 .ids(messages.map(\.channelID)), .ids(messages.map(\.id)),
                 .intArray(messages.map { Int64($0.flags) }), .textArray(messages.map(\.content)),
                 .bytesArray(messages.map(MessageExtras.encodeChanged)), .timestampArray(messages.map(\.editedAt)),
-            ] + MessageSpans.range(of: messages.map(\.id)))
+            ], of: messages.map(\.id))
     }
 
     /// Messages become tombstones: they keep id, seq, epoch, author and nonce, and lose what they said.
     public static func deleteMessages(_ deletions: [MessageDeletion]) -> Statement {
-        Statement(
-            deleteMessagesQuery,
+        deleteMessagesQuery.statement(
             [
                 .ids(deletions.map(\.channelID)), .ids(deletions.map(\.messageID)), .intArray(deletions.map(\.seq)),
-            ] + MessageSpans.range(of: deletions.map(\.messageID)))
+            ], of: deletions.map(\.messageID))
     }
 
     /// All reactions of messages go, or those of one emoji.
     public static func clearReactions(_ clears: [ReactionFold.Clear]) -> Statement {
-        Statement(
-            clearReactionsQuery,
-            [.ids(clears.map(\.channelID)), .ids(clears.map(\.messageID)), .textArray(clears.map(\.emoji))]
-                + MessageSpans.range(of: clears.map(\.messageID)))
+        clearReactionsQuery.statement(
+            [.ids(clears.map(\.channelID)), .ids(clears.map(\.messageID)), .textArray(clears.map(\.emoji))],
+            of: clears.map(\.messageID))
     }
 
     /// Reactions that were taken back.
     public static func removeReactions(_ keys: [ReactionFold.Key]) -> Statement {
-        Statement(removeReactionsQuery, reactionParameters(keys) + MessageSpans.range(of: keys.map(\.messageID)))
+        removeReactionsQuery.statement(reactionParameters(keys), of: keys.map(\.messageID))
     }
 
     /// Reactions that were given. One that stands was taken back and given again within the batch: it moves to the end.
@@ -90,6 +92,15 @@ public enum LaneStatements {
     // MARK: Queries
 
     static let insertMessagesQuery = PreparedQuery(
+        "lane.insertOrKeepMessages",
+        """
+        \(insertNewMessagesQuery.sql)
+        ON CONFLICT (channel_id, id) DO UPDATE
+            SET seq = refuse_conflict('messages', excluded.channel_id, excluded.seq)
+            WHERE (messages.seq, messages.epoch) <> (excluded.seq, excluded.epoch)
+        """, insertNewMessagesQuery.parameterTypes)
+
+    private static let insertNewMessagesQuery = PreparedQuery(
         "lane.insertMessages",
         """
         INSERT INTO messages (channel_id, id, seq, epoch, author_id, flags, kind, tts, mention_everyone, content, nonce,
@@ -99,9 +110,6 @@ public enum LaneStatements {
         FROM unnest($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16)
             AS new (channel_id, id, seq, epoch, author_id, flags, kind, tts, mention_everyone, content, nonce, mentions,
                 mention_roles, extras, edited_at, idempotency_key)
-        ON CONFLICT (channel_id, id) DO UPDATE
-            SET seq = refuse_conflict('messages', excluded.channel_id, excluded.seq)
-            WHERE (messages.seq, messages.epoch) <> (excluded.seq, excluded.epoch)
         """,
         [
             .int8Array, .int8Array, .int8Array, .int8Array, .int8Array, .int4Array, .int2Array, .boolArray, .boolArray,
@@ -109,38 +117,46 @@ public enum LaneStatements {
             .int8Array,
         ])
 
-    static let updateMessagesQuery = PreparedQuery(
-        "lane.updateMessages",
+    static let updateMessagesQuery = MessageChangeQuery(
+        "lane.updateMessages", [.int8Array, .int8Array, .int4Array, .textArray, .byteaArray, .timestamptzArray]
+    ) { rows, bounds in
         """
         UPDATE messages m SET flags = new.flags, content = new.content, extras = new.extras, edited_at = new.edited_at
-        FROM unnest($1, $2, $3, $4, $5, $6) AS new (channel_id, id, flags, content, extras, edited_at)
-        WHERE m.channel_id = new.channel_id AND m.id = new.id AND m.deleted_seq IS NULL AND m.id BETWEEN $7 AND $8
-        """, [.int8Array, .int8Array, .int4Array, .textArray, .byteaArray, .timestamptzArray, .int8, .int8])
+        FROM \(rows) AS new (channel_id, id, flags, content, extras, edited_at)
+        WHERE m.channel_id = new.channel_id AND m.id = new.id AND m.deleted_seq IS NULL AND m.id BETWEEN \(bounds)
+        """
+    }
 
-    static let deleteMessagesQuery = PreparedQuery(
-        "lane.deleteMessages",
+    static let deleteMessagesQuery = MessageChangeQuery(
+        "lane.deleteMessages", [.int8Array, .int8Array, .int8Array]
+    ) { rows, bounds in
         """
         UPDATE messages m SET deleted_seq = gone.seq, deleted_at = now(), content = '', mention_everyone = false,
             mentions = NULL, mention_roles = NULL, extras = NULL, pinned_at = NULL
-        FROM unnest($1, $2, $3) AS gone (channel_id, id, seq)
-        WHERE m.channel_id = gone.channel_id AND m.id = gone.id AND m.deleted_seq IS NULL AND m.id BETWEEN $4 AND $5
-        """, [.int8Array, .int8Array, .int8Array, .int8, .int8])
-
-    static let clearReactionsQuery = PreparedQuery(
-        "lane.clearReactions",
+        FROM \(rows) AS gone (channel_id, id, seq)
+        WHERE m.channel_id = gone.channel_id AND m.id = gone.id AND m.deleted_seq IS NULL AND m.id BETWEEN \(bounds)
         """
-        DELETE FROM reactions r USING unnest($1, $2, $3) AS gone (channel_id, message_id, emoji)
+    }
+
+    static let clearReactionsQuery = MessageChangeQuery(
+        "lane.clearReactions", [.int8Array, .int8Array, .textArray]
+    ) { rows, bounds in
+        """
+        DELETE FROM reactions r USING \(rows) AS gone (channel_id, message_id, emoji)
         WHERE r.channel_id = gone.channel_id AND r.message_id = gone.message_id
-            AND (gone.emoji IS NULL OR r.emoji = gone.emoji) AND r.message_id BETWEEN $4 AND $5
-        """, [.int8Array, .int8Array, .textArray, .int8, .int8])
-
-    static let removeReactionsQuery = PreparedQuery(
-        "lane.removeReactions",
+            AND (gone.emoji IS NULL OR r.emoji = gone.emoji) AND r.message_id BETWEEN \(bounds)
         """
-        DELETE FROM reactions r USING unnest($1, $2, $3, $4) AS gone (channel_id, message_id, user_id, emoji)
+    }
+
+    static let removeReactionsQuery = MessageChangeQuery(
+        "lane.removeReactions", [.int8Array, .int8Array, .int8Array, .textArray]
+    ) { rows, bounds in
+        """
+        DELETE FROM reactions r USING \(rows) AS gone (channel_id, message_id, user_id, emoji)
         WHERE r.channel_id = gone.channel_id AND r.message_id = gone.message_id AND r.emoji = gone.emoji
-            AND r.user_id = gone.user_id AND r.message_id BETWEEN $5 AND $6
-        """, [.int8Array, .int8Array, .int8Array, .textArray, .int8, .int8])
+            AND r.user_id = gone.user_id AND r.message_id BETWEEN \(bounds)
+        """
+    }
 
     static let addReactionsQuery = PreparedQuery(
         "lane.addReactions",
