@@ -39,14 +39,15 @@ enum SearchWords {
     }
 
     private static func takeWord(from rest: inout Scalars) -> Word {
-        var spelling = ""
+        var bytes: [UInt8] = []
         while let (scalar, kind) = rest.first,
             kind == .letter || kind == .apostrophe && rest.dropFirst().first?.kind == .letter
         {
             // Accents take room that folding gives back.
-            if spelling.utf8.count < 4 * wordLimit { spelling.unicodeScalars.append(kind == .letter ? scalar : "'") }
+            if bytes.count < 4 * wordLimit { UTF8.encode(kind == .letter ? scalar : "'") { bytes.append($0) } }
             rest.removeFirst()
         }
+        let spelling = String(decoding: bytes, as: UTF8.self)
         // C, C++ and C# are three words. Longer ones stay whole without their signs, as in "Notepad++" or "issue#7".
         if spelling.utf8.count == 1, spelling.first?.isLetter == true {
             for signs in ["++", "#"] where rest.lazy.map(\.scalar).starts(with: signs.unicodeScalars) {
@@ -54,7 +55,7 @@ enum SearchWords {
             }
         }
         var whole = word(spelled: spelling)
-        if spelling.utf8.contains(UInt8(ascii: "'")) {
+        if bytes.contains(UInt8(ascii: "'")) {
             whole.parts = spelling.unicodeScalars.split(separator: "'").map { word(spelled: String($0)) }
                 .filter { !$0.text.isEmpty }
         }
