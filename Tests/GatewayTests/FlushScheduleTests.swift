@@ -109,6 +109,17 @@ import Testing
         #expect(loop.lateEvents == 0 && connections.allSatisfy(\.deadlines.isEmpty) && loop.schedule.isEmpty)
     }
 
+    @Test func theBatchesOfABusyChannelSoonWaitForNoTick() {
+        var loop = Loop()
+        let connections = (0..<8).map { _ in Connection() }
+        let times = (1...10).map { $0 * Int64(SendBatching().interval) }
+        for time in Array(0..<8) + times {
+            loop.run(until: time)
+            loop.deliver(.normal, to: connections)
+        }
+        #expect(connections.allSatisfy { $0.writes.suffix(7) == times.suffix(7) })
+    }
+
     @Test func whileManySessionsOpenOnlyBusyConnectionsWaitLonger() {
         var loop = Loop()
         let (busy, quiet) = (Connection(), Connection())

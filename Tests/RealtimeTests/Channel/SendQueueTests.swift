@@ -39,6 +39,17 @@ import Testing
         #expect(Set(zip(times, times.dropFirst()).map { $1 - $0 }) == [rule.interval])
     }
 
+    @Test func aSenderThatAwaitsEachResponseGetsTwoInEachInterval() {
+        var queue = SendQueue<Int>()
+        var now: UInt64 = 0
+        for send in 0..<Int(rule.burst) + 100 {
+            guard case .wait(let delay) = queue.add(send, at: now, rule) else { continue }
+            now += delay
+            #expect(queue.takeDue(rule) == [send])
+        }
+        #expect(now == 50 * rule.interval)
+    }
+
     @Test func aFloodMakesFullBatchesAndIsSoonForgotten() {
         let later = 100 + (rule.burst + 1) * rule.interval
         let all = batches(of: (0..<5000).map { $0 / 50 } + [later])

@@ -1,7 +1,7 @@
 /// When a channel accepts sends in batches. A batch shares its commits, and reaches each session as one run.
 public struct SendBatching: Sendable {
-    /// Milliseconds between two batches, and so the longest that a send waits.
-    public var interval: UInt64 = 16
+    /// Milliseconds between two batches, and so the longest that a send waits. It exceeds a connection's tick, so a batch waits for none.
+    public var interval: UInt64 = 24
     /// How many sends a quiet channel accepts in a row without waiting.
     public var burst: UInt64 = 8
     /// A batch of this many sends does not wait (I8).
@@ -48,9 +48,9 @@ struct SendQueue<Send> {
         return .wait(refilled - allowed)
     }
 
-    /// Takes the batch whose time has come.
+    /// Takes the batch whose time has come. A single send costs no token, because its sender may be awaiting each response.
     mutating func takeDue(_ rule: SendBatching) -> [Send] {
-        if !waiting.isEmpty { refilled += rule.interval }
+        if waiting.count > 1 { refilled += rule.interval }
         return take()
     }
 
