@@ -49,7 +49,7 @@ struct ChaosLoad {
                 Notices.say("mark: \(mark.name)")
             }
             if let due = nextCount, Clock.now >= due {
-                nextCount = try await areAllBack() ? nil : Clock.now + 1_000_000_000
+                nextCount = try await areAllBack() ? nil : Clock.now + 250_000_000
                 if nextCount == nil { Notices.say("all sessions are back") }
             }
             if Clock.elapsed(minute, Clock.now) > 60_000_000_000 {

@@ -37,6 +37,9 @@ struct CommunityCommand: LoadSubcommand {
     @Flag(help: "Those who look, with `watch`, also follow the first 100 rows of the member list.")
     var memberList = false
 
+    @Flag(help: "Open sessions and come back with the requests of the web client that the nodes serve.")
+    var browser = false
+
     @Option(help: "Use only so many of the guild's channels.")
     var channels: Int?
 
@@ -44,7 +47,8 @@ struct CommunityCommand: LoadSubcommand {
     var marks = false
 
     func validate() throws {
-        guard rate > 0, rate <= 1_000_000 else { throw ValidationError("--rate has to be positive") }
+        guard (0...1_000_000).contains(rate) else { throw ValidationError("--rate: 0 to 1000000") }
+        guard watch || !browser else { throw ValidationError("--browser needs --watch") }
         guard (0...1).contains(looking), (0...1).contains(mentions) else {
             throw ValidationError("--looking and --mentions: 0 to 1")
         }
@@ -64,7 +68,7 @@ struct CommunityCommand: LoadSubcommand {
         (activity.mentions, activity.switchSeconds, activity.showsMembers) = (mentions, switchSeconds, memberList)
         var settings = try load.settings()
         settings.activity = activity
-        settings.hasLazyMembers = true
+        (settings.hasLazyMembers, settings.isBrowser) = (true, browser)
         // As the web client.
         (settings.openingSeconds, settings.returnsAtOnce) = (30, true)
         // Without `watch` the node falls behind, and requests wait with the deliveries.

@@ -20,6 +20,8 @@ struct LoadCounters: Sendable {
     var recounts = 0
     /// Bytes of the payloads that hidden tabs got.
     var hiddenBytes = 0
+    /// Bytes on the sockets, without TLS, and in the bodies of the lists that browsers fetch, since the first mark.
+    var bytesAfterMark = 0
     /// Event bodies that were parsed; all other deliveries had a body that was known byte by byte.
     var parsedBodies = 0
     /// Connections that were lost, sessions taken up again, sessions begun anew.
@@ -36,7 +38,7 @@ struct LoadCounters: Sendable {
         var result = LoadCounters()
         let members: [WritableKeyPath<LoadCounters, Int>] = [
             \.sends, \.acknowledgements, \.requests, \.failures, \.repeats, \.repeatsAnswered, \.deliveries,
-            \.dispatches, \.switches, \.recounts, \.hiddenBytes,
+            \.dispatches, \.switches, \.recounts, \.hiddenBytes, \.bytesAfterMark,
             \.parsedBodies, \.lostConnections, \.resumptions, \.lostSessions,
         ]
         for member in members { result[keyPath: member] = operation(left[keyPath: member], right[keyPath: member]) }

@@ -115,6 +115,10 @@ final class LoadLoop {
         settings.expectsFaults && (!settings.expectsFaultsWhereMarked || troubled.contains(target))
     }
 
+    func received(_ byteCount: Int) {
+        if markCount > 0 { counters.bytesAfterMark += byteCount }
+    }
+
     /// Access tokens take the place of older ones.
     func renew(_ tokens: [UInt64: String]) {
         for session in sessions { session.renew(tokens) }

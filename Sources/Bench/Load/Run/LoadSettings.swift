@@ -28,6 +28,8 @@ struct LoadSettings: Sendable {
     var activity: Activity?
     /// Sessions ask for lazy members (protocol 10.6).
     var hasLazyMembers = false
+    /// Sessions open and come back with the requests of the web client.
+    var isBrowser = false
     /// Whether clients reconnect after a mark without waiting for each other, as browsers do.
     var returnsAtOnce = false
     /// Refused and unanswered sends are repeated under their nonce until they are acknowledged.

@@ -25,7 +25,7 @@ struct SendSchedule: Sendable {
 
     /// When the next message is due; nil if none follows.
     var nextDue: UInt64? {
-        guard !own.isEmpty else { return nil }
+        guard !own.isEmpty, interval.isFinite else { return nil }
         let due = start + UInt64(Double(round * senders + own[next]) * interval)
         return due < end ? due : nil
     }

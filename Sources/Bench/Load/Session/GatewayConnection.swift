@@ -11,6 +11,7 @@ final class GatewayConnection: ChannelInboundHandler {
         /// A whole text message. The bytes are good during the call only.
         func connection(_ connection: GatewayConnection, received message: UnsafeRawBufferPointer)
         func connection(_ connection: GatewayConnection, broke rule: String)
+        func connectionRead(bytes count: Int)
         /// It is gone.
         func connectionEnded(_ connection: GatewayConnection, closeCode: Int?)
     }
@@ -96,6 +97,7 @@ final class GatewayConnection: ChannelInboundHandler {
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         var bytes = unwrapInboundIn(data)
+        delegate?.connectionRead(bytes: bytes.readableBytes)
         if received.readableBytes == 0 { received = bytes } else { received.writeBuffer(&bytes) }
         // A write that fails during a read makes NIO deliver the socket's last bytes at once, before it closes the connection.
         // They are never parsed, so the session resumes as after any broken connection.
@@ -121,7 +123,7 @@ final class GatewayConnection: ChannelInboundHandler {
             }
         }
         while true {
-            switch FrameReader.read(bytes, from: position) {
+            switch FrameReader.read(bytes, from: position, allowsDeflate: mode.isBrowser) {
             case .needsMore: return position
             case .violation(let rule): return broken(rule, context)
             case .frame(let frame):
@@ -158,7 +160,12 @@ final class GatewayConnection: ChannelInboundHandler {
             if frame.isFinal { whole.withUnsafeReadableBytes { delegate?.connection(self, received: $0) } }
         case 1:
             guard fragments == nil else { return broken("a message within a message", context) != nil }
-            if frame.isFinal {
+            if frame.isDeflated {
+                guard let whole = Inflation.message(payload) else {
+                    return broken("a message that does not inflate", context) != nil
+                }
+                whole.withUnsafeReadableBytes { delegate?.connection(self, received: $0) }
+            } else if frame.isFinal {
                 delegate?.connection(self, received: payload)
             } else {
                 fragments = ByteBuffer(bytes: payload)
@@ -181,4 +188,8 @@ final class GatewayConnection: ChannelInboundHandler {
         context.close(promise: nil)
         return nil
     }
+}
+
+extension GatewayConnection.Delegate {
+    func connectionRead(bytes count: Int) {}
 }

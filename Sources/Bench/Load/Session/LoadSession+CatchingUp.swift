@@ -7,7 +7,7 @@ extension LoadSession {
     private static let pageSize = 50
 
     /// Asks for the logs that are pending, up to 100 channels a call, until all have been read.
-    func askForLogs() {
+    func askForLogs(overREST: Bool = false) {
         guard !isAsking, !pendingLogs.isEmpty else { return }
         let page = pendingLogs.first(where: unopened.contains)
         let slots = page.map { [$0] } ?? Array(pendingLogs.prefix(100))
@@ -26,7 +26,7 @@ extension LoadSession {
                 afterWatchAck { $0.answered(slots, result, isEarly: isEarly) }
             }
         }
-        guard person.usesWatch, slots.count == 1 else { return rest() }
+        guard person.usesWatch, slots.count == 1, !overREST else { return rest() }
         let channel = JSON(Snowflake(id(of: slots[0])))
         request(
             page == nil ? "events" : "messages", page == nil ? cursor(slots[0]) : ["limit": JSON(Self.pageSize)],
@@ -37,14 +37,14 @@ extension LoadSession {
             }, orElse: rest)
     }
 
-    private func id(of slot: Int) -> UInt64 { loop.channels.ids[channelNumbers[slot]] }
+    func id(of slot: Int) -> UInt64 { loop.channels.ids[channelNumbers[slot]] }
 
     private func get(_ rest: String, in slot: Int) -> RESTRequest {
         RESTRequest(
             method: .GET, path: "/api/v10/channels/\(id(of: slot))/messages\(rest)", token: person.token, body: nil)
     }
 
-    private func cursor(_ slot: Int) -> JSON {
+    func cursor(_ slot: Int) -> JSON {
         let cursor: JSON = ["after_seq": JSON(views[slot].head.seq), "epoch": JSON(views[slot].head.epoch)]
         return person.usesWatch ? cursor.overlaid(with: ["or_newest": JSON(Self.pageSize)]) : cursor
     }

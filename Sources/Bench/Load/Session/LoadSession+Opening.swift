@@ -7,7 +7,7 @@ extension LoadSession {
     /// READY: a session begins. After the first one the logs of channels that have moved are asked for.
     func ready(_ body: JSON) {
         let isFirst = views.isEmpty
-        guard machine.ready() else {
+        guard machine.ready(mayAnswerResume: browser?.isOlder == false) else {
             return loop.violations.note(.malformed, "\(person.name): READY was not asked for")
         }
         becameLive()
@@ -44,7 +44,9 @@ extension LoadSession {
         }
         if !isFirst { loop.counters.lostSessions += 1 }
         followMemberList()
-        askForLogs()
+        browserBecameReady(isReturn: !isFirst)
+        askForLogs(overREST: browser?.isOlder == true)
+        browser?.earlyRequest = nil
         sendOpen()
     }
 
@@ -81,6 +83,7 @@ extension LoadSession {
         guard machine.resumptions > before else { return }
         becameLive()
         loop.counters.resumptions += 1
+        browser?.earlyRequest = nil
         sendWatchList()
         followMemberList()
         askForLogs()

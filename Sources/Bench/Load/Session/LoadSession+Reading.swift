@@ -63,6 +63,13 @@ extension LoadSession {
         guard let end = isAlone ? bytes.count - 1 : JSONExtent.end(of: bytes, from: head.body), end < bytes.count,
             end > head.body, bytes[end] == closing
         else { return nil }
+        if browser != nil, case let kind = String(decoding: bytes[head.kind], as: UTF8.self),
+            let body = browserBody(of: kind, UnsafeRawBufferPointer(rebasing: bytes[head.body..<end]))
+        {
+            took(head.sequence, kind)
+            dispatch(kind, body, nil, at: now)
+            return end + 1
+        }
         if head.isUnchecked(bytes) {
             count(head, bytes)
             return end + 1
@@ -189,6 +196,7 @@ extension LoadSession {
                 loop.violations.note(.refused, "\(person.name): batch mode was not granted")
             }
             takesRequests = body["requests"] == true
+            browser?.isOlder = body["server"] == nil
             beat(every: interval)
             perform(machine.hello())
         case 11: heartbeatAnswered()

@@ -10,7 +10,9 @@ extension LoadSession {
     ) {
         guard takesRequests, isLive else { return rest() }
         lastRequest += 1
-        let nonce = String(lastRequest)
+        let body = fields.overlaid(with: ["type": .string(type), "channel_id": JSON(Snowflake(id(of: slot)))])
+        let isSent = browser?.earlyRequest == body
+        let nonce = isSent ? Self.earlyNonce : String(lastRequest)
         loop.openRequests += 1
         requests[nonce] = { [loop = self.loop] response in
             let (status, body) = (response["status"]?.intValue ?? 0, response["body"] ?? .null)
@@ -26,9 +28,7 @@ extension LoadSession {
                 rest()
             }
         }
-        let channel = JSON(Snowflake(loop.channels.ids[channelNumbers[slot]]))
-        let body = fields.overlaid(with: ["nonce": .string(nonce), "type": .string(type), "channel_id": channel])
-        put(#"{"op":103,"d":\#(String(decoding: body.encoded(), as: UTF8.self))}"#)
+        if !isSent { put(op: 103, body.overlaid(with: ["nonce": .string(nonce)])) }
     }
 
     /// Op 104.

@@ -11,6 +11,8 @@ final class LoadSession {
     let number: Int
     unowned let loop: LoadLoop
 
+    /// Nil unless it behaves like the web client.
+    var browser: BrowserState?
     var machine = SessionMachine()
     private(set) var connection: GatewayConnection? { didSet { abandonRequests() } }
     /// Whether the connection's node takes op 103.
@@ -76,7 +78,9 @@ final class LoadSession {
         self.number = number
         mode =
             loop.settings.mixesModes
-            ? WireMode(number: number) : WireMode(isBatched: loop.settings.isBatched)
+            ? WireMode(number: number)
+            : WireMode(isBatched: loop.settings.isBatched, isBrowser: loop.settings.isBrowser)
+        browser = loop.settings.isBrowser ? BrowserState(seed: loop.random.next()) : nil
         self.loop = loop
         targetIndex = firstTarget
         heartbeatSeconds = loop.settings.heartbeat
@@ -126,13 +130,14 @@ final class LoadSession {
         isStopped = true
         machine.end()
         requests = [:]
+        browser?.http?.close()
         connection?.close(code: 1_000)
         connection = nil
     }
 
     func renew(_ tokens: [UInt64: String]) { person.token = tokens[person.id] ?? person.token }
 
-    private var target: Target { loop.settings.targets[targetIndex % loop.settings.targets.count] }
+    var target: Target { loop.settings.targets[targetIndex % loop.settings.targets.count] }
 
     /// The pacer's turn has come.
     func connect() {
@@ -171,13 +176,18 @@ final class LoadSession {
             break
         case .connect(let pause):
             comeBack(after: pause)
+        case .identify where browser != nil:
+            put(op: 2, browserIdentify())
         case .identify:
             put(person.identify(watching: person.usesWatch ? watchList : nil, isLazy: loop.settings.hasLazyMembers))
             // The node keeps room for it, and a loop that reads large READYs is slow to tick.
             flush()
         case .resume:
-            let last = sequence?.last ?? 0
-            put(#"{"op":6,"d":{"token":"\#(person.token)","session_id":"\#(sessionID)","seq":\#(last),"queue":true}}"#)
+            let body: JSON = [
+                "token": .string(person.token), "session_id": .string(sessionID), "seq": JSON(sequence?.last ?? 0),
+                "queue": true,
+            ]
+            put(op: 6, browser?.isOlder == false ? body.overlaid(with: ["identify": browserIdentify()]) : body)
         case .leave(let pause):
             drop()
             comeBack(after: pause)
@@ -333,6 +343,8 @@ extension LoadSession: GatewayConnection.Delegate {
         guard connection === self.connection else { return }
         loop.violations.note(.malformed, "\(person.name): \(rule)")
     }
+
+    func connectionRead(bytes count: Int) { loop.received(count) }
 
     func connectionEnded(_ connection: GatewayConnection, closeCode: Int?) {
         guard connection === self.connection else { return }

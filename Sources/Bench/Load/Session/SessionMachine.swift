@@ -61,9 +61,10 @@ struct SessionMachine {
         return hasSession ? .resume : .identify
     }
 
+    /// - Parameter mayAnswerResume: whether the RESUME carried an IDENTIFY.
     /// - Returns: false if READY was not waited for.
-    mutating func ready() -> Bool {
-        guard state == .opening(isResuming: false) else { return false }
+    mutating func ready(mayAnswerResume: Bool = false) -> Bool {
+        guard case .opening(let isResuming) = state, mayAnswerResume || !isResuming else { return false }
         opened()
         hasSession = true
         return true

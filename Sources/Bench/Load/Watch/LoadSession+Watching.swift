@@ -47,7 +47,11 @@ extension LoadSession {
         guard person.usesWatch, loop.settings.activity?.showsMembers == true, let slot = openChannels.wanted.first
         else { return }
         let channel = loop.channels.ids[channelNumbers[slot]]
-        put(#"{"op":14,"d":{"guild_id":"\#(person.guild(of: channel))","channel_id":"\#(channel)","range":[0,99]}}"#)
+        let body: JSON = [
+            "guild_id": JSON(Snowflake(person.guild(of: channel))), "channel_id": JSON(Snowflake(channel)),
+            "range": [0, 99],
+        ]
+        put(op: 14, body, claiming: browser?.memberList)
     }
 
     /// Sends op 102, if a change has no WATCH_ACK yet.

@@ -13,6 +13,7 @@ struct FrameReader {
         var payload: Range<Int>
         /// Where the next frame begins.
         var end: Int
+        var isDeflated = false
     }
 
     enum Reading: Equatable {
@@ -22,10 +23,12 @@ struct FrameReader {
     }
 
     /// Reads the frame that begins at `start`.
-    static func read(_ bytes: UnsafeRawBufferPointer, from start: Int) -> Reading {
+    static func read(_ bytes: UnsafeRawBufferPointer, from start: Int, allowsDeflate: Bool = false) -> Reading {
         guard bytes.count - start >= 2 else { return .needsMore }
         let (first, second) = (bytes[start], bytes[start + 1])
-        guard first & 0x70 == 0 else { return .violation("a frame with reserved bits: \(first)") }
+        // Flux compresses only whole text messages.
+        let isDeflated = allowsDeflate && first == 0xC1
+        guard first & 0x70 == 0 || isDeflated else { return .violation("a frame with reserved bits: \(first)") }
         guard second & 0x80 == 0 else { return .violation("a masked frame") }
         let opcode = first & 0x0F
         let isFinal = first & 0x80 != 0
@@ -53,6 +56,8 @@ struct FrameReader {
         guard bytes.count - start - header >= length else { return .needsMore }
         let payload = start + header
         return .frame(
-            Frame(isFinal: isFinal, opcode: opcode, payload: payload..<payload + length, end: payload + length))
+            Frame(
+                isFinal: isFinal, opcode: opcode, payload: payload..<payload + length, end: payload + length,
+                isDeflated: isDeflated))
     }
 }

@@ -10,10 +10,11 @@ final class Inflation {
     private var plain = ByteBuffer()
 
     /// Nil when there is no memory for it.
-    init?() {
+    init?(hasHeader: Bool = true) {
         stream = .allocate(capacity: 1)
         stream.initialize(to: z_stream())
-        guard inflateInit_(stream, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size)) == Z_OK else {
+        guard inflateInit2_(stream, hasHeader ? 15 : -15, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size)) == Z_OK
+        else {
             stream.deallocate()
             return nil
         }
@@ -28,6 +29,12 @@ final class Inflation {
         case needsMore
         case message(ByteBuffer)
         case violation(String)
+    }
+
+    /// A message of permessage-deflate (RFC 7692) without context takeover. Its sender has left out the end of the flush.
+    static func message(_ bytes: UnsafeRawBufferPointer) -> ByteBuffer? {
+        let reading = (Array(bytes) + flushEnd).withUnsafeBytes { Inflation(hasHeader: false)?.read($0) }
+        return if case .message(let whole) = reading { whole } else { nil }
     }
 
     /// Reads a frame's bytes on.

@@ -14,16 +14,18 @@ enum Upgrade {
     }
 
     static func request(to target: Target, _ mode: WireMode) -> String {
-        """
-        GET /?v=10&encoding=json&requests=1\(mode.query) HTTP/1.1\r
-        Host: \(target.authority)\r
-        Upgrade: websocket\r
-        Connection: Upgrade\r
-        Sec-WebSocket-Key: \(key)\r
-        Sec-WebSocket-Version: 13\r
-        \r
+        let (path, offer) =
+            mode.isBrowser ? ("/gateway", "Sec-WebSocket-Extensions: permessage-deflate\r\n") : ("/", "")
+        return """
+            GET \(path)?v=10&encoding=json&requests=1\(mode.query) HTTP/1.1\r
+            Host: \(target.authority)\r
+            Upgrade: websocket\r
+            Connection: Upgrade\r
+            Sec-WebSocket-Key: \(key)\r
+            Sec-WebSocket-Version: 13\r
+            \(offer)\r
 
-        """
+            """
     }
 
     static func read(_ bytes: UnsafeRawBufferPointer) -> Answer {

@@ -4,6 +4,8 @@ struct WireMode: Sendable, Equatable {
     var isBatched = false
     /// One zlib stream for the connection.
     var isCompressed = false
+    /// As the web client: batches, the server's facts in HELLO, and permessage-deflate.
+    var isBrowser = false
 
     /// One of the four, by turns.
     init(number: Int) {
@@ -11,10 +13,13 @@ struct WireMode: Sendable, Equatable {
         isCompressed = number & 2 != 0
     }
 
-    init(isBatched: Bool = false, isCompressed: Bool = false) {
-        self.isBatched = isBatched
+    init(isBatched: Bool = false, isCompressed: Bool = false, isBrowser: Bool = false) {
+        self.isBrowser = isBrowser
+        self.isBatched = isBatched || isBrowser
         self.isCompressed = isCompressed
     }
 
-    var query: String { (isBatched ? "&batch=1" : "") + (isCompressed ? "&compress=zlib-stream" : "") }
+    var query: String {
+        (isBatched ? "&batch=1" : "") + (isCompressed ? "&compress=zlib-stream" : "") + (isBrowser ? "&server=1" : "")
+    }
 }
