@@ -174,7 +174,8 @@ class Node:
 class Cluster:
     """Nodes on one Postgres, ready and, if `balanced`, each with its share of the slots.
 
-    A `standalone` node runs its private Postgres instead, and may start from an existing `data` directory.
+    A `standalone` node runs its private Postgres instead, and may start from an existing `data` directory. Other clusters may start
+    from an `original`: a directory with the `postgres` and `node1` of a stopped one, which is copied.
     """
 
     # Where the logs of the nodes are kept; nowhere if None.
@@ -185,7 +186,7 @@ class Cluster:
     media_listen: str | None = "127.0.0.1:0"
 
     def __init__(self, count: int, options: Sequence[str] = ("--rate-limits", "off"), tls: bool = False, program: str | None = None,
-                 standalone: bool = False, data: Path | None = None, balanced: bool = True) -> None:
+                 standalone: bool = False, data: Path | None = None, balanced: bool = True, original: Path | None = None) -> None:
         self.program, self.standalone, self.data = program or binary("flux"), standalone, data
         self.home = Path(tempfile.mkdtemp(prefix="flux-measure-", dir=self.place))
         self.home.chmod(0o755)
@@ -196,7 +197,8 @@ class Cluster:
         if tls:
             self.options += ["--set", f"tls.cert={self.certificate}", "--set", f"tls.key={self.home}/key.pem"]
         if not standalone:
-            subprocess.run(["cp", "-a", postgres_template(self.program, self.place), self.home], check=True)
+            sources = original.iterdir() if original else [postgres_template(self.program, self.place)]
+            subprocess.run(["cp", "-a", *sources, self.home], check=True)
             self.postgres, self.database = start_postgres(self.program, self.home)
         try:
             # The others join together, so that fewer slots move twice.

@@ -79,8 +79,10 @@ class Generator:
 class LargeGuild(ExitStack):
     """The first `watchers` people look, and the others have a hidden tab. Leaving the context ends all generators."""
 
-    def __init__(self, cluster: Cluster, people: str, watchers: int, options: Sequence[str], generator: str | None = None) -> None:
+    def __init__(self, cluster: Cluster, people: str, watchers: int, options: Sequence[str], generator: str | None = None,
+                 browsers: bool = False) -> None:
         super().__init__()
+        self.browsers = browsers
         self.generator = generator or binary("flux-bench")
         self.cluster, self.people, self.watchers, self.options = cluster, people, watchers, options
         self.lines = Path(people).read_text().splitlines(keepends=True)
@@ -97,6 +99,8 @@ class LargeGuild(ExitStack):
         nodes = [part for node in self.running for part in ("--url", node.url, "--pid", f"{node.process.pid}:{node.name}")]
         if self.cluster.certificate:
             nodes += ["--authority", str(self.cluster.certificate)]
+        if self.browsers and load == "community":
+            nodes.append("--browser")
         self.started += 1
         generator = Generator(
             [self.generator, load, "--people", people, *nodes, "--pid", f"{self.cluster.postgres.pid}:postgres", "--children",
@@ -229,20 +233,29 @@ class LargeGuild(ExitStack):
         with urlopen(request, timeout=60, context=ssl.create_default_context(cafile=self.cluster.certificate)) as response:
             return json.loads(response.read() or "null")
 
-    def kill(self, node: Node, generators: Sequence[Generator]) -> bool:
-        """Waits for all sessions to be back, and returns whether they are."""
-        print(f"killing {node.name}, the guild's owner, with {metrics(node).get('flux_sessions', math.nan):.0f} sessions", flush=True)
+    @staticmethod
+    def announce_kill(node: Node, generators: Sequence[Generator]) -> None:
         mark = f"kill {node.url}"
         for generator in generators:
             generator.mark(mark)
         wait_for("the mark", lambda: all(generator.has_said(f"mark: {mark}") for generator in generators))
+
+    def kill(self, node: Node, generators: Sequence[Generator]) -> bool:
+        """Waits for all sessions to be back, and returns whether they are."""
+        print(f"killing {node.name}, the guild's owner, with {metrics(node).get('flux_sessions', math.nan):.0f} sessions", flush=True)
+        groups = {"nodes": [one.process.pid for one in self.running if one is not node], "postgres": [self.cluster.postgres.pid],
+                  "generators": [generator.process.pid for generator in generators]}
+        self.announce_kill(node, generators)
+        before = {name: processor_seconds(group) for name, group in groups.items()}
         node.end(signal.SIGKILL)
         end = time.monotonic() + RECOVERY_SECONDS
         while not all(generator.has_said("all sessions are back") for generator in generators):
             if time.monotonic() > end:
                 print(f"NOT ALL SESSIONS ARE BACK after {RECOVERY_SECONDS} s", flush=True)
                 return False
-            time.sleep(0.5)
+            time.sleep(0.1)
+        self.figures["cpu_seconds"] = spent = {name: processor_seconds(group) - before[name] for name, group in groups.items()}
+        print("CPU until all were back:", ", ".join(f"{name} {seconds:.1f} s" for name, seconds in spent.items()), flush=True)
         # The last ones catch up under the load too.
         time.sleep(3)
         return True

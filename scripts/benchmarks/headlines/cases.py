@@ -72,6 +72,9 @@ def read_fan_out(report: Report, run: Run) -> None:
 
 
 def read_recovery(report: Report, run: Run) -> None:
+    if "error" in report:
+        run.problems.append(f"it ended with {report['error']}")
+        return
     check_audit(report, run)
     if report["all_back_ms"] is None:
         run.problems.append("not all sessions came back")
@@ -82,6 +85,8 @@ def read_recovery(report: Report, run: Run) -> None:
     add_latency(run, "in calm, before the kill", report["before"])
     run.add("latency", "from the new owner's first message on", report["delivery_after_take_over_p99_ms"])
     add_latency(run, "in calm, after the recovery", report["after"])
+    for name, seconds in report.get("cpu_seconds", {}).items():
+        run.add("cpu", name, seconds)
     run.add("sessions", "opened again after the kill", report["lost_sessions"])
     run.add("opening", "in the nodes", report["opening_cpu_ms"]["nodes"])
     run.add("opening", "in Postgres", report["opening_cpu_ms"]["postgres"])
@@ -138,12 +143,12 @@ CASES = {
         panels=[[f"{kind}_{rate}" for rate in RATES] for kind in ("ratio", "p99")],
         columns=tuple(f"{kind}_{rate}" for kind in ("ratio", "p99", "cpu") for rate in RATES), heading="server"),
     "recovery": Case(
-        "24,000 are online on three nodes, and the node that owns their guild is killed",
-        lambda setup, logs: bench(setup, logs, "--nodes 3 --users 24000 --members 24000 --channels 4 --watchers 2400 failover --duration 2"),
+        "15,000 browsers are online on the five-year-old server, and the node that owns their guild is killed",
+        lambda setup, logs: ["measure-large", str(setup.flux), "--failover", "--runs", str(setup.runs), "--logs", logs],
         read_recovery,
         {"time": Group("Time after the kill", "s", 1), "latency": Group("p99 of a delivery", "ms"), "sessions": Group("Sessions", ""),
-         "opening": Group("CPU of an opening before the kill", "ms", 2), "audit": AUDIT},
-        panels=[["time"], ["latency"]]),
+         "cpu": Group("CPU until all are back", "s", 1), "opening": Group("CPU of an opening before the kill", "ms", 2), "audit": AUDIT},
+        panels=[["time"], ["latency"]], repeats_itself=True),
     "overload": Case(
         "One node gets three times its capacity for a minute",
         lambda setup, logs: bench(setup, logs, "--users 200 --members 100 overload"),

@@ -8,7 +8,7 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
-from benchmarks.large_guild import LargeGuild, audit, cpu, latency
+from benchmarks.large_guild import audit, cpu, latency
 from harness.client import Client
 from harness.machine import sql
 from large_demo import Workshop, large_demo
@@ -34,14 +34,15 @@ def cost_of(cluster, action, *arguments):
     return sum(spent - before.get(thread, 0) for thread, spent in thread_times(cluster).items())
 
 
-def sign_in_members(workshop, more=0):
-    """Tokens for a tenth of the members and `more`, those with the most read states first. Provisioning finds people by their names."""
+def sign_in_members(workshop, more=0, total=None):
+    """Tokens for a tenth of the members and `more`, or for `total`, those with the most read states first. Provisioning finds people by their names."""
+    total = total or int(*workshop.column(f"SELECT count(*) / 10 + {more} FROM members WHERE guild_id = {workshop.id}"))
     count, = workshop.column(f"""WITH chosen AS (
-            SELECT user_id, row_number() OVER (ORDER BY (SELECT count(*) FROM read_states WHERE user_id = m.user_id) DESC) - 1 AS n
+            SELECT user_id, row_number() OVER (ORDER BY (SELECT count(*) FROM read_states WHERE user_id = m.user_id) DESC, user_id) - 1 AS n
             FROM members m WHERE guild_id = {workshop.id} AND roles <> '{{}}' AND {workshop.roles["Muted"]} <> ALL (roles)
                 AND user_id NOT IN (SELECT user_id FROM passwords)),
         renamed AS (UPDATE users SET username = 'user' || n FROM chosen
-            WHERE id = user_id AND n < (SELECT count(*) / 10 + {more} FROM members WHERE guild_id = {workshop.id}) RETURNING 1)
+            WHERE id = user_id AND n < {total} RETURNING 1)
         SELECT count(*) FROM renamed""")
     return provision(workshop, int(count))
 
@@ -80,15 +81,6 @@ def write_roster(workshop, people, count):
     return file
 
 
-def measure_failover(workshop, people):
-    # The first person writes @everyone.
-    role = workshop.owner.post(f"{workshop.path}/roles", {"name": "Announcer", "permissions": str(1 << 17)})["id"]
-    workshop.owner.put(f"{workshop.path}/members/{people[0]['user_id']}/roles/{role}")
-    file = write_roster(workshop, people, 4)
-    with LargeGuild(workshop.cluster, str(file), len(people) // 10, [], f"{workshop.cluster.program}-bench") as runs:
-        return runs.failover()
-
-
 def evening_command(workshop, people, seconds):
     """A tenth of those online look, and each of them writes every 20 s."""
     cluster = workshop.cluster
@@ -117,18 +109,15 @@ def main():
     parser = argparse.ArgumentParser(prog="scripts/measure-large", description=__doc__)
     parser.add_argument("flux", help="the path of the binary")
     parser.add_argument("--tenth", action="store_true", help="a tenth of the size")
-    parser.add_argument("--failover", action="store_true", help="kill the guild's owner among three nodes instead")
     parser.add_argument("--phones", type=int, default=0, help="compare the evening with and without so many phones instead")
     arguments, begun = parser.parse_args(), time.monotonic()
     options = ["--set", "outgoing.allowed_networks=127.0.0.1"] if arguments.phones else []
-    with large_demo(arguments.flux, *["--tenth"] * arguments.tenth, count=3 if arguments.failover else 1, options=options) as cluster:
+    with large_demo(arguments.flux, *["--tenth"] * arguments.tenth, options=options) as cluster:
         workshop = Workshop(cluster)
         size, = workshop.column("SELECT pg_database_size(current_database()) / 1000000")
         print(f"made and started in {time.monotonic() - begun:.0f} s; {size} MB in Postgres", flush=True)
         people = sign_in_members(workshop, arguments.phones)
         wait_for("the jobs of a starting node to end", lambda: cost_of(cluster, time.sleep, 2) < 200, 300)
-        if arguments.failover:
-            return measure_failover(workshop, people)
         if arguments.phones:
             # Each run lasts from one fan-out to the next.
             online, seconds = len(people) - arguments.phones, max(10, arguments.phones // 50)

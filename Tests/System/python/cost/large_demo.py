@@ -1,7 +1,9 @@
 """Nodes on the server of `flux demo --large`, and what people do there."""
 import contextlib
 import signal
+import ssl
 
+import httpx
 from harness.client import Client
 from harness.machine import run, sql
 from nodes import Cluster, Node, wait_for
@@ -46,6 +48,8 @@ class Workshop:
 
     def log_in(self, name):
         client = Client(self.cluster.nodes[0].url)
+        if self.cluster.certificate:
+            client.transport = httpx.HTTPTransport(verify=ssl.create_default_context(cafile=self.cluster.certificate))
         session = client.post("/auth/login", {"login": name, "password": PASSWORD, "return_token": True})
         client.token, client.id = session["token"], session["user"]["id"]
         return client

@@ -21,6 +21,8 @@ def until(condition, seconds=TIMEOUT):
 
 
 class Client:
+    transport = TRANSPORT
+
     def __init__(self, url, token=None):
         self.url, self.token = url, token
 
@@ -28,7 +30,7 @@ class Client:
         """The whole answer, whatever its status. The options are those of httpx."""
         headers = {**({"Authorization": self.token} if self.token else {}), **(headers or {})}
         # A client of its own each time, so that no cookie is kept.
-        http = httpx.Client(transport=TRANSPORT, timeout=TIMEOUT)
+        http = httpx.Client(transport=self.transport, timeout=TIMEOUT)
         return http.request(method, f"{self.url}/api/v10{path}", json=body, headers=headers, **options)
 
     def call(self, method, path, body=None, **options):
