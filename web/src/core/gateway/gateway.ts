@@ -115,7 +115,8 @@ export class Gateway {
     const nonce = `request ${this.#nonces}`;
     const early = this.#early?.request === JSON.stringify(request) ? this.#early.response : undefined;
     if (early) this.#early = undefined;
-    const response = await (early ?? this.#request({ op: Op.request, d: { ...request, nonce } }, nonce).catch(() => {}));
+    const response = await (early ??
+      this.#request({ op: Op.request, d: { ...request, nonce } }, nonce).catch(() => {}));
     // A page must not overtake the events before it, or their reactions would count twice.
     if (this.#events.length > 0) this.#flushNow();
     return response as SocketResponse | undefined;
@@ -299,7 +300,8 @@ export class Gateway {
         const d = this.#whole(t, sent);
         if (d === undefined) return;
         // Whoever asks after such an event may need a newer response.
-        if (this.#early && !/^(READY|MEMBER_LIST|GUILD_MEMBERS|PRESENCE|SESSIONS|TYPING)/.test(t)) this.#early = undefined;
+        if (this.#early && !/^(READY|MEMBER_LIST|GUILD_MEMBERS|PRESENCE|SESSIONS|TYPING)/.test(t))
+          this.#early = undefined;
         this.#deps.dispatch(t, d);
         if (t === "GUILD_MEMBERS_CHUNK") this.#onMembersChunk(d as Chunk);
       }
