@@ -17,7 +17,7 @@ import Testing
                 alphabet: "&=%+0123456789aFé\u{0}")
             let parameters = QueryParameters(query)
             for name in ["limit", "before", "wait", "q", "has", ""] {
-                #expect(parameters.all(name).count <= 64)
+                #expect(parameters.all(name).count <= QueryParameters.pairLimit)
                 if let value = parameters[name] { #expect(!value.isEmpty && !value.utf8.contains(0)) }
                 do throws(APIError) {
                     if let number = try parameters.integer(name, in: 1...100) { #expect((1...100).contains(number)) }

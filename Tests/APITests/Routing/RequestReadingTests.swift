@@ -48,8 +48,13 @@ import Testing
         #expect(query["broken"] == nil)
         #expect(query["nul"] == nil)
         #expect(query["c"] == nil)
-        let many = QueryParameters((0..<100).map { "k=\($0)" }.joined(separator: "&"))
-        #expect(many.all("k").count == 64)
+    }
+
+    @Test func aQueryIsReadWholeOrRefused() throws {
+        let most = (0..<2_000).map { "k=\($0)" }.joined(separator: "&")
+        try QueryParameters(most).checkLimits()
+        #expect(QueryParameters(most).all("k").count == 2_000)
+        #expect(throws: APIError.self) { try QueryParameters(most + "&k=1").checkLimits() }
     }
 
     @Test func datesAreThoseOfHTTP() {

@@ -61,7 +61,7 @@ struct FormFields: Sendable {
             room -= name.utf8.count + value.utf8.count
             guard room >= 0 else { throw .tooLarge([name], limit: limits.bytes) }
         }
-        try query.checkCharacters()
+        try query.checkLimits()
         var fields = FormFields()
         var payload: JSON?
         for (name, value) in query.pairs {

@@ -2,17 +2,24 @@ import FluxCore
 
 /// The parameters of a URL's query, read the way protocol 3.3 says. A malformed value is 400/50035 under its name.
 public struct QueryParameters: Sendable {
-    private(set) var pairs: [(name: String, value: String)]
+    /// More than all filters of a search may have together.
+    public static let pairLimit = 2_000
 
-    /// Splits a query (without its `?`). A pair that is no valid percent-coding is left out, further ones than `limit` as well.
-    public init(_ query: String?, limit: Int = 64) {
+    private(set) var pairs: [(name: String, value: String)]
+    /// The limit, if there were more pairs than that.
+    private let exceededLimit: Int?
+
+    /// Splits a query (without its `?`). A pair that is no valid percent-coding is left out. Beyond `limit` pairs, `checkLimits` throws.
+    public init(_ query: String?, limit: Int = pairLimit) {
         self.init(bytes: Array((query ?? "").utf8), limit: limit)
     }
 
     /// Splits by bytes, because nothing has checked the characters yet.
-    init(bytes: [UInt8], limit: Int = 64) {
+    init(bytes: [UInt8], limit: Int = pairLimit) {
         var pairs: [(name: String, value: String)] = []
-        for pair in bytes.split(separator: UInt8(ascii: "&"), maxSplits: limit).prefix(limit) {
+        let pieces = bytes.split(separator: UInt8(ascii: "&"), maxSplits: limit)
+        exceededLimit = pieces.count > limit ? limit : nil
+        for pair in pieces.prefix(limit) {
             let name = pair.prefix { $0 != UInt8(ascii: "=") }
             if let key = Self.decode(name), let value = Self.decode(pair.dropFirst(name.count + 1)) {
                 pairs.append((key, value))
@@ -35,8 +42,11 @@ public struct QueryParameters: Sendable {
         return decoded?.utf8.contains(0) == true ? nil : decoded
     }
 
-    /// Throws 400/50035 beyond `CharacterLimits`. Call it before any lookup.
-    func checkCharacters() throws(APIError) {
+    /// Throws 400/50035 for too many pairs, and beyond `CharacterLimits`. Call it before any lookup.
+    func checkLimits() throws(APIError) {
+        if let limit = exceededLimit {
+            throw .form(["query"], code: "BASE_TYPE_MAX_LENGTH", message: "Must have \(limit) or fewer parameters.")
+        }
         var limits = CharacterLimits()
         for (name, value) in pairs {
             try limits.check(name, at: [name])

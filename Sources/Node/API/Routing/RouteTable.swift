@@ -160,7 +160,7 @@ public final class RouteTable {
     /// The answer of a handler, its refusals included, so that limit headers get on those too.
     private static func respond(_ request: APIRequest, _ handler: Route.Handler) async throws -> APIResponse {
         do {
-            try request.query.checkCharacters()
+            try request.query.checkLimits()
             return try await RequestPictures.removedOnRefusal { try await handler(request) }
         } catch let error as HTTPParserError {
             // The request itself is broken; the server says so and closes.

@@ -6,9 +6,9 @@ struct OAuthParameters {
 
     /// Nil if a pair cannot be read: it must not pass for an absent redirect or challenge.
     init?(_ bytes: [UInt8]) {
-        query = QueryParameters(bytes: bytes)
+        query = QueryParameters(bytes: bytes, limit: 64)
         guard query.pairs.count == bytes.split(separator: UInt8(ascii: "&")).count else { return nil }
-        do { try query.checkCharacters() } catch { return nil }
+        do { try query.checkLimits() } catch { return nil }
     }
 
     static let unreadable = OAuthError(

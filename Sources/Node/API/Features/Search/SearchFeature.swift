@@ -26,7 +26,7 @@ public struct SearchFeature: Feature {
             .get, "/guilds/{guild}/messages/search", "Search a guild", access: .user, limit: .search,
             query: .searchQuery, responses: [200: .searchResults, 202: .indexNotReady]
         ) { request in
-            let (guild, parameters) = (try request.id("guild"), try QueryParameters(ofSearch: request))
+            let (guild, parameters) = (try request.id("guild"), request.query)
             let (query, asked) = (try SearchQuery(parameters), Set(try parameters.filterIDs("channel_id", limit: 500)))
             var visible = try await services.access(of: request.caller.userID, in: guild, channels: .all).channels
             if try !(parameters.flag("include_nsfw") ?? !request.caller.isBot) {
@@ -41,7 +41,7 @@ public struct SearchFeature: Feature {
             .get, "/channels/{channel}/messages/search", "Search a channel", access: .person, limit: .search,
             query: .searchQuery, responses: [200: .searchResults, 202: .indexNotReady]
         ) { request in
-            let (channel, query) = (try request.id("channel"), try SearchQuery(QueryParameters(ofSearch: request)))
+            let (channel, query) = (try request.id("channel"), try SearchQuery(request.query))
             // Whoever may read a page may search.
             _ = try await services.channelReply(.history(.newest, limit: 1), on: channel, request)
             return try await respond(query, in: ReadableChannels([channel]), of: nil, request)

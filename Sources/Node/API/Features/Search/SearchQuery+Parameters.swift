@@ -50,16 +50,6 @@ extension SearchQuery {
 }
 
 extension QueryParameters {
-    /// Parameters of a search: more than all its filters may have together.
-    private static let searchLimit = 2_000
-
-    /// The query of a search, whose lists are longer than those of other routes.
-    init(ofSearch request: APIRequest) throws(APIError) {
-        self.init(request.http.uri.query, limit: Self.searchLimit + 1)
-        guard pairs.count <= Self.searchLimit else { throw .tooLong("query", Self.searchLimit) }
-        try checkCharacters()
-    }
-
     func filterIDs(_ name: String, limit: Int = 100) throws(APIError) -> [Snowflake] {
         try filterValues(name, limit: limit).map { text throws(APIError) in
             guard let id = Snowflake(text) else {
