@@ -10,7 +10,9 @@ public struct APIResponse: Sendable {
     /// Fields of this answer alone; the ones that every answer has are added later.
     public var headers: HTTPFields
     /// The body, with its length where that is known.
-    public var body: ResponseBody
+    public var body: ResponseBody { didSet { jsonBody = nil } }
+    /// The same bytes, if they are JSON and all in memory.
+    private(set) var jsonBody: ByteBuffer?
 
     /// Makes any answer; the routes of the JSON API use the makers below.
     public init(status: Int, headers: HTTPFields = [:], body: ResponseBody = ResponseBody()) {
@@ -24,9 +26,11 @@ public struct APIResponse: Sendable {
 
     /// A JSON body. The type is exactly `application/json`: three libraries compare the string.
     public static func json(_ bytes: [UInt8], status: Int = 200) -> APIResponse {
-        APIResponse(
-            status: status, headers: [.contentType: "application/json"],
-            body: ResponseBody(byteBuffer: ByteBuffer(bytes: bytes)))
+        let buffer = ByteBuffer(bytes: bytes)
+        var response = APIResponse(
+            status: status, headers: [.contentType: "application/json"], body: ResponseBody(byteBuffer: buffer))
+        response.jsonBody = buffer
+        return response
     }
 
     /// A JSON body.

@@ -58,6 +58,7 @@ public final class RouteTable {
     }
 
     private func add(_ route: Route) {
+        let mayHoldSecrets = route.mayHoldSecrets
         router.on(RouterPath("/api" + route.path), method: route.method) { [authenticator, limits] http, context in
             if let page = route.page, http.headers.acceptsHTML, http.headers[.authorization] == nil {
                 let location = page + (http.uri.query.map { "?" + $0 } ?? "")
@@ -73,6 +74,8 @@ public final class RouteTable {
             if route.access == .client || route.takesBearer && http.headers[.authorization] != nil {
                 response.headers[.accessControlAllowOrigin] = "*"
             }
+            // The bodies for older versions are still to be rewritten.
+            if !mayHoldSecrets, !context.version.hasOlderObjects { response.compress(for: http.headers) }
             return response.response()
         }
     }

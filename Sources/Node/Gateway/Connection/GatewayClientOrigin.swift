@@ -36,6 +36,8 @@ struct GatewayUpgrade: Sendable {
     /// TLS stands in front, so the socket must not be written to directly.
     var isSecure: Bool
     var isFromBotRun: Bool
+    /// Whether permessage-deflate is agreed. Discord never agrees, so only clients of our batch mode get it.
+    var isDeflated: Bool
 
     init(_ head: HTTPRequestHead, acceptKey: String?, isSecure: Bool) {
         self.acceptKey = acceptKey
@@ -43,15 +45,24 @@ struct GatewayUpgrade: Sendable {
         isFromBotRun = head.headers.contains(name: BotRun.header)
         uri = head.uri
         query = GatewayQuery(uri: head.uri)
+        isDeflated =
+            query.isBatched && query.compression == .none && !WebSocketHandshake.isVoice(head.uri)
+            && PerMessageDeflate.isOffered(in: head.headers)
         origin = GatewayClientOrigin(
             webOrigin: head.headers.first(name: "origin"), host: head.headers.first(name: "host"),
             cookies: head.headers["cookie"])
     }
 
+    /// The response's headers about extensions.
+    var extensionFields: [(name: String, value: String)] {
+        isDeflated ? [(PerMessageDeflate.header, PerMessageDeflate.agreement)] : []
+    }
+
     /// The response that completes the handshake over HTTP/1.1.
     var answer: String? {
-        acceptKey.map {
-            "HTTP/1.1 101 Switching Protocols\r\nupgrade: websocket\r\nconnection: upgrade\r\nsec-websocket-accept: \($0)\r\n\r\n"
+        let extensions = extensionFields.map { "\($0.name): \($0.value)\r\n" }.joined()
+        return acceptKey.map {
+            "HTTP/1.1 101 Switching Protocols\r\nupgrade: websocket\r\nconnection: upgrade\r\nsec-websocket-accept: \($0)\r\n\(extensions)\r\n"
         }
     }
 

@@ -76,6 +76,7 @@ extension GatewayHandler {
         case .perform(.heartbeat):
             heartbeat(payload, envelope)
         case .perform(.lazyRequest):
+            awaitsMemberList = true
             loop.expectResponse(on: self)
             let body = Self.body(payload, envelope)
             if !takeClaim(in: body, for: .memberListUpdate) || session?.followMemberList(body) == false {

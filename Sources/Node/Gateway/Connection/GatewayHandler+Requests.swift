@@ -54,6 +54,9 @@ extension GatewayHandler {
             }
         }
         writer.endObject()
-        answer { $0.append(.response, body: writer.bytes) }
+        answer { frames in
+            guard let deflate = deflate(forBytes: size) else { return frames.append(.response, body: writer.bytes) }
+            frames.appendCompressed(with: deflate) { $0.append(.response, body: writer.bytes) }
+        }
     }
 }

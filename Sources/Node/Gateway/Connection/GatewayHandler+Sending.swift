@@ -38,9 +38,11 @@ extension GatewayHandler {
     private func take(_ run: EventRun, first: UInt64, urgency: Urgency) {
         let run = claims == nil ? run : inParts(run)
         loop.counters.deliveries += run.events.count
-        if first != runs.sequences.upperBound { writeRuns() }
-        runs.append(run, first: first)
-        lastSequence = runs.sequences.upperBound - 1
+        if !isDeflated || !writeCompressed(run, first: first) {
+            if first != runs.sequences.upperBound { writeRuns() }
+            runs.append(run, first: first)
+        }
+        lastSequence = first + UInt64(run.events.count) - 1
         let unsent = unsent
         if !isFlushDue { loop.flush(self, for: unsent < Backlog.room / 2 ? urgency : .immediate) }
         if backlog.took(unsent: unsent) {

@@ -44,8 +44,11 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
     let isBatched: Bool
     let isSecure: Bool
     let isFromBotRun: Bool
+    let isDeflated: Bool
+    /// The next MEMBER_LIST_UPDATE answers an op 14.
+    var awaitsMemberList = false
 
-    var parser = WebSocketFrameParser()
+    var parser: WebSocketFrameParser
     /// The beginning of a frame whose end has not come yet.
     var unparsed: ByteBuffer?
     var state: GatewayConnectionState
@@ -85,6 +88,8 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
         isBatched = upgrade.query.isBatched
         isSecure = upgrade.isSecure
         isFromBotRun = upgrade.isFromBotRun
+        isDeflated = upgrade.isDeflated
+        parser = WebSocketFrameParser(deflate: isDeflated ? loop.deflate : nil)
         var limits = GatewayConnectionState.Limits()
         limits.heartbeatInterval = gateway.configuration.heartbeatInterval
         limits.identifyTimeout = gateway.configuration.identifyTimeout

@@ -27,6 +27,7 @@ final class GatewayLoop: @unchecked Sendable {
     private var nextStep: (deadline: NIODeadline, timer: Scheduled<Void>)?
 
     let frameCache = FrameCache()
+    let deflate = PerMessageDeflate()
     private var spare: [ByteBuffer] = []
     private var spareBytes = 0
 

@@ -130,12 +130,12 @@ final class HTTP2Handler: ChannelInboundHandler {
                 of: ClientAddress(context.remoteAddress), forwardedFor: head.headers["x-forwarded-for"])):
             open(id, .refused(status: 403), context)
         case .webSocket(let head):
+            let upgrade = GatewayUpgrade(head, acceptKey: nil, isSecure: true)
             guard !isLeaving, tunnels.count < Self.tunnelLimit,
-                let handler = port.gateway.makeHandler(
-                    GatewayUpgrade(head, acceptKey: nil, isSecure: true), on: context.eventLoop)
+                let handler = port.gateway.makeHandler(upgrade, on: context.eventLoop)
             else { return session.refuse(id) }
             tunnels.insert(id)
-            session.respond(to: id, status: 200)
+            session.respond(to: id, status: 200, fields: upgrade.extensionFields)
             add(id, with: handler, context)
         case .ordinary(let head):
             guard requests < Self.requestLimit else { return session.refuse(id) }

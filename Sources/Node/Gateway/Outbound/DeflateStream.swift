@@ -6,10 +6,6 @@ import NIOCore
 /// A small window and little memory: 4 KiB of history still finds the keys that repeat from event to event, and the
 /// stream costs 32 KiB a connection instead of 256.
 final class DeflateStream: CompressionStream {
-    private static let windowBits: Int32 = 12
-    private static let memoryLevel: Int32 = 5
-    /// The lowest level with lazy matching: at twice the speed of the default it gives away some percent of size.
-    private static let level: Int32 = 4
     private static let outputStep = 512
     /// It announces a window of 32 KiB, because Discord.Net and DSharpPlus recognise the header by its first byte.
     private static let header: [UInt8] = [0x78, 0x5E]
@@ -18,13 +14,14 @@ final class DeflateStream: CompressionStream {
     private let stream: UnsafeMutablePointer<z_stream>
     private var hasBegun = false
 
+    /// - Parameter level: 4 is the lowest with lazy matching. At twice the speed of zlib's default it gives away some percent of size.
     /// - Returns: nil when there is no memory for the stream.
-    init?() {
+    init?(level: Int32 = 4, windowBits: Int32 = 12, memoryLevel: Int32 = 5) {
         stream = .allocate(capacity: 1)
         stream.initialize(to: z_stream())
         // With a negative size, zlib writes no header.
         let status = deflateInit2_(
-            stream, Self.level, Z_DEFLATED, -Self.windowBits, Self.memoryLevel, Z_DEFAULT_STRATEGY, ZLIB_VERSION,
+            stream, level, Z_DEFLATED, -windowBits, memoryLevel, Z_DEFAULT_STRATEGY, ZLIB_VERSION,
             Int32(MemoryLayout<z_stream>.size))
         guard status == Z_OK else { return nil }
     }
@@ -32,6 +29,12 @@ final class DeflateStream: CompressionStream {
     deinit {
         deflateEnd(stream)
         stream.deallocate()
+    }
+
+    /// Forgets all that was written, and begins a raw deflate stream.
+    func restartWithoutHeader() {
+        deflateReset(stream)
+        hasBegun = true
     }
 
     /// Compresses `bytes` into `buffer`; what comes out may lag behind until ``flush(into:)``.

@@ -91,6 +91,17 @@ struct OutboundFrames {
         buffer.writeImmutableBuffer(payload)
     }
 
+    /// Puts the one payload that `write` appends into a compressed frame of its own.
+    mutating func appendCompressed(with deflate: PerMessageDeflate, _ write: (inout OutboundFrames) -> Void) {
+        seal()
+        let earlier = exchangeBuffer(for: ByteBuffer())
+        write(&self)
+        seal()
+        var text = exchangeBuffer(for: consume earlier)
+        text.moveReaderIndex(to: WebSocketFrameHeader.byteCount(secondByte: text.readableBytesView[1]))
+        deflate.writeFrame(of: text, into: &buffer)
+    }
+
     /// Ends the frame that is open, if there is one. To be called before the buffer is sent.
     mutating func seal() {
         guard let frame = open else { return }

@@ -2,6 +2,9 @@
 ///
 /// Written straight in front of a body in the connection's one buffer, so that a frame costs no allocation and no copy.
 struct WebSocketFrameHeader {
+    /// RSV1 in the first byte (RFC 7692, section 6).
+    static let compressedBit: UInt8 = 0x40
+
     var opcode: WebSocketOpcode
     var payloadLength: Int
 

@@ -1,7 +1,7 @@
 import FluxRealtime
 import NIOCore
 
-/// A server's reader of WebSocket frames: RFC 6455, section 5, without extensions, without I/O.
+/// A server's reader of WebSocket frames: RFC 6455, section 5, and RFC 7692, without I/O.
 ///
 /// Total: any sequence of bytes, in any pieces, gives events and at most one failure, in bounded time and memory. After
 /// a close frame or a failure everything that follows is swallowed, as sections 5.5.1 and 7.1.7 ask. Unread bytes of an
@@ -9,7 +9,7 @@ import NIOCore
 /// announces more is refused when its header is read. Fragments are joined here, under the same limit.
 ///
 /// Departure from the RFC: whether text is UTF-8 is checked when its message is complete, not at the first bad byte.
-struct WebSocketFrameParser: Sendable {
+struct WebSocketFrameParser {
     /// An event received from the peer. Payloads are unmasked.
     enum Event: Equatable {
         /// A whole message. Clients may send their JSON as either kind (protocol 7.2); text is valid UTF-8.
@@ -39,7 +39,9 @@ struct WebSocketFrameParser: Sendable {
         case malformedClose
         /// Text that is not UTF-8 (8.1).
         case invalidText
-        /// A message above the limit (protocol 7.2).
+        /// A compressed message that is not deflate data.
+        case malformedCompression
+        /// A message above the limit, before or after decompression (protocol 7.2).
         case messageTooLarge
 
         /// The code to close with.
@@ -68,8 +70,15 @@ struct WebSocketFrameParser: Sendable {
 
     private var state = State.idle
     private let messageLimit: Int
+    private let deflate: PerMessageDeflate?
+    /// Whether the current message is compressed, which only its first frame says.
+    private var isCompressed = false
 
-    init(messageLimit: Int = maximumMessageSize) { self.messageLimit = messageLimit }
+    /// - Parameter deflate: nil unless the handshake has agreed on it.
+    init(messageLimit: Int = maximumMessageSize, deflate: PerMessageDeflate? = nil) {
+        self.messageLimit = messageLimit
+        self.deflate = deflate
+    }
 
     /// Takes the next event from the front of `buffer`.
     ///
@@ -83,7 +92,7 @@ struct WebSocketFrameParser: Sendable {
                     buffer.moveReaderIndex(to: buffer.writerIndex)
                     return nil
                 }
-                guard let header = try Header(peeking: buffer) else { return nil }
+                guard let header = try Header(peeking: buffer, allowsCompression: deflate != nil) else { return nil }
                 try admit(header)
                 guard buffer.readableBytes >= header.byteCount + header.payloadLength else { return nil }
                 buffer.moveReaderIndex(forwardBy: header.byteCount)
@@ -130,6 +139,7 @@ struct WebSocketFrameParser: Sendable {
             return .close(code)
         case .text, .binary:
             let isText = header.opcode == .text
+            isCompressed = header.isCompressed
             guard header.isFinal else {
                 // A copy of its own, so that a small fragment does not keep a large read buffer alive.
                 var joined = ByteBufferAllocator().buffer(capacity: payload.readableBytes)
@@ -137,7 +147,7 @@ struct WebSocketFrameParser: Sendable {
                 state = .fragmented(isText: isText, joined: joined)
                 return nil
             }
-            return try Self.message(payload, isText: isText)
+            return try message(payload, isText: isText)
         case .continuation:
             guard case .fragmented(let isText, var joined) = state else { throw .misplacedFragment }
             // The state lets go of its reference first: appending must not copy what has been joined so far.
@@ -147,11 +157,13 @@ struct WebSocketFrameParser: Sendable {
                 state = .fragmented(isText: isText, joined: joined)
                 return nil
             }
-            return try Self.message(joined, isText: isText)
+            return try message(joined, isText: isText)
         }
     }
 
-    private static func message(_ payload: ByteBuffer, isText: Bool) throws(Failure) -> Event {
+    private func message(_ payload: ByteBuffer, isText: Bool) throws(Failure) -> Event {
+        var payload = payload
+        if isCompressed, let deflate { payload = try deflate.decompress(payload, limit: messageLimit) }
         if isText, !payload.withUnsafeReadableBytes({ UTF8Validation.isValid($0) }) { throw .invalidText }
         return .message(payload)
     }
@@ -193,6 +205,7 @@ extension WebSocketFrameParser {
     /// The first 6 to 14 bytes of a client's frame.
     private struct Header {
         var isFinal: Bool
+        var isCompressed: Bool
         var opcode: WebSocketOpcode
         var payloadLength: Int
         /// Little-endian: its lowest byte masks the first byte of the payload.
@@ -200,14 +213,16 @@ extension WebSocketFrameParser {
         var byteCount: Int
 
         /// - Returns: nil when the header is not complete yet.
-        init?(peeking buffer: ByteBuffer) throws(Failure) {
+        init?(peeking buffer: ByteBuffer, allowsCompression: Bool) throws(Failure) {
             let start = buffer.readerIndex
             guard let start16 = buffer.getInteger(at: start, as: UInt16.self) else { return nil }
             let first = UInt8(truncatingIfNeeded: start16 >> 8)
             let second = UInt8(truncatingIfNeeded: start16)
 
-            guard first & 0x70 == 0 else { throw .reservedBits }
+            isCompressed = first & WebSocketFrameHeader.compressedBit != 0
+            guard first & (allowsCompression ? 0x30 : 0x70) == 0 else { throw .reservedBits }
             guard let opcode = WebSocketOpcode(rawValue: first & 0x0F) else { throw .reservedOpcode }
+            if isCompressed, opcode != .text, opcode != .binary { throw .reservedBits }
             guard second & 0x80 != 0 else { throw .unmasked }
             self.opcode = opcode
             isFinal = first & 0x80 != 0
