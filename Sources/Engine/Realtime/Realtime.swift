@@ -262,10 +262,9 @@ public final class Realtime: SessionService, Sendable {
         return census
     }
 
-    /// Sends an event to the open sessions of all people on this node.
-    public func tellPeople(_ kind: EventKind, _ body: JSON) {
-        let event = StreamEvent(kind: kind, body: body.encoded())
-        for loop in loops { loop.executor.eventLoop.execute { loop.sessions.tellPeople(event) } }
+    /// Shows all people on this node the administrators' announcement. Null ends it.
+    public func announce(_ announcement: JSON) {
+        for loop in loops { loop.executor.eventLoop.execute { loop.sessions.announce(announcement) } }
     }
 
     // MARK: Stopping

@@ -33,6 +33,8 @@ public struct GatewayConfiguration: Sendable {
     package var hasEnded: @Sendable (LoginID) -> Bool = { _ in false }
     /// Whether the node opens so many sessions that busy connections should be written to less often. Called on the loops.
     package var isOpeningMany: @Sendable () -> Bool = { false }
+    /// HELLO's `server` (protocol 10.11). Called on the loops.
+    package var serverInfo: @Sendable () -> JSON = { .null }
     /// Answers a request over the socket (protocol 10.9). It throws `APIError`, and runs on the connection's loop.
     package var respond: @Sendable (JSON, Caller) async throws -> CommandReply = { _, _ in throw APIError.notFound }
 

@@ -1,3 +1,4 @@
+import { followLists } from "./query/lists";
 import { knownHome } from "./account/known-home";
 import { remoteMentions } from "./account/remote-mentions";
 import { type AuthResponse, type Login, TokenRefresher } from "./account/token-refresher";
@@ -6,7 +7,7 @@ import { fetchJson, HttpApi, jsonRequest } from "./api/http";
 import { wait } from "./api/rate-limit";
 import { createUploader } from "./api/upload";
 import type { Client, Limits, MemberFilter, Phase } from "./client";
-import { serverNow } from "./clock";
+import { serverNow, syncClock } from "./clock";
 import { Database } from "./database/database";
 import { emit } from "./event-bus";
 import { Gateway } from "./gateway/gateway";
@@ -71,6 +72,7 @@ export class FluxClient implements Client {
   readonly #gateway: Gateway = new Gateway({
     auth: this.#auth,
     dispatch: (t, d) => this.#dispatch(t, d),
+    onHello: (d, askedAt) => this.#onHello(d as { server?: ServerInfo }, askedAt),
     onLoggedOut: () => {
       void this.#deleteCopies();
       this.#endSession();
@@ -134,6 +136,7 @@ export class FluxClient implements Client {
 
   /** Finds out who is logged in, and begins. */
   async start(): Promise<void> {
+    followLists();
     this.#gateway.watchPage();
     this.notifications.start();
     // A tab in the background draws nothing, and still has to notify.
@@ -336,10 +339,11 @@ export class FluxClient implements Client {
     if (nonce !== undefined && author.id === this.store.me.get()?.id) this.outbox.echoed(String(nonce));
   }
 
-  /** The limits are configurable, so each READY fetches them again. */
-  async #fetchLimits(): Promise<void> {
-    const { limits } = await this.api.get("/gateway").catch((): GatewayInfo => ({}));
-    // The response has also told the server's time.
+  /** Takes the server's time, limits and version of the client. An older node has to be asked for them. */
+  async #onHello({ server }: { server?: ServerInfo }, askedAt: number): Promise<void> {
+    if (server?.time) syncClock(server.time, askedAt);
+    void this.#backgroundLoaded.then(() => this.#background?.checkForUpdate(server?.client));
+    const { limits } = server ?? (await this.api.get("/gateway").catch((): ServerInfo => ({})));
     now.set(serverNow());
     if (!limits) return;
     this.limits.set({
@@ -387,13 +391,10 @@ export class FluxClient implements Client {
         });
         void this.#opened.then(() => this.histories.deleteLost());
         this.#missingMembers.clear();
-        void this.#fetchLimits();
-        this.#background?.checkForUpdate();
         void this.histories.resync().then(() => this.histories.retryFailed());
         this.outbox.connected();
         return;
       case "RESUMED":
-        this.#background?.checkForUpdate();
         void this.histories.retryFailed();
         this.outbox.connected();
         return;
@@ -435,8 +436,10 @@ export class FluxClient implements Client {
   }
 }
 
-/** The part of the `GET /gateway` response that is used here. */
-interface GatewayInfo {
+/** HELLO's `server`. `GET /gateway` has the limits too. */
+interface ServerInfo {
+  time?: string;
+  client?: string[];
   limits?: { attachment_size: number; attachments: number; message_length?: number };
 }
 

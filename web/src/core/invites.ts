@@ -1,3 +1,4 @@
+import { listKey } from "./query/lists";
 import type { Id, Invite } from "./model/types";
 import { routePath } from "./routes";
 import { client } from "./start";
@@ -18,7 +19,7 @@ export async function acceptInvite({ code, guild, channel }: Invite): Promise<st
     }
     const used = await client.api.post(`/invites/${code}`, {});
     if (used.show_verification_form) {
-      client.queries.invalidate("join-requests/@me");
+      client.queries.invalidate(listKey("join_requests"));
       return applicationPath(guild.id);
     }
   }

@@ -1,3 +1,4 @@
+import { listKey, listQuery } from "./query/lists";
 import type { Id } from "./model/types";
 import { client } from "./start";
 
@@ -28,7 +29,7 @@ const staleAfterMs = 600_000;
 
 /** Whether the user is an administrator, with the announcement and their notices. */
 export const serverStatus = () =>
-  client.queries.get("admin standing", (signal) => client.api.get("/users/@me/server", {}, signal), staleAfterMs);
+  listQuery("server", (signal) => client.api.get("/users/@me/server", {}, signal), staleAfterMs);
 
 /** Undefined while it loads. If that fails, the server decides when it is asked. */
 export function canCreateGuilds(): boolean | undefined {
@@ -36,5 +37,5 @@ export function canCreateGuilds(): boolean | undefined {
   return data || error ? data?.can_create_guilds !== false : undefined;
 }
 
-/** No event tells of a changed right, so a screen that depends on one asks again. */
-export const refreshServerStatus = () => client.queries.invalidate("admin standing");
+/** No event tells of a changed setting, so a screen that depends on one asks again. */
+export const refreshServerStatus = () => client.queries.invalidate(listKey("server"));

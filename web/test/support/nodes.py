@@ -24,7 +24,7 @@ def serve(flux: Path | str, count: int, options: Sequence[str] = (), data: Path 
 
 
 @contextmanager
-def serve_demo(flux: Path | str, password: str, *flags: str, data: Path | None = None) -> Iterator[Node]:
+def serve_demo(flux: Path | str, password: str, *flags: str, data: Path | None = None, options: Sequence[str] = ()) -> Iterator[Node]:
     """Runs a node on what `flux demo` makes with these flags. A `data` directory is kept, and used as it is if it exists."""
     with tempfile.TemporaryDirectory(prefix="flux-demo-", ignore_cleanup_errors=True) as folder:
         # Postgres runs as another user when this is root.
@@ -33,7 +33,7 @@ def serve_demo(flux: Path | str, password: str, *flags: str, data: Path | None =
         if not data.exists():
             made = subprocess.run([flux, "demo", *flags, "--data-dir", data, "--password", password], capture_output=True, text=True)
             assert made.returncode == 0, made.stderr
-        server = serve(flux, 1, ["--rate-limits", "off"], data=data)
+        server = serve(flux, 1, ["--rate-limits", "off", *options], data=data)
         try:
             yield server.nodes[0]
         finally:

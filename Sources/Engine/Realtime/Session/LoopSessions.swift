@@ -13,6 +13,7 @@ final class LoopSessions {
     private unowned let loop: RealtimeLoop
     private let services: RealtimeServices
     private var sessions: [SessionKey: Session] = [:]
+    private(set) var announcement = JSON.null
     /// Sessions without a connection, by the time at which they lost it.
     private var detached: Deque<(key: SessionKey, since: UInt64)> = []
     private var openings: OpeningQueue<SessionKey>
@@ -377,7 +378,9 @@ final class LoopSessions {
         transport?.close(code)
     }
 
-    func tellPeople(_ event: StreamEvent) {
+    func announce(_ announcement: JSON) {
+        self.announcement = announcement
+        let event = StreamEvent(kind: .announcementUpdate, body: (["announcement": announcement] as JSON).encoded())
         for session in sessions.values where session.phase == .ready && !session.identity.isBot {
             session.dispatch(event)
         }

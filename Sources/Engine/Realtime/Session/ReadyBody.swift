@@ -19,6 +19,8 @@ struct ReadyBody {
     /// Whether the session watches channels, as it has asked.
     var isWatching = false
     var hasMergedMembers = false
+    /// Nil unless the client has asked for it and for `list_versions` (protocol 10.11).
+    var announcement: JSON?
 
     func encoded() -> [UInt8] {
         // It can be large, so it must not grow by doubling.
@@ -60,7 +62,8 @@ struct ReadyBody {
             writer.int(Int64(shard.count))
             writer.endArray()
         }
-        for section in opening.sections {
+        if let announcement { writer.field("announcement", announcement) }
+        for section in opening.sections where announcement != nil || section.name != "list_versions" {
             writer.key(escaping: section.name)
             writer.raw(section.json)
         }

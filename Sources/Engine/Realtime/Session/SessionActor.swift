@@ -275,7 +275,8 @@ distributed actor SessionActor: KeyedActor {
             sessionID: session.identifier, resumeURL: session.gatewayURL, opening: opening,
             guilds: guilds, shard: session.request.shard, isBot: isBot,
             userID: session.userID, isWatching: session.watchList != nil,
-            hasMergedMembers: session.request.wantsMergedMembers)
+            hasMergedMembers: session.request.wantsMergedMembers,
+            announcement: session.transport?.wantsServerInfo == true ? loop.sessions.announcement : .none)
         session.unavailableGuilds = Set(guilds.lazy.filter { isBot || $0.body == nil }.map(\.id))
         session.becameReady()
         session.dispatch(StreamEvent(kind: .ready, body: ready.encoded()))

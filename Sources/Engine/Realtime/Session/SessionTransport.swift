@@ -4,6 +4,8 @@
 public protocol SessionTransport: AnyObject {
     /// Whether the client connected through `flux bot run`.
     var isFromBotRun: Bool { get }
+    /// Whether READY has `announcement` and `list_versions`.
+    var wantsServerInfo: Bool { get }
     /// The time since HELLO or INVALID_SESSION, while IDENTIFY or RESUME has no answer.
     var openingMilliseconds: UInt64 { get }
     /// Whether the client's RESUME opens a new session if its own is gone.
@@ -37,6 +39,7 @@ public protocol SessionTransport: AnyObject {
 
 extension SessionTransport {
     public var isFromBotRun: Bool { false }
+    public var wantsServerInfo: Bool { false }
     public var openingMilliseconds: UInt64 { 0 }
     public var canIdentify: Bool { false }
     public func sendQueued() -> Bool { false }

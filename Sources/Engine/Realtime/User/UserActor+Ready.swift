@@ -71,6 +71,7 @@ extension UserActor {
             section("read_state") { readStates = state.writeReadStates(stored, to: &$0) },
             section("user_settings") { $0.json(state.settings.shown(locale: state.locale)) },
         ]
+        if let json = parts.listVersions { sections.append(UserOpening.Section(name: "list_versions", json: json)) }
         for subject in UserSubject.all {
             if let ready = subject.ready { sections.append(section(subject.table.name) { ready(state[subject], &$0) }) }
         }

@@ -53,7 +53,7 @@ struct FormFields: Sendable {
 
     /// A body of `application/x-www-form-urlencoded`.
     static func body(ofQuery bytes: [UInt8], limits: JSONLimits) throws(APIError) -> JSON {
-        let query = QueryParameters(bytes: bytes)
+        let query = QueryParameters(bytes: bytes, limit: 64)
         var room = limits.bytes
         // `payload_json` is measured when it is parsed.
         for (name, value) in query.pairs

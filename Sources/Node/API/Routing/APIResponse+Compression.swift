@@ -7,7 +7,7 @@ extension Route {
     /// Below these segments, responses have tokens or codes beside text that others choose. Their compressed length would help to
     /// guess the secret (BREACH).
     private static let segmentsWithSecrets: Set<Substring> = [
-        "auth", "oauth2", "webhooks", "invites", "templates", "audit-logs",
+        "auth", "oauth2", "webhooks", "invites", "templates", "audit-logs", "members-search",
     ]
 
     var mayHoldSecrets: Bool { path.split(separator: "/").contains(where: Self.segmentsWithSecrets.contains) }
@@ -24,7 +24,7 @@ extension APIResponse {
             headers[.cacheControl] != "no-store"
         else { return }
         headers.append(HTTPField(name: .vary, value: "Accept-Encoding"))
-        guard request.accepts(coding: "gzip"), request[.fetchSite]?.hasSuffix("-site") != true,
+        guard request.accepts(coding: "gzip"), request[.secFetchSite]?.hasSuffix("-site") != true,
             let compressed = Self.gzip(json)
         else { return }
         headers[.contentEncoding] = "gzip"

@@ -154,6 +154,8 @@ extension GatewayHandler {
 extension GatewayHandler: SessionTransport {
     var openingMilliseconds: UInt64 { UInt64(clamping: state.openingTime(at: .now()).nanoseconds / 1_000_000) }
 
+    var wantsServerInfo: Bool { asksForServerInfo && identity?.isBot == false && identity?.tokenLimits.access == .full }
+
     func deliver(_ event: StreamEvent, sequence: UInt64) { deliver(EventRun([event]), first: sequence) }
 
     func deliver(_ run: EventRun, first: UInt64) {

@@ -44,6 +44,7 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
     let isBatched: Bool
     let isSecure: Bool
     let isFromBotRun: Bool
+    let asksForServerInfo: Bool
     let isDeflated: Bool
     /// The next MEMBER_LIST_UPDATE answers an op 14.
     var awaitsMemberList = false
@@ -88,6 +89,7 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
         isBatched = upgrade.query.isBatched
         isSecure = upgrade.isSecure
         isFromBotRun = upgrade.isFromBotRun
+        asksForServerInfo = upgrade.query.asksForServerInfo
         isDeflated = upgrade.isDeflated
         parser = WebSocketFrameParser(deflate: isDeflated ? loop.deflate : nil)
         var limits = GatewayConnectionState.Limits()
@@ -144,7 +146,9 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
         let interval = gateway.configuration.heartbeatInterval.nanoseconds / 1_000_000
         let batch = isBatched ? ",\"batch\":true" : ""
         let requests = upgrade.query.asksForRequests ? ",\"requests\":true" : ""
-        frames.append(.hello, body: "{\"heartbeat_interval\":\(interval)\(batch)\(requests)}".utf8)
+        let server = asksForServerInfo ? ",\"server\":".utf8 + gateway.configuration.serverInfo().encoded() : []
+        let start = Array("{\"heartbeat_interval\":\(interval)\(batch)\(requests)".utf8)
+        frames.append(.hello, body: start + server + [UInt8(ascii: "}")])
         flushSoon()
         watch()
     }

@@ -18,6 +18,8 @@ struct GatewayQuery: Equatable, Sendable {
     var isBatched = false
     /// Whether HELLO is to say that the node takes requests (protocol 10.9).
     var asksForRequests = false
+    /// Whether HELLO and READY are to say what a client would otherwise fetch (protocol 10.11).
+    var asksForServerInfo = false
     /// Set when the connection has to be closed at once.
     var refusal: GatewayCloseCode?
 
@@ -48,6 +50,8 @@ struct GatewayQuery: Equatable, Sendable {
             isBatched = value == "1"
         case "requests":
             asksForRequests = value == "1"
+        case "server":
+            asksForServerInfo = value == "1"
         default:
             break
         }

@@ -91,7 +91,7 @@ package struct NodeEdge: Sendable {
         let adminState = AdminStateCache(store.database) { name, value in
             switch name {
             case .unreachedMediaPort: break
-            case .announcement: realtime.tellPeople(.announcementUpdate, ["announcement": value ?? .null])
+            case .announcement: realtime.announce(value ?? .null)
             case .logLevel:
                 LogSink.standardError.levelOverride = value?["text"]?.stringValue.flatMap(Logger.Level.init(rawValue:))
             }
@@ -130,6 +130,7 @@ package struct NodeEdge: Sendable {
         settings.unsentByteLimit = configuration.limits.slowConsumerBytes
         settings.isBanned = answers.isBanned
         settings.payloadLimit = { shared.current(\.gatewayPayloads) }
+        settings.serverInfo = ServerFeature(services: services).info(with: webClient)
         settings.hasEnded = accounts.ended.contains
         settings.isOpeningMany = { realtime.isOpeningMany }
         settings.respond =

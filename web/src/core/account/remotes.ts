@@ -1,3 +1,4 @@
+import { listKey, listQuery } from "../query/lists";
 import type { Id } from "../model/types";
 import { client } from "../start";
 
@@ -28,8 +29,9 @@ export interface OtherServers {
   remotes: Remote[];
 }
 
-const key = "remotes";
-const homeKey = "home account";
+const key = listKey("remotes");
+/** It is invalidated with the list. */
+const homeKey = `${key}/home`;
 /** A page that has just loaded may come from a remote, where something was read. */
 let wantsFresh = true;
 let lastCount = 0;
@@ -46,7 +48,7 @@ async function fetchOtherServers(signal: AbortSignal): Promise<OtherServers> {
 
 /** The account's home and remotes. Read it inside `useValue`. It waits for READY, so that no update is missed. */
 export function otherServers() {
-  return client.isSynced.get() ? client.queries.get(key, fetchOtherServers) : undefined;
+  return client.isSynced.get() ? listQuery("remotes", fetchOtherServers) : undefined;
 }
 
 /** More about the account's home. Read it inside `useValue`. An account without one makes no request. */
@@ -65,5 +67,4 @@ export function isInCall(): boolean {
 export function reloadOtherServers({ fresh = false } = {}): void {
   wantsFresh ||= fresh;
   client.queries.invalidate(key);
-  client.queries.invalidate(homeKey);
 }

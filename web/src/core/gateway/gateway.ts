@@ -21,6 +21,8 @@ export interface GatewayDeps {
   onLoggedOut(): void;
   /** Resolves to the channels that a new session watches, and the request that it will probably make first. */
   onIdentify(): Promise<{ watch: readonly Id[]; request?: object | undefined }>;
+  /** `askedAt` is when the socket began to open. */
+  onHello?(d: unknown, askedAt: number): void;
 }
 
 interface PendingRequest {
@@ -266,12 +268,16 @@ export class Gateway {
     const spare = this.#spare?.number === number && this.#spare;
     if (!spare && this.#currentSocket !== number) return;
     const socket = new WebSocket(
-      `${location.origin.replace(/^http/, "ws")}/gateway?v=10&encoding=json&batch=1&requests=1`,
+      `${location.origin.replace(/^http/, "ws")}/gateway?v=10&encoding=json&batch=1&requests=1&server=1`,
     );
     if (spare) spare.socket = socket;
     else this.#socket = socket;
+    const askedAt = Date.now();
     socket.onmessage = ({ data }) => {
-      for (const payload of parsePayloads(String(data))) this.#handle({ type: "payload", socket: number, payload });
+      for (const payload of parsePayloads(String(data))) {
+        this.#handle({ type: "payload", socket: number, payload });
+        if (payload.op === Op.hello) this.#deps.onHello?.(payload.d, askedAt);
+      }
       this.#deliver();
     };
     socket.onclose = ({ code }) => this.#handle({ type: "closed", socket: number, code: code === 1006 ? 0 : code });

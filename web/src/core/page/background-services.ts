@@ -26,13 +26,14 @@ export class BackgroundServices {
   readonly #store: MemoryStore;
   readonly #worker: ServiceWorkerClient;
   readonly #notifier: Notifier;
+  readonly #started: Promise<void>;
 
   constructor({ api, store, notifications, upgrade, onActivity, onWake }: BackgroundDeps) {
     this.#api = api;
     this.#store = store;
     this.#worker = new ServiceWorkerClient(upgrade);
     this.#notifier = new Notifier(store, notifications, this.#worker);
-    void this.#worker.start((path) => notifications.open(path));
+    this.#started = this.#worker.start((path) => notifications.open(path));
     watchActivity(onActivity);
     watchSleep(onWake);
   }
@@ -60,8 +61,9 @@ export class BackgroundServices {
     return snapshot(this.#store);
   }
 
-  /** Checks for a newer client, since the server may have been upgraded. */
-  checkForUpdate(): void {
-    this.#worker.checkForUpdate();
+  /** Checks for a newer client, unless this page has the files that the server's page names. */
+  checkForUpdate(files: readonly string[] | undefined): void {
+    if (files?.every((file) => document.head.innerHTML.includes(file))) return;
+    void this.#started.then(() => this.#worker.checkForUpdate());
   }
 }

@@ -125,3 +125,30 @@ test("what is on the screen is asked again when it is invalid", async () => {
   cache.set("bans/1", 7);
   assert.equal(shown.get(), 7);
 });
+
+test("a version spares the request until it differs, an event comes or the request has failed", async () => {
+  const { cache, state } = setup();
+  let [asked, fails] = [0, false];
+  const requestsAfter = async (version: string | null) => {
+    const before = asked;
+    cache.validate("a", version);
+    cache.get("a", async () => {
+      asked += 1;
+      if (fails) throw new Error("refused");
+    });
+    await settled();
+    return asked - before;
+  };
+  assert.equal(await requestsAfter("1"), 1);
+  state.now += 86_400_000;
+  assert.equal(await requestsAfter("1"), 0);
+  // The list changed, and changed back while the page was away.
+  cache.set("a", "newer");
+  assert.equal(await requestsAfter("1"), 1);
+  fails = true;
+  assert.equal(await requestsAfter("2"), 1);
+  fails = false;
+  assert.equal(await requestsAfter("2"), 1);
+  assert.equal(await requestsAfter(null), 1);
+  assert.equal(await requestsAfter(null), 1);
+});

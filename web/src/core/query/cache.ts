@@ -10,6 +10,8 @@ interface Query {
   /** Until when the answer counts as fresh. */
   freshUntil: number;
   usedAt: number;
+  /** The server's version of the result. While there is one, events tell of changes, so the result does not age. */
+  version?: string | undefined;
 }
 
 /** The cache's dependencies, which tests replace. */
@@ -22,7 +24,7 @@ export interface QueryCacheDeps {
   nextChance(): Promise<void>;
 }
 
-const initialResult: QueryResult<unknown> = { data: undefined, error: undefined, loading: true };
+export const initialResult: QueryResult<unknown> = { data: undefined, error: undefined, loading: true };
 const defaultStaleAfterMs = 30_000;
 /** A result stays fresh for at least this long, because its arrival makes the component read it again. */
 const minFreshMs = 1000;
@@ -40,12 +42,7 @@ export class QueryCache implements Queries {
 
   get<T>(key: string, fetch: (signal: AbortSignal) => Promise<T>, staleAfter = defaultStaleAfterMs): QueryResult<T> {
     const now = this.#deps.now();
-    let query = this.#queries.get(key);
-    if (!query) {
-      this.#sweep(now);
-      query = { result: new Cell(initialResult), fetch, running: undefined, freshUntil: 0, usedAt: now };
-      this.#queries.set(key, query);
-    }
+    const query = this.#entry(key);
     query.fetch = fetch;
     query.usedAt = now;
     if (now >= query.freshUntil && !query.running) this.#start(query, staleAfter);
@@ -56,33 +53,56 @@ export class QueryCache implements Queries {
   invalidate(prefix: string): void {
     for (const [key, query] of this.#queries) {
       if (!key.startsWith(prefix)) continue;
-      query.freshUntil = 0;
+      this.expire(key);
       // The request in flight was made before the change. The view that made it may not have subscribed yet.
       query.running?.abort();
       if (query.running || query.result.hasSubscribers) this.#start(query, defaultStaleAfterMs);
     }
   }
 
-  set<T>(key: string, data: T): void {
-    const now = this.#deps.now();
-    const result: QueryResult<unknown> = { data, error: undefined, loading: false };
-    const query = this.#queries.get(key);
-    if (query) {
-      query.running?.abort();
-      query.running = undefined;
-      query.freshUntil = now + defaultStaleAfterMs;
-      query.result.set(result);
-    } else {
-      const fetch = () => Promise.resolve(data);
-      const fresh = now + defaultStaleAfterMs;
-      this.#queries.set(key, { result: new Cell(result), fetch, running: undefined, freshUntil: fresh, usedAt: now });
-    }
+  /** Makes the next read fetch it. */
+  expire(key: string): void {
+    const query = this.#entry(key);
+    query.freshUntil = 0;
+    query.version = undefined;
+  }
+
+  /** Invalidates the result, unless it was fetched under this version and nothing has changed it since. */
+  validate(key: string, version: string | null | undefined): void {
+    const query = this.#entry(key);
+    if (!version || version !== query.version) this.invalidate(key);
+    query.version = version ?? undefined;
+  }
+
+  set<T>(key: string, data: T, version?: string): void {
+    const query = this.#entry(key);
+    query.running?.abort();
+    query.running = undefined;
+    query.version = version;
+    this.#keepFresh(query, defaultStaleAfterMs);
+    query.result.set({ data, error: undefined, loading: false });
   }
 
   /** Forgets everything: somebody else is at the screen. */
   clear(): void {
     for (const query of this.#queries.values()) query.running?.abort();
     this.#queries.clear();
+  }
+
+  #entry(key: string): Query {
+    const now = this.#deps.now();
+    let query = this.#queries.get(key);
+    if (!query) {
+      this.#sweep(now);
+      // Only `get` has subscribers, and it brings the request.
+      query = { result: new Cell(initialResult), fetch: async () => {}, running: undefined, freshUntil: 0, usedAt: now };
+      this.#queries.set(key, query);
+    }
+    return query;
+  }
+
+  #keepFresh(query: Query, milliseconds: number): void {
+    query.freshUntil = query.version === undefined ? this.#deps.now() + milliseconds : Number.POSITIVE_INFINITY;
   }
 
   #start(query: Query, staleAfter: number): void {
@@ -93,7 +113,8 @@ export class QueryCache implements Queries {
       const end = (change: Partial<QueryResult<unknown>>) => {
         if (query.running !== controller) return;
         query.running = undefined;
-        query.freshUntil = this.#deps.now() + Math.max(staleAfter, minFreshMs);
+        if (change.error) query.version = undefined;
+        this.#keepFresh(query, Math.max(staleAfter, minFreshMs));
         query.result.update((result) => ({ ...result, error: undefined, ...change, loading: false }));
       };
       if (query.running === controller)
@@ -117,7 +138,7 @@ export class QueryCache implements Queries {
 
   #sweep(now: number): void {
     for (const [key, query] of this.#queries) {
-      if (now - query.usedAt < gcTimeMs || query.result.hasSubscribers) continue;
+      if (now - query.usedAt < gcTimeMs || query.version !== undefined || query.result.hasSubscribers) continue;
       query.running?.abort();
       this.#queries.delete(key);
     }

@@ -14,6 +14,7 @@ import type {
   User,
   VoiceState,
 } from "../model/types";
+import type { ListVersions } from "../query/lists";
 import type { LiveGuildFields } from "./live-tables";
 
 /** The types that only events carry (docs/api/protocol.md, "READY and GUILD_CREATE"). */
@@ -75,6 +76,8 @@ export interface Ready {
   user_settings: Settings;
   user_guild_settings: { entries: GuildSettings[] };
   users: User[];
+  list_versions?: ListVersions;
+  announcement?: { id: Id } | null;
   /** Only in a snapshot: the rows of the live tables, by name. */
   saved_tables?: Record<string, [string, unknown][]>;
 }

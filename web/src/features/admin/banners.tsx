@@ -3,7 +3,7 @@ import { saveSettings } from "../../core/actions";
 import { subscribe } from "../../core/event-bus";
 import { Cell } from "../../core/reactive";
 import { parseRoute, routePath } from "../../core/routes";
-import { serverStatus } from "../../core/server-status";
+import { refreshServerStatus, serverStatus } from "../../core/server-status";
 import { client } from "../../core/start";
 import { Button, IconButton } from "../../ui/button";
 import { Link } from "../../ui/link";
@@ -41,13 +41,13 @@ export function NoticeBanner() {
   const t = useStrings(adminEntryStrings);
   const notice = useValue(() => serverStatus().data?.notices?.[0], []);
   if (!notice) return null;
-  const reload = () => client.queries.invalidate("admin standing");
+  const hide = () => client.api.delete(`/users/@me/notices/${notice.id}`).then(refreshServerStatus, refreshServerStatus);
   return (
     <div className="strip admin-strip">
       <p>
         <b>{t.notice}</b> <bdi>{notice.text}</bdi>
       </p>
-      <Button kind="quiet" onClick={() => client.api.delete(`/users/@me/notices/${notice.id}`).then(reload, reload)}>
+      <Button kind="quiet" onClick={hide}>
         {t.hide}
       </Button>
     </div>

@@ -1,9 +1,10 @@
+import { listKey } from "../../core/query/lists";
 import { adminEntryStrings } from "strings/adminEntry";
 import { adminReasonsStrings } from "strings/adminReasons";
 import { subscribe } from "../../core/event-bus";
 import { addErrorMessages } from "../../core/i18n/error-messages";
 import { getStrings } from "../../core/i18n/strings";
-import { type ServerStatus, serverStatus } from "../../core/server-status";
+import { refreshServerStatus, type ServerStatus, serverStatus } from "../../core/server-status";
 import { client } from "../../core/start";
 import { lazy } from "../../ui/boundary";
 import { openDialog } from "../../ui/dialog-host";
@@ -24,9 +25,9 @@ subscribe({
   REPORT_UPDATE: () => client.queries.invalidate("admin"),
   ANNOUNCEMENT_UPDATE(news: Partial<ServerStatus>) {
     if ("pending_registrations" in news) client.queries.invalidate("admin /admin/registrations");
-    const known = serverStatus().data;
-    if (known) client.queries.set("admin standing", { ...known, ...news });
-    else client.queries.invalidate("admin standing");
+    const { data, loading } = serverStatus();
+    if (data && !loading) client.queries.set(listKey("server"), { ...data, ...news });
+    else refreshServerStatus();
   },
 });
 

@@ -1,3 +1,4 @@
+import { refreshServerStatus } from "../../core/server-status";
 import { adminStrings } from "strings/admin";
 import { ApiError } from "../../core/api/api";
 import type { PathsLike } from "../../core/api/route-types";
@@ -33,6 +34,7 @@ export async function mutate(run: () => Promise<unknown>): Promise<boolean> {
     return false;
   } finally {
     client.queries.invalidate("admin");
+    refreshServerStatus();
   }
 }
 

@@ -17,7 +17,7 @@ import { useValue } from "../../ui/value";
 import { excerpt } from "../markdown/excerpt";
 import { namesIn } from "../markdown/names";
 import { contribute, mount } from "../slots/slots";
-import { announce, dueCount, refreshReminders, withdraw } from "./reminders";
+import { announce, dueCount, refreshReminders, upcomingKey, withdraw } from "./reminders";
 import { bookmarkIdsKey, icons, inboxAnchor, isBookmarked, openTab, setBookmark } from "./state";
 
 const Inbox = lazy(async () => (await import("./inbox")).Inbox);
@@ -114,7 +114,7 @@ function refresh(): void {
 }
 const refreshCount = () => dueCount() > 0 && refreshReminders();
 subscribe({
-  READY: refresh,
+  READY: () => client.queries.invalidate(upcomingKey),
   SAVED_MESSAGE_CREATE: refresh,
   SAVED_MESSAGE_DELETE: refresh,
   REMINDER_CREATE: ({ id }: { id: Id }) => announce(id),

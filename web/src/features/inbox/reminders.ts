@@ -1,3 +1,4 @@
+import { listKey, listQuery } from "../../core/query/lists";
 import { noticeStrings } from "strings/notice";
 import { reminderEntryStrings } from "strings/reminderEntry";
 import { getStrings } from "../../core/i18n/strings";
@@ -12,13 +13,16 @@ import { namesIn } from "../markdown/names";
 const fetchDue = (signal?: AbortSignal) => client.api.get("/users/@me/reminders", {}, signal);
 const fetchUpcoming = (signal: AbortSignal) => client.api.get("/users/@me/reminders", { upcoming: true }, signal);
 
+/** It is invalidated with the due ones. */
+export const upcomingKey = `${listKey("reminders")}/upcoming`;
+
 /** Read these inside `useValue`. */
-export const dueReminders = () => client.queries.get("reminders/due", fetchDue);
-export const upcomingReminders = () => client.queries.get("reminders/upcoming", fetchUpcoming);
+export const dueReminders = () => listQuery("reminders", fetchDue);
+export const upcomingReminders = () => client.queries.get(upcomingKey, fetchUpcoming);
 
 export const dueCount = () => dueReminders().data?.length ?? 0;
 
-export const refreshReminders = () => client.queries.invalidate("reminders/");
+export const refreshReminders = () => client.queries.invalidate(listKey("reminders"));
 
 /** Its text in one line, with names for mentions. */
 export function textOfReminder({ type, text, guild_id, channel_id }: Reminder, maxLength?: number): string {

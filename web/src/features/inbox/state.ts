@@ -1,3 +1,4 @@
+import { listKey, listQuery } from "../../core/query/lists";
 import { inboxEntryStrings } from "strings/inboxEntry";
 import { getStrings } from "../../core/i18n/strings";
 import type { Id, Message } from "../../core/model/types";
@@ -26,13 +27,13 @@ export function leaveInbox(): void {
 /** It stays for when the inbox opens again. */
 export const openTab = new Cell<"mentions" | "unreads" | "bookmarks" | "reminders">("mentions");
 
-export const bookmarkIdsKey = "bookmark-ids";
+export const bookmarkIdsKey = listKey("saved_messages");
 
 /** Read it inside `useValue`. False until the ids have arrived. */
 export function isBookmarked(message: Id): boolean {
   const fetch = (signal: AbortSignal) => client.api.get("/users/@me/saved-messages/ids", {}, signal);
   // Every message asks, and events keep it fresh.
-  return client.queries.get(bookmarkIdsKey, fetch, Number.POSITIVE_INFINITY).data?.includes(message) ?? false;
+  return listQuery("saved_messages", fetch, Number.POSITIVE_INFINITY).data?.includes(message) ?? false;
 }
 
 /** Answers whether it worked. */

@@ -11,7 +11,7 @@ import { openDialog } from "../../ui/dialog-host";
 import { OptionCard } from "../../ui/option-card";
 import { useStrings } from "../../ui/strings";
 import { contribute, mount } from "../slots/slots";
-import { ownMoves } from "./by-token/moves";
+import { movesKey, ownMoves } from "./by-token/moves";
 import { importKey, importOf, isAdministrator, isImported, isOwner } from "./imported";
 import { dueNotice } from "./notice-choice";
 
@@ -39,7 +39,11 @@ const asked = new Set<Id>();
 
 subscribe({
   READY: () => client.queries.invalidate("moving/"),
-  GUILD_CREATE: ({ id }: { id: Id }) => client.queries.invalidate(importKey(id)),
+  GUILD_CREATE({ id }: { id: Id }) {
+    client.queries.invalidate(importKey(id));
+    // The move may have been started on another device.
+    if (isImported(id) && isOwner(id)) client.queries.invalidate(movesKey);
+  },
   GUILD_UPDATE: ({ id }: { id: Id }) => client.queries.invalidate(importKey(id)),
   MESSAGE_CREATE({ flags, guild_id: guild, channel_id: channel }: Message) {
     if (!guild || !(flags & bridgedFlag) || asked.has(channel)) return;

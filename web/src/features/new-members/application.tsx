@@ -1,3 +1,4 @@
+import { listKey } from "../../core/query/lists";
 import { useEffect, useState } from "react";
 import { newMemberStrings } from "strings/newMember";
 import { serverNow } from "../../core/clock";
@@ -24,7 +25,7 @@ import type { AppliedGuild } from "./types";
 /** For so long the server keeps a rejected application as it is. */
 const rejectionMs = 86_400_000;
 
-const refresh = () => client.queries.invalidate("join-requests/@me");
+const refresh = () => client.queries.invalidate(listKey("join_requests"));
 
 /** The guilds that the person has applied to, in the rail. */
 export function AppliedGuilds() {

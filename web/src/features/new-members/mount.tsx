@@ -1,3 +1,4 @@
+import { listKey } from "../../core/query/lists";
 import { newMemberMenuStrings } from "strings/newMemberMenu";
 import { newMemberReasonsStrings } from "strings/newMemberReasons";
 import { subscribe } from "../../core/event-bus";
@@ -32,7 +33,7 @@ const may = (guild: Id, all: bigint) => (store.permissions({ guild }) & all) ===
 
 function refreshRequests(d: { guild_id: Id; user_id?: Id; request?: JoinRequest }): void {
   const isOwn = (d.request ?? d).user_id === store.me.get()?.id;
-  queries.invalidate(`join-requests/${isOwn ? "@me" : d.guild_id}`);
+  queries.invalidate(isOwn ? listKey("join_requests") : `join-requests/${d.guild_id}`);
 }
 
 subscribe({

@@ -1,3 +1,4 @@
+import { listQuery } from "../../core/query/lists";
 import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -32,8 +33,8 @@ export const useWelcomeScreen = (guild: Id) => useSettings<WelcomeScreen>(guild,
 
 /** Events keep it fresh, so it is not asked for again by time. */
 export function appliedGuilds() {
-  return client.queries.get(
-    "join-requests/@me",
+  return listQuery(
+    "join_requests",
     (signal) => client.api.get("/users/@me/join-request-guilds", {}, signal) as Promise<AppliedGuild[]>,
     Number.POSITIVE_INFINITY,
   );

@@ -4,6 +4,7 @@ import { language } from "../../core/i18n/strings";
 import { type Id, MessageType } from "../../core/model/types";
 import { isPushOn } from "../../core/notifications/device";
 import { remember } from "../../core/notifications/worker-state";
+import { listVersions } from "../../core/query/lists";
 import { Computed } from "../../core/reactive";
 import { client } from "../../core/start";
 import { lazy } from "../../ui/boundary";
@@ -47,8 +48,8 @@ function tellWorker(): void {
 }
 
 async function checkSubscription(): Promise<void> {
-  if (!hasPush) return;
-  await renew();
+  if (!hasPush || !client.isSynced.get()) return;
+  await renew(listVersions.get()?.push);
   // Whoever has installed the app need not write first.
   if (matchMedia("(display-mode: standalone)").matches)
     await beginOffer(/^\/channels\/[^/]+\/\d/.test(location.pathname));

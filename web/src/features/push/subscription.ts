@@ -54,12 +54,22 @@ export async function unsubscribeLocally(): Promise<void> {
   await (await (await registration())?.pushManager.getSubscription())?.unsubscribe();
 }
 
-/** Keeps a wanted subscription alive, and finds out whether it is. */
-export const renew = () =>
+/** Whether READY has listed this browser's endpoint. After a new login it may still belong to the former one. */
+async function isListed(listed: readonly string[]): Promise<boolean> {
+  const subscription = await (await registration())?.pushManager.getSubscription();
+  if (!subscription || !client.hasLogin || isPushOn.get() === false) return false;
+  const digest = await crypto.subtle.digest("SHA-256", new TextEncoder().encode(subscription.endpoint));
+  const hex = Array.from(new Uint8Array(digest, 0, 6), (byte) => byte.toString(16).padStart(2, "0")).join("");
+  return listed.includes(hex);
+}
+
+/** Keeps a wanted subscription alive, and finds out whether it is. Without READY's hashes of endpoints, it asks the server. */
+export const renew = (listed?: readonly string[]) =>
   inTurn(async () => {
     const isWanted = localStorage.getItem(optInKey) === client.store.me.get()?.id;
-    if (isWanted && Notification.permission === "granted") return subscribe();
+    if (isWanted && Notification.permission === "granted") return listed && (await isListed(listed)) ? isPushOn.set(true) : subscribe();
+    const mayBeKnown = isPushOn.get() || listed?.length !== 0;
     isPushOn.set(false);
     // A push service may go on accepting pushes after the permission was revoked.
-    if (isWanted) await client.api.delete(path);
+    if (isWanted && mayBeKnown) await client.api.delete(path);
   });

@@ -4,7 +4,6 @@ import { otherServers, reloadOtherServers, remoteCount } from "../../core/accoun
 import { subscribe } from "../../core/event-bus";
 import { getStrings } from "../../core/i18n/strings";
 import { Computed } from "../../core/reactive";
-import { client } from "../../core/start";
 import { lazy } from "../../ui/boundary";
 import { contribute, mount } from "../slots/slots";
 import { homeUnread } from "./home-unread";
@@ -18,8 +17,6 @@ const RemotesPage = lazy(async () => (await import("./page")).RemotesPage);
 
 /** The home asks the remotes for ten minutes after each request. */
 const renewIntervalMs = 300_000;
-/** Thousands of clients get READY at once when a node has died. */
-const maxReadyDelayMs = 20_000;
 
 /** Another server can claim any number. */
 const maxTitleMentions = 999;
@@ -27,18 +24,8 @@ const maxTitleMentions = 999;
 const hasHome = () => Boolean(otherServers()?.data?.home);
 const hasRemotes = () => Boolean(otherServers()?.data?.remotes.length);
 
-/** The first READY starts the query by itself. */
-let wasSynced = client.isSynced.get();
-
 subscribe({
   USER_REMOTES_UPDATE: ({ home }) => (home ? homeUnread.set(home) : reloadOtherServers()),
-  READY() {
-    if (wasSynced) setTimeout(reloadOtherServers, Math.random() * maxReadyDelayMs);
-    wasSynced = true;
-  },
-  LOGGED_OUT() {
-    wasSynced = false;
-  },
 });
 
 function refresh(): void {

@@ -77,7 +77,6 @@ contribute("add-menu", ({ channel }) => [
 contribute("own-menu", () => [{ label: getStrings(scheduledEntryStrings).list, icon: "clock", run: showList }]);
 
 subscribe({
-  READY: refresh,
   SCHEDULED_MESSAGE_UPDATE: refresh,
   // A node that dies may not send that event.
   MESSAGE_CREATE: ({ author, flags }: Message) =>

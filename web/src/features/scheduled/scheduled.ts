@@ -1,3 +1,4 @@
+import { listKey, listQuery } from "../../core/query/lists";
 import type { Attachment, Id } from "../../core/model/types";
 import { client } from "../../core/start";
 
@@ -16,12 +17,11 @@ export interface Scheduled {
 }
 
 export const path = "/users/@me/scheduled-messages";
-const key = "scheduled-messages";
 
 /** Read both inside `useValue`. */
 export const allScheduled = () =>
-  client.queries.get(key, (signal) => client.api.get(path, {}, signal) as Promise<Scheduled[]>);
+  listQuery("scheduled_messages", (signal) => client.api.get(path, {}, signal) as Promise<Scheduled[]>);
 export const scheduledIn = (channel: Id) =>
   allScheduled().data?.filter(({ scheduled_message }) => scheduled_message.channel_id === channel) ?? [];
 
-export const refresh = () => client.queries.invalidate(key);
+export const refresh = () => client.queries.invalidate(listKey("scheduled_messages"));

@@ -8,6 +8,8 @@ public struct ReadyParts: Sendable {
     public var readStates: [StoredReadState]
     /// The pending outbox entries, in id order, at most `Outbox.pageLimit`.
     public var outbox: [OutboxEntry]
+    /// See `ListVersions`.
+    package var listVersions: [UInt8]?
 
     public init(
         directMessages: [DirectMessage] = [], readStates: [StoredReadState] = [], outbox: [OutboxEntry] = []

@@ -17,6 +17,8 @@ public struct LoadedUser: Sendable {
     public var guildIDs: [GuildID]
     /// The pending outbox entries, in id order, at most `Outbox.pageLimit`.
     public var outbox: [OutboxEntry]
+    /// See `ListVersions`.
+    package var listVersions: [UInt8]?
 
     public init(
         user: User, relationships: [RelationshipSide] = [], directMessages: [DirectMessage] = [],
@@ -51,7 +53,7 @@ public struct UserLoading: Sendable {
             Statement(Users.Queries.batch, [.ids(ids)]),
             Relationships.statement(of: ids), DirectMessages.statement(of: ids, closed: true),
             ReadStates.marks(of: ids), Settings.statement(of: ids), Memberships.statement(of: ids),
-            Outbox.statement(of: ids, kind: outboxKind),
+            Outbox.statement(of: ids, kind: outboxKind), ListVersions.statement(of: ids),
         ]
         let answers = try await database.lookUp(statements + [PersonalTable.listing(ids)])
         let relationships = try answers[1].byWanted()
@@ -76,6 +78,7 @@ public struct UserLoading: Sendable {
         for (id, rows) in try answers[statements.count].byWanted() {
             loaded[id]?.entries = try PersonalTable.read(rows)
         }
+        for (id, versions) in try ListVersions.read(answers[7]) { loaded[id]?.listVersions = versions }
         return loaded
     }
 
@@ -93,7 +96,7 @@ public struct UserLoading: Sendable {
     public func readyParts(_ ids: [UserID], outboxKind: UInt8) async throws(StoreError) -> [UserID: ReadyParts] {
         let answers = try await database.lookUp([
             DirectMessages.statement(of: ids, closed: false),
-            Outbox.statement(of: ids, kind: outboxKind),
+            Outbox.statement(of: ids, kind: outboxKind), ListVersions.statement(of: ids),
         ])
         let directMessages = try answers[0].byWanted()
         let outbox = try answers[1].byWanted()
@@ -103,6 +106,7 @@ public struct UserLoading: Sendable {
                 directMessages: try (directMessages[id] ?? []).map(DirectMessages.columns.read),
                 outbox: try (outbox[id] ?? []).map(Outbox.columns.read))
         }
+        for (id, versions) in try ListVersions.read(answers[2]) { parts[id]?.listVersions = versions }
         return parts
     }
 }

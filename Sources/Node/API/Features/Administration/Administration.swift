@@ -56,14 +56,7 @@ public struct Administration: Feature {
                 "pending_registrations": .integer,
             ]
         ) { request in
-            let administers = try await isAdministrator(request)
-            let pending = administers ? try await approvals.store.count() : 0
-            return .json([
-                "administrator": .bool(administers), "pending_registrations": JSON(pending),
-                "can_create_guilds": .bool(try await GuildCreators(system.database).includes(request.caller.userID)),
-                "announcement": adminState[.announcement] ?? .null,
-                "notices": .array(try await notices.list(for: request.caller.userID)),
-            ])
+            .json(try await standing(of: request.caller.userID))
         }
         Route(.delete, "/users/@me/notices/{notice}", "Dismiss a notice", access: .person) { request in
             try await dismissNotice(request.id("notice"), for: request.caller.userID)
@@ -136,6 +129,23 @@ public struct Administration: Feature {
     }
 
     /// Asked at each request, so that a demotion holds at once on every node.
+    /// `ListVersions` has to cover all that this reads.
+    private func standing(of user: UserID) async throws -> JSON {
+        let administers = try await users.administrators().contains(user)
+        let pending = administers ? try await approvals.store.count() : 0
+        return [
+            "administrator": .bool(administers), "pending_registrations": JSON(pending),
+            "can_create_guilds": .bool(try await GuildCreators(system.database).includes(user)),
+            "announcement": adminState[.announcement] ?? .null, "notices": .array(try await notices.list(for: user)),
+        ]
+    }
+
+    /// After a failure, the client learns them with its next session.
+    func showRights(to user: UserID) async throws {
+        try await adminState.refresh()
+        try await services.publish(.announcementUpdate, standing(of: user), to: user)
+    }
+
     private func isAdministrator(_ request: APIRequest) async throws -> Bool {
         try await users.administrators().contains(request.caller.userID)
     }

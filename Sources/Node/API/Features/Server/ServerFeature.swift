@@ -15,12 +15,7 @@ public struct ServerFeature: Feature {
                 "limits": ["attachment_size": .integer, "attachments": .integer, "message_length": .integer],
             ]
         ) { request in
-            let uploads = services.multipart()
-            let limits: JSON = [
-                "attachment_size": JSON(uploads.fileBytes), "attachments": JSON(uploads.files),
-                "message_length": JSON(services.messageLength()),
-            ]
-            return .json(["url": .string(gatewayURL(for: request)), "limits": limits])
+            .json(["url": .string(gatewayURL(for: request)), "limits": limits])
         }
         Route(
             .get, "/gateway/bot", "Get the gateway's address for a bot", access: .bot,
@@ -40,6 +35,20 @@ public struct ServerFeature: Feature {
             ])
         }
         AbsentRoutes(services: services).routes
+    }
+
+    /// Makes HELLO's `server` (protocol 10.11).
+    package func info(with client: WebClient) -> @Sendable () -> JSON {
+        let files = JSON.array(client.entryFiles.map(JSON.string))
+        return { ["time": .string(Timestamp.now().iso8601), "limits": limits, "client": files] }
+    }
+
+    private var limits: JSON {
+        let uploads = services.multipart()
+        return [
+            "attachment_size": JSON(uploads.fileBytes), "attachments": JSON(uploads.files),
+            "message_length": JSON(services.messageLength()),
+        ]
     }
 
     private func gatewayURL(for request: APIRequest) -> String {

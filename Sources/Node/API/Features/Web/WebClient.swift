@@ -41,6 +41,13 @@ public struct WebClient: Sendable {
         files.keys.first { $0.hasPrefix(Self.hashedFiles + "text-") && $0.hasSuffix(".woff2") }
     }
 
+    /// The main script and stylesheet that the page names. Their hashes tell one build from another.
+    var entryFiles: [String] {
+        guard let page = files[Self.page]?.form(for: [:]) else { return [] }
+        let named = String(buffer: page.bytes).split(separator: "\"").filter { $0.hasPrefix(Self.hashedFiles) }
+        return [".js", ".css"].compactMap { suffix in named.first { $0.hasSuffix(suffix) }.map(String.init) }
+    }
+
     /// Whether the operator has put a `robots.txt` among its files, which goes before the node's own.
     func overrides(_ path: String) -> Bool { path == "/robots.txt" && files[path] != nil }
 

@@ -1,3 +1,4 @@
+import { listKey, listQuery } from "../../../core/query/lists";
 import type { Id } from "../../../core/model/types";
 import { client } from "../../../core/start";
 
@@ -49,11 +50,11 @@ export interface Preview {
   problems: string[];
 }
 
-export const movesKey = "moving/moves";
+export const movesKey = listKey("moves");
 
 /** The person's moves, until they dismiss them. To be read in a view. */
 export function ownMoves() {
-  return client.queries.get(movesKey, (signal) => client.api.get("/moves", {}, signal), 600_000);
+  return listQuery("moves", (signal) => client.api.get("/moves", {}, signal), 600_000);
 }
 
 function replaceMove(guild: Id, ...next: Move[]): void {
