@@ -21,3 +21,10 @@ def test_each_readable_channel_gives_its_newest_message(club, person):
     assert person().get(both) == []
     assert ada.get(path(*range(1, 51))) == []
     assert ada.refusal("GET", path(*range(1, 52))) == ada.refusal("GET", path("x")) == (400, 50035)
+
+
+def test_a_long_query_is_read_whole_or_refused(club):
+    sent = club.owner.send(club.channel, "last")
+    path = f"/channels/last-messages?{'x&' * 1999}channel_id={club.channel}"
+    assert [one["id"] for one in club.member.get(path)] == [sent["id"]]
+    assert club.member.refusal("GET", f"{path}&x") == (400, 50035)
