@@ -1,4 +1,3 @@
-import { followLists } from "./query/lists";
 import { knownHome } from "./account/known-home";
 import { remoteMentions } from "./account/remote-mentions";
 import { type AuthResponse, type Login, TokenRefresher } from "./account/token-refresher";
@@ -25,6 +24,7 @@ import { LocalDrafts } from "./outbox/local-drafts";
 import { LocalOutbox, type OutboxBroadcast } from "./outbox/local-outbox";
 import type { BackgroundServices } from "./page/background-services";
 import { firstPaint, markFirstPaint } from "./page/first-paint";
+import { followLists } from "./query/lists";
 import { queries } from "./query/shared";
 import { batch, Cell, Computed } from "./reactive";
 import { SideEffects } from "./side-effects";

@@ -1,5 +1,5 @@
-import { listKey } from "./query/lists";
 import type { Id, Invite } from "./model/types";
+import { listKey } from "./query/lists";
 import { routePath } from "./routes";
 import { client } from "./start";
 

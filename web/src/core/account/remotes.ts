@@ -1,5 +1,5 @@
-import { listKey, listQuery } from "../query/lists";
 import type { Id } from "../model/types";
+import { listKey, listQuery } from "../query/lists";
 import { client } from "../start";
 
 export interface RemoteGuild {

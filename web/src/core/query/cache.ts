@@ -95,7 +95,13 @@ export class QueryCache implements Queries {
     if (!query) {
       this.#sweep(now);
       // Only `get` has subscribers, and it brings the request.
-      query = { result: new Cell(initialResult), fetch: async () => {}, running: undefined, freshUntil: 0, usedAt: now };
+      query = {
+        result: new Cell(initialResult),
+        fetch: async () => {},
+        running: undefined,
+        freshUntil: 0,
+        usedAt: now,
+      };
       this.#queries.set(key, query);
     }
     return query;

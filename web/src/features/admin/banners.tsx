@@ -41,7 +41,8 @@ export function NoticeBanner() {
   const t = useStrings(adminEntryStrings);
   const notice = useValue(() => serverStatus().data?.notices?.[0], []);
   if (!notice) return null;
-  const hide = () => client.api.delete(`/users/@me/notices/${notice.id}`).then(refreshServerStatus, refreshServerStatus);
+  const hide = () =>
+    client.api.delete(`/users/@me/notices/${notice.id}`).then(refreshServerStatus, refreshServerStatus);
   return (
     <div className="strip admin-strip">
       <p>

@@ -1,9 +1,9 @@
-import { listKey } from "../../core/query/lists";
 import { adminEntryStrings } from "strings/adminEntry";
 import { adminReasonsStrings } from "strings/adminReasons";
 import { subscribe } from "../../core/event-bus";
 import { addErrorMessages } from "../../core/i18n/error-messages";
 import { getStrings } from "../../core/i18n/strings";
+import { listKey } from "../../core/query/lists";
 import { refreshServerStatus, type ServerStatus, serverStatus } from "../../core/server-status";
 import { client } from "../../core/start";
 import { lazy } from "../../ui/boundary";

@@ -1,9 +1,9 @@
-import { refreshServerStatus } from "../../core/server-status";
 import { adminStrings } from "strings/admin";
 import { ApiError } from "../../core/api/api";
 import type { PathsLike } from "../../core/api/route-types";
 import { errorMessage } from "../../core/i18n/error-messages";
 import { getStrings } from "../../core/i18n/strings";
+import { refreshServerStatus } from "../../core/server-status";
 import { client } from "../../core/start";
 import { useQuery } from "../../ui/query";
 import { toast } from "../../ui/toast";

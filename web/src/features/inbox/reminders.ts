@@ -1,8 +1,8 @@
-import { listKey, listQuery } from "../../core/query/lists";
 import { noticeStrings } from "strings/notice";
 import { reminderEntryStrings } from "strings/reminderEntry";
 import { getStrings } from "../../core/i18n/strings";
 import type { Id } from "../../core/model/types";
+import { listKey, listQuery } from "../../core/query/lists";
 import { type Reminder, reminderNotification, reminderPath, reminderTag } from "../../core/reminders";
 import { client } from "../../core/start";
 import { navigate } from "../../ui/router";

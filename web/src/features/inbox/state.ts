@@ -1,7 +1,7 @@
-import { listKey, listQuery } from "../../core/query/lists";
 import { inboxEntryStrings } from "strings/inboxEntry";
 import { getStrings } from "../../core/i18n/strings";
 import type { Id, Message } from "../../core/model/types";
+import { listKey, listQuery } from "../../core/query/lists";
 import { Cell } from "../../core/reactive";
 import { client } from "../../core/start";
 import type { Anchor } from "../../ui/popover";

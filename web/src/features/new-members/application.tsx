@@ -1,9 +1,9 @@
-import { listKey } from "../../core/query/lists";
 import { useEffect, useState } from "react";
 import { newMemberStrings } from "strings/newMember";
 import { serverNow } from "../../core/clock";
 import { formatDateTime } from "../../core/i18n/times";
 import { applicationPath } from "../../core/invites";
+import { listKey } from "../../core/query/lists";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { GuildIcon } from "../../ui/avatar";

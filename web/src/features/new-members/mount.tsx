@@ -1,4 +1,3 @@
-import { listKey } from "../../core/query/lists";
 import { newMemberMenuStrings } from "strings/newMemberMenu";
 import { newMemberReasonsStrings } from "strings/newMemberReasons";
 import { subscribe } from "../../core/event-bus";
@@ -6,6 +5,7 @@ import { addErrorMessages } from "../../core/i18n/error-messages";
 import { getStrings } from "../../core/i18n/strings";
 import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
+import { listKey } from "../../core/query/lists";
 import { client } from "../../core/start";
 import { lazy } from "../../ui/boundary";
 import { openDialog } from "../../ui/dialog-host";

@@ -1,6 +1,6 @@
-import { listQuery } from "../../core/query/lists";
 import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
+import { listQuery } from "../../core/query/lists";
 import { client } from "../../core/start";
 import { useQuery } from "../../ui/query";
 import type { AppliedGuild, JoinRequest, Onboarding, Screening, WelcomeScreen } from "./types";

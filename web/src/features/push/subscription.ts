@@ -67,7 +67,8 @@ async function isListed(listed: readonly string[]): Promise<boolean> {
 export const renew = (listed?: readonly string[]) =>
   inTurn(async () => {
     const isWanted = localStorage.getItem(optInKey) === client.store.me.get()?.id;
-    if (isWanted && Notification.permission === "granted") return listed && (await isListed(listed)) ? isPushOn.set(true) : subscribe();
+    if (isWanted && Notification.permission === "granted")
+      return listed && (await isListed(listed)) ? isPushOn.set(true) : subscribe();
     const mayBeKnown = isPushOn.get() || listed?.length !== 0;
     isPushOn.set(false);
     // A push service may go on accepting pushes after the permission was revoked.

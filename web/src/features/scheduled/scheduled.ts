@@ -1,5 +1,5 @@
-import { listKey, listQuery } from "../../core/query/lists";
 import type { Attachment, Id } from "../../core/model/types";
+import { listKey, listQuery } from "../../core/query/lists";
 import { client } from "../../core/start";
 
 /** docs/api/scheduling.md */

@@ -1,5 +1,5 @@
-import { listKey, listQuery } from "../../../core/query/lists";
 import type { Id } from "../../../core/model/types";
+import { listKey, listQuery } from "../../../core/query/lists";
 import { client } from "../../../core/start";
 
 export const checkedKinds = ["messages", "files", "pins", "channels", "threads", "overwrites"] as const;
