@@ -117,7 +117,8 @@ export class FluxClient implements Client {
     },
     onOpened: (channel) => {
       void this.#sideEffects.loadReceipts(channel);
-      // A new session knows no members of a large guild.
+      // A new session knows no members of a large guild. A hidden page asks for them with its next WATCH_ACK.
+      if (this.watch.isHidden.get()) return;
       this.#sideEffects.loadAuthors(channel, this.histories.get(channel)?.messages ?? []);
     },
   });
