@@ -124,10 +124,20 @@ test("a heartbeat that is not answered ends the connection; the session stays", 
   assert.deepEqual(line.deeds, [{ type: "close", code: 4000 }]);
 });
 
-test("after a sleep the line is tried at once, and given up soon", () => {
+test("after a sleep that no connection outlasts, a new one is opened at once", () => {
   const line = new Line();
   line.open();
   line.now += 3_600_000;
+  assert.deepEqual(line.take({ type: "timeout" }), [
+    { type: "close", code: 4000 },
+    { type: "connect", socket: 2, renew: false },
+  ]);
+});
+
+test("after a short sleep the line is tried at once, and given up soon", () => {
+  const line = new Line();
+  line.open();
+  line.now += 60_000;
   line.take({ type: "timeout" });
   assert.deepEqual([line.sent, line.pause], [[Op.heartbeat], 600]);
   assert.deepEqual([line.due(), line.pause], [[{ type: "openSpare", socket: 2 }], 3400]);

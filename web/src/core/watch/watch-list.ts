@@ -21,7 +21,8 @@ export interface WatchAck {
 export class WatchList {
   /** The last list that was sent, or undefined if it may have been lost. */
   #sent: readonly Id[] | undefined;
-  #initial: readonly Id[] = [];
+  /** The list of an IDENTIFY that has no answer yet. */
+  #initial: readonly Id[] | undefined;
   #state: "off" | "idle" | "pending" = "off";
   #nonce = 0;
   readonly #watched = new Map<Id, Subscription>();
@@ -48,13 +49,15 @@ export class WatchList {
     this.#isGranted = isGranted;
     this.#session = { isHeadKnown: true, isImplicit: true };
     this.#watched.clear();
-    this.#sent = this.#initial;
+    this.#sent = this.#initial ?? [];
+    this.#initial = undefined;
     this.#state = isGranted ? "idle" : "off";
     if (!isGranted) return;
     for (const id of this.#sent) this.#watched.set(id, { isHeadKnown: true });
   }
 
   resumed(): void {
+    this.#initial = undefined;
     if (this.#state !== "pending") return;
     this.#state = "idle";
     this.#sent = undefined;
@@ -63,8 +66,8 @@ export class WatchList {
   /** Returns the request that makes these the watched channels, if one is needed and may be sent now. */
   change(channels: readonly Id[]): { channels: readonly Id[]; nonce: string } | undefined {
     const sent = this.#sent;
-    if (this.#state !== "idle" || (sent?.length === channels.length && channels.every((id) => sent.includes(id))))
-      return undefined;
+    if (this.#initial || this.#state !== "idle") return undefined;
+    if (sent?.length === channels.length && channels.every((id) => sent.includes(id))) return undefined;
     this.#sent = channels;
     this.#state = "pending";
     this.#nonce += 1;
