@@ -110,14 +110,16 @@ function test(name: string, run: (pass: (ms: number) => void) => void | Promise<
   });
 }
 
-test("what is written offline goes out once each, in order, from two tabs", async () => {
+test("what is written offline goes out once each, in order, from two tabs", async (pass) => {
   const { storage, sender, state, all, outcomes, write } = browser(2);
   state.open = false;
   for (const tab of all) await tab.open(storage);
   write("a");
   await rest();
+  pass(1);
   write("b", 1);
   await rest();
+  pass(1);
   write("c");
   await rest();
   assert.deepEqual(
