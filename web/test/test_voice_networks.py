@@ -16,8 +16,8 @@ from support.media_line import MediaLine
 from support.nodes import Cluster, free_port, serve
 from support.people import CHROMIUM, FLAGS
 from support.webdriver import FirefoxWithSpeakers
-from test_voice_speech import hears_nothing_for_ten_seconds, speech
-from voices import button, gather, grows, guest, hears, hears_only_on_the_left, join, needs_guests, sees, share, stands_still, stats, total, uploaded_layers, watch
+from voices import (button, gather, grows, guest, hears, hears_nothing_for_ten_seconds, hears_only_on_the_left, join, needs_guests, sees, share,
+                    speech, stands_still, stats, total, uploaded_layers, watch)
 
 HOST, HOST_V6 = "10.77.0.1", "fd77::1"
 each_browser = pytest.mark.parametrize("browser", ["chromium", "firefox"])

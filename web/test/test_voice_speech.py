@@ -1,21 +1,14 @@
 """The default gate: its network against the makers' runtime, its figures on recordings, and in a call."""
 
-import json
-import subprocess
-
 import pytest
 from playwright.sync_api import expect
 from support.nodes import ROOT
 from support.people import CHROMIUM
 from support.themes import look
-from voices import button, gather, hears, join, stands_still, total
+from voices import button, gather, hears, hears_nothing_for_ten_seconds, join, speech
 
 DEFAULTS = dict.fromkeys(["autoSensitivity", "noiseSuppression", "echoCancellation", "autoGainControl"], True)
 MODEL = "**/speech-model-*.bin"
-
-
-def speech(*arguments):
-    return json.loads(subprocess.run([ROOT / "web/test/speech/run", *arguments], check=True, stdout=subprocess.PIPE).stdout)
 
 
 def test_the_network_computes_what_onnxruntime_does():
@@ -51,13 +44,6 @@ def two(server, playing, people):
     gather(ada, ben, **DEFAULTS)
     join(ben)
     return ada, ben
-
-
-def hears_nothing_for_ten_seconds(person):
-    stands_still(person)
-    energy, samples = total(person, "audio", "totalAudioEnergy"), total(person, "audio", "totalSamplesReceived")
-    person.until(lambda: total(person, "audio", "totalSamplesReceived") > samples + 10 * 48_000, True)
-    assert total(person, "audio", "totalAudioEnergy") - energy < 0.001
 
 
 @pytest.mark.parametrize("sound", ["typing"])

@@ -227,6 +227,18 @@ def stands_still(person: Person, kind: str = "audio", field: str = "totalAudioEn
     person.until(rests, True)
 
 
+def hears_nothing_for_ten_seconds(person: Person) -> None:
+    stands_still(person)
+    energy, samples = total(person, "audio", "totalAudioEnergy"), total(person, "audio", "totalSamplesReceived")
+    person.until(lambda: total(person, "audio", "totalSamplesReceived") > samples + 10 * 48_000, True)
+    assert total(person, "audio", "totalAudioEnergy") - energy < AUDIBLE
+
+
+def speech(*arguments) -> dict:
+    """Runs a command of speech/run."""
+    return json.loads(subprocess.run([ROOT / "web/test/speech/run", *arguments], check=True, stdout=subprocess.PIPE).stdout)
+
+
 def uploaded_layers(person: Person) -> list[str]:
     """The rids of the video layers of which frames are sent in the next two seconds."""
     before = {one["id"]: one.get("framesSent", 0) for one in stats(person, "outbound-rtp", "video")}
