@@ -56,7 +56,8 @@ export class Database {
       else store.delete(change.delete);
     }
     // A page that closes does not live to see the answers, without which nothing would be committed.
-    transaction.commit();
+    // But WebKit would commit the rest although it has refused a blob.
+    if (!changes.some((change) => "put" in change && change.put.bytes instanceof Blob)) transaction.commit();
     await new Promise<void>((done, failed) => {
       transaction.oncomplete = () => done();
       transaction.onabort = () => failed(transaction.error);
