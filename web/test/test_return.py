@@ -50,7 +50,7 @@ def took_one_trip(it: Scene, op: int) -> None:
 
 @pytest.mark.gate
 def test_a_page_that_slept_or_was_discarded_returns_in_one_trip(scene):
-    it = scene(LOSE_SESSION)
+    it = scene(LOSE_SESSION, service_workers="block")
     visit(it)
     sleep(it)
     took_one_trip(it, 6)
@@ -67,7 +67,7 @@ def test_a_page_that_slept_or_was_discarded_returns_in_one_trip(scene):
 
 
 def test_an_older_node_is_asked_step_by_step(scene):
-    it = scene(LOSE_SESSION + WITHOUT_PARTS)
+    it = scene(LOSE_SESSION + WITHOUT_PARTS, service_workers="block")
     visit(it)
     sleep(it)
     assert [one["op"] for one in it.sent if one["op"] in (2, 6)] == [6, 2]

@@ -99,7 +99,7 @@ def test_bots_limited_tokens_and_older_versions_get_ready_whole(club):
 
 
 def test_a_claim_has_a_limit(club):
-    assert Held().take(club.owner.connect(parts=Held().claim() | {"hashes": "é" * 4 * 4096}).ready)["guilds"]
+    assert Held().take(club.owner.connect(parts=Held().claim() | {"hashes": "é?????!" * 4096}).ready)["guilds"]
     for wrong in {"hashes": "a" * 8 * 4097}, {"hashes": []}, {"seed": None}:
         with pytest.raises(ConnectionClosed) as closed:
             club.owner.connect(parts=Held().claim() | wrong)
