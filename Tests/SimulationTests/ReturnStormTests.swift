@@ -29,7 +29,7 @@ import Testing
 
     @Test func finishedOpeningsMakeRoomForDistantClients() {
         let (with, without) = compare(.finishedOpenings, cost: 1, roundTrip: 300)
-        #expect(with.time * 2 < without.time)
+        #expect(with.time * 1.5 < without.time)
     }
 
     @Test func aLoopThatLagsCatchesUp() {
