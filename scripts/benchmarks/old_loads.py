@@ -3,7 +3,6 @@ import argparse
 import json
 import signal
 from collections import Counter
-from collections.abc import Sequence
 
 from benchmarks.large_guild import LargeGuild, Report, audit
 from benchmarks.old_copies import wait_until_calm
@@ -27,29 +26,27 @@ def failover(cluster: Cluster, options: argparse.Namespace, result: Report) -> N
     result |= runs.figures
 
 
-def restart(workshop: Workshop, runs: LargeGuild, groups: Sequence[range]) -> tuple[list[Report], dict[str, float]]:
-    """Kills the node under groups of silent people. Returns a report for each group, and the CPU seconds of all returns."""
+def restart(workshop: Workshop, runs: LargeGuild, skip: int, count: int) -> tuple[Report, dict[str, float]]:
+    """Kills the node under some silent people of the roster. Returns their report, and the CPU seconds of all returns."""
     cluster, node = runs.cluster, runs.cluster.nodes[0]
-    generators = [runs.start("community", runs.people, "--skip", str(group.start), "--sessions", str(len(group)), "--looking", "1", "--member-list",
-                             "--rate", "0", "--switch", "1e9", "--marks", "--loops", "1", "--duration", "400") for group in groups]
-    wait_for("the sessions", lambda: all(one.has_said("messages a second") for one in generators), 120)
+    generator = runs.start("community", runs.people, "--skip", str(skip), "--sessions", str(count), "--looking", "1", "--member-list",
+                           "--rate", "0", "--switch", "1e9", "--marks", "--loops", "1", "--duration", "400")
+    wait_for("the sessions", lambda: generator.has_said("messages a second"), 120)
     wait_until_calm(cluster)
-    runs.announce_kill(node, generators)
+    runs.announce_kill(node, [generator])
     # They stay away until the node has started and loaded the guild, which is no part of a return.
-    for generator in generators:
-        generator.process.send_signal(signal.SIGSTOP)
+    generator.process.send_signal(signal.SIGSTOP)
     node.end(signal.SIGKILL)
     node.start()
     workshop.moderator.get(workshop.path)
     wait_until_calm(cluster)
-    processes = {"nodes": [node.process.pid], "postgres": [cluster.postgres.pid], "generators": [one.process.pid for one in generators]}
+    processes = {"nodes": [node.process.pid], "postgres": [cluster.postgres.pid], "generators": [generator.process.pid]}
     before = {name: processor_seconds(group) for name, group in processes.items()}
-    for generator in generators:
-        generator.process.send_signal(signal.SIGCONT)
-    wait_for("the returns", lambda: all(one.has_said("all sessions are back") for one in generators), 240)
+    generator.process.send_signal(signal.SIGCONT)
+    wait_for("the returns", lambda: generator.has_said("all sessions are back"), 240)
     wait_until_calm(cluster)
     spent = {name: processor_seconds(group) - before[name] for name, group in processes.items()}
-    return runs.end(generators), spent
+    return runs.end([generator])[0], spent
 
 
 def returns(cluster: Cluster, options: argparse.Namespace, result: Report) -> None:
@@ -58,13 +55,13 @@ def returns(cluster: Cluster, options: argparse.Namespace, result: Report) -> No
     people = sign_in_members(workshop, total=options.online or 500)
     regular = people[0] | {"user_id": workshop.regular.id, "username": "regular", "access_token": workshop.regular.token}
     with LargeGuild(cluster, str(write_roster(workshop, [regular, *people], 1)), 0, [], options.flux_bench, browsers=True) as runs:
-        # In a crowd the member list changes, so the bytes are counted without one.
-        alone, _ = restart(workshop, runs, [range(1), range(1, 2)])
-        crowd, spent = restart(workshop, runs, [range(1, len(people) + 1)])
-    audit(alone + crowd)
+        # Anybody else's return would change the member list.
+        alone = [restart(workshop, runs, skip, 1)[0] for skip in range(2)]
+        crowd, spent = restart(workshop, runs, 1, len(people))
+    audit([*alone, crowd])
     result |= {"bytes": {name: report["counters"]["bytes_after_mark"] for name, report in zip(("every_guild", "ordinary"), alone)},
                "cpu_ms": {name: seconds * 1e3 / len(people) for name, seconds in spent.items()},
-               "violations": sum((Counter(report["violations"]) for report in alone + crowd), Counter())}
+               "violations": sum((Counter(report["violations"]) for report in [*alone, crowd]), Counter())}
 
 
 def pages(cluster: Cluster, options: argparse.Namespace, result: Report) -> None:
