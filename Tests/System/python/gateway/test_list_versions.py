@@ -65,11 +65,11 @@ def test_each_change_makes_another_version(cluster, club):
 def test_a_list_with_a_row_is_not_called_empty(cluster, club, name, table, row):
     ben = club.member
     assert versions(ben) == EMPTY
-    sql(cluster, f"INSERT INTO {table} {row.replace('ME', ben.id).replace('GUILD', club.guild)}")
+    sql(cluster.database, f"INSERT INTO {table} {row.replace('ME', ben.id).replace('GUILD', club.guild)}")
     try:
         assert versions(ben) == EMPTY | {name: [hashlib.sha256(b"endpoint").hexdigest()[:12]] if name == "push" else None}
     finally:
-        sql(cluster, f"DELETE FROM {table} WHERE user_id = {ben.id}")
+        sql(cluster.database, f"DELETE FROM {table} WHERE user_id = {ben.id}")
 
 
 def test_ready_has_the_announcement(cluster, person):
