@@ -34,7 +34,13 @@ class Tab {
       console: { error: report, warn: report },
       location: this.location,
       navigator: { onLine: true, languages: ["en"] },
-      document: { hidden: false, hasFocus: () => true, addEventListener() {}, querySelector: () => null },
+      document: {
+        hidden: false,
+        head: { innerHTML: "" },
+        hasFocus: () => true,
+        addEventListener() {},
+        querySelector: () => null,
+      },
       addEventListener() {},
       localStorage: {
         getItem: (key) => stored.get(key) ?? null,
