@@ -88,6 +88,7 @@ struct LaneStatementsTests {
         try await withDatabase { database in
             try await database.insert([rich])
             let statements = [
+                Statement.setReadState(ofAuthor: rich),
                 LaneStatements.updateMessages([MessageRow(rich)]),
                 LaneStatements.deleteMessages([MessageDeletion(channelID: channelID, messageID: rich.id, seq: 4)]),
                 LaneStatements.clearReactions([.init(channelID: channelID, messageID: rich.id, emoji: nil)]),

@@ -136,7 +136,8 @@ extension Statement {
             """
             INSERT INTO read_states AS r (user_id, channel_id, last_message_id, mention_count, version, rewound_at)
             SELECT user_id, channel_id, max(message_id), min(mention_count), max(version), max(rewound_at)
-            FROM unnest($1, $2, $3, $4, $5, $6) AS mark (user_id, channel_id, message_id, mention_count, version, rewound_at)
+            FROM unnest(\(PreparedQuery.unsized("$1")), $2, $3, $4, $5, $6)
+                AS mark (user_id, channel_id, message_id, mention_count, version, rewound_at)
             GROUP BY 1, 2 HAVING (SELECT is_deleted_person(is_bot, username) FROM users WHERE id = user_id) IS NOT TRUE ORDER BY 1, 2
             ON CONFLICT (user_id, channel_id) DO UPDATE SET
                 last_message_id = greatest(excluded.last_message_id, CASE WHEN excluded.rewound_at <= r.rewound_at THEN r.last_message_id END),
