@@ -275,6 +275,7 @@ import Testing
         _ = target.register(moved, to: key)
         target.watching.restore(try reader.value(), into: try #require(moved.watchList))
         #expect(moved.watchList?.state == list.state && list.rules.count == 1)
-        #expect(target.watching.recounts.take().map(\.question.readUpTo) == [MessageID(1)])
+        // It may have followed a retraction, so it asks for the stored mark.
+        #expect(target.watching.recounts.take().map(\.question.readUpTo) == [nil])
     }
 }
