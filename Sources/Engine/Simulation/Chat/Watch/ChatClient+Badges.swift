@@ -58,7 +58,20 @@ extension ChatClient {
             badge.readMark = body["manual"] == true ? id : max(id, badge.readMark)
             badge.mentions = 0
             badge.wasAcknowledged = true
+            checkAcks(before: event, in: channel, watch)
         }
+    }
+
+    /// Checks that no stored ack was skipped. The final audit would seldom notice, because the channel's next ack hides the gap.
+    private func checkAcks(before event: StreamEvent, in channel: ChannelID, _ watch: ClientWatch) {
+        watch.lastAck?.since.insert(channel)
+        guard case .headAndVersion(let head, _)? = event.mark,
+            let last = exchange(&watch.lastAck, with: (head.sequence, []))
+        else { return }
+        let skipped = world.messages.readMarks[userID]?.filter {
+            $0.value.version > last.version && $0.value.version < head.sequence && !last.since.contains($0.key)
+        }
+        if let id = skipped?.keys.min() { violate("I12: channel \(id): is not sent a stored ack") }
     }
 
     /// A channel has come into view.

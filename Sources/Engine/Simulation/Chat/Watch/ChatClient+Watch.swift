@@ -39,6 +39,7 @@ extension ChatClient {
     func beginWatching(_ snapshot: ReadySnapshot) {
         guard let watch else { return }
         (watch.watched, watch.requests, watch.lastMessages) = (watch.wanted, [:], [:])
+        watch.lastAck = nil
         for guild in world.guilds {
             watch.roles[guild.id] = snapshot.guilds[guild.id]?.roles
             for channel in guild.channels {

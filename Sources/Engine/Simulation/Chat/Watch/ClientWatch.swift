@@ -33,6 +33,8 @@ final class ClientWatch {
     var roles: [GuildID: [RoleID]] = [:]
     /// The decision of each guild's last message that came. Forgotten when access changes.
     var lastMessages: [GuildID: Int] = [:]
+    /// The version of the session's last numbered ack, and the channels of the acks that have come without a number since.
+    var lastAck: (version: Int64, since: Set<ChannelID>)?
 
     init(_ number: Int, guilds: [ChatGuild]) {
         let guild = guilds[number % guilds.count]
