@@ -26,7 +26,10 @@ const closeOutdated = () => quietly(closeNotifications(isOutdated));
 const closeDeleted = (ids: readonly Id[]) =>
   quietly(closeNotifications((shown) => ids.includes(messageOf(shown) ?? "")));
 
+let lastCount: number | undefined;
+
 function setBadge(count: number): void {
+  lastCount = count;
   quietly(navigator.setAppBadge?.(count));
   // While the page is hidden, the worker adds the pushed mentions to this count.
   if (!document.hidden || count === 0) quietly(remember("badge", count));
@@ -63,7 +66,8 @@ client.notifications.preferences.subscribe(tellWorker);
 navigator.serviceWorker?.addEventListener("message", ({ data, ports }) => {
   if (data?.pushed) ports[0]?.postMessage(adviceOn(data.pushed.channel_id, data.pushed.message_id));
 });
-badge.subscribe(() => client.isSynced.get() && setBadge(badge.get()));
+// This is called for each channel that changes, even if the sum stays. Thousands of writes to the cache would freeze the page.
+badge.subscribe(() => client.isSynced.get() && badge.get() !== lastCount && setBadge(badge.get()));
 client.isSynced.subscribe(catchUp);
 document.addEventListener("visibilitychange", () => {
   if (document.hidden) return;
