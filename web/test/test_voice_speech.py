@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 from support.nodes import ROOT
 from support.people import CHROMIUM
 from support.themes import look
-from voices import button, gather, hears, hears_nothing_for_ten_seconds, join, speech
+from voices import button, gather, hears, hears_nothing_for_ten_seconds, join, room, speech
 
 DEFAULTS = dict.fromkeys(["autoSensitivity", "noiseSuppression", "echoCancellation", "autoGainControl"], True)
 MODEL = "**/speech-model-*.bin"
@@ -74,6 +74,8 @@ def test_speech_is_sent_unless_muted(two, missing):
     if missing != "worklet":
         expect(hint).to_be_visible()
     if missing == "nothing":
+        box = hint.bounding_box()
+        assert box["y"] + box["height"] <= room(ada).bounding_box()["y"]
         look(ada, "voice-muted-hint")
     # The server withholds a muted voice too, so this looks at what leaves the page.
     ada.until(lambda: ada.page.evaluate("async () => (await stats('media-source', 'audio'))[0].audioLevel"), 0)
