@@ -58,7 +58,8 @@ function focusNear(position: Position, byKeyboard: boolean): void {
     const control = neighbour?.matches(controls) ? neighbour : neighbour?.querySelector(controls);
     if (control instanceof HTMLElement && isLost()) control.focus({ preventScroll: true });
   }
-  const container = position[index]?.element;
+  // An emptied container would show its focus ring as a stray line.
+  const container = position.find(({ element }) => element.offsetHeight > 0)?.element;
   if (!container || !isLost()) return;
   if (!container.matches(`[tabindex], ${focusable}`)) {
     container.tabIndex = -1;
