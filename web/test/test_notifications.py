@@ -84,6 +84,7 @@ def test_one_button_turns_notifications_on_and_a_test_says_what_is_wrong(server,
     assert page.evaluate("asked")
     offer.press("Enter")
     expect(offer).to_be_hidden()
+    expect(page.get_by_role("main")).to_be_focused()
 
     read = {"type": "message", "channel_id": direct, "message_id": ben.stored(direct)[0]["id"], "text": "on screen", "app_badge": 1}
     assert ben.context.service_workers[0].evaluate(DISPATCH, ["push", {"push": read}]) == [[], None]
@@ -145,6 +146,66 @@ def test_a_closed_app_shows_replies_and_marks_as_read(server, people):
     [[title, _, address, _]], _ = dispatch("notificationclick", action="reply", reply="kept", notification={"data": "/channels/@me/1/2"})
     assert "nicht gesendet" in title
     expect(ben.go(address).get_by_role("dialog")).to_contain_text("kept")
+
+    ben.page.goto(PLAIN)
+    ben.line.cut()
+    [[_, _, address, _]], _ = dispatch("notificationclick", action="reply", reply="in a tunnel", notification={"data": path})
+    ben.line.mend()
+    expect(ben.go(address).locator(".composer textarea")).to_have_value("in a tunnel")
+    assert ben.page.url.endswith(direct)
+
+
+def test_the_badge_is_set_only_when_it_changes(server, people):
+    ada, ben, direct = meet(server, people, "window.badges = []; navigator.setAppBadge = async (count) => { badges.push(count) }")
+    guild = ben.call("POST", "/guilds", {"name": "Plots"})["id"]
+    page = ben.go("/settings")
+
+    def receive(count):
+        ada.call("POST", f"/channels/{direct}/messages", {"content": "hello"})
+        ben.until(lambda: page.evaluate("badges.at(-1)"), count)
+        return page.evaluate("badges.splice(0)")
+
+    receive(1)
+    for name in "beans", "peas":
+        ben.call("POST", f"/guilds/{guild}/channels", {"name": name})
+    assert receive(2) == [2]
+
+
+def test_a_notification_does_not_wait_for_a_dead_connection(server, people):
+    ada, ben, direct = meet(server, people, permissions=["notifications"])
+    ben.page.goto(PLAIN)
+    show = """(push) => new Promise((shown) => {
+      registration.showNotification = async (title, options) => {
+        await ServiceWorkerRegistration.prototype.showNotification.call(registration, title, options);
+        shown(options.icon?.split(";")[0]);
+      };
+      dispatchEvent(Object.assign(new Event("push"), { data: { json: () => push }, waitUntil() {} }));
+    })"""
+    worker, push = ben.context.service_workers[0], {"type": "message", "channel_id": direct, "message_id": "2", "text": "hello"}
+    ben.until(lambda: worker.evaluate(show, push), "data:image/png")
+    ben.line.stall()
+    for more in {}, {"call": "ringing"}:
+        assert worker.evaluate(show, push | more | {"author_id": "3", "author_avatar": "unseen"}) is None
+    ben.line.flow()
+
+
+@pytest.mark.parametrize("earlier, badge", [(0, 0), (1, None)])
+def test_a_declined_call_is_read_unless_more_is_unread(server, people, earlier, badge):
+    ada, ben, direct = meet(server, people)
+    path = f"/channels/@me/{direct}"
+    ben.page.goto(PLAIN)
+    ada.call("POST", "/users/@me/channels", {"recipient_id": ben.call("GET", "/users/@me")["id"]})
+    if earlier:
+        ada.call("POST", f"/channels/{direct}/messages", {"content": "hello"})
+
+    def unread():
+        return ben.call("GET", "/users/@me/push?badge_without=1")["app_badge"]
+
+    ada.go(path).get_by_role("button", name="Start a call").click()
+    ben.until(unread, earlier + 1)
+    event = {"action": "decline", "notification": {"data": path}}
+    assert ben.context.service_workers[0].evaluate(DISPATCH, ["notificationclick", event]) == [[], badge]
+    ben.until(unread, 2 * earlier)
 
 
 def test_the_app_has_the_servers_name_and_takes_shares(server, people):

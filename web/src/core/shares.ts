@@ -2,6 +2,8 @@
 export interface Share {
   readonly text: string;
   readonly files: readonly File[];
+  /** Where a reply that could not be sent belongs. */
+  readonly channel: string;
 }
 
 /** The manifest's `share_target`. Each share is shown at an address below it. */
@@ -27,7 +29,9 @@ export async function readShare(address: string): Promise<Share | null> {
   // Apps often repeat the title or the link in the text.
   const own = [...parts].filter((part, _, all) => !all.some((other) => other !== part && other.includes(part)));
   const files = form.getAll("files").filter((file): file is File => file instanceof File && file.name !== "");
-  return { text: own.join("\n"), files };
+  // Any site can post a share, so that never chooses its channel.
+  const channel = address.startsWith(`${sharePath}/reply-`) ? form.get("channel") : null;
+  return { text: own.join("\n"), files, channel: `${channel ?? ""}` };
 }
 
 export async function deleteShare(address: string): Promise<void> {

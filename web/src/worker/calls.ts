@@ -1,6 +1,5 @@
 import { callTag, callWords } from "../core/call-notifications";
-import { statusIcon } from "../core/notifications/wording";
-import { request } from "./api";
+import { showNotification } from "./show";
 
 declare const self: ServiceWorkerGlobalScope;
 
@@ -14,29 +13,28 @@ export async function showCall(title: string, icon: string, channel: string, sta
   const t = callWords();
   const { registration } = self;
   const tag = callTag(channel);
-  const options = { icon, badge: statusIcon, tag, data: `/channels/@me/${channel}` };
+  const options = { icon, tag, data: `/channels/@me/${channel}` };
   if (state === "ringing") {
     const actions = [
       { action: "answer", title: t.answer },
       { action: "decline", title: t.decline },
     ];
     const ring = { ...options, body: t.incoming, actions, renotify: true, requireInteraction: true };
-    return registration.showNotification(title, ring);
+    return showNotification(title, ring);
   }
-  if (state === "missed") return registration.showNotification(title, { ...options, body: t.missed, silent: true });
+  if (state === "missed") return showNotification(title, { ...options, body: t.missed, silent: true });
   // Browsers want each push to leave something on screen, so the notification stays unless the person has dealt with it here.
   const pages = await self.clients.matchAll({ type: "window" });
   const isDone =
     pages.some((page) => page.visibilityState === "visible") ||
     (await registration.getNotifications({ tag })).length === 0;
-  await registration.showNotification(title, { ...options, body: t.stopped, silent: true });
+  await showNotification(title, { ...options, body: t.stopped, silent: true });
   if (isDone) for (const shown of await registration.getNotifications({ tag })) shown.close();
 }
 
-/** Does what a ring's button says. The promise keeps the worker alive meanwhile. */
-export function actOnCall(action: "answer" | "decline", path: string): Promise<unknown> {
+/** Waits for a page to join the call. The promise keeps the worker alive meanwhile. */
+export function answer(path: string): Promise<void> {
   const channel = path.split("/")[3];
-  if (action === "decline") return request("POST", `/channels/${channel}/call/stop-ringing`, {});
   const until = Date.now() + answerMs;
   return new Promise<void>((done) => {
     setTimeout(done, answerMs);

@@ -1,16 +1,10 @@
 import { type Language, language, loadLanguage } from "../core/i18n/strings";
 import { now } from "../core/i18n/times";
-import {
-  messageActions,
-  notificationTitle,
-  type Phrase,
-  pushBody,
-  pushWords,
-  statusIcon,
-} from "../core/notifications/wording";
+import { messageActions, notificationTitle, type Phrase, pushBody, pushWords } from "../core/notifications/wording";
 import { type Advice, recall, remember, testShown } from "../core/notifications/worker-state";
 import { type Reminder, reminderNotification } from "../core/reminders";
 import { showCall } from "./calls";
+import { showNotification } from "./show";
 
 declare const self: ServiceWorkerGlobalScope;
 
@@ -135,5 +129,5 @@ async function replace(title: string, options: NotificationOptions): Promise<voi
   // Safari is reported to ignore the tag. Chromium's `close` could overtake the new notification, and end that too.
   if (!("renotify" in Notification.prototype)) for (const shown of former) shown.close();
   const alert = isRepeat ? { silent: true } : { renotify: true };
-  await self.registration.showNotification(title, { ...options, ...alert, badge: statusIcon });
+  await showNotification(title, { ...options, ...alert });
 }

@@ -1,8 +1,8 @@
 import { answeredQuestion } from "../core/call-notifications";
 import { saveShare, sharePath } from "../core/shares";
 import { keepLoggedIn } from "./api";
-import { actOnCall, tellAnswered } from "./calls";
-import { markRead, reply } from "./message-actions";
+import { answer, tellAnswered } from "./calls";
+import { decline, markRead, reply } from "./message-actions";
 import { receivePush } from "./pushes";
 import { resubscribe } from "./resubscribe";
 
@@ -46,8 +46,9 @@ self.addEventListener("notificationclick", (event) => {
   const typed = (event as { reply?: string | null }).reply?.trim();
   if (action === "reply" && typed) return event.waitUntil(reply(path, typed));
   if (action === "read") return event.waitUntil(markRead(path));
-  if (action === "answer" || action === "decline") event.waitUntil(actOnCall(action, path));
-  if (action !== "decline") event.waitUntil(open(path));
+  if (action === "decline") return event.waitUntil(decline(path));
+  if (action === "answer") event.waitUntil(answer(path));
+  event.waitUntil(open(path));
 });
 
 self.addEventListener("push", (event) =>

@@ -35,32 +35,31 @@ export function ShareScreen({ address, home }: Slots["screen"]) {
     [typed, now, share],
   );
   useEffect(() => {
+    let isCurrent = true;
     const show = (read: Share | null) => {
+      if (!isCurrent) return;
+      if (read && client.store.channels.peek(read.channel) && mayPost(read.channel, read))
+        return moveToDraft(address, read, read.channel);
       if (read?.text || read?.files.length) return setShare(read);
       toast(getStrings(shareTargetStrings).gone);
       navigate(home, true);
     };
     readShare(address).then(show, () => show(null));
+    return () => {
+      isCurrent = false;
+    };
   }, [address, home]);
   if (!share) return null;
 
-  const leave = (path: string) => {
-    navigate(path, true);
-    deleteShare(address).catch(() => {});
-  };
   const choose = (target: Target) =>
-    tryOrToast(t.failed, async () => {
-      const channel = target.kind === "person" ? await openDirectChannel(target.user.id) : target.key;
-      const draft = client.drafts.get(channel);
-      client.drafts.set(channel, { ...draft, content: [draft.content, share.text].filter(Boolean).join("\n") });
-      if (share.files.length > 0) waiting.set({ channel, files: share.files });
-      leave(routePath({ at: "channel", guild: client.store.channels.peek(channel)?.guild_id ?? null, channel }));
-    });
+    tryOrToast(t.failed, async () =>
+      moveToDraft(address, share, target.kind === "person" ? await openDirectChannel(target.user.id) : target.key),
+    );
   return (
     <Dialog
       title={t.title}
       className="forward"
-      onClose={() => leave(home)}
+      onClose={() => leave(address, home)}
       onSubmit={() => void (found[0] && choose(found[0]))}
     >
       <blockquote className="dialog-quote" dir="auto">
@@ -80,7 +79,7 @@ export function ShareScreen({ address, home }: Slots["screen"]) {
         {found.length === 0 && <p>{common.none}</p>}
       </div>
       <div className="answers">
-        <Button kind="plain" onClick={() => leave(home)}>
+        <Button kind="plain" onClick={() => leave(address, home)}>
           {common.cancel}
         </Button>
       </div>
@@ -88,10 +87,25 @@ export function ShareScreen({ address, home }: Slots["screen"]) {
   );
 }
 
-function accepts(target: Target, { files }: Share): boolean {
-  if (target.kind !== "channel") return target.kind === "person";
+function leave(address: string, path: string): void {
+  navigate(path, true);
+  deleteShare(address).catch(() => {});
+}
+
+function moveToDraft(address: string, { text, files }: Share, channel: Id): void {
+  const draft = client.drafts.get(channel);
+  client.drafts.set(channel, { ...draft, content: [draft.content, text].filter(Boolean).join("\n") });
+  if (files.length > 0) waiting.set({ channel, files });
+  leave(address, routePath({ at: "channel", guild: client.store.channels.peek(channel)?.guild_id ?? null, channel }));
+}
+
+function accepts(target: Target, share: Share): boolean {
+  return target.kind === "channel" ? !isForum(target.channel) && mayPost(target.key, share) : target.kind === "person";
+}
+
+function mayPost(channel: Id, { files }: Share): boolean {
   const needed = Permission.sendMessages | (files.length > 0 ? Permission.attachFiles : 0n);
-  return !isForum(target.channel) && (client.store.permissions({ channel: target.key }) & needed) === needed;
+  return (client.store.permissions({ channel }) & needed) === needed;
 }
 
 /** Gives the files to the composer's picker, so that they meet the same checks as any others. */
