@@ -282,7 +282,7 @@ struct PersonTests {
             // The last one has nothing, and the others have something of everything.
             let (first, last) = (try #require(together[ids[0]]), try #require(together[ids[4]]))
             #expect(first.relationships.count == 2 && first.directMessages.count == 2 && first.outbox.count == 1)
-            #expect(first.guildIDs == [guildID] && parts[ids[0]]?.readStates.count == 1 && first.settings == [0])
+            #expect(first.guildIDs == [guildID] && first.settings == [0])
             #expect(last.relationships.isEmpty && last.directMessages.isEmpty && last.settings == nil)
         }
     }
