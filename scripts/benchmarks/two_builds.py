@@ -86,7 +86,8 @@ def measure(row: Row, build: str, options: argparse.Namespace, logs: Path) -> tu
     logs.mkdir(parents=True)
     words = [*command(row.script, build, options, logs), *(row.tiny_arguments if options.tiny else row.arguments).split(), "--json"]
     with (logs / "stderr.txt").open("w") as text, (logs / "report.json").open("w") as output:
-        status = subprocess.call(words, stdin=subprocess.DEVNULL, stdout=output, stderr=text)
+        # On Ctrl-C, `subprocess.call` would kill the script before it has stopped its nodes.
+        status = subprocess.Popen(words, stdin=subprocess.DEVNULL, stdout=output, stderr=text).wait()
     try:
         # An installer may print before the report.
         report = json.loads((logs / "report.json").read_text().splitlines()[-1])
@@ -137,7 +138,7 @@ def main(words: Sequence[str]) -> int:
     builds = [options.only] if options.only else list(BUILDS)
     if any(ROWS[name].script == "measure-large" for name in options.rows):
         for build in dict.fromkeys(["former", *builds]):
-            if status := subprocess.call([*command("measure-large", build, options, logs / build), "--json", "--runs", "0"]):
+            if status := subprocess.Popen([*command("measure-large", build, options, logs / build), "--json", "--runs", "0"]).wait():
                 return status
     results: dict[str, dict[str, list[float]]] = {}
     for turn in range(1, options.rounds + 1):
