@@ -134,6 +134,19 @@ test("after a sleep that no connection outlasts, a new one is opened at once", (
   ]);
 });
 
+test("after a long sleep HELLO has to come soon, but READY need not", () => {
+  for (const hasHello of [false, true]) {
+    const line = new Line();
+    line.open();
+    line.now += 3_600_000;
+    line.take({ type: "timeout" });
+    if (hasHello) line.payload(Op.hello, { d: { heartbeat_interval: 40_000 } });
+    line.now += 4000;
+    line.take({ type: "timeout" });
+    assert.equal(line.connection.state.at, hasHello ? "opening" : "waiting");
+  }
+});
+
 test("after a short sleep the line is tried at once, and given up soon", () => {
   const line = new Line();
   line.open();

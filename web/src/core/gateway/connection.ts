@@ -250,8 +250,12 @@ export class Connection {
     const { at } = this.#state;
     // The server has closed a connection that has left out a whole heartbeat.
     const isDead = at === "open" && now > this.#heartbeat.at + this.#heartbeat.every;
-    if (isDead || at === "waiting" || (at === "opening" && !this.#heartbeat.every && now >= this.#helloBy))
-      return [...this.#close({ at: "idle" }, resumableCloseCode), ...this.#connect(now)];
+    if (isDead || at === "waiting" || (at === "opening" && !this.#heartbeat.every && now >= this.#helloBy)) {
+      const actions = [...this.#close({ at: "idle" }, resumableCloseCode), ...this.#connect(now)];
+      // The network may not be up yet, so HELLO gets no longer than an ack would.
+      if (isDead) this.#heartbeat.answerBy = now + wakeTimeoutMs;
+      return actions;
+    }
     if (at !== "open") return [];
     const spareAt = now + Math.max(spareAfterMs, 2 * this.#roundTripMs);
     if (!this.#spare) this.#spareAt = Math.max(now, Math.min(this.#spareAt, spareAt));
