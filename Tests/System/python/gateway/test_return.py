@@ -51,6 +51,7 @@ def come_back(client, held, session="gone"):
 @pytest.mark.quick
 def test_only_what_differs_is_sent(cluster, club):
     held = Held()
+    settle(cluster)
     come_back(club.member, held)
     assert "talk" in held.sent
     club.owner.send(club.channel, "news")
