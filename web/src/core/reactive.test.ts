@@ -49,3 +49,15 @@ test("watchers hear once of many changes, and a table tells the key's watchers a
   people.delete("1");
   assert.deepEqual([all, one, names.get()], [3, 1, ["tom", "lin"]]);
 });
+
+test("a sum over many computed values notifies once for a batch", () => {
+  const cells = Array.from({ length: 100 }, () => new Cell(0));
+  const doubles = cells.map((cell) => new Computed(() => 2 * cell.get()));
+  const sum = new Computed(() => doubles.reduce((total, one) => total + one.get(), 0));
+  const seen: number[] = [];
+  sum.subscribe(() => seen.push(sum.get()));
+  batch(() => {
+    for (const cell of cells) cell.set(1);
+  });
+  assert.deepEqual(seen, [200]);
+});

@@ -111,7 +111,8 @@ export class Computed<T> implements Source {
   /** The subscriptions to the sources. They exist only while this value has subscribers. */
   readonly #unsubscribes = new Map<Source, () => void>();
   readonly #subscribers = new Listeners();
-  readonly #notify = () => batch(() => this.#subscribers.notify());
+  /** Only `flush` calls it, and runs the subscribers in its next round. So many changed sources cause one call. */
+  readonly #notify = () => this.#subscribers.notify();
 
   /** The previous value is kept when `equals` holds for a new one. */
   constructor(compute: () => T, equals: (a: T, b: T) => boolean = Object.is) {

@@ -22,7 +22,6 @@ export async function reply(path: string, content: string): Promise<void> {
 export async function markRead(path: string): Promise<void> {
   const [channel, message] = path.split("/").slice(3);
   if (!(await request("POST", `/channels/${channel}/messages/${message}/ack`, {})).ok) return;
-  // The server answers before it has stored the mark, so the question names the channel.
   const badge = await badgeWithout(`${channel}`);
   if (badge !== undefined) await setBadge(badge + ((await recall("remoteBadge")) ?? 0));
 }
