@@ -63,7 +63,12 @@ extension UserActor {
         let statements = writes.statements + (speaking == user ? [] : [.updateUser(speaking)])
         if !statements.isEmpty { try await commit(statements, record) }
         for receipt in writes.receipts { commit(receipt: receipt, pending) }
-        if let marks = writes.marks { try await loop.commit(marks, slot: slot, epoch: epoch).get() }
+        if let marks = writes.marks {
+            let result = await loop.commit(marks, slot: slot, epoch: epoch)
+            // A refusal is never the client's fault, so the client should retry.
+            if case .refused = result { throw APIError.notCommitted }
+            try result.get()
+        }
         var outcome = state.apply(plan.changes.filter { !$0.isReceipt })
         outcome.events += updates
         if speaking != user { showProfile(speaking, shown: .part) }
