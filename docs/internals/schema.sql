@@ -1566,6 +1566,7 @@ CREATE TABLE read_states (
     last_message_id bigint NOT NULL,
     mention_count integer NOT NULL DEFAULT 0,
     version bigint NOT NULL DEFAULT 0,
+    rewound_at bigint NOT NULL DEFAULT 0,
     CONSTRAINT read_states_pkey PRIMARY KEY (user_id, channel_id)
 ) WITH (fillfactor=70);
 CREATE INDEX read_states_channel ON read_states USING btree (channel_id);
@@ -3115,6 +3116,38 @@ AS $function$
     SELECT ((date_part('epoch', now()) - 2 * 86400 - 1420070400) * 1000)::bigint >> 32 << 54
 $function$;
 
+CREATE OR REPLACE FUNCTION messages_before(channel bigint, below bigint, most integer)
+ RETURNS SETOF messages
+ LANGUAGE plpgsql
+ STABLE STRICT ROWS 10
+AS $function$
+BEGIN
+    RETURN QUERY SELECT * FROM messages WHERE channel_id = channel AND id < below AND deleted_seq IS NULL
+        AND (id >= (SELECT l.complete_below FROM message_span_limit l WHERE l.id)
+            OR id BETWEEN (SELECT first_id FROM message_spans WHERE channel_id = channel)
+                AND (SELECT last_id FROM message_spans WHERE channel_id = channel))
+    ORDER BY id DESC LIMIT most;
+END $function$;
+
+CREATE OR REPLACE FUNCTION messages_by_id(channel bigint, ids bigint[])
+ RETURNS SETOF messages
+ LANGUAGE plpgsql
+ STABLE STRICT ROWS 10
+AS $function$
+DECLARE
+    lowest  bigint;
+    highest bigint;
+    one     bigint;
+BEGIN
+    FOREACH one IN ARRAY ids LOOP
+        lowest := least(lowest, one);
+        highest := greatest(highest, one);
+    END LOOP;
+    RETURN QUERY SELECT m.* FROM unnest(ids) AS wanted, LATERAL (
+        SELECT * FROM messages WHERE channel_id = channel AND id = wanted AND id BETWEEN lowest AND highest LIMIT 1) m
+    WHERE m.deleted_seq IS NULL;
+END $function$;
+
 CREATE OR REPLACE FUNCTION note_bridged_message()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -3453,6 +3486,18 @@ BEGIN
         audience = least(excluded.audience, CASE WHEN p.due IS NOT NULL THEN p.audience END);
     GET DIAGNOSTICS devices = ROW_COUNT;
     RETURN devices;
+END $function$;
+
+CREATE OR REPLACE FUNCTION reactions_between(channel bigint, lowest bigint, highest bigint, viewer bigint)
+ RETURNS TABLE(seq bigint, message_id bigint, emoji text, emoji_animated boolean, count integer, me boolean)
+ LANGUAGE plpgsql
+ STABLE STRICT ROWS 10
+AS $function$
+BEGIN
+    RETURN QUERY SELECT c.seq, c.message_id, c.emoji, c.emoji_animated, c.count, EXISTS (
+        SELECT FROM reactions r WHERE r.channel_id = channel AND r.message_id = c.message_id AND r.emoji = c.emoji
+            AND r.user_id = viewer AND r.message_id BETWEEN lowest AND highest OFFSET 0)
+    FROM reaction_counts c WHERE c.channel_id = channel AND c.message_id BETWEEN lowest AND highest AND c.count > 0;
 END $function$;
 
 CREATE OR REPLACE FUNCTION refuse_conflict(relation text, channel bigint, number bigint)
