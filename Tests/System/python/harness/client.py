@@ -21,7 +21,7 @@ def until(condition, seconds=TIMEOUT):
 
 
 class Client:
-    transport = TRANSPORT
+    transport = None
 
     def __init__(self, url, token=None):
         self.url, self.token = url, token
@@ -30,7 +30,7 @@ class Client:
         """The whole answer, whatever its status. The options are those of httpx."""
         headers = {**({"Authorization": self.token} if self.token else {}), **(headers or {})}
         # A client of its own each time, so that no cookie is kept.
-        http = httpx.Client(transport=self.transport, timeout=TIMEOUT)
+        http = httpx.Client(transport=self.transport or TRANSPORT, timeout=TIMEOUT)
         return http.request(method, f"{self.url}/api/v10{path}", json=body, headers=headers, **options)
 
     def call(self, method, path, body=None, **options):
@@ -94,18 +94,17 @@ class WaitingClient(Client):
 class Gateway:
     """A session. `ready` is its READY; `passed` holds the dispatches that `expect` has read and not returned.
 
-    With `resume`, an earlier Gateway, it takes up that session from its READY on. `headers` and the URL's `options` go with the upgrade.
+    With `resume`, an earlier Gateway, it takes up that session from its READY on. `headers` go with the upgrade.
     """
 
     opened = []
 
-    def __init__(self, client, resume=None, headers=None, options="", **identify):
-        self.socket = connect(client.url.replace("http", "ws", 1) + "/?v=10&encoding=json" + options, proxy=None, max_size=None,
+    def __init__(self, client, resume=None, headers=None, **identify):
+        self.socket = connect(client.url.replace("http", "ws", 1) + "/?v=10&encoding=json", proxy=None, max_size=None,
                               max_queue=None, additional_headers=headers, open_timeout=TIMEOUT, close_timeout=1).__enter__()
         self.opened.append(self)
         self.passed, self.beaten = [], time.monotonic()
-        self.hello = self.receive()
-        assert self.hello["op"] == 10
+        assert self.receive()["op"] == 10
         if resume:
             self.ready = resume.ready
             self.send(6, {"token": client.token, "session_id": self.ready["session_id"], "seq": 1})
