@@ -123,11 +123,12 @@ import Testing
         return configuration
     }()
 
-    /// The write of a read mark has to fail so late that no other mark replaces it.
+    /// A user's owner has to die between an ack's commit and its event, and the session has to survive.
     private static let marking: SimulationConfiguration = {
         var configuration = eventful
-        (configuration.seconds, configuration.faultInterval) = (10, 1)
-        (configuration.nodes, configuration.watchingClients) = (2, 5)
+        (configuration.seconds, configuration.faultInterval) = (10, 1.5)
+        (configuration.guilds, configuration.clients, configuration.watchingClients) = (3, 10, 10)
+        configuration.operationsPerSecond = 400
         return configuration
     }()
 
@@ -171,19 +172,18 @@ extension PlantedBug {
             .outboxForgotten:
             1
         case .outdatedFillCached, .guildsShareQueue, .readsNeverShed: 1
-        case .watchListLostInMove, .acksBypassRouter, .frozenTooEarly, .outboxUnswept, .staleUserViewKept: 2
-        case .lostCommitsUnnoticed, .oldPrimaryKept: 1
-        case .noFencing, .sendsOvertake: 3
-        case .snapshotBeforeRegistering: 4
-        case .conversationNotRetracted: 6
-        case .missedAcksNotSent: 7
-        case .votesOfTheDead: 10
-        case .conversationGapIgnored, .reactionVoidsForgotten: 12
-        case .deliveryWithoutLease: 16
-        case .accessTakenBeforeConfirmation: 21
-        case .readWithoutLease: 49
-        case .recountBeforeCommit: 113
-        case .sendsOutliveOwner: 116
+        case .watchListLostInMove, .outboxUnswept, .conversationGapIgnored, .lostCommitsUnnoticed, .oldPrimaryKept: 1
+        case .acksBypassRouter, .accessTakenBeforeConfirmation: 2
+        case .staleUserViewKept: 3
+        case .noFencing, .sendsOvertake, .snapshotBeforeRegistering: 4
+        case .conversationNotRetracted: 5
+        case .votesOfTheDead, .readWithoutLease: 10
+        case .frozenTooEarly: 20
+        case .recountBeforeCommit: 21
+        case .deliveryWithoutLease: 48
+        case .missedAcksNotSent: 174
+        case .reactionVoidsForgotten: 343
+        case .sendsOutliveOwner: 469
         }
     }
 }
