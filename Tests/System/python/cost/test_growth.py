@@ -40,7 +40,9 @@ def cost_of(cluster, name, action):
 
 
 def measure(flags):
-    with large_demo(os.environ["FLUX"], "--tenth", *flags, options=["--set", "database.lanes=1"]) as cluster:
+    # A connection reads the catalogue of each partition once. Inside a function or a trigger, Postgres charges that to the statement.
+    one_connection_each = ["--set", "database.lanes=1", "--set", "database.connections=1"]
+    with large_demo(os.environ["FLUX"], "--tenth", *flags, options=one_connection_each) as cluster:
         workshop = Workshop(cluster)
         # All jobs run when a node starts.
         wait_for("the jobs to rest", lambda: cost_of(cluster, "idle", lambda: time.sleep(1)).total() < SLACK / 2
