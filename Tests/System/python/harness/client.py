@@ -94,17 +94,18 @@ class WaitingClient(Client):
 class Gateway:
     """A session. `ready` is its READY; `passed` holds the dispatches that `expect` has read and not returned.
 
-    With `resume`, an earlier Gateway, it takes up that session from its READY on. `headers` go with the upgrade.
+    With `resume`, an earlier Gateway, it takes up that session from its READY on. `headers` and the URL's `options` go with the upgrade.
     """
 
     opened = []
 
-    def __init__(self, client, resume=None, headers=None, **identify):
-        self.socket = connect(client.url.replace("http", "ws", 1) + "/?v=10&encoding=json", proxy=None, max_size=None,
+    def __init__(self, client, resume=None, headers=None, options="", **identify):
+        self.socket = connect(client.url.replace("http", "ws", 1) + "/?v=10&encoding=json" + options, proxy=None, max_size=None,
                               max_queue=None, additional_headers=headers, open_timeout=TIMEOUT, close_timeout=1).__enter__()
         self.opened.append(self)
         self.passed, self.beaten = [], time.monotonic()
-        assert self.receive()["op"] == 10
+        self.hello = self.receive()
+        assert self.hello["op"] == 10
         if resume:
             self.ready = resume.ready
             self.send(6, {"token": client.token, "session_id": self.ready["session_id"], "seq": 1})
