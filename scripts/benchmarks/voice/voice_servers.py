@@ -96,7 +96,9 @@ async def reach_janus(path: str) -> ClientConnection:
 async def janus(count: int) -> AsyncIterator[Room]:
     """Each person has one connection that sends, and one that receives all the others."""
     with tempfile.TemporaryDirectory() as home:
-        Path(home, "janus.jcfg").write_text("general: { debug_level = 2; session_timeout = 0 }\nnat: { ice_lite = true }\n")
+        # Janus can crash when it unloads its unused HTTP transport.
+        Path(home, "janus.jcfg").write_text("general: { debug_level = 2; session_timeout = 0 }\nnat: { ice_lite = true }\n"
+                                            'transports: { disable = "libjanus_http.so" }\n')
         Path(home, "janus.transport.websockets.jcfg").write_text(f'general: {{ ws = true; ws_unix = "{home}/socket" }}\n')
         Path(home, "janus.plugin.videoroom.jcfg").write_text(f"room-1: {{ publishers = {count} }}\n")
         process = subprocess.Popen(["janus", "-F", home], cwd=home, stdout=subprocess.DEVNULL)
