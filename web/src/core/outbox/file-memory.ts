@@ -34,7 +34,19 @@ export function storeFiles(files: readonly [string, Blob][], write: (puts: Chang
   const asBytes = () => store((file) => file.arrayBuffer());
   if (files.reduce((sum, [, file]) => sum + file.size, 0) <= maxPlainBytes) return asBytes();
   // Copies, because a private window would store only the path of a chosen file.
-  return store(async (file) => fileOf(await file.arrayBuffer(), "", "")).catch(asBytes);
+  return store((file) => copyOf(file).catch(async () => fileOf(await file.arrayBuffer(), "", ""))).catch(asBytes);
+}
+
+/** Copies through one buffer, which not every browser can. Whole files would stay in memory until they are collected. */
+async function copyOf(file: Blob): Promise<Blob> {
+  const reader = file.stream().getReader({ mode: "byob" });
+  const parts: Blob[] = [];
+  for (let buffer = new ArrayBuffer(128 << 10); ; ) {
+    const { value, done } = await reader.read(new Uint8Array(buffer));
+    if (done) return new Blob(parts);
+    parts.push(new Blob([value]));
+    buffer = value.buffer;
+  }
 }
 
 /** A blob is copied, because it may become unreadable when its record is deleted. */
