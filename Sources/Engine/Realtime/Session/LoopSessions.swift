@@ -237,7 +237,7 @@ final class LoopSessions {
         _ key: SessionKey, for identity: GatewayIdentity, after sequence: UInt64, to target: Int
     ) -> MovingSession? {
         guard let session = sessions[key], session.phase == .ready, session.mayBeResumed(by: identity),
-            session.claim == nil, session.ring.resumable.contains(sequence)
+            session.claim == nil, session.uncheckedMarks.isEmpty, session.ring.resumable.contains(sequence)
         else { return nil }
         let (places, watch) = (session.places, session.watchList?.state)
         session.releaseTransport()?.close(.unknownError)

@@ -50,6 +50,8 @@ final class Session: StreamSubscriber, @unchecked Sendable {
     var lazyMembers = LazyMembers()
     /// Nil unless it watches channels (protocol 10.7).
     let watchList: WatchList?
+    /// The channels with a running `MarkCheck`. The session cannot move while there are any.
+    var uncheckedMarks: Set<ChannelID> = []
     /// The last op 102 that came before READY.
     var earlyWatch: WatchRequest?
     /// Ops 31 and 43 that came before READY.
@@ -174,6 +176,12 @@ final class Session: StreamSubscriber, @unchecked Sendable {
         }
         return !identity.isBot || event.intents.isEmpty || !request.intents.isDisjoint(with: event.intents)
             || event.subject == userID
+    }
+
+    func checkMark(after ack: ReadAck) {
+        guard uncheckedMarks.insert(ack.channelID).inserted else { return }
+        let check = MarkCheck(ack, at: ring.lastSequence)
+        actor?.assumeIsolated { $0.beginChecking(check) }
     }
 
     func hearsCrowd(of key: StreamKey) -> Bool {

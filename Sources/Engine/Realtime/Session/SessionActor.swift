@@ -1,5 +1,6 @@
 import Distributed
 import FluxCluster
+import FluxCommands
 import FluxCore
 import FluxStore
 import NIOCore
@@ -69,6 +70,33 @@ distributed actor SessionActor: KeyedActor {
             else { return }
             await self.openGuild(guildID)
         }
+    }
+
+    /// Reads the stored mark until no event has crossed the answer, and corrects the client's (I12).
+    func beginChecking(_ check: MarkCheck) {
+        Task {
+            var check = check
+            while true {
+                let stored = try? await self.settledMark(in: check.channelID)
+                if stored == nil { try? await Task.sleep(for: .milliseconds(Self.backoffs.longest)) }
+                guard loop.sessions[key] === session else { return }
+                guard !check.follow(session.ring, of: session.userID), let stored else { continue }
+                session.uncheckedMarks.remove(check.channelID)
+                if let event = stored.first.flatMap(check.correction) { session.dispatch(event) }
+                return
+            }
+        }
+    }
+
+    /// The stored mark, once the messages that the channel has shown are final. There is none if the channel or the membership is gone.
+    private func settledMark(in id: ChannelID) async throws -> [MessageID] {
+        let read = ChannelCommand(
+            caller: Caller(userID: session.userID, isBot: false), operation: .history(.newest, limit: 1))
+        do {
+            _ = try await loop.services.channel(id).perform(read)
+        } catch let error as APIError where error.status < 500 {}
+        let question = MentionQuestion(userID: session.userID, channelID: id)
+        return try await loop.services.mentionCounts.value(of: [question])?.compactMap { $0?.mark } ?? []
     }
 
     /// Opens the session: subscribes first, then takes the snapshots, then READY, then what came meanwhile (I6).

@@ -11,6 +11,8 @@ package protocol StreamSubscriber: AnyObject {
     func hearsCrowd(of key: StreamKey) -> Bool
     /// Nil for a subscriber that gets the events of all its channels (protocol 10.7).
     var watchList: WatchList? { get }
+    /// A subscriber without that list has just got a manual ack in a guild.
+    func checkMark(after ack: ReadAck)
     /// The subscription is over: the member was removed or the stream ended.
     /// - Parameter isInDoubt: a later owner says that the member was removed than the one that gave the snapshot. That one may have lost
     ///   the stream and not known it: what the subscriber knows from elsewhere may be newer than the removal.
@@ -23,6 +25,7 @@ package protocol StreamSubscriber: AnyObject {
 
 extension StreamSubscriber {
     package var watchList: WatchList? { nil }
+    package func checkMark(after ack: ReadAck) {}
     package func hearsCrowd(of key: StreamKey) -> Bool { true }
     package func receive(_ run: EventRun) { for event in run.events { receive(event) } }
 }

@@ -28,6 +28,7 @@ final class ChatSession: StreamSubscriber {
     /// The session came from another node, which has not let go of it yet: nothing of it may reach the client.
     var claim: SessionClaim?
     var offeredAt: UInt64?
+    var uncheckedMarks: Set<ChannelID> { [] }
     /// Since when it waits for its client, in milliseconds of the node's clock.
     var detachedSince: UInt64 = 0
 

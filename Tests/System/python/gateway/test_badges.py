@@ -176,6 +176,26 @@ def test_an_opening_during_a_commit_gets_its_outcome(own_cluster):
             tab.shows(channel, count)
 
 
+@pytest.mark.long
+def test_a_session_without_watch_gets_the_mark_of_a_message_that_crossed_a_manual_ack(own_cluster):
+    cluster = own_cluster(1)
+    owner = Client(cluster.nodes[0].url).register()
+    guild = owner.post("/guilds", {"name": "Club"})["id"]
+    channel = owner.post(f"/guilds/{guild}/channels", {"name": "talk"})["id"]
+    first, _ = say(owner, channel, "a", "b")
+    session = owner.connect()
+    hold = Hold(cluster, "UPDATE ON read_states", when="NEW.rewound_at > OLD.rewound_at")
+    with ThreadPoolExecutor() as pool:
+        pool.submit(ack, owner, channel, first, manual=True)
+        hold.until_reached()
+        pool.submit(owner.send, channel, "own")
+        own = session.expect("MESSAGE_CREATE", content="own")["id"]
+        hold.release()
+    session.expect("MESSAGE_ACK", message_id=first)
+    session.expect("MESSAGE_ACK", message_id=own, version=0)
+    assert stored(owner, channel) == (own, 0)
+
+
 def test_a_newcomer_to_a_group_has_only_the_notice(person):
     owner, *others, newcomer = (person() for _ in range(4))
     for friend in *others, newcomer:

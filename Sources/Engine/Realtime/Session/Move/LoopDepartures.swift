@@ -48,7 +48,9 @@ package final class LoopDepartures<Host: SessionMoveHost> {
     /// Freezes the session's state and sends it. That copy becomes the session if the taker confirms in time. Meanwhile the session keeps
     /// running here.
     package func freeze(_ key: SessionKey, _ heads: [StreamHead], _ ticket: UInt64, for peer: NodeID) {
-        guard let session = departing(key, ticket, to: peer), var departure = session.departure else {
+        guard let session = departing(key, ticket, to: peer), var departure = session.departure,
+            session.uncheckedMarks.isEmpty
+        else {
             return refuse(ticket, .notNow, to: peer)
         }
         let isOffered = departure.sequence == SessionDeparture.unknownSequence

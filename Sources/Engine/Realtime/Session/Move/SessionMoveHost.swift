@@ -76,6 +76,8 @@ package protocol MovableSession: AnyObject {
     var claim: SessionClaim? { get set }
     var offeredAt: UInt64? { get set }
     var ring: ReplayRing { get }
+    /// The channels with a running `MarkCheck`, which cannot move.
+    var uncheckedMarks: Set<ChannelID> { get }
 
     /// Returns the state that another node needs to continue from here, without the dispatches after `sequence`.
     func state(after sequence: UInt64) -> SessionState

@@ -195,7 +195,12 @@ package final class WatchRouter {
 
     /// Follows an event of the user's stream, after the session has got it.
     func follow(_ event: StreamEvent, for subscriber: any StreamSubscriber) {
-        guard let list = subscriber.watchList else { return }
+        guard let list = subscriber.watchList else {
+            guard event.kind == .messageAck, let ack = ReadAck(event.json), ack.isManual, ack.guildID != nil else {
+                return
+            }
+            return subscriber.checkMark(after: ack)
+        }
         switch event.kind {
         case .messageAck:
             guard let ack = ReadAck(event.json) else { return }
