@@ -12,7 +12,7 @@ import Testing
 /// Inside a write that fails the channel reads what is left in the socket, and ends.
 @Suite struct WriteReentryTests {
     /// Two loops, so that somebody is served while the other one is held.
-    private static func withTLSPort(_ body: (RunningPort, TLSContext) async throws -> Void) async throws {
+    static func withTLSPort(_ body: (RunningPort, TLSContext) async throws -> Void) async throws {
         let now = Timestamp.now()
         let (from, until) = (now.adding(seconds: -3600), now.adding(seconds: 3600))
         let authority = try CertificateAuthority.generate(commonName: "Test", validFrom: from, validUntil: until)
@@ -21,8 +21,9 @@ import Testing
         let server = try TLSContext(.server(identity: identity))
         let client = try TLSContext(
             TLSConfiguration(role: .client(authoritiesPEM: authority.identity.certificateChainPEM)))
-        try await RunningPort.run { port, _ in
+        try await RunningPort.run { port, gateway in
             port.tls = server
+            gateway.unsentByteLimit = 64 << 20
         } _: { port in
             try await body(port, client)
         }

@@ -46,7 +46,7 @@ final class KernelEncryption {
         }
     }
 
-    private static func isDrained(_ context: ChannelHandlerContext) -> Bool {
+    static func isDrained(_ context: ChannelHandlerContext) -> Bool {
         (try? context.channel.syncOptions?.getOption(.bufferedWritableBytes)) == 0
     }
 }

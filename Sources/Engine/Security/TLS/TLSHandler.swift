@@ -39,6 +39,8 @@ public final class TLSHandler: ChannelDuplexHandler {
     private var writes = TLSWriteQueue()
     /// Once it is set, none of OpenSSL's output may leave: it would repeat the kernel's nonces.
     private var kernel: KernelEncryption?
+    /// Whether the channel has been seen empty since OpenSSL's last output went there.
+    private var isDrained = false
 
     /// A read was asked for that no plain bytes have answered yet.
     private var readIsDue = false
@@ -300,6 +302,7 @@ public final class TLSHandler: ChannelDuplexHandler {
                 return false
             }
         }
+        isDrained = false
         context.write(wrapOutboundOut(connection.takeOutput()), promise: batch.combinedPromise(on: context.eventLoop))
         return true
     }
@@ -307,8 +310,22 @@ public final class TLSHandler: ChannelDuplexHandler {
     /// Writes and flushes what OpenSSL has for the peer of its own accord.
     private func sendOutput(_ context: ChannelHandlerContext) {
         guard kernel == nil, connection.outputByteCount > 0 else { return }
+        isDrained = false
         context.write(wrapOutboundOut(connection.takeOutput()), promise: nil)
         context.flush()
+    }
+
+    /// Encrypts one record for a caller that writes to the socket itself. What the socket does not take, the caller must write to
+    /// `context`, this handler's, at once, and await that before it calls again.
+    /// - Returns: nil if the bytes have to go through the pipeline, such as when earlier ones still wait there.
+    package func encryptForSocket(_ bytes: ByteBuffer, context: ChannelHandlerContext) -> ByteBuffer? {
+        guard case .open(let directions) = state, directions.output, writes.byteCount == 0,
+            connection.sentRecords == nil, bytes.readableBytes <= TLSConnection.recordByteCount
+        else { return nil }
+        if !isDrained { isDrained = KernelEncryption.isDrained(context) }
+        // A write that fails here fails in the pipeline too, which ends the connection.
+        guard isDrained, case .advanced = connection.write(bytes.readableBytesView) else { return nil }
+        return connection.takeOutput()
     }
 
     // MARK: Ending

@@ -115,7 +115,7 @@ extension GatewayHandler {
             // The rest may wait long, and must not keep the loop's large buffer.
             let rest = ByteBuffer(bytes: bytes.readableBytesView)
             if !isCached { loop.giveBack(consume bytes) }
-            sendThroughChannel(rest, context)
+            sendThroughChannel(rest, socket.tls?.context ?? context)
         case .useChannel:
             sendThroughChannel(isCached ? ByteBuffer(bytes: bytes.readableBytesView) : bytes, context)
         case .failed:

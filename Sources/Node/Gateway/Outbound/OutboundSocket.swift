@@ -1,9 +1,10 @@
+import FluxSecurity
 import Glibc
 import NIOCore
 
 /// The way of a connection's bytes to the network: straight into the socket where that keeps order, else the channel.
 ///
-/// A plaintext connection whose channel has nothing queued is sent to with `send`, without the channel's queue, promise
+/// A connection whose channel has nothing queued is sent to with `send`, without the channel's queue, promise
 /// and `iovec`. When the socket is full the rest goes to the channel, and until the channel reports that it is done
 /// nothing else may be sent: that keeps the order. The first write always takes the channel, which may still hold the
 /// end of an HTTP response.
@@ -11,7 +12,7 @@ struct OutboundSocket {
     enum Outcome {
         /// Everything is with the kernel.
         case sent
-        /// A part at most; what is left in the buffer has to go through the channel.
+        /// A part at most; what is left in the buffer has to go through the channel, by way of `tls.context` if it is encrypted.
         case full
         /// Nothing: this connection's bytes have to go through the channel.
         case useChannel
@@ -21,6 +22,8 @@ struct OutboundSocket {
 
     /// The channel is held until `closed()`, because a context reaches it only by a weak reference, which is slow.
     private var direct: (descriptor: NIOBSDSocket.Handle, channel: any Channel)?
+    private(set) var tls: (handler: TLSHandler, context: ChannelHandlerContext)?
+    private var isFirstWrite = true
 
     /// Bytes that the channel holds.
     private(set) var unsent = 0
@@ -28,11 +31,21 @@ struct OutboundSocket {
     /// Whether the channel holds bytes, so that nothing else may be sent.
     var isBusy: Bool { unsent > 0 }
 
-    /// Sends what is readable in `buffer`, as far as the socket takes it, and moves its reader index behind that.
+    /// Sends what is readable in `buffer`, as far as the socket takes it.
     mutating func send(_ buffer: inout ByteBuffer) -> Outcome {
         // A channel closes its descriptor in the same step in which it becomes inactive, on this loop: while it is
         // active the number cannot belong to another connection.
         guard let (descriptor, channel) = direct, channel.isActive else { return .useChannel }
+        guard let tls else { return send(&buffer, to: descriptor) }
+        guard var record = tls.handler.encryptForSocket(buffer, context: tls.context) else { return .useChannel }
+        if send(&record, to: descriptor) == .sent { return .sent }
+        // Also after a failure, so that the channel reads what the client sent last.
+        buffer = record
+        return .full
+    }
+
+    @inline(__always)
+    private func send(_ buffer: inout ByteBuffer, to descriptor: NIOBSDSocket.Handle) -> Outcome {
         let count = buffer.readableBytes
         let sent = buffer.withUnsafeReadableBytes { bytes in
             sendWithoutWaiting(descriptor, bytes)
@@ -56,7 +69,14 @@ struct OutboundSocket {
     /// The channel has passed on what it was given.
     mutating func channelHasSent(on context: ChannelHandlerContext, isSecure: Bool) {
         unsent = 0
-        guard direct == nil, !isSecure, context.channel.isActive else { return }
+        guard exchange(&isFirstWrite, with: false), context.channel.isActive else { return }
+        if isSecure {
+            // The pipeline of an HTTP/2 stream has none.
+            guard let found = try? context.pipeline.syncOperations.context(handlerType: TLSHandler.self),
+                let handler = found.handler as? TLSHandler
+            else { return }
+            tls = (handler, found)
+        }
         let descriptor = try? context.pipeline.syncOperations.withUnsafeTransportIfAvailable(
             of: NIOBSDSocket.Handle.self, { $0 })
         direct = descriptor.map { ($0, context.channel) }
@@ -65,6 +85,7 @@ struct OutboundSocket {
     /// The channel is closed.
     mutating func closed() {
         direct = nil
+        tls = nil
     }
 
     private func sendWithoutWaiting(_ descriptor: NIOBSDSocket.Handle, _ bytes: UnsafeRawBufferPointer) -> Int {
