@@ -2,16 +2,27 @@ import FluxCore
 
 /// Writes several JSON documents that have most of their parts in common. Each part is stored once, and a document is a list of ranges.
 struct SharedJSON {
-    enum Part: Hashable {
+    enum Part {
         case guild, sounds
         case channel(ChannelID)
         case member(UserID)
         case presence(UserID)
+
+        /// An id alone is hashed much faster than a case with an id.
+        fileprivate var key: (table: Int, id: Snowflake) {
+            switch self {
+            case .guild: (0, Snowflake(0))
+            case .sounds: (0, Snowflake(1))
+            case .channel(let id): (1, id)
+            case .member(let id): (2, id)
+            case .presence(let id): (3, id)
+            }
+        }
     }
 
     private(set) var bytes: [UInt8] = []
     /// Each begins with a comma, so that the neighbours in a list join into one range.
-    private var parts: [Part: Range<Int>] = [:]
+    private var parts: [[Snowflake: Range<Int>]] = [[:], [:], [:], [:]]
     private var document: [Range<Int>] = []
     private var needsComma = false
 
@@ -34,10 +45,11 @@ struct SharedJSON {
 
     /// Adds a value, or fields, that are the same in every document. Only the first one calls `encode`.
     mutating func add(_ part: Part, _ encode: () -> [UInt8]?) {
-        if let known = parts[part] { return extend(by: known) }
+        let (table, id) = part.key
+        if let known = parts[table][id] { return extend(by: known) }
         guard let encoded = encode() else { return }
         let range = store(encoded)
-        parts[part] = range
+        parts[table][id] = range
         extend(by: range)
     }
 

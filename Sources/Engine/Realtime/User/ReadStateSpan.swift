@@ -48,6 +48,9 @@ extension [ReadStateSpan] {
             if isShown(span) { entries.append([UInt8](section[start..<end])) }
         }
         guard end < section.count, section[end] == UInt8(ascii: "]") else { return section }
-        return ReadStateSpan.prefix + (entries + more).joined(separator: [UInt8(ascii: ",")]) + section[end...]
+        // `joined` would copy byte by byte.
+        var writer = JSONWriter(capacity: more.reduce(section.count) { $0 + $1.count + 1 })
+        for entry in entries + more { writer.raw(entry) }
+        return ReadStateSpan.prefix + writer.bytes + section[end...]
     }
 }

@@ -63,6 +63,7 @@ package struct MentionCounter {
 
     /// Nil if the lists may lack some of the channel's mentions.
     package func count(in channel: ChannelID, after mark: MessageID, upTo last: MessageID) -> Int? {
+        guard mark < last else { return 0 }
         var counted: Set<MessageID> = []
         for (list, period) in sources where max(mark, period.after) < min(last, period.upTo) {
             if let first = list.incompleteFrom, channel >= first { return nil }
