@@ -47,7 +47,8 @@ struct SearchTerms {
             position += 1
             for word in SearchWords.split(text) where position < Self.positionLimit {
                 position += 1
-                words += [word] + word.parts
+                words.append(word)
+                if !word.parts.isEmpty { words += word.parts }
                 positions += repeatElement(position, count: 1 + word.parts.count)
             }
         }
@@ -60,15 +61,25 @@ struct SearchTerms {
 
     /// The text form of the `tsvector`.
     func vector(with stems: SearchStems) -> String {
-        var vector = tags.joined(separator: " ")
-        for (word, position) in zip(words, positions) {
-            vector += " '\(word.text)':\(position)"
-            if let pair = word.pair { vector += " '\(pair)':\(position)" }
+        var vector = Array(tags.joined(separator: " ").utf8)
+        let stemTerms = stems.terms(ofText: stemmed)
+        for (index, word) in words.enumerated() {
+            let position = String(positions[index])
+            Self.append(word.text, at: position, to: &vector)
+            if let pair = word.pair { Self.append(pair, at: position, to: &vector) }
+            guard index < stemTerms.count else { continue }
+            for term in stemTerms[index] { Self.append(term, at: position, to: &vector) }
         }
-        for (terms, position) in zip(stems.terms(ofText: stemmed), positions) {
-            for term in terms { vector += " '\(term)':\(position)" }
-        }
-        return vector
+        return String(decoding: vector, as: UTF8.self)
+    }
+
+    private static func append(_ term: String, at position: String, to vector: inout [UInt8]) {
+        vector.append(UInt8(ascii: " "))
+        vector.append(UInt8(ascii: "'"))
+        vector += term.utf8
+        vector.append(UInt8(ascii: "'"))
+        vector.append(UInt8(ascii: ":"))
+        vector += position.utf8
     }
 
     private static let shownKeys: Set = ["title", "description", "name", "value", "text", "content", "filename"]

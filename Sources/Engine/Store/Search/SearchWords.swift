@@ -20,15 +20,22 @@ enum SearchWords {
     private typealias Scalars = ArraySlice<(scalar: Unicode.Scalar, kind: Kind)>
 
     static func split(_ text: String) -> [Word] {
-        var rest: Scalars = lowercased(text).unicodeScalars.map { ($0, kind(of: $0)) }.filter { $0.1 != .ignored }[...]
+        var scalars: [Scalars.Element] = []
+        scalars.reserveCapacity(text.utf8.count)
+        for scalar in lowercased(text).unicodeScalars {
+            let kind = Self.kind(of: scalar)
+            if kind != .ignored { scalars.append((scalar, kind)) }
+        }
+        var rest = scalars[...]
         var words: [Word] = []
+        var buffer: [UInt8] = []
         while let (scalar, kind) = rest.first {
             if kind == .letter {
-                let word = takeWord(from: &rest)
+                let word = takeWord(from: &rest, buffer: &buffer)
                 if !word.text.isEmpty { words.append(word) }
                 continue
             }
-            rest.removeFirst()
+            rest = rest.dropFirst()
             guard kind == .unspaced || kind == .emoji else { continue }
             words.append(Word(text: String(scalar)))
             if kind == .unspaced, let next = rest.first, next.kind == .unspaced {
@@ -38,14 +45,14 @@ enum SearchWords {
         return words
     }
 
-    private static func takeWord(from rest: inout Scalars) -> Word {
-        var bytes: [UInt8] = []
+    private static func takeWord(from rest: inout Scalars, buffer bytes: inout [UInt8]) -> Word {
+        bytes.removeAll(keepingCapacity: true)
         while let (scalar, kind) = rest.first,
             kind == .letter || kind == .apostrophe && rest.dropFirst().first?.kind == .letter
         {
             // Accents take room that folding gives back.
             if bytes.count < 4 * wordLimit { UTF8.encode(kind == .letter ? scalar : "'") { bytes.append($0) } }
-            rest.removeFirst()
+            rest = rest.dropFirst()
         }
         let spelling = String(decoding: bytes, as: UTF8.self)
         // C, C++ and C# are three words. Longer ones stay whole without their signs, as in "Notepad++" or "issue#7".
@@ -78,6 +85,7 @@ enum SearchWords {
     /// Removes the accents and apostrophes of a spelling or a stem.
     static func fold(_ spelling: String) -> String {
         if spelling.utf8.allSatisfy({ $0 < 0x80 }) {
+            if spelling.utf8.count <= wordLimit, !spelling.utf8.contains(UInt8(ascii: "'")) { return spelling }
             return String(decoding: spelling.utf8.filter { $0 != UInt8(ascii: "'") }.prefix(wordLimit), as: UTF8.self)
         }
         var folded = ""
