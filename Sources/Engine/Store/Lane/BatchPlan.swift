@@ -20,14 +20,16 @@ struct BatchPlan {
         var stages: [Stage] = []
         var stageOfSlot: [Slot: Int] = [:]
         var counters: OrderedDictionary<String, [Step]> = [:]
+        var sent: [(id: MessageID, channelID: ChannelID, userID: UserID)] = []
+        var sending: [Int] = []
         for (position, mutation) in mutations.enumerated() {
             if case .counter(_, let statement) = mutation.change {
                 counters[statement.query.name, default: []].append(Step(statement: statement, mutations: [position]))
                 continue
             }
             if case .createMessage(let row) = mutation.change, row.movesMark {
-                let mark = Statement.setReadState(ofAuthor: row.message)
-                counters[mark.query.name, default: []].append(Step(statement: mark, mutations: [position]))
+                sent.append((row.message.id, row.message.channelID, row.message.authorID))
+                sending.append(position)
             }
             let reached = stageOfSlot[mutation.slot] ?? 0
             // Even stages are of sets, odd ones of control statements.
@@ -35,6 +37,10 @@ struct BatchPlan {
             stageOfSlot[mutation.slot] = stage
             while stages.count <= stage { stages.append(Stage()) }
             stages[stage].add(mutation.change, at: position)
+        }
+        if !sent.isEmpty {
+            let marks = Statement.setReadStates(sent: sent)
+            counters[marks.query.name, default: []].append(Step(statement: marks, mutations: sending))
         }
         for stage in stages { steps += stage.steps }
         for singles in counters.values {

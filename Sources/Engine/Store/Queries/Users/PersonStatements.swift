@@ -55,11 +55,16 @@ extension Statement {
         setReadState(sent: message.id, in: message.channelID, by: message.authorID)
     }
 
-    /// It is no ack, so it has version 1, which passes any lower mark and leaves that mark's version.
     package static func setReadState(sent id: MessageID, in channelID: ChannelID, by userID: UserID) -> Statement {
-        let state = ReadState(
-            userID: userID, channelID: channelID, lastMessageID: id, mentionCount: 0, updatedAt: id.timestamp)
-        return setReadState(state, version: 1, rewoundAt: 0)
+        setReadStates(sent: [(id, channelID, userID)])
+    }
+
+    /// These are no acks, so they have version 1, which passes any lower mark and leaves that mark's version.
+    static func setReadStates(sent: [(id: MessageID, channelID: ChannelID, userID: UserID)]) -> Statement {
+        func all(_ value: Int64) -> SQLValue { .intArray([Int64](repeating: value, count: sent.count)) }
+        return Statement(
+            Queries.setReadState,
+            [.ids(sent.map(\.userID)), .ids(sent.map(\.channelID)), .ids(sent.map(\.id)), all(0), all(1), all(0)])
     }
 
     package static func deleteReadStates(of userID: UserID) -> Statement {
