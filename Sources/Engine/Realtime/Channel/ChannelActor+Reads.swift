@@ -23,7 +23,7 @@ extension ChannelActor {
         try await requireAdmission(of: command.caller.userID)
         let payload = body.typing(
             command.caller.userID, atSeconds: Timestamp.now().seconds,
-            member: conversation.participant(command.caller.userID)?.memberWithUser)
+            member: conversation.memberWithUser(command.caller.userID))
         conversation.publish(.typingStart, body: payload, in: channelID, nil)
         return .nothing
     }

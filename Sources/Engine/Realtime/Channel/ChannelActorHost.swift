@@ -66,7 +66,7 @@ final class ChannelActorHost: ChannelHost {
         actor?.assumeIsolated { $0.read(id, completion) }
     }
 
-    func member(_ id: UserID) -> [UInt8]? { conversation.participant(id)?.memberWithUser }
+    func member(_ id: UserID) -> [UInt8]? { conversation.memberWithUser(id) }
 
     func deleteBody(_ id: MessageID, sequence: SequenceNumber) -> [UInt8] { body.messageDelete(id, sequence: sequence) }
 

@@ -15,6 +15,9 @@ protocol Conversation: AnyObject {
     /// A person of the conversation; nil for strangers.
     func participant(_ id: UserID) -> ChatPerson?
 
+    /// The member object with user, encoded; nil in a DM, and for somebody who is no member.
+    func memberWithUser(_ id: UserID) -> [UInt8]?
+
     /// Whether a role can be mentioned by everybody; nil if there is no such role, or it is `@everyone`, which has a word of its own.
     func isMentionable(_ role: RoleID) -> Bool?
 
@@ -49,11 +52,9 @@ struct ChatPerson {
     let user: User
     /// The member object without user, encoded; nil in a DM.
     let member: [UInt8]?
-    /// The member object with user, encoded; nil in a DM.
-    let memberWithUser: [UInt8]?
 }
 
 extension ChatPerson {
     /// Somebody who is no member.
-    init(stranger user: User) { self.init(user: user, member: nil, memberWithUser: nil) }
+    init(stranger user: User) { self.init(user: user, member: nil) }
 }

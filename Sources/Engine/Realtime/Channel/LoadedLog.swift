@@ -65,7 +65,7 @@ struct LoadedLog: Sendable {
             {
                 CachedEvent(
                     seq: entry.seq, epoch: entry.epoch, kind: kind, body: body, showing: message,
-                    member: id.map { ($0, conversation.participant($0)?.memberWithUser) })
+                    member: id.map { ($0, conversation.memberWithUser($0)) })
             }
             let userID = stored[entry.seq].flatMap(Self.userID)
             switch entry.body {
@@ -101,7 +101,7 @@ struct LoadedLog: Sendable {
         guard let former = announced["member"], let id = Self.userID(in: announced) else { return announced.encoded() }
         let user = people[id] ?? .deleted(id)
         let member =
-            conversation.participant(id)?.memberWithUser.flatMap { try? JSON.parse($0) }
+            conversation.memberWithUser(id).flatMap { try? JSON.parse($0) }
             ?? former.overlaid(with: ["user": JSON.written { user.write(to: &$0) }])
         return announced.overlaid(with: ["member": member]).encoded()
     }

@@ -92,8 +92,10 @@ final class DirectConversation: Conversation {
 
     func participant(_ id: UserID) -> ChatPerson? {
         guard value.recipients.contains(id), let user = loop.services.users.cached(id) ?? people[id] else { return nil }
-        return ChatPerson(user: user, member: nil, memberWithUser: nil)
+        return ChatPerson(user: user, member: nil)
     }
+
+    func memberWithUser(_ id: UserID) -> [UInt8]? { nil }
 
     func isMentionable(_ role: RoleID) -> Bool? { nil }
 

@@ -157,8 +157,10 @@ final class GuildHome: Conversation, @unchecked Sendable {
 
     func participant(_ id: UserID) -> ChatPerson? {
         guard let user = state?.members[id]?.user else { return nil }
-        return ChatPerson(user: user, member: state?.plainBody(of: id), memberWithUser: state?.fullBody(of: id))
+        return ChatPerson(user: user, member: state?.plainBody(of: id))
     }
+
+    func memberWithUser(_ id: UserID) -> [UInt8]? { state?.fullBody(of: id) }
 
     func isMentionable(_ role: RoleID) -> Bool? { role == guildID ? nil : state?.roles[role]?.mentionable }
 
