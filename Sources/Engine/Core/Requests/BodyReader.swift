@@ -80,12 +80,12 @@ public struct BodyReader: Sendable {
     private mutating func checked(_ text: String, _ key: String, _ length: ClosedRange<Int>) -> String? {
         // Bytes bound scalars from both sides, so that a long text is not counted in vain.
         let bytes = text.utf8.count
-        let count = bytes <= length.upperBound * 4 ? text.unicodeScalars.count : bytes
+        let count = bytes <= length.upperBound * 4 && !text.isKnownASCII ? text.unicodeScalars.count : bytes
         guard length.contains(count) else {
             refuseLength(key, length)
             return nil
         }
-        guard !text.utf8.contains(0) else {
+        guard !text.contains(byte: 0) else {
             refuse(key, code: "BASE_TYPE_INVALID", message: "The text holds a character that cannot be stored.")
             return nil
         }

@@ -12,7 +12,7 @@ public struct ScannedEmoji: Sendable {
 
     public init(scanning text: String) {
         self.text = text
-        guard text.utf8.contains(UInt8(ascii: "<")) else { return }
+        guard text.contains(byte: UInt8(ascii: "<")) else { return }
         let bytes = Array(text.utf8)
         let code = CodeSpans(bytes)
         var index = 0

@@ -8,7 +8,7 @@ package struct ScannedLinks: Sendable {
     /// Reads a text, in time linear in its length.
     package init(scanning content: String) {
         // Most messages have no link: one search for a byte that every link has.
-        guard content.utf8.contains(UInt8(ascii: "/")) else { return }
+        guard content.contains(byte: UInt8(ascii: "/")) else { return }
         let text = Array(content.utf8)
         let spans = CodeSpans(text)
         var found: [ArraySlice<UInt8>] = []

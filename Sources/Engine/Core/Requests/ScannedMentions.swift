@@ -13,7 +13,7 @@ public struct ScannedMentions: Sendable, Equatable {
     /// Reads the mentions of a text, in time linear in its length (code spans that are never closed included).
     public init(scanning content: String) {
         // Most messages mention nobody: one search for the byte that every mention has.
-        guard content.utf8.contains(UInt8(ascii: "@")) else { return }
+        guard content.contains(byte: UInt8(ascii: "@")) else { return }
         scan(Array(content.utf8))
     }
 

@@ -15,6 +15,12 @@ extension String {
         return isKnownASCII && other.isKnownASCII ? self == other : utf8.elementsEqual(other.utf8)
     }
 
+    /// Faster than `utf8.contains`, which makes a string index for each byte.
+    func contains(byte: UInt8) -> Bool {
+        var text = self
+        return text.withUTF8 { $0.contains(byte) }
+    }
+
     /// Takes constant time. True for all ASCII that was decoded from bytes.
     var isKnownASCII: Bool { utf8Span.isKnownASCII }
 }
