@@ -67,6 +67,16 @@ package struct PartsClaim: Sendable {
         writer.endArray()
     }
 
+    /// What each byte becomes in a string. The lower byte is written first.
+    private static let escapes: [(bytes: UInt16, count: UInt16)] = (UInt16(0)...255).map { byte in
+        switch byte {
+        case 0x22, 0x5C: (byte << 8 | 0x5C, 2)
+        case UInt16(EventParts.placeholder): (0x665C, 2)
+        // Any other control character is white space between JSON's tokens.
+        default: (max(byte, 0x20), 1)
+        }
+    }
+
     /// A part as a JSON string. `JSONWriter` is made for texts with few escapes, and here every sixth byte needs one.
     private static func quoted(_ content: ArraySlice<UInt8>, after hash: UInt64) -> [UInt8] {
         // Each byte of the content writes at most two.
@@ -74,12 +84,11 @@ package struct PartsClaim: Sendable {
             output[0] = 0x22
             for index in 0..<hashLength { output[1 + index] = UInt8(truncatingIfNeeded: hash >> (8 * index)) }
             var end = 1 + hashLength
+            let (target, escapes) = (UnsafeMutableRawBufferPointer(output), escapes)
             for byte in content {
-                output[end] = 0x5C
-                if byte == 0x22 || byte == 0x5C || byte == EventParts.placeholder { end += 1 }
-                // Any other control character is white space between JSON's tokens.
-                output[end] = byte == EventParts.placeholder ? 0x66 : byte < 0x20 ? 0x20 : byte
-                end += 1
+                let escape = escapes[Int(byte)]
+                target.storeBytes(of: escape.bytes.littleEndian, toByteOffset: end, as: UInt16.self)
+                end &+= Int(escape.count)
             }
             output[end] = 0x22
             count = end + 1

@@ -39,7 +39,8 @@ public final class StreamEvent: Sendable {
     ) {
         self.position = position
         self.kind = kind
-        self.body = body.fitted
+        // READY is large, and is not kept for a resume.
+        self.body = kind == .ready ? body : body.fitted
         self.audience = audience
         self.intents = intents
         self.subject = subject
