@@ -44,6 +44,12 @@ import Testing
         }
     }
 
+    @Test func truncatedStringsKeepTheStructure() throws {
+        let (long, short): (JSON, JSON) = (["text": [#"hash{"id":"\"#, [0, 2], ""]], ["text": ["hash", [0, 2], ""]])
+        let bytes = long.encoded().withUnsafeBytes { JSONExtent.truncatingStrings(in: $0, to: 4) }
+        #expect(bytes == short.encoded())
+    }
+
     @Test func onlyTheVerySameBytesAreKnown() throws {
         var bodies = KnownBodies()
         let event = LoggedEvent(

@@ -6,6 +6,8 @@ extension LoadSession {
     static let earlyNonce = "early"
     /// How many people have written the page of messages on screen.
     private static let authorCount = 20
+    /// A part begins with its hash, and no key around the parts is longer.
+    private static let hashLength = 8
     private static let olderClientPaths =
         ["/", "/api/v10/gateway", "/api/v10/moves"]
         + ["saved-messages/ids", "reminders", "join-request-guilds", "server", "scheduled-messages", "remotes"].map {
@@ -43,17 +45,16 @@ extension LoadSession {
 
     /// Reads one of the large events, which may come in parts. - Returns: as much as the checks need; nil for other events.
     func browserBody(of kind: String, _ bytes: UnsafeRawBufferPointer) -> JSON? {
-        func parts() -> JSON? {
-            guard bytes.starts(with: #"{"parts""#.utf8) || bytes.starts(with: #"{"session_id""#.utf8) else {
-                return nil
-            }
-            return try? JSON.parse(bytes)
+        let isInParts = bytes.starts(with: #"{"parts""#.utf8) || bytes.starts(with: #"{"session_id""#.utf8)
+        func hashes() -> JSON {
+            (try? JSON.parse(JSONExtent.truncatingStrings(in: bytes, to: Self.hashLength))) ?? .null
         }
         switch kind {
-        case "MEMBER_LIST_UPDATE": if let parts = parts() { _ = browser?.memberList.take(parts) }
-        case "GUILD_MEMBERS_CHUNK": if let parts = parts() { _ = browser?.authors.take(parts) }
+        case "MEMBER_LIST_UPDATE" where isInParts: _ = browser?.memberList.take(hashes())
+        case "GUILD_MEMBERS_CHUNK": if isInParts { _ = browser?.authors.take(hashes()) }
         case "READY", "GUILD_CREATE":
-            let whole = parts().flatMap { browser?.ready.take($0, adding: kind != "READY") }
+            let parts: JSON? = if isInParts { try? JSON.parse(bytes) } else { .none }
+            let whole = parts.flatMap { browser?.ready.take($0, adding: kind != "READY") }
             if kind == "READY", whole == nil { browser?.earlyRequest = nil }
             let ready = ReadyExcerpt(whole ?? Array(bytes)).ready(channels: channelNumbers.indices.map(id))
             return kind == "READY" ? ready : ready.elements("guilds").first

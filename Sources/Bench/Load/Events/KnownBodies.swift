@@ -6,12 +6,12 @@ struct KnownBodies {
     private struct Entry {
         /// From the name of the kind to the end of the body.
         let bytes: [UInt8]
-        let event: LoggedEvent
+        let event: LoggedEvent?
     }
 
     enum Finding {
-        /// Known, and where it ends.
-        case known(end: Int, LoggedEvent)
+        /// Known, and where it ends. There is no event if no check needs the body.
+        case known(end: Int, LoggedEvent?)
         case unknown
     }
 
@@ -34,7 +34,7 @@ struct KnownBodies {
     }
 
     /// Remembers what a body says that ends at `end`.
-    mutating func remember(_ bytes: UnsafeRawBufferPointer, _ head: DispatchPrefix, end: Int, _ event: LoggedEvent) {
+    mutating func remember(_ bytes: UnsafeRawBufferPointer, _ head: DispatchPrefix, end: Int, _ event: LoggedEvent?) {
         let start = head.kind.lowerBound
         entries[Self.slot(bytes, at: start)] = Entry(bytes: Array(bytes[start..<end]), event: event)
     }

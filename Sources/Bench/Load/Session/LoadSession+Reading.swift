@@ -57,7 +57,7 @@ extension LoadSession {
         let closing = UInt8(ascii: "}")
         if case .known(let end, let event) = loop.bodies.find(bytes, head), end < bytes.count, bytes[end] == closing {
             count(head, bytes)
-            deliver(event, at: now)
+            if let event { deliver(event, at: now) }
             return end + 1
         }
         guard let end = isAlone ? bytes.count - 1 : JSONExtent.end(of: bytes, from: head.body), end < bytes.count,
@@ -71,6 +71,8 @@ extension LoadSession {
             return end + 1
         }
         if head.isUnchecked(bytes) {
+            // In a batch, comparing it is cheaper than finding its end again.
+            if !isAlone { loop.bodies.remember(bytes, head, end: end, nil) }
             count(head, bytes)
             return end + 1
         }

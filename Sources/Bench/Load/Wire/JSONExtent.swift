@@ -30,6 +30,21 @@ enum JSONExtent {
         return depth == 0 && position > start ? position : nil
     }
 
+    /// The same text with only the first `length` bytes of each string. It is JSON unless an escape or a character is cut.
+    static func truncatingStrings(in bytes: UnsafeRawBufferPointer, to length: Int) -> [UInt8] {
+        var (short, position): ([UInt8], Int) = ([], 0)
+        while position < bytes.count {
+            if bytes[position] == UInt8(ascii: "\"") {
+                guard let end = endOfString(bytes, from: position) else { break }
+                short += bytes[position..<min(position + 1 + length, end - 1)]
+                position = end - 1
+            }
+            short.append(bytes[position])
+            position += 1
+        }
+        return short
+    }
+
     private static func endOfString(_ bytes: UnsafeRawBufferPointer, from start: Int) -> Int? {
         var position = start + 1
         while position < bytes.count {
