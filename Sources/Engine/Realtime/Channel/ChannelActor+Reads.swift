@@ -44,19 +44,17 @@ extension ChannelActor {
         }
         services.measurements.historyRead(.miss)
         let stored = try await storedPage(Messages.Page(page), limit: limit, bytes: command.replyBytes, for: reader)
-        let bodies = try await services.renderer.render(stored.messages, with: stored.details)
+        let body = try await services.renderer.renderArray(stored.messages, with: stored.details)
         try checkMayStillRead(command.caller)
         guard stored.details.fits else { return MessageOutline(stored.ids).reply }
-        var json = JSONWriter(capacity: bodies.reduce(2) { $0 + $1.count + 1 })
-        json.list(of: bodies) { $1.raw($0) }
-        return CommandReply(status: 200, body: json.bytes)
+        return CommandReply(status: 200, body: body)
     }
 
     /// Reads a page and checks the lease, in one statement.
     func storedPage(_ page: Messages.Page, limit: Int, bytes: Int, for reader: UserID) async throws -> HistoryPage {
         let stored = try? await services.messages.page(
             page, in: channelID, guildID: state.guildID, limit: limit, viewer: reader, bytes: bytes,
-            likelyUsers: reads.authors, isCached: services.users.contains)
+            cachedUsers: services.users.cachedIDs(among: reads.authors), isCached: services.users.contains)
         guard let stored else { throw APIError.notCommitted }
         guard stored.leaseEpoch == state.epoch else { throw SlotLoss.notBegun }
         if reads.authors.count > 128 { reads.authors = [] }

@@ -40,17 +40,28 @@ final class UserCache: Sendable {
 
     func contains(_ id: UserID) -> Bool { cached(id) != nil }
 
+    /// Those of the ids that are cached.
+    func cachedIDs(among ids: Set<UserID>) -> [UserID] {
+        let oldest = ContinuousClock.now - Self.lifetime
+        return entries.withLockedValue { entries in
+            ids.filter { id in entries.index(forKey: id).map { entries.values[$0].readAt > oldest } ?? false }
+        }
+    }
+
     /// Those of the users that exist.
     nonisolated(nonsending) func users(_ ids: some Sequence<UserID>) async throws(StoreError) -> [UserID: User] {
-        var found: [UserID: User] = [:]
+        var found = [UserID: User](minimumCapacity: ids.underestimatedCount)
         var missing: Set<UserID> = []
-        for id in ids {
-            if let user = cached(id) { found[id] = user } else { missing.insert(id) }
+        let start = ContinuousClock.now
+        let oldest = start - Self.lifetime
+        entries.withLockedValue { entries in
+            for id in ids {
+                if let entry = entries[id], entry.readAt > oldest { found[id] = entry.user } else { missing.insert(id) }
+            }
         }
         guard !missing.isEmpty else { return found }
         // One alone may be one of many that are asked for at this moment; several are a batch already.
         let read: [UserID: User]
-        let start = ContinuousClock.now
         if missing.count == 1, let id = missing.first {
             read = try await lookups.value(of: id).map { [id: $0] } ?? [:]
         } else {

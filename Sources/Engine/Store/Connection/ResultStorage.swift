@@ -38,10 +38,12 @@ final class ResultStorage: @unchecked Sendable {
         throws(StoreError) -> Value
     {
         let (row, column) = (Int32(row), Int32(column))
-        guard PQgetisnull(result, row, column) == 0, let start = PQgetvalue(result, row, column) else {
+        // NULL has the length 0.
+        let length = Int(PQgetlength(result, row, column))
+        guard length > 0 || PQgetisnull(result, row, column) == 0, let start = PQgetvalue(result, row, column) else {
             return try body(nil)
         }
         // The bytes live as long as the result, and `self` keeps it alive over the call.
-        return try body(UnsafeRawBufferPointer(start: start, count: Int(PQgetlength(result, row, column))))
+        return try body(UnsafeRawBufferPointer(start: start, count: length))
     }
 }

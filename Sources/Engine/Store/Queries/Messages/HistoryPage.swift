@@ -37,15 +37,14 @@ package struct HistoryPage: Sendable {
 
 extension Messages {
     /// As `history`, with the details and the lease in the same round trip. Of a page that exceeds `bytes`, only the ids are read.
-    /// - Parameter likelyUsers: Postgres leaves out those of them that are cached.
+    /// - Parameter cachedUsers: Postgres leaves them out.
     package func page(
         _ page: Page, in channelID: ChannelID, guildID: GuildID?, limit: Int, viewer: UserID, bytes: Int,
-        likelyUsers: Set<UserID> = [],
-        isCached: @escaping @Sendable (UserID) -> Bool
+        cachedUsers: [UserID] = [], isCached: @escaping @Sendable (UserID) -> Bool
     ) async throws(StoreError) -> HistoryPage {
         var result = HistoryPage()
         let (scans, slot) = (page.scans(limit: limit), Slot(of: guildID ?? channelID))
-        let cached = SQLValue.ids(Array(likelyUsers).filter(isCached))
+        let cached = SQLValue.ids(cachedUsers)
         let statements = scans.map { scan in
             Statement(
                 scan.isAscending ? PageQueries.from : PageQueries.before,
