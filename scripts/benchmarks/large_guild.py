@@ -88,7 +88,7 @@ class LargeGuild(ExitStack):
         self.lines = Path(people).read_text().splitlines(keepends=True)
         self.channels: list[str] = json.loads(self.lines[0])["channel_ids"]
         self.started = 0
-        # What `failover` has measured, for programs. None stands for a figure that could not be measured.
+        # What `failover` has measured so far, for programs. None stands for a figure that could not be measured.
         self.figures: Report = {}
 
     @property
@@ -191,11 +191,12 @@ class LargeGuild(ExitStack):
         # The last channel stays empty, so that its unread marks must come from the next owner.
         load = self.start("community", self.people, "--sessions", str(self.watchers), "--looking", "1", "--rate", "20", "--mentions", "0.5",
                           "--channels", str(len(self.channels) - 1), "--member-list", "--marks",
-                          "--duration", "400", "--drain", "60")
+                          "--duration", str(RECOVERY_SECONDS + 30), "--drain", "60")
         wait_for("the load", lambda: load.has_said("messages a second"), 120)
         time.sleep(8)
         are_back = self.kill(owner, [load, *tabs])
         during = self.end([load])
+        self.figures |= {name: during[0]["recoveries"][0][name] for name in ("take_over_ms", "delivery_after_take_over_p99_ms")}
         after = self.steady(self.channels[-1], "after the kill")
         start = time.monotonic()
         self.request("DELETE", f"messages/{everyone[0]}")
@@ -207,8 +208,7 @@ class LargeGuild(ExitStack):
         lost = sum(report["counters"]["lost_sessions"] for report in during + hidden)
         last = max(row["reopened_ms"]["max"] or 0 for row in recoveries)
         self.figures |= {
-            "lost_sessions": lost, "all_back_ms": last if are_back else None, "take_over_ms": recoveries[0]["take_over_ms"],
-            "delivery_after_take_over_p99_ms": recoveries[0]["delivery_after_take_over_p99_ms"],
+            "lost_sessions": lost, "all_back_ms": last if are_back else None,
             "before": before["steps"][-1], "after": after["steps"][-1],
             "violations": sum((Counter(report["violations"]) for report in reports), Counter()),
         }
@@ -216,7 +216,7 @@ class LargeGuild(ExitStack):
               f"{(recoveries[0]['silence_ms']['p50'] or math.nan) / 1e3:.1f} s; deliveries of that load: {latency(during[0]['steps'][0])}")
         print(f"the new owner's first message came after {(recoveries[0]['take_over_ms'] or math.nan) / 1e3:.1f} s; from then on, deliveries "
               f"took {recoveries[0]['delivery_after_take_over_p99_ms'] or math.nan:.0f} ms at p99")
-        return status
+        return status or int(not are_back)
 
     def steady(self, channel: str, when: str) -> Report:
         report = self.fanout(channel, "--rate", "20,20", "--warm-up", "0")
@@ -248,12 +248,15 @@ class LargeGuild(ExitStack):
         self.announce_kill(node, generators)
         before = {name: processor_seconds(group) for name, group in groups.items()}
         node.end(signal.SIGKILL)
-        end = time.monotonic() + RECOVERY_SECONDS
+        killed = time.monotonic()
         while not all(generator.has_said("all sessions are back") for generator in generators):
-            if time.monotonic() > end:
+            if time.monotonic() > killed + RECOVERY_SECONDS:
                 print(f"NOT ALL SESSIONS ARE BACK after {RECOVERY_SECONDS} s", flush=True)
+                self.figures["all_back_ms"] = None
                 return False
             time.sleep(0.1)
+        # The generators' reports replace this with the exact time, unless the run fails before.
+        self.figures["all_back_ms"] = (time.monotonic() - killed) * 1e3
         self.figures["cpu_seconds"] = spent = {name: processor_seconds(group) - before[name] for name, group in groups.items()}
         print("CPU until all were back:", ", ".join(f"{name} {seconds:.1f} s" for name, seconds in spent.items()), flush=True)
         # The last ones catch up under the load too.

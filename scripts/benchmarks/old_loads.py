@@ -22,8 +22,8 @@ def failover(cluster: Cluster, options: argparse.Namespace, result: Report) -> N
     workshop.owner.put(f"{workshop.path}/members/{people[0]['user_id']}/roles/{role}")
     file = write_roster(workshop, people, 4)
     with LargeGuild(cluster, str(file), online // 10, ["--duration", "2"], options.flux_bench, browsers=True) as runs:
+        runs.figures = result
         runs.failover()
-    result |= runs.figures
 
 
 def restart(workshop: Workshop, runs: LargeGuild, skip: int, count: int) -> tuple[Report, dict[str, float]]:

@@ -75,11 +75,12 @@ def main() -> int:
                 with (fresh_copy(options.flux, original, 3 if options.case is failover else 1, tls=options.case is failover) as cluster,
                       redirect_stdout(sys.stderr)):
                     options.case(cluster, options, result)
-            except Exception as error:
+            except (Exception, SystemExit) as error:
                 traceback.print_exc()
                 # Only the kind, because the text may hold paths and the password of Postgres.
                 result["error"] = type(error).__name__
-            print(json.dumps(result), flush=True)
+            finally:
+                print(json.dumps(result), flush=True)
             status = max(status, 2 if result.get("violations") else 1 if "error" in result else 0)
     return status
 

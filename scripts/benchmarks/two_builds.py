@@ -4,26 +4,30 @@
   pages         the CPU of an older page there
   rooms         the CPU of a message in one of 1,000 channels of ten
   fan-out       the CPU of one channel of 1,000, against uWebSockets
-  overload      the capacity for a mix of sends, reads and openings
+  overload      the capacity for a mix of sends, reads and openings; the new build then gets three times that for a minute
   recovery      15,000 browsers are online in the large demo, over TLS, and the guild's owner among three nodes is killed
   young-guild   the same with 24,000 plain sessions in a new guild
 
-Both builds get the same generator. A run that fails is reported and not repeated, and the exit status is then 1.
+Both builds get the same generator. A run that fails or times out is reported and not repeated, and the exit status is then 1.
+What it had measured until then counts. Each run leaves its report.json and its logs below --keep.
 """
 import argparse
 import json
+import os
 import shutil
+import signal
 import statistics
 import subprocess
 import time
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
 from benchmarks.headlines.cases import FLUX, RATES, YARDSTICK
 from benchmarks.headlines.tables import table
-from benchmarks.large_guild import Report, cpu
-from nodes import ROOT
+from benchmarks.large_guild import RECOVERY_SECONDS, Report, cpu
+from nodes import ROOT, process_tree
 
 BUILDS = ("former", "new")
 Figures = dict[str, float]
@@ -34,6 +38,7 @@ class Row(NamedTuple):
     arguments: str
     tiny_arguments: str
     read: Callable[[Report], Figures]
+    timeout: int = 300
 
 
 def read_returns(report: Report) -> Figures:
@@ -43,8 +48,10 @@ def read_returns(report: Report) -> Figures:
 
 
 def read_rooms(report: Report) -> Figures:
-    step, = report["steps"]
-    return {"CPU µs of a message": cpu(step) * 1e6 / step["counters"]["acknowledgements"], "p99 ms": step["delivery_ms"]["p99"]}
+    """On a saturated machine every build takes all the CPU, so the ratio means nothing there."""
+    return {f"{label} at {step['rate']:.0f} msg/s": value for step in report["steps"] for label, value in (
+        ("CPU µs of a message", cpu(step) * 1e6 / step["counters"]["acknowledgements"]), ("p99 ms", step["delivery_ms"]["p99"]),
+        ("busy cores", step["machine_busy_cores"]))}
 
 
 def read_fan_out(report: Report) -> Figures:
@@ -52,21 +59,26 @@ def read_fan_out(report: Report) -> Figures:
 
 
 def read_recovery(report: Report) -> Figures:
-    return {"all back, s": report["all_back_ms"] / 1e3, "first message, s": report["take_over_ms"] / 1e3, "new sessions": report["lost_sessions"],
-            "p99 ms": report["delivery_after_take_over_p99_ms"], **{f"CPU s of {name}": value for name, value in report["cpu_seconds"].items()}}
+    """A failed run has only some of them."""
+    keys = {"all back, s": ("all_back_ms", 1e3), "first message, s": ("take_over_ms", 1e3), "new sessions": ("lost_sessions", 1),
+            "p99 ms": ("delivery_after_take_over_p99_ms", 1)}
+    figures = {label: report[key] / divisor for label, (key, divisor) in keys.items() if report.get(key) is not None}
+    figures |= {f"calm p99 ms {when}": report[when]["delivery_ms"]["p99"] for when in ("before", "after") if when in report}
+    figures |= {f"CPU s of {name}": value for name, value in report.get("cpu_seconds", {}).items()}
+    return figures | {f"CPU ms of an opening in {name}": value for name, value in report["opening_cpu_ms"].items()}
 
 
 ROOMS = "--users {} rooms --rate {} --size 200 --loops 1 --duration 5 --connect-rate 5000"
-OVERLOAD = "--users {} --members {} overload --seconds 1 --duration 1"
+OVERLOAD = "--users {} --members {} overload"
 YOUNG = "--nodes 3 --users {0} --members {0} --channels 4 failover --duration 2"
 ROWS = {
     "returns": Row("measure-large", "--returns", "--returns --online 50", read_returns),
     "pages": Row("measure-large", "--pages", "--pages", lambda report: {"CPU µs": report["figures"]["cpu_us_per_request"]}),
-    "rooms": Row("bench", ROOMS.format(10_000, 2500), ROOMS.format(50, 50), read_rooms),
+    "rooms": Row("bench", ROOMS.format(10_000, "1000,2500"), ROOMS.format(50, "20,50"), read_rooms),
     "fan-out": Row("bench-peers", "", "--receivers 50 --seconds 1", read_fan_out),
     "overload": Row("bench", OVERLOAD.format(200, 100), OVERLOAD.format(10, 5), lambda report: {"capacity": report["figures"]["capacity_per_second"]}),
-    "recovery": Row("measure-large", "--failover", "--failover --online 150", read_recovery),
-    "young-guild": Row("bench", YOUNG.format(24_000), YOUNG.format(150), read_recovery),
+    "recovery": Row("measure-large", "--failover", "--failover --online 150", read_recovery, timeout=900),
+    "young-guild": Row("bench", YOUNG.format(24_000), YOUNG.format(150), read_recovery, timeout=600),
 }
 
 
@@ -81,20 +93,43 @@ def command(script: str, build: str, options: argparse.Namespace, logs: Path) ->
     return [str(word) for word in (ROOT / "scripts" / script, *arguments[script])]
 
 
+def wait_or_end(process: "subprocess.Popen[bytes]", timeout: float) -> str:
+    """Returns what went wrong. On Ctrl-C, `subprocess.call` would kill the script before it has stopped its nodes."""
+    with suppress(subprocess.TimeoutExpired):
+        return f"status {status}" if (status := process.wait(timeout)) else ""
+    started = process_tree([process.pid])
+    process.send_signal(signal.SIGINT)
+    with suppress(subprocess.TimeoutExpired):
+        process.wait(40)
+    # Whatever is left would slow the next run down.
+    for one in started:
+        with suppress(ProcessLookupError):
+            os.kill(one, signal.SIGKILL)
+    process.wait()
+    return f"timed out after {timeout} s"
+
+
 def measure(row: Row, build: str, options: argparse.Namespace, logs: Path) -> tuple[Figures, str]:
     """The figures of one run, and what went wrong."""
     logs.mkdir(parents=True)
     words = [*command(row.script, build, options, logs), *(row.tiny_arguments if options.tiny else row.arguments).split(), "--json"]
+    if row is ROWS["overload"] and (build == "former" or options.tiny):
+        # Only the capacity is compared, and that is found first.
+        words += ["--seconds", "1", "--duration", "1"]
     with (logs / "stderr.txt").open("w") as text, (logs / "report.json").open("w") as output:
-        # On Ctrl-C, `subprocess.call` would kill the script before it has stopped its nodes.
-        status = subprocess.Popen(words, stdin=subprocess.DEVNULL, stdout=output, stderr=text).wait()
-    try:
+        problems = [wait_or_end(subprocess.Popen(words, stdin=subprocess.DEVNULL, stdout=output, stderr=text), row.timeout)]
+    figures = {}
+    with suppress(ValueError, LookupError, TypeError, ZeroDivisionError):
         # An installer may print before the report.
         report = json.loads((logs / "report.json").read_text().splitlines()[-1])
+        if report.get("all_back_ms", 0) is None:
+            problems.append(f"not all sessions were back after {RECOVERY_SECONDS} s")
+        if report.get("violations"):
+            problems.append(f"the audit found {report['violations']}")
         figures = {name: value for name, value in row.read(report).items() if value is not None}
-    except (ValueError, LookupError, TypeError, ZeroDivisionError):
-        return {}, f"status {status} without a whole report"
-    return figures, f"the audit found {report['violations']}" if report.get("violations") else f"status {status}" if status else ""
+    if not figures:
+        problems.append("no figures")
+    return figures, ", ".join(filter(None, problems))
 
 
 def number(value: float) -> str:
@@ -133,7 +168,9 @@ def parse(words: Sequence[str]) -> argparse.Namespace:
 
 
 def main(words: Sequence[str]) -> int:
-    options, failures = parse(words), 0
+    options, failures = parse(words), []
+    # A shell's background job ignores this signal, and the runs would inherit that.
+    signal.signal(signal.SIGINT, signal.default_int_handler)
     logs = options.keep / time.strftime("logs-%Y%m%d-%H%M%S")
     builds = [options.only] if options.only else list(BUILDS)
     if any(ROWS[name].script == "measure-large" for name in options.rows):
@@ -148,10 +185,11 @@ def main(words: Sequence[str]) -> int:
                 figures, problem = measure(ROWS[name], build, options, folder)
                 texts = [f"{label}: {number(value)}" for label, value in figures.items()] + [f"FAILED: {problem}. See {folder}."] * bool(problem)
                 print(f"round {turn}, {name}, {build}, in {time.monotonic() - begun:.0f} s.", "; ".join(texts), flush=True)
-                failures += bool(problem)
+                if problem:
+                    failures.append(f"  {folder.name}: {problem}")
                 for label, value in figures.items():
                     results.setdefault(f"{name}: {label}", {one: [] for one in BUILDS})[build].append(value)
-        print(f"\n{summary(results)}\n\nFailed runs: {failures}\n", flush=True)
+        print(f"\n{summary(results)}\n\nFailed runs: {len(failures)}", *failures, f"Reports and logs: {logs}\n", sep="\n", flush=True)
         # A machine that gets slower must not always favour the same build.
         builds.reverse()
-    return int(failures > 0)
+    return int(bool(failures))
