@@ -32,7 +32,9 @@ def make(flux: str, folder: Path, is_tenth: bool, earlier: Path | None) -> None:
     with fresh_copy(flux, earlier, 0) as cluster:
         cluster.nodes.append(node := Node(cluster, 1))
         if not earlier:
-            run(flux, "demo", "--large", *["--tenth"] * is_tenth, "--password", PASSWORD, "--name", node.name, *node.options)
+            # On a busy machine Postgres reads the demo's statements so slowly that the connection would count as dead.
+            options = [f"{word}?tcp_user_timeout=0" if word == cluster.database else word for word in node.options]
+            run(flux, "demo", "--large", *["--tenth"] * is_tenth, "--password", PASSWORD, "--name", node.name, *options)
         node.start()
         wait_until_calm(cluster)
         node.end(signal.SIGTERM)
