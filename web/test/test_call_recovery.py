@@ -108,6 +108,15 @@ def test_nobody_returns_who_was_removed_during_an_outage(two, resumes):
     expect(rejoin(ben)).to_have_count(0)
 
 
+def test_a_kick_says_that_the_call_has_ended(two):
+    ada, ben = two
+    guild = gather(ada, ben)["guild_id"]
+    join(ben)
+    ada.call("DELETE", f"/guilds/{guild}/members/{ben.call('GET', '/users/@me')['id']}")
+    expect(ben.page.get_by_text("You were disconnected from the call.")).to_be_visible()
+    expect(panel(ben)).to_have_count(0)
+
+
 def test_a_call_and_its_stream_outlast_a_restart(people, request):
     server = serve(os.environ["FLUX"], 1)
     request.addfinalizer(server.stop)

@@ -314,9 +314,9 @@ subscribe({
   READY: () => dispatch({ type: "gateway", isNew: true }),
   RESUMED: () => dispatch({ type: "gateway", isNew: false }),
   LOGGED_OUT: leave,
-  CHANNEL_DELETE: (d: Channel) => d.id === membership.session?.channel && leave(),
+  CHANNEL_DELETE: (d: Channel) => d.id === membership.session?.channel && dispatch({ type: "removed" }),
   GUILD_DELETE: (d: { id: Id; unavailable?: boolean }) =>
-    d.id === membership.session?.guild && !d.unavailable && leave(),
+    d.id === membership.session?.guild && !d.unavailable && dispatch({ type: "removed" }),
   VOICE_STATE_UPDATE({ user_id, guild_id: guild = null, channel_id: channel, session_id }: VoiceState) {
     if (user_id === myId())
       dispatch({

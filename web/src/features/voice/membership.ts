@@ -15,6 +15,8 @@ export type Seat = { readonly channel: Id } | "elsewhere" | "nowhere" | "unavail
 export type Input =
   | { type: "joined"; place: VoiceChannel }
   | { type: "left" }
+  /** The person has lost the channel or its guild, and with it the event about their voice state. */
+  | { type: "removed" }
   /** The person has muted, or changed another flag of their voice state. */
   | { type: "flags" }
   /** The main gateway is back. `isNew`: with another session. */
@@ -99,7 +101,8 @@ export class Membership {
     }
     switch (input.type) {
       case "left":
-        return this.#leave(session, "left");
+      case "removed":
+        return this.#leave(session, input.type);
       case "flags":
         return this.#isNewSession ? [] : [{ type: "request", place: session, reconnect: false }];
       case "gateway":
