@@ -22,6 +22,10 @@ WITHOUT_PARTS = """{
         send.call(this, JSON.stringify(JSON.parse(frame), (key, value) => (["parts", "identify"].includes(key) ? undefined : value)));
     };
 }"""
+OPEN_AFTER_LOGOUT = """Object.defineProperty(IDBOpenDBRequest.prototype, "onsuccess", { set(opened) {
+    const look = () => (localStorage["flux.login"] ? setTimeout(look, 20) : opened());
+    this.addEventListener("success", look);
+} })"""
 
 
 def stored(it: Scene) -> str:
@@ -93,6 +97,18 @@ def test_stored_parts_go_with_a_channel_and_with_the_login(scene):
     it.ada.until(lambda: "tour" in stored(it), True)
     it.ada.call("POST", "/auth/logout", {})
     it.ada.until(lambda: stored(it), "[]")
+
+
+def test_a_login_that_is_refused_before_the_database_opens_leaves_nothing(scene):
+    it = scene()
+    visit(it)
+    it.ada.until(lambda: "gear" in stored(it), True)
+    it.ada.go("/api/v10/gateway")
+    it.ada.call("POST", "/auth/logout", {})
+    it.page.add_init_script(OPEN_AFTER_LOGOUT)
+    it.ada.go(it.tour["address"])
+    it.ada.until(lambda: it.ada.kept("state") + it.ada.kept("channels"), [])
+    expect(it.page.get_by_role("button", name="Log in", exact=True)).to_be_visible()
 
 
 def test_damaged_parts_are_replaced(scene):

@@ -73,10 +73,7 @@ export class FluxClient implements Client {
     auth: this.#auth,
     dispatch: (t, d) => this.#dispatch(t, d),
     onHello: (d, askedAt) => this.#onHello(d as { server?: ServerInfo }, askedAt),
-    onLoggedOut: () => {
-      void this.#deleteCopies();
-      this.#endSession();
-    },
+    onLoggedOut: () => this.#endSession(),
     onIdentify: async () => {
       const request = await Promise.race([this.#firstRequest(), wait(storageTimeoutMs)]);
       return { watch: this.watch.identify(), request: request ?? undefined };
@@ -211,15 +208,16 @@ export class FluxClient implements Client {
   }
 
   /** Others may sit here next. What was written and not sent stays for its author. */
-  async #deleteCopies(): Promise<void> {
+  async #deleteCopies(database = this.#database): Promise<void> {
     this.#storedParts.close();
-    await this.#database?.clear(["channels", "state"]).catch(() => {});
+    await database?.clear(["channels", "state"]).catch(() => {});
     await globalThis.caches?.delete("pictures").catch(() => {});
   }
 
   applyOptimistic(event: string, data: unknown): void {
     applyEvent(this.store, event, data);
     this.histories.ephemeral.handleEvent(event, data as Message);
+    if (event === "MESSAGE_ACK") this.histories.cancelAck((data as Message).channel_id);
   }
 
   send(payload: Payload): void {
@@ -268,6 +266,9 @@ export class FluxClient implements Client {
       data.draft ? this.drafts.onBroadcast(data.draft) : this.outbox.onBroadcast(data);
     try {
       const database = await Database.open(`flux ${user}`);
+      // The server may refuse the login before the disk has answered.
+      const isOver = () => readLogin()?.user !== user;
+      if (isOver()) return await this.#deleteCopies(database);
       this.#database = database;
       const histories = new DatabaseHistoryStorage(database);
       if (keepsCopies()) this.histories.setStorage(histories);
@@ -279,7 +280,7 @@ export class FluxClient implements Client {
         keepsCopies() && this.#storedParts.open(database),
       ]);
       void histories.prune().catch(() => {});
-      if (!saved || this.store.me.get()) return;
+      if (!saved || isOver() || this.store.me.get()) return;
       applyEvent(this.store, "READY", saved.ready);
       this.phase.set("in");
     } catch {
@@ -316,10 +317,11 @@ export class FluxClient implements Client {
 
   /** Clears all state. Drafts and unsent messages stay in the user's database. */
   #endSession(): void {
+    // Every tab does this, because each may have saved until now.
+    void this.#deleteCopies();
     writeLogin(undefined);
     this.hasLogin = false;
     this.#gateway.stop();
-    this.#storedParts.close();
     this.#otherTabs?.close();
     this.#database = undefined;
     batch(() => {

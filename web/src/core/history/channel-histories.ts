@@ -156,6 +156,11 @@ export class ChannelHistories implements Histories {
     this.#ack(channel, isNews ? read : (state?.last_message_id ?? read));
   }
 
+  /** An ack that still waits would undo Mark Unread. */
+  cancelAck(channel: Id): void {
+    this.#readAcks.cancel(channel);
+  }
+
   markAllRead(channels: readonly Id[]): void {
     batch(() => {
       for (const channel of channels) {
@@ -275,6 +280,7 @@ export class ChannelHistories implements Histories {
   clear(): void {
     this.#storage = noopHistoryStorage;
     this.#saved.clear();
+    this.#readAcks.clear();
     this.ephemeral.clear();
     for (const channel of [...this.#histories.keys()]) this.#evict(channel);
   }

@@ -19,3 +19,13 @@ test("of the acks that an outage has refused, the highest is retried without ano
   });
   assert.deepEqual(retried, [["1", "10"]]);
 });
+
+test("a cancelled ack is not sent", () => {
+  const sent: unknown[] = [];
+  const acks = new ReadAcks({ ack: async (marks: unknown) => sent.push(marks) } as unknown as HistoryRequests);
+  acks.mark("1", "9");
+  acks.mark("1", "10");
+  acks.cancel("1");
+  acks.flush();
+  assert.deepEqual(sent, [[["1", "9"]]]);
+});

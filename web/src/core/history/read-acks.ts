@@ -19,6 +19,14 @@ export class ReadAcks {
     if (this.#queue(channel, message) && this.#timer === undefined) this.flush();
   }
 
+  cancel(channel: Id): void {
+    this.#pending.delete(channel);
+  }
+
+  clear(): void {
+    this.#pending.clear();
+  }
+
   #queue(channel: Id, message: Id): boolean {
     const pending = this.#pending.get(channel);
     if (pending && compareIds(message, pending) <= 0) return false;

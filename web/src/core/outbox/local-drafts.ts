@@ -73,6 +73,7 @@ export class LocalDrafts implements Drafts {
     // Somebody may have been faster than the disk.
     for (const channel of this.#changed) this.#dirty.add(channel);
     const drafts = await storage.all();
+    if (storage !== this.#storage) return;
     for (const [channel, draft] of drafts) if (!this.#changed.has(channel)) this.#drafts.put(channel, draft);
     this.flush();
   }

@@ -302,11 +302,14 @@ export class LocalOutbox implements Outbox {
 
   async #read(): Promise<void> {
     const stored = new Map<string, Job>();
+    const storage = this.#storage;
     try {
-      for (const job of await this.#storage.all()) stored.set(job.key, job);
+      for (const job of await storage.all()) stored.set(job.key, job);
     } catch {
       return; // The jobs known here carry on.
     }
+    // After a logout, the next account would send them.
+    if (storage !== this.#storage) return;
     for (const [key, job] of this.#unwritten) {
       if (job) stored.set(key, job);
       else stored.delete(key);
