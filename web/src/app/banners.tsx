@@ -16,6 +16,11 @@ export function Banners() {
   const [isDismissed, setDismissed] = useState(false);
   return (
     <LiveRegion>
+      {connection === "connecting" && (
+        <p className="updating">
+          <span>{t.updating}</span>
+        </p>
+      )}
       {connection === "offline" && (
         <p className="strip">
           <b>{t.offline}</b> {t.offlineHint}

@@ -121,7 +121,7 @@ function GuildNotifications({ guild }: { guild: Guild }) {
       saveGuildSettings(guild.id, { message_notifications: Number(chosen), muted: chosen === "2", mute_config: null }),
     );
   return (
-    <li className="option">
+    <li className="option guild-level">
       <GuildIcon guild={guild} size="little" />
       <span dir="auto">{guild.name}</span>
       <select aria-label={t.of(guild.name)} value={value} onChange={(event) => save(event.target.value)}>
