@@ -1,12 +1,13 @@
 """Measures how soon a phone shows a new message after a night, at 400 kbit/s with a round trip of 300 ms. Run ./build before.
 
-    .venv/bin/python test/bench_return.py PATH_OF_FLUX [--client PATH_OF_DIST] [--data DIRECTORY] [--runs 3] [--steps]
+    .venv/bin/python test/bench_return.py PATH_OF_FLUX [--client PATH_OF_DIST] [--data DIRECTORY] [--runs 3] [--warm] [--steps]
 
 The directory holds a demo, and is used in place. Without one, the small demo is made. With --client, any earlier version can be measured.
 
 For the night, the page is hidden, its line is cut, its clock moves on by eight hours, its access cookie is removed, and the node is restarted,
 which ends the session. Then the page is `woken`, or it was closed and is `restarted`. `shown` is the time from then until the message is
 painted, as median and worst. `down`, `up` and `requests` count all traffic until three seconds later. There is no TLS and no packet loss.
+The restarted node and its Postgres have empty caches. With --warm they keep running, and the session expires instead.
 """
 
 import argparse
@@ -43,6 +44,7 @@ PAINTED = """(text) => new Promise((done, fail) => {
   requestAnimationFrame(look);
 })"""
 REST = 3000
+RESUME_MS = 5000
 
 
 class Phone:
@@ -51,6 +53,7 @@ class Phone:
     def __init__(self, node: Node, browser: Browser, asked: argparse.Namespace):
         self.node, self.line = node, SlowLine(node.client)
         self.line.handshakes = asked.handshakes
+        self.is_warm = asked.warm
         self.person = person = Person(asked.login, node.client, browser, **PHONE, proxy={"server": f"socks5://127.0.0.1:{self.line.port}"})
         self.steps: list[tuple[float, str]] = []
         person.context.add_init_script(NIGHT)
@@ -94,8 +97,11 @@ class Phone:
         if is_closed:
             page.goto(PLAIN)
         line.cut()
-        self.node.end(signal.SIGTERM)
-        self.node.start()
+        if self.is_warm:
+            page.wait_for_timeout(RESUME_MS)
+        else:
+            self.node.end(signal.SIGTERM)
+            self.node.start()
         self.post(self.writer, self.messages, {"content": text})
         self.person.context.clear_cookies(name="flux_access")
         page.evaluate("localStorage.nights = Number(localStorage.nights ?? 0) + 1")
@@ -121,10 +127,13 @@ def main() -> None:
     parser.add_argument("--password", default=PASSWORD)
     parser.add_argument("--runs", type=int, default=3)
     parser.add_argument("--handshakes", type=int, default=1, help="the round trips that open a connection (default: 1, for TCP)")
+    parser.add_argument("--warm", action="store_true", help="keep the node running through the night")
     parser.add_argument("--steps", action="store_true", help="print each request and frame with its time")
     asked = parser.parse_args()
     cases: dict[str, list[tuple[float, int, int, int]]] = {"woken": [], "restarted": []}
     options = ["--set", f"web.directory={asked.client or ROOT / 'web/dist'}"]
+    if asked.warm:
+        options += ["--set", f"limits.session_resume={RESUME_MS}ms"]
     with serve_demo(asked.flux, asked.password, data=asked.data, options=options) as node, sync_playwright() as playwright:
         phone = Phone(node, playwright.chromium.launch(**CHROMIUM), asked)
         for name in [*cases] * asked.runs:
