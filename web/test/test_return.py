@@ -97,6 +97,7 @@ def test_stored_parts_go_with_a_channel_and_with_the_login(scene):
     it.ada.until(lambda: "tour" in stored(it), True)
     it.ada.call("POST", "/auth/logout", {})
     it.ada.until(lambda: stored(it), "[]")
+    it.ada.until(lambda: it.tour["channel"] in it.page.evaluate("JSON.stringify(localStorage)"), False)
 
 
 def test_a_login_that_is_refused_before_the_database_opens_leaves_nothing(scene):

@@ -1,4 +1,5 @@
-import { recordVisit } from "../core/frecency";
+import { subscribe } from "../core/event-bus";
+import { clearVisits, recordVisit } from "../core/frecency";
 import { ChannelType, type Id } from "../core/model/types";
 import { parseStringRecord, persisted } from "../core/persisted";
 import { type Route, routePath } from "../core/routes";
@@ -6,6 +7,13 @@ import { client } from "../core/start";
 
 /** The channel that was open last in each guild, and the guild under "guild"; "@me" stands for direct messages. */
 const visited = persisted<Readonly<Record<string, string>>>("visited", {}, parseStringRecord);
+
+subscribe({
+  LOGGED_OUT() {
+    visited.set({});
+    clearVisits();
+  },
+});
 
 /** The path that closing the settings returns to. */
 let lastPath = "/";
