@@ -177,7 +177,7 @@ final class LoopSessions {
         services.run(on: home) { source in
             // Another connection may have taken it away in the meantime; then it is looked for anew.
             let isGone = source.sessions[key] == nil && services.sessions.loop(of: key) != home
-            let isUnsettled = source.sessions[key]?.claim != nil
+            let isUnsettled = source.sessions[key].map { $0.claim != nil || !$0.uncheckedMarks.isEmpty } ?? false
             let moved = source.sessions.release(key, for: identity, after: sequence, to: target).map(LoopConfined.init)
             services.run(on: target) { target in
                 if let moved {
