@@ -8,15 +8,16 @@ import { client } from "../core/start";
 /** The channel that was open last in each guild, and the guild under "guild"; "@me" stands for direct messages. */
 const visited = persisted<Readonly<Record<string, string>>>("visited", {}, parseStringRecord);
 
+/** The path that closing the settings returns to. */
+let lastPath = "/";
+
 subscribe({
   LOGGED_OUT() {
+    lastPath = "/";
     visited.set({});
     clearVisits();
   },
 });
-
-/** The path that closing the settings returns to. */
-let lastPath = "/";
 
 export function lastVisitedPath(): string {
   return lastPath;
