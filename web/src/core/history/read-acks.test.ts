@@ -29,3 +29,17 @@ test("a cancelled ack is not sent", () => {
   acks.flush();
   assert.deepEqual(sent, [[["1", "9"]]]);
 });
+
+test("an ack that was cancelled in flight is not retried", async () => {
+  let tries = 0;
+  const ack = async () => {
+    tries++;
+    throw new ApiError(503, 130000, "");
+  };
+  const acks = new ReadAcks({ ack } as unknown as HistoryRequests);
+  acks.mark("1", "9");
+  acks.cancel("1");
+  await new Promise((resolve) => setTimeout(resolve));
+  acks.flush();
+  assert.equal(tries, 1);
+});

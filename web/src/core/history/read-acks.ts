@@ -9,6 +9,8 @@ const throttleMs = 1000;
 export class ReadAcks {
   readonly #requests: HistoryRequests;
   readonly #pending = new Map<Id, Id>();
+  /** The acks of each request that has no response yet. */
+  readonly #inFlight = new Set<Map<Id, Id>>();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(requests: HistoryRequests) {
@@ -20,11 +22,11 @@ export class ReadAcks {
   }
 
   cancel(channel: Id): void {
-    this.#pending.delete(channel);
+    for (const marks of [this.#pending, ...this.#inFlight]) marks.delete(channel);
   }
 
   clear(): void {
-    this.#pending.clear();
+    for (const marks of [this.#pending, ...this.#inFlight]) marks.clear();
   }
 
   #queue(channel: Id, message: Id): boolean {
@@ -46,13 +48,17 @@ export class ReadAcks {
   }
 
   async #send(marks: [Id, Id][]): Promise<void> {
+    const wanted = new Map(marks);
+    this.#inFlight.add(wanted);
     try {
       await this.#requests.ack(marks);
     } catch (error) {
       // The server keeps no ack that it could not store.
       if (!(error instanceof ApiError) || (error.status !== 0 && error.status < 500 && error.status !== 429)) return;
-      for (const [channel, message] of marks) this.#queue(channel, message);
+      for (const [channel, message] of wanted) this.#queue(channel, message);
       if (error.status >= 500) this.#timer ??= setTimeout(() => this.flush(), throttleMs);
+    } finally {
+      this.#inFlight.delete(wanted);
     }
   }
 }
