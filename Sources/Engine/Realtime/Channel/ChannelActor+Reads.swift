@@ -31,8 +31,10 @@ extension ChannelActor {
     func history(
         _ page: ChannelOperation.Page, limit: Int, _ command: ChannelCommand
     ) async throws -> CommandReply {
-        try requireHistory(of: command.caller)
+        // A viewer without history waits too, which `MarkCheck` relies on.
+        try require([], of: command.caller)
         try await settleForReading()
+        try requireHistory(of: command.caller)
         let reader = command.caller.userID
         if case .newest = page {
             try await requireLease()

@@ -1,4 +1,5 @@
 import FluxCore
+import FluxStore
 
 /// The read mark that a client without `watch` shows after a manual ack in a guild.
 ///
@@ -30,9 +31,9 @@ struct MarkCheck {
     }
 
     /// The MESSAGE_ACK that gives the client the stored mark; nil if it has that.
-    func correction(to stored: MessageID) -> StreamEvent? {
-        let mark = ReadMark(channelID: channelID, lastMessageID: stored, version: 0)
-        return stored == shown ? nil : StreamEvent(kind: .messageAck, body: mark.event.body)
+    func correction(to stored: MentionCount) -> StreamEvent? {
+        let mark = ReadMark(channelID: channelID, lastMessageID: stored.mark, markedCount: stored.count, version: 0)
+        return stored.mark == shown ? nil : StreamEvent(kind: .messageAck, body: mark.event.body)
     }
 
     private static func ack(in event: StreamEvent, of userID: UserID) -> ReadAck? {

@@ -89,14 +89,14 @@ distributed actor SessionActor: KeyedActor {
     }
 
     /// The stored mark, once the messages that the channel has shown are final. There is none if the channel or the membership is gone.
-    private func settledMark(in id: ChannelID) async throws -> [MessageID] {
+    private func settledMark(in id: ChannelID) async throws -> [MentionCount] {
         let read = ChannelCommand(
             caller: Caller(userID: session.userID, isBot: false), operation: .history(.newest, limit: 1))
         do {
             _ = try await loop.services.channel(id).perform(read)
         } catch let error as APIError where error.status < 500 {}
         let question = MentionQuestion(userID: session.userID, channelID: id)
-        return try await loop.services.mentionCounts.value(of: [question])?.compactMap { $0?.mark } ?? []
+        return try await loop.services.mentionCounts.value(of: [question])?.compactMap(\.self) ?? []
     }
 
     /// Opens the session: subscribes first, then takes the snapshots, then READY, then what came meanwhile (I6).
