@@ -104,6 +104,28 @@ def test_own_messages_are_read_after_a_crash_unless_they_were_marked_unread(own_
 
 
 @pytest.mark.long
+def test_marks_survive_a_crash_of_postgres_during_their_commit(own_cluster):
+    cluster = own_cluster(1)
+    owner, member, guild, channel = community(cluster.nodes[0])
+    other = owner.post(f"/guilds/{guild}/channels", {"name": "other"})["id"]
+    read = owner.send(other, "one")["id"]
+    session = member.connect()
+    hold = Hold(cluster, "INSERT ON read_states")
+    with ThreadPoolExecutor() as pool:
+        acked = pool.submit(member.post, f"/channels/{other}/messages/{read}/ack", {})
+        hold.until_reached()
+        sent = pool.submit(member.send, channel, "two")
+        session.expect("MESSAGE_CREATE", content="two")
+        former = cluster.kill_postgres(signal.SIGQUIT)
+        until(lambda: cluster.postmaster() not in (None, former))
+        hold.release()
+    acked.result()
+    session.expect("MESSAGE_ACK", message_id=read)
+    marks = {entry["id"]: entry["last_message_id"] for entry in member.connect().ready["read_state"]["entries"]}
+    assert marks == {other: read, channel: sent.result()["id"]}
+
+
+@pytest.mark.long
 def test_own_messages_are_read_although_their_author_cannot_be_loaded(own_cluster):
     cluster = own_cluster(1)
     _, member, _, channel = community(cluster.nodes[0])
