@@ -2,7 +2,7 @@
 
     .venv/bin/python test/bench_return.py PATH_OF_FLUX [--client PATH_OF_DIST] [--data DIRECTORY] [--runs 3] [--warm] [--steps]
 
-The directory holds a demo, and is used in place. Without one, the small demo is made. With --client, any earlier version can be measured.
+The directory holds a demo, and is used in place. Without one, the small demo is made. --client names another build of the client.
 
 For the night, the page is hidden, its line is cut, its clock moves on by eight hours, its access cookie is removed, and the node is restarted,
 which ends the session. Then the page is `woken`, or it was closed and is `restarted`. `shown` is the time from then until the message is
