@@ -109,6 +109,13 @@ let package = Package(
         // The process that converts pictures with libvips. It is C because it forks, which Swift's runtime does not survive.
         .target(name: "CImageWorker", path: "Sources/C/CImageWorker"),
 
+        // The process that runs plugins. It is C because Lua's errors jump over stack frames.
+        .systemLibrary(name: "CLua", path: "Sources/C/CLua", pkgConfig: "lua5.4", providers: [.apt(["liblua5.4-dev"])]),
+        .target(name: "CPluginWorker", dependencies: ["CLua", "CXML"], path: "Sources/C/CPluginWorker"),
+
+        // The folders of `plugins`, and the Lua files of `flux plugin`.
+        .target(name: "CPluginFiles", path: "Sources/C/CPluginFiles"),
+
         // Runs the program of `flux bot run`. It is C because it forks and has a signal handler.
         .target(name: "CChild", path: "Sources/C/CChild"),
 
@@ -201,11 +208,20 @@ let package = Package(
             ],
             path: "Sources/Node/Data", exclude: ["Slack/Resources"], swiftSettings: strict),
         .target(
+            name: "FluxPlugins",
+            dependencies: [
+                "CPluginFiles", "CPluginWorker", "FluxCore", "FluxSecurity", "FluxCluster", "FluxStore", "FluxCommands",
+                "FluxRealtime", "FluxAPI", hummingbird, nioCore, nioPosix, nioHTTP1, concurrencyHelpers, deque, logging,
+                metrics, .product(name: "HTTPTypes", package: "swift-http-types"),
+                .product(name: "Yams", package: "Yams"),
+            ],
+            path: "Sources/Node/Plugins", swiftSettings: strict),
+        .target(
             name: "FluxRuntime",
             dependencies: [
                 "CCrash", "CJemalloc", "FluxCore", "FluxSecurity", "FluxCluster", "FluxStore", "FluxCommands",
                 "FluxRealtime", "FluxMedia", "FluxGateway", "FluxAPI", "FluxConfiguration", "FluxData", hummingbird,
-                lifecycle, nioCore, nioPosix, nioHTTP1, concurrencyHelpers, deque, logging, metrics,
+                "FluxPlugins", lifecycle, nioCore, nioPosix, nioHTTP1, concurrencyHelpers, deque, logging, metrics,
                 .product(name: "HTTPTypes", package: "swift-http-types"),
             ],
             path: "Sources/Node/Runtime", swiftSettings: strict),
@@ -219,7 +235,7 @@ let package = Package(
         .target(
             name: "FluxCLI",
             dependencies: [
-                "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore", "FluxMedia", "FluxAPI",
+                "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore", "FluxMedia", "FluxAPI", "FluxPlugins",
                 "FluxConfiguration", "FluxData", "FluxRuntime", "FluxBotRun", nioCore, nioPosix, nioHTTP1, logging,
                 concurrencyHelpers, metrics,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
@@ -324,6 +340,9 @@ let package = Package(
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ],
             path: "Tests/NodeTests", swiftSettings: strict),
+        .testTarget(
+            name: "PluginsTests", dependencies: ["FluxPlugins", "FluxCore", "FluxFuzzing"], path: "Tests/PluginsTests",
+            swiftSettings: strict),
         .testTarget(
             name: "ClientTests", dependencies: ["FluxClient", "FluxCore"], path: "Tests/ClientTests",
             swiftSettings: strict),

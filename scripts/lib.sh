@@ -8,7 +8,7 @@ say() { printf '%s\n' "$*" >&2; }
 die() { say "$*"; exit 1; }
 
 # The Debian packages that each step needs.
-build_packages=(libpq-dev libssl-dev libargon2-dev libnghttp2-dev libsrtp2-dev libjemalloc-dev zlib1g-dev libzstd-dev libbrotli-dev libpng-dev libxml2-dev libarchive-dev pkg-config git ca-certificates)
+build_packages=(libpq-dev libssl-dev libargon2-dev libnghttp2-dev libsrtp2-dev liblua5.4-dev libjemalloc-dev zlib1g-dev libzstd-dev libbrotli-dev libpng-dev libxml2-dev libarchive-dev pkg-config git ca-certificates)
 # No build needs these. libvips is loaded at run time.
 run_packages=(postgresql libvips42)
 test_packages=(python3 python3-venv iproute2 libnss-wrapper curl libopus0 pgbackrest)
