@@ -16,6 +16,9 @@ def build(options: Options, targets: list[str], *words: str) -> str:
     command = "test_build"
     if options.sanitizer:
         command = f"in_build {options.sanitizer} swift_build --sanitize={'thread' if options.sanitizer == 'tsan' else 'address'}"
+    elif options.level == "all":
+        # Only in the gate: a new warning of a later compiler must not keep a newcomer from running Flux.
+        command = f"FLUX_WARNINGS_AS_ERRORS=1 {command}"
     return f"FLUX_TEST_TARGETS={shlex.quote(' '.join(targets))} {command} {shlex.join(words)}"
 
 
