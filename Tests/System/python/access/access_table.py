@@ -1,4 +1,4 @@
-"""Who may use each route and opcode, and who gets each event. CONTRIBUTING.md says how to add an entry."""
+"""Who may use each route and opcode, and who gets each event. docs/internals/features.md says how to add an entry."""
 from dataclasses import dataclass, field
 
 LOSSES = {"kick", "ban", "time-out", "block", "lost role", "demoted", "hidden channel", "no history", "deleted account"}
