@@ -87,6 +87,7 @@ static const unsigned char migrations[] = {
 #embed "../../Engine/Store/Migrations/0079_resumable_uploads.sql" suffix(, 0,)
 #embed "../../Engine/Store/Migrations/0080_manual_acks.sql" suffix(, 0,)
 #embed "../../Engine/Store/Migrations/0081_page_reads.sql" suffix(, 0,)
+#embed "../../Engine/Store/Migrations/0082_plugins.sql" suffix(, 0,)
     0,
 };
 

@@ -105,5 +105,6 @@ public struct Migration: Sendable {
         Migration(79, "resumable_uploads", oldestReader: 11),
         Migration(80, "manual_acks", oldestReader: 11),
         Migration(81, "page_reads", oldestReader: 11),
+        Migration(82, "plugins", oldestReader: 11),
     ]
 }

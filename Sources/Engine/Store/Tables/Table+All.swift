@@ -65,6 +65,10 @@ extension Table {
         Table("imported_authors", guild: .purge("guild_id"), account: .run(forgetClaims), export: .guild),
         Table("import_cursors", guild: .purge("guild_id"), export: .omitted),
         Table("imports", guild: .purge("guild_id"), export: .omitted),
+        Table("plugin_data", guild: .purge("guild_id"), account: .trigger("forget_plugin_data"), export: .both),
+        Table("plugin_timers", guild: .purge("guild_id"), account: .trigger("forget_plugin_data"), export: .guild),
+        Table("plugin_logs", guild: .purge("guild_id"), account: .expire, export: .omitted),
+        Table("guild_plugins", guild: .purge("guild_id"), export: .guild),
         Table("guilds", guild: .code("DeletedRows"), export: .both, files: .pictures(["icon", "splash", "banner"])),
         Table("invites", guild: .code("Statement.deleteGuild"), account: .shared, export: .omitted),
         Table("guild_events", guild: .cascade, account: .shared, export: .guild, files: .pictures(["image"])),
@@ -149,7 +153,7 @@ extension Table {
         "schema_migrations", "cluster", "nodes", "leases", "lanes", "verdicts", "node_certificates", "join_tokens",
         "signing_keys", "sealing", "push_key", "acme_certificates", "shared_settings", "configured_settings",
         "server_orders", "address_bans", "registrations", "web_files", "file_stores", "quarantined_files",
-        "last_backup", "message_span_limit", "commit_counts", "rollbacks",
+        "last_backup", "message_span_limit", "commit_counts", "rollbacks", "plugins",
     ].map { Table($0, export: .omitted) }
 
     private static let clearFactor = "UPDATE users SET mfa_enabled = false WHERE id = $1"
