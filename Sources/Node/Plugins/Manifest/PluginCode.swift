@@ -1,0 +1,74 @@
+import FluxSecurity
+
+/// A plugin's files, with a valid manifest. `PluginWorker.check` checks their Lua.
+package struct PluginCode: Sendable, Equatable {
+    package static let fileLimit = 32
+    package static let byteLimit = 512_000
+    package static let mainFile = "main.lua"
+    package static let testFile = "test.lua"
+
+    /// By name, without the tests.
+    package let files: [String: String]
+    package let manifest: PluginManifest
+    /// The SHA-256 of `files`, in hexadecimal.
+    package let digest: String
+
+    package init(files given: [String: String]) throws(PluginProblem) {
+        var files: [String: String] = [:]
+        var hashed: [UInt8] = []
+        var size = 0
+        for (name, text) in given.sorted(by: { $0.key < $1.key }) where name != Self.testFile {
+            guard Self.isFileName(name) else {
+                throw PluginProblem(
+                    file: PluginProblem.excerpt(name),
+                    message: "a file's name must be up to 60 letters, digits, hyphens or underscores, and then .lua")
+            }
+            size += text.utf8.count
+            try Self.checkLimits(files: files.count + 1, bytes: size, at: name)
+            let text = try Self.text(of: text.utf8, file: name)
+            files[name] = text
+            hashed += "\(name)\0\(text)\0".utf8
+        }
+        for name in [PluginManifest.file, Self.mainFile] where files[name] == nil {
+            throw PluginProblem(file: name, message: "the file is missing")
+        }
+        self.files = files
+        manifest = try PluginManifest(yaml: files[PluginManifest.file, default: ""])
+        digest = Hexadecimal.encode(Digest.sha256(hashed))
+    }
+
+    package static func checkLimits(files: Int, bytes: Int, at file: String) throws(PluginProblem) {
+        guard files > fileLimit || bytes > byteLimit else { return }
+        throw PluginProblem(
+            file: file, message: "a plugin may have at most \(fileLimit) files, with \(byteLimit / 1000) kB in all")
+    }
+
+    /// A file's text without a byte order mark and with line feeds, so that it does not matter which editor saved it.
+    package static func text(of bytes: some Collection<UInt8>, file: String) throws(PluginProblem) -> String {
+        var rest = bytes[...]
+        while rest.starts(with: "\u{FEFF}".utf8) { rest = rest.dropFirst(3) }
+        var lines: [String] = []
+        while true {
+            let line = rest.prefix { $0 != UInt8(ascii: "\n") && $0 != UInt8(ascii: "\r") }
+            guard !line.contains(0), let text = String(validating: line, as: UTF8.self) else {
+                throw PluginProblem(file: file, line: lines.count + 1, message: "save the file as UTF-8 text")
+            }
+            lines.append(text)
+            rest = rest[line.endIndex...]
+            if rest.isEmpty { return lines.joined(separator: "\n") }
+            rest = rest.dropFirst(rest.starts(with: "\r\n".utf8) ? 2 : 1)
+        }
+    }
+
+    private static func isFileName(_ name: String) -> Bool {
+        name == PluginManifest.file
+            || name.hasSuffix(".lua") && (5...64).contains(name.utf8.count) && name.dropLast(4).isAlphanumeric(or: "-_")
+    }
+}
+
+extension StringProtocol {
+    /// Whether it has only ASCII letters, digits and these characters.
+    func isAlphanumeric(or others: String) -> Bool {
+        allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || others.contains($0)) }
+    }
+}

@@ -1,0 +1,71 @@
+import FluxCore
+
+/// What a plugin declares in `plugin.yaml`.
+package struct PluginManifest: Sendable, Equatable {
+    package static let file = "plugin.yaml"
+    package static let apiVersion = 1
+    package static let idRule = "2 to 32 lower-case letters, digits or hyphens, starting with a letter"
+
+    package let id: String
+    package let name: String
+    package let version: String
+    package let description: String
+    package let permissions: Permissions
+    package let events: [EventKind]
+    package let commands: [CommandDefinition]
+    /// In lower case: `example.com`, `*.example.com` or `*`.
+    package let hosts: [String]
+    package let settings: [PluginSetting]
+
+    init(yaml: String) throws(PluginProblem) {
+        let root = try ManifestParser.parse(yaml)
+        // First, because a later version may have other keys.
+        let api = try root.require("api")
+        guard Int(try api.text()) == Self.apiVersion else {
+            throw api.problem("must be \(Self.apiVersion); a plugin for a later API needs a newer Flux")
+        }
+        try root.allowKeys([
+            "api", "id", "name", "version", "description", "permissions", "events", "commands", "hosts", "settings",
+        ])
+        id = try root.require("id").text()
+        guard Self.isID(id) else { throw try root.require("id").problem("must be \(Self.idRule)") }
+        name = try root.require("name").label(limit: 32)
+        version = try root.require("version").label(limit: 32)
+        description = try root.require("description").label(limit: 400)
+        permissions = Permissions(try root["permissions"]?.set(Self.permission) ?? [])
+        events = try root["events"]?.set(Self.event) ?? []
+        commands = try root["commands"].map(ManifestCommands.read) ?? []
+        hosts = try root["hosts"]?.set(Self.host) ?? []
+        settings = try root["settings"].map { node throws(PluginProblem) in try PluginSetting.list(node) } ?? []
+    }
+
+    package static func isID(_ text: String) -> Bool {
+        (2...32).contains(text.utf8.count) && text.isAlphanumeric(or: "-") && text == text.lowercased()
+            && text.first?.isLetter == true
+    }
+
+    /// Whether the plugin declared that it fetches from this host.
+    package func allows(host: String) -> Bool {
+        let host = host.lowercased()
+        return hosts.contains { $0.hasPrefix("*") ? host.hasSuffix(String($0.dropFirst())) : host == $0 }
+    }
+
+    private static func permission(_ node: ManifestNode) throws(PluginProblem) -> Permissions {
+        try node.one(of: Permissions.named.filter { $0.value != .administrator })
+    }
+
+    private static func event(_ node: ManifestNode) throws(PluginProblem) -> EventKind {
+        try node.one(of: PluginEvents.offered.map { ($0.name, $0) })
+    }
+
+    private static func host(_ node: ManifestNode) throws(PluginProblem) -> String {
+        let host = try node.text().lowercased()
+        let labels = host.dropFirst(host.hasPrefix("*.") ? 2 : 0).split(
+            separator: ".", omittingEmptySubsequences: false)
+        guard host == "*" || host.utf8.count <= 253 && labels.allSatisfy({ !$0.isEmpty && $0.isAlphanumeric(or: "-_") })
+        else {
+            throw node.problem("must be like example.com, \"*.example.com\" or \"*\", without scheme, port or path")
+        }
+        return host
+    }
+}
