@@ -1,6 +1,13 @@
 import FluxCore
 
-/// The events that a plugin can ask for.
 package enum PluginEvents {
-    package static let offered: [EventKind] = [.messageCreate, .guildMemberAdd]
+    /// The events that a manifest may name. For each, `PluginEffects` can tell whether a plugin has caused it.
+    package static let offered: [EventKind] = [
+        .messageCreate, .messageUpdate, .messageDelete, .messageDeleteBulk,
+        .messageReactionAdd, .messageReactionRemove, .messageReactionRemoveAll, .messageReactionRemoveEmoji,
+        .messagePollVoteAdd, .messagePollVoteRemove,
+        .guildMemberAdd, .guildMemberUpdate, .guildMemberRemove, .guildBanAdd, .guildBanRemove,
+        .threadCreate, .threadUpdate, .threadDelete,
+        .voiceStateUpdate, .guildAuditLogEntryCreate, .autoModerationActionExecution,
+    ]
 }
