@@ -42,6 +42,9 @@ CREATE TABLE plugin_data (
     value     json   NOT NULL,
     -- The value, if it is a number.
     number    double precision,
+    -- The imported author whose claim brought the value, and the member's own value that it replaced.
+    former_user  bigint,
+    former_value json,
     PRIMARY KEY (guild_id, plugin_id, user_id, key),
     FOREIGN KEY (guild_id, plugin_id) REFERENCES guild_plugins ON DELETE CASCADE
 );
@@ -60,6 +63,7 @@ CREATE TABLE plugin_timers (
     -- The seconds between the runs of one that repeats.
     every     integer,
     data      json,
+    former_user bigint,
     PRIMARY KEY (guild_id, plugin_id, name, key),
     FOREIGN KEY (guild_id, plugin_id) REFERENCES guild_plugins ON DELETE CASCADE
 );
@@ -126,6 +130,8 @@ CREATE FUNCTION forget_plugin_data() RETURNS trigger
     LANGUAGE plpgsql AS $$
 BEGIN
     DELETE FROM plugin_data WHERE user_id = OLD.id AND user_id <> 0;
+    DELETE FROM plugin_data d USING imported_authors a
+    WHERE a.claimed_by = OLD.id AND (d.guild_id, d.user_id) = (a.guild_id, a.user_id) AND d.user_id <> 0;
     DELETE FROM plugin_timers WHERE user_id = OLD.id AND user_id <> 0;
     RETURN NULL;
 END $$;
@@ -142,3 +148,46 @@ BEGIN
     RETURN NULL;
 END $$;
 CREATE TRIGGER bot_of_deleted AFTER DELETE ON guild_plugins FOR EACH ROW EXECUTE FUNCTION forget_plugin_bot();
+
+-- An imported author's values and timers go to the member who claims the author, and back if the claim is undone.
+CREATE FUNCTION move_plugin_data() RETURNS trigger
+    LANGUAGE plpgsql AS $$
+DECLARE
+    author   bigint  := NEW.user_id;
+    is_undo  boolean := NEW.granted IS NULL;
+    giver    bigint  := CASE WHEN is_undo THEN OLD.claimed_by ELSE author END;
+    receiver bigint  := CASE WHEN is_undo THEN author ELSE NEW.claimed_by END;
+    held     plugin_data;
+BEGIN
+    -- These plugins start again, so that they drop their caches.
+    UPDATE guild_plugins SET run = run + 1 WHERE guild_id = NEW.guild_id AND plugin_id IN (
+        SELECT plugin_id FROM plugin_data WHERE guild_id = NEW.guild_id AND user_id = giver AND user_id <> 0
+        UNION SELECT plugin_id FROM plugin_timers WHERE guild_id = NEW.guild_id AND user_id = giver AND user_id <> 0);
+
+    FOR held IN SELECT * FROM plugin_data
+        WHERE guild_id = NEW.guild_id AND user_id = giver AND user_id <> 0 AND author IN (user_id, former_user)
+    LOOP
+        -- A value that came by another claim stays.
+        INSERT INTO plugin_data AS d (guild_id, plugin_id, user_id, key, value, number, former_user)
+        VALUES (held.guild_id, held.plugin_id, receiver, held.key, held.value, held.number, nullif(author, receiver))
+        ON CONFLICT (guild_id, plugin_id, user_id, key) DO UPDATE
+        SET value = held.value, number = held.number, former_user = excluded.former_user,
+            former_value = CASE WHEN NOT is_undo THEN d.value END
+        WHERE d.former_user IS NULL;
+        CONTINUE WHEN NOT FOUND;
+        DELETE FROM plugin_data WHERE (guild_id, plugin_id, user_id, key) = (held.guild_id, held.plugin_id, giver, held.key);
+        INSERT INTO plugin_data (guild_id, plugin_id, user_id, key, value, number)
+        SELECT held.guild_id, held.plugin_id, giver, held.key, own, CASE WHEN json_typeof(own) = 'number' THEN own::text::float8 END
+        FROM unnest(ARRAY[held.former_value]) own WHERE own IS NOT NULL;
+    END LOOP;
+
+    -- A timer's handler learns of its member only from the key or the data.
+    UPDATE plugin_timers t
+    SET user_id = receiver, former_user = nullif(author, receiver), data = replace(data::text, giver::text, receiver::text)::json,
+        key = coalesce((SELECT replace(t.key, giver::text, receiver::text)
+            EXCEPT SELECT key FROM plugin_timers WHERE (guild_id, plugin_id, name) = (t.guild_id, t.plugin_id, t.name)), key)
+    WHERE guild_id = NEW.guild_id AND user_id = giver AND user_id <> 0 AND author IN (user_id, former_user);
+    RETURN NULL;
+END $$;
+CREATE TRIGGER plugin_data_of_claimed AFTER UPDATE OF granted ON imported_authors FOR EACH ROW
+    WHEN ((OLD.granted IS NULL) <> (NEW.granted IS NULL)) EXECUTE FUNCTION move_plugin_data();

@@ -65,7 +65,7 @@ extension Table {
         Table("imported_authors", guild: .purge("guild_id"), account: .run(forgetClaims), export: .guild),
         Table("import_cursors", guild: .purge("guild_id"), export: .omitted),
         Table("imports", guild: .purge("guild_id"), export: .omitted),
-        Table("plugin_data", guild: .purge("guild_id"), account: .trigger("forget_plugin_data"), export: .both),
+        Table("plugin_data", guild: .purge("guild_id"), account: .trigger("forget_plugin_data"), export: .guild),
         Table("plugin_timers", guild: .purge("guild_id"), account: .trigger("forget_plugin_data"), export: .guild),
         Table("plugin_joins", guild: .purge("guild_id"), account: .expire, export: .omitted),
         Table("plugin_logs", guild: .purge("guild_id"), account: .expire, export: .omitted),

@@ -35,6 +35,8 @@ package struct GeneratedHistory: Sendable {
     package var members: [Member] = []
     /// They run once the users exist, and create the guilds and the channels that are no threads.
     package var statements: [Statement] = []
+    /// They run last, so the members that they add have no part in the history.
+    package var finalStatements: [Statement] = []
     package var conversations: [Conversation] = []
     package var texts: [String] = []
     package var titles: [String] = []
@@ -67,6 +69,7 @@ package struct GeneratedHistory: Sendable {
                 try transaction.runScript(Array(step.sql.utf8))
             }
             try transaction.run(PostSearch.index(conversations.map(\.channelID)))
+            try transaction.run(finalStatements)
         }
         progress("statistics")
         try await database.run(Statement(Queries.vacuum), timeout: Self.timeout)
