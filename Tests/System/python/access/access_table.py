@@ -229,7 +229,7 @@ ENTRIES = [
             "", "/channels", "/roles", "/members/{user}", "/emojis", "/emojis/{emoji}", "/threads/active",
             "/application-command-index", "/imported-authors", "/author-claims", "/stickers", "/stickers/{sticker}",
             "/soundboard-sounds", "/soundboard-sounds/{sound}",
-            "/regions", "/roles/{role}", "/roles/member-counts", "/preview")),
+            "/regions", "/roles/{role}", "/roles/{role}/member-ids", "/roles/member-counts", "/preview")),
         *(entry(f"GET {G}{path}", STAFF) for path in (
             "/bans", "/safety", "/webhooks", "/reports", "/auto-moderation/rules", "/auto-moderation/rules/{rule}",
             "/integrations", "/vanity-url", "/prune", "/members-search", "/bans/search")),

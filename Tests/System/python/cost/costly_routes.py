@@ -489,7 +489,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /guilds/{guild}/application-command-index /guilds/{guild}/audit-logs /guilds/{guild}/author-claims
         /guilds/{guild}/auto-moderation/rules /guilds/{guild}/auto-moderation/rules/{rule} /guilds/{guild}/bans /guilds/{guild}/bans/{user}
         /guilds/{guild}/channels /guilds/{guild}/emojis /guilds/{guild}/emojis/{emoji} /guilds/{guild}/imported-authors
-        /admin/status /guilds/{guild}/bans/search /guilds/{guild}/members-search
+        /admin/status /guilds/{guild}/bans/search /guilds/{guild}/members-search /guilds/{guild}/roles/{role}/member-ids
         /guilds/{guild}/integrations /guilds/{guild}/invites /guilds/{guild}/members /guilds/{guild}/members/search
         /guilds/{guild}/members/{user} /guilds/{guild}/messages/search /guilds/{guild}/regions /guilds/{guild}/reports /guilds/{guild}/roles
         /channels/{channel}/members/{user}/permissions

@@ -16,6 +16,9 @@ def test_one_role_the_counts_of_roles_and_the_preview(club, person):
     assert member.get(f"{guild}/roles/{crew['id']}") == crew
     assert member.refusal("GET", f"{guild}/roles/1") == (404, 10011)
     assert member.get(f"{guild}/roles/member-counts") == {crew["id"]: 1, empty["id"]: 0}
+    assert member.get(f"{guild}/roles/{crew['id']}/member-ids") == [member.id]
+    assert member.get(f"{guild}/roles/{empty['id']}/member-ids") == []
+    assert member.refusal("GET", f"{guild}/roles/1/member-ids") == (404, 10011)
     assert member.refusal("GET", "/sticker-packs/1") == (404, 10061)
 
     assert member.get(f"{guild}/preview")["approximate_member_count"] == 2

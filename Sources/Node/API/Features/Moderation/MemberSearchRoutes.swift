@@ -2,7 +2,7 @@ import FluxCommands
 import FluxCore
 import FluxStore
 
-/// Moderators' searches of members and bans. They read Postgres, so they cost the guild's loop only the checks of access.
+/// Searches of members and bans. They read Postgres, so they cost the guild's loop only the checks of access.
 /// Access is checked again after the query, so that it is no older than any row (I7).
 struct MemberSearchRoutes {
     let services: Services
@@ -25,6 +25,18 @@ struct MemberSearchRoutes {
                 "total_result_count": .integer,
             ]
         ) { try await members($0) }
+        Route(
+            .get, "/guilds/{guild}/roles/{role}/member-ids", "List the members of a role", access: .user,
+            limit: .search, response: .list(.id)
+        ) { request in
+            let (guild, role) = (try request.id("guild"), try request.id("role"))
+            _ = try await services.perform(.role(role), on: guild, request)
+            var search = MemberSearch(in: guild)
+            (search.roleID, search.order) = (role, .oldest)
+            let page = try await search.page(offset: 0, limit: 100, from: database)
+            _ = try await services.access(of: request.caller.userID, in: guild)
+            return .json(.array(page.members.map { JSON($0.found.user.id) }))
+        }
         Route(
             .get, "/guilds/{guild}/bans/search", "Search bans", access: .user, limit: .search,
             query: ["query?": .string(0, 100), "offset?": .range(0, 1_000_000), "limit?": .range(1, 1000)],
