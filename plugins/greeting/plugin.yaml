@@ -4,7 +4,7 @@ name: Greeting
 version: 1.0.0
 description: Welcomes new members and gives them roles. If the community has rules, it waits until they accept them.
 permissions: [VIEW_CHANNEL, SEND_MESSAGES, MANAGE_ROLES]
-events: [GUILD_MEMBER_ADD, GUILD_MEMBER_UPDATE, GUILD_MEMBER_REMOVE]
+events: [GUILD_MEMBER_ADD, GUILD_MEMBER_REMOVE]
 settings:
   - key: channel
     type: channel

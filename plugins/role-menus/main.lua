@@ -25,13 +25,10 @@ local function buttons(menu, number, roles)
   return rows
 end
 
--- Edits the message whose path is stored under the key, or posts one if there is none.
+-- Edits the message whose path is stored under the key, or posts one if that is gone.
 local function show(key, channel_id, message)
   local path = flux.storage:get(key)
-  if path then
-    local status, body = flux.request("PATCH", path, message)
-    if status ~= 404 then return assert(status == 200, body.message) end
-  end
+  if path and flux.request("PATCH", path, message) == 200 then return end
   flux.storage:set(key, "/channels/" .. channel_id .. "/messages/" .. flux.send(channel_id, message).id)
 end
 

@@ -7,10 +7,6 @@ local function tell(interaction, text)
   flux.reply(interaction, { content = text, ephemeral = true })
 end
 
-local function key(number)
-  return ("warning:%08d"):format(number) -- The zeros keep the keys in order.
-end
-
 local function rank(guild, user_id, member)
   if user_id == guild.owner_id then return math.huge end
   local positions, highest = {}, 0
@@ -27,7 +23,7 @@ local function moderate(name, handler)
     if rank(guild, moderator.user.id, moderator) <= rank(guild, options.member, member) then
       return tell(interaction, "You can do that only to members whose highest role is below yours.")
     end
-    tell(interaction, handler(options, moderator, member, guild))
+    tell(interaction, handler(interaction, options, member, guild))
   end)
 end
 
@@ -48,14 +44,14 @@ local function time_out(user_id, member, moderator)
   return "They are timed out until <t:" .. ends .. ">."
 end
 
-moderate("warn", function(options, moderator, member, guild)
+moderate("warn", function(interaction, options, member, guild)
   if not member then return "They are not a member of this community." end
-  local storage = flux.member_storage(options.member)
-  local count, number = #storage:list("warning:") + 1, (storage:get("last") or 0) + 1
+  local storage, moderator = flux.member_storage(options.member), interaction.member
+  local count = #storage:list("warning:") + 1
   if count > MAX_WARNINGS then return "They have too many warnings. Remove one with /unwarn first." end
   local reason = options.reason:gsub("%s+", " ")
-  storage:set("last", number)
-  storage:set(key(number), { number = number, reason = reason, by = moderator.user.id, at = math.floor(flux.now()) })
+  local key = ("warning:%020d"):format(interaction.id) -- Ids grow, and the zeros keep the keys in that order.
+  storage:set(key, { reason = reason, by = moderator.user.id, at = math.floor(flux.now()) })
 
   local values = {
     moderator = flux.mention(moderator.user.id),
@@ -76,11 +72,16 @@ moderate("warn", function(options, moderator, member, guild)
   return text
 end)
 
-moderate("unwarn", function(options, moderator)
+moderate("unwarn", function(interaction, options)
   local storage = flux.member_storage(options.member)
-  if not storage:get(key(options.number)) then return "They have no warning with that number." end
-  storage:set(key(options.number), nil)
-  local text = ("<@%s> removed warning %d of <@%s>."):format(moderator.user.id, options.number, options.member)
+  local entry = storage:list("warning:")[options.number]
+  if not entry then return "They have no warning with that number." end
+  storage:set(entry.key, nil)
+  local text = flux.format("{moderator} removed a warning of {member}: {reason}", {
+    moderator = flux.mention(interaction.member.user.id),
+    member = flux.mention(options.member),
+    reason = entry.value.reason,
+  })
   log(text)
   return text
 end)
@@ -90,7 +91,7 @@ flux.command("warnings", function(interaction, options)
   local text = ("<@%s> has %d %s."):format(options.member, #entries, #entries == 1 and "warning" or "warnings")
   for index = #entries, 1, -1 do
     local warning = entries[index].value
-    local line = flux.format("\n**#{number}** <t:{at}:d> by <@{by}>: {reason}", warning)
+    local line = ("\n**#%d** <t:%d:d> by <@%s>: %s"):format(index, warning.at, warning.by, flux.escape(warning.reason))
     if #text + #line > 1950 then return tell(interaction, text .. "\n… and " .. index .. " older.") end
     text = text .. line
   end

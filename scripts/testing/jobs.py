@@ -30,7 +30,7 @@ def environment(options: Options) -> dict[str, str]:
 
 
 def lint() -> Iterator[Job]:
-    for kind in "swift", "web", "python", "links":
+    for kind in "swift", "web", "python", "lua", "links":
         yield Job(f"lint-{kind}", "lint", Load.BACKGROUND, ["scripts/lint", kind], ["client"] if kind == "web" else [])
 
 

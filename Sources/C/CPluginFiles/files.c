@@ -5,6 +5,54 @@
 #define TEXT (const char *)(const unsigned char[])
 
 static const struct flux_plugin_file files[] = {
+    {"plugins/custom-commands", "main.lua", TEXT{
+#embed "../../../plugins/custom-commands/main.lua" suffix(, 0)
+    }},
+    {"plugins/custom-commands", "plugin.yaml", TEXT{
+#embed "../../../plugins/custom-commands/plugin.yaml" suffix(, 0)
+    }},
+    {"plugins/feeds", "main.lua", TEXT{
+#embed "../../../plugins/feeds/main.lua" suffix(, 0)
+    }},
+    {"plugins/feeds", "parse.lua", TEXT{
+#embed "../../../plugins/feeds/parse.lua" suffix(, 0)
+    }},
+    {"plugins/feeds", "plugin.yaml", TEXT{
+#embed "../../../plugins/feeds/plugin.yaml" suffix(, 0)
+    }},
+    {"plugins/greeting", "main.lua", TEXT{
+#embed "../../../plugins/greeting/main.lua" suffix(, 0)
+    }},
+    {"plugins/greeting", "plugin.yaml", TEXT{
+#embed "../../../plugins/greeting/plugin.yaml" suffix(, 0)
+    }},
+    {"plugins/levels", "main.lua", TEXT{
+#embed "../../../plugins/levels/main.lua" suffix(, 0)
+    }},
+    {"plugins/levels", "plugin.yaml", TEXT{
+#embed "../../../plugins/levels/plugin.yaml" suffix(, 0)
+    }},
+    {"plugins/role-menus", "main.lua", TEXT{
+#embed "../../../plugins/role-menus/main.lua" suffix(, 0)
+    }},
+    {"plugins/role-menus", "plugin.yaml", TEXT{
+#embed "../../../plugins/role-menus/plugin.yaml" suffix(, 0)
+    }},
+    {"plugins/tickets", "main.lua", TEXT{
+#embed "../../../plugins/tickets/main.lua" suffix(, 0)
+    }},
+    {"plugins/tickets", "plugin.yaml", TEXT{
+#embed "../../../plugins/tickets/plugin.yaml" suffix(, 0)
+    }},
+    {"plugins/warnings", "log.lua", TEXT{
+#embed "../../../plugins/warnings/log.lua" suffix(, 0)
+    }},
+    {"plugins/warnings", "main.lua", TEXT{
+#embed "../../../plugins/warnings/main.lua" suffix(, 0)
+    }},
+    {"plugins/warnings", "plugin.yaml", TEXT{
+#embed "../../../plugins/warnings/plugin.yaml" suffix(, 0)
+    }},
 };
 
 const struct flux_plugin_file *const flux_plugin_files = files;

@@ -1,0 +1,26 @@
+test("each kind of match answers only what it should", function(t)
+  t.enable({ cooldown = 0, commands = {
+    { trigger = "!rules", response = "Be kind, {name}." },
+    { trigger = "привет", match = "exact", response = "!rules" },
+    { trigger = "c++", match = "words", response = "words" },
+    { trigger = "帮助", match = "anywhere", response = "anywhere" },
+  } })
+  local ada = t.join("**x**")
+  for _, case in ipairs({
+    { ignored = "привет all", answered = "!RULES please", with = [[Be kind, \*\*x\*\*.]] },
+    { ignored = "!ruleset", answered = "Привет", with = "!rules" },
+    { ignored = "see !rules", answered = "Who knows C++?", with = "words" },
+    { ignored = "abc++", answered = "请帮助我", with = "anywhere" },
+  }) do
+    t.owner:send(t.channel_id, case.ignored)
+    ada:send(t.channel_id, case.answered)
+    t.equal(t.next_message(t.channel_id).content, case.with)
+  end
+end)
+
+test("a response is not repeated during the cooldown", function(t)
+  t.enable({ cooldown = 60, commands = { { trigger = "!a", response = "A" }, { trigger = "!b", response = "B" } } })
+  for _, text in ipairs({ "!a", "!a", "!b" }) do t.owner:send(t.channel_id, text) end
+  t.equal(t.next_message(t.channel_id).content, "A")
+  t.equal(t.next_message(t.channel_id).content, "B")
+end)

@@ -1,0 +1,41 @@
+local function open(person, panel)
+  return person:click(panel, "open").content:match("<#(%d+)>")
+end
+
+test("a member has one private ticket with the staff until it is closed", function(t)
+  local read_only = { { id = t.guild_id, type = 0, allow = "0", deny = "2048" } }
+  local channel, staff = t.channel("help", { permission_overwrites = read_only }), t.role("Staff")
+  local ada, helper, other = t.join("Ada"), t.join("Helper"), t.join("Other")
+  t.owner:put("/guilds/" .. t.guild_id .. "/members/" .. helper.id .. "/roles/" .. staff)
+  t.enable({ channel = channel, staff_role = staff })
+  local panel = t.next_message(channel)
+  local ticket = open(ada, panel)
+  local path, greeting = "/channels/" .. ticket, t.next_message(ticket)
+  helper:send(ticket, "How can I help?")
+  t.equal(other:request("GET", path .. "/messages"), 403)
+
+  ada:delete(path .. "/thread-members/@me")
+  t.owner:patch(path, { archived = true })
+  t.equal(open(ada, panel), ticket)
+  ada:send(ticket, "I am back.")
+
+  t.contains(ada:command(t.channel_id, "close").content, "not an open ticket")
+  t.contains(helper:click(greeting, "close").content, "closed this ticket")
+  t.wait(function() return ada:get(path).thread_metadata.locked end)
+  assert(ada:get(path).thread_metadata.archived)
+  t.equal(ada:get("/channels/" .. open(ada, panel)).name, "ticket-0002")
+end)
+
+test("a deleted panel, staff role or ticket is replaced", function(t)
+  local ada, staff = t.join("Ada"), t.role("Staff")
+  local settings = { channel = t.channel_id, staff_role = staff }
+  t.enable(settings)
+  t.owner:delete("/channels/" .. t.channel_id .. "/messages/" .. t.next_message(t.channel_id).id)
+  t.enable(settings)
+  local panel = t.next_message(t.channel_id)
+  t.owner:delete("/guilds/" .. t.guild_id .. "/roles/" .. staff)
+  t.owner:delete("/channels/" .. open(ada, panel))
+  local ticket = open(ada, panel)
+  t.contains(t.next_message(ticket).content, "<@" .. t.owner.id .. ">")
+  t.contains(ada:command(ticket, "close").content, "closed this ticket")
+end)

@@ -1,0 +1,43 @@
+local function run(t, person, command, member, options)
+  options = options or {}
+  options.member = member.id
+  return person:command(t.channel_id, command, options).content
+end
+
+test("warnings are sent, logged, listed and removed, and lead to a timeout", function(t)
+  local log, ada = t.channel("log"), t.join("Ada")
+  t.enable({ channel = log, timeout_after = 2 })
+  run(t, t.owner, "warn", ada, { reason = "**Spam**" })
+  t.contains(t.next_message(log).content, "warned <@" .. ada.id .. [[> (1 in all). Reason: \*\*Spam\*\*]])
+  t.contains(ada:get("/channels/" .. ada:get("/users/@me/channels")[1].id .. "/messages")[1].content, "Spam")
+
+  ada:put("/users/@me/relationships/" .. t.bot_id, { type = 2 }) -- blocks it
+  t.contains(run(t, t.owner, "warn", ada, { reason = "Insults" }), "could not send them a direct message")
+  assert(t.owner:get("/guilds/" .. t.guild_id .. "/members/" .. ada.id).communication_disabled_until)
+
+  t.contains(run(t, t.owner, "unwarn", ada, { number = 1 }), "Spam")
+  t.contains(run(t, t.owner, "unwarn", ada, { number = 2 }), "no warning with that number")
+  assert(run(t, t.owner, "warnings", ada):find("has 1 warning.*Insults"))
+end)
+
+test("a moderator acts only on those below, and a long list fits into a message", function(t)
+  local role, ada = t.role("Moderator", { permissions = tostring(1 << 40) }), t.join("Ada")
+  t.owner:put("/guilds/" .. t.guild_id .. "/members/" .. ada.id .. "/roles/" .. role)
+  t.enable({ notify = false })
+  for _ = 1, 4 do run(t, t.owner, "warn", ada, { reason = ("*"):rep(300) }) end
+  t.contains(run(t, ada, "warn", t.owner, { reason = "No" }), "below yours")
+  t.contains(run(t, ada, "unwarn", ada, { number = 1 }), "below yours")
+  t.contains(run(t, ada, "warnings", ada), "older.")
+end)
+
+test("the log has moderators' actions, without channels or messages", function(t)
+  local log, ada = t.channel("log"), t.join("Ada")
+  t.enable({ channel = log })
+  t.owner:delete("/channels/" .. t.channel_id .. "/messages/" .. ada:send(t.channel_id, "Secret").id)
+  t.equal(t.next_message(log).content, ("<@%s> deleted a message by <@%s>."):format(t.owner.id, ada.id))
+  local timeout = { communication_disabled_until = flux.timestamp(flux.now() + 600) }
+  t.owner:patch("/guilds/" .. t.guild_id .. "/members/" .. ada.id, timeout)
+  t.contains(t.next_message(log).content, "timed out <@" .. ada.id .. ">")
+  t.owner:put("/guilds/" .. t.guild_id .. "/bans/" .. ada.id, {})
+  t.contains(t.next_message(log).content, "banned <@" .. ada.id .. ">")
+end)
