@@ -1,0 +1,18 @@
+import FluxCore
+
+/// The guild in which a handler runs.
+package struct PluginContext: Sendable {
+    package var guildID: Snowflake
+    package var botID: Snowflake
+    /// Must change whenever the settings do, because the worker keeps those of the revision that it has seen.
+    package var revision: Int
+    /// An object, with the defaults filled in.
+    package var settings: JSON
+
+    package init(guildID: Snowflake, botID: Snowflake, revision: Int, settings: JSON) {
+        self.guildID = guildID
+        self.botID = botID
+        self.revision = revision
+        self.settings = settings
+    }
+}
