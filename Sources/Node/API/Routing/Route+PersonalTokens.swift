@@ -14,11 +14,11 @@ extension Route {
         "/users/@me/saved-messages", "/users/@me/settings", "/users/@me/uploads",
     ]
 
-    /// The exceptions within those. Webhooks and followers outlast the token, and a move hands out roles and authors' messages.
+    /// The exceptions within those. Webhooks, followers and plugins outlast the token, and a move hands out roles and authors' messages.
     private static let closedTrees: Set<Substring> = [
         "/channels/{channel}/webhooks", "/channels/{channel}/followers", "/guilds/{guild}/webhooks",
         "/guilds/{guild}/bridge", "/guilds/{guild}/import", "/guilds/{guild}/imported-authors",
-        "/guilds/{guild}/author-claims",
+        "/guilds/{guild}/author-claims", "/guilds/{guild}/plugins",
     ]
 
     /// Besides every GET.

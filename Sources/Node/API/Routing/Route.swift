@@ -41,7 +41,7 @@ public struct Route: Sendable {
     ///   - form: the parts of another form that the body may be.
     ///   - responses: the successful responses by status; nil for one without a body.
     @inline(never)  // It has hundreds of callers, and each runs once.
-    init(
+    package init(
         _ method: HTTPRequest.Method, _ path: String, _ summary: String, access: Access, scope: OAuthScope? = nil,
         limit: RateLimitBucket? = nil,
         segments: [String: Schema]? = nil, query: Schema? = nil, headers: Schema? = nil, body: Schema? = nil,

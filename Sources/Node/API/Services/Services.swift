@@ -67,7 +67,7 @@ public struct Services: Sendable {
     }
 
     /// The reply of a guild to an operation, for answers that are put together from several.
-    func guildReply(
+    package func guildReply(
         _ operation: GuildOperation, on guild: GuildID, _ request: APIRequest, body: JSON = .null
     ) async throws -> CommandReply {
         try await owners.perform(request.command(operation, body: body), on: guild)

@@ -1,6 +1,7 @@
 import FluxAPI
 import FluxConfiguration
 import FluxCore
+import FluxPlugins
 import FluxSecurity
 import HTTPTypes
 import Hummingbird
@@ -94,8 +95,9 @@ package struct AdminServer: Sendable {
     }
 
     private func administer(_ request: Request) async throws -> Response {
-        let isImport = request.uri.path.hasPrefix(Self.root + "/imports/")
-        let body = try await request.body.collect(upTo: isImport ? 1 << 20 : Self.bodyLimit)
+        let larger = ["/imports/": 1 << 20, "/plugins/": PluginFeature.bodyLimit]
+        let limit = larger.first { request.uri.path.hasPrefix(Self.root + $0.key) }?.value ?? Self.bodyLimit
+        let body = try await request.body.collect(upTo: limit)
         if let refusal = Self.refusalOfPage(request) { return refusal }
         guard request.headers[.userAgent]?.hasPrefix("Mozilla/") != true else { return Self.refusalOfBrowser }
         guard let responder = administration() else {

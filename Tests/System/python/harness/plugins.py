@@ -3,7 +3,9 @@ import json
 import secrets
 import textwrap
 
-from harness.client import Client, until
+import httpx
+
+from harness.client import TIMEOUT, TRANSPORT, Client, until
 from harness.invoker import Invoker
 
 
@@ -14,7 +16,8 @@ class Operator(Client):
         super().__init__(node.admin_url)
 
     def request(self, method, path, body=None, **options):
-        return super().request(method, path, body, {"X-Flux-Admin": "1"}, **options)
+        return httpx.Client(transport=TRANSPORT, timeout=TIMEOUT).request(
+            method, self.url + path.replace("/admin", "/admin/v1", 1), json=body, headers={"X-Flux-Admin": "1"}, **options)
 
 
 def files(id, source="", **manifest):

@@ -137,7 +137,7 @@ public struct AdministeredUsers: Sendable {
         static let one = PreparedQuery(
             "administered.user",
             """
-            SELECT \(columns), u.bio, u.pronouns, u.banner, (SELECT owner_id FROM applications WHERE id = $1),
+            SELECT \(columns), u.bio, u.pronouns, u.banner, (SELECT owner_id FROM applications WHERE id = $1 AND owner_id <> id),
                 (SELECT coalesce(sum(bytes), 0)::bigint FROM all_uploads WHERE user_id = $1) AS file_bytes,
                 EXISTS (SELECT FROM guild_creators WHERE user_id = $1) AS guild_creator,
                 (SELECT bytes FROM file_quotas WHERE user_id = $1) AS quota_bytes
@@ -157,6 +157,7 @@ public struct AdministeredUsers: Sendable {
             WHERE m.user_id = $1 AND g.deleted_at IS NULL ORDER BY g.id LIMIT 1000
             """, [.int8])
         static let bots = PreparedQuery(
-            "administered.bots", "SELECT id, name FROM applications WHERE owner_id = $1 ORDER BY id", [.int8])
+            "administered.bots", "SELECT id, name FROM applications WHERE owner_id = $1 AND id <> $1 ORDER BY id",
+            [.int8])
     }
 }

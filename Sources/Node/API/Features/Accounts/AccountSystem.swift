@@ -16,7 +16,7 @@ public struct AccountSystem: Sendable {
     let logins: LoginService
     let bots: BotCredentials
     let revoker: any SessionRevoker
-    let database: Database
+    package let database: Database
     let logger: Logger
     let now: @Sendable () -> Timestamp
 

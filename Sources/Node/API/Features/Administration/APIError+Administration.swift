@@ -17,5 +17,7 @@ extension APIError {
         status: 403, code: 910_019, message: "You need an administrator's permission to create a guild on this server.")
 
     /// An administrator's request that is well formed and cannot be carried out.
-    static func notAdministrable(_ reason: String) -> APIError { APIError(status: 400, code: 910_006, message: reason) }
+    package static func notAdministrable(_ reason: String) -> APIError {
+        APIError(status: 400, code: 910_006, message: reason)
+    }
 }

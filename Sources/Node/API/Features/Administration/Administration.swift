@@ -65,11 +65,11 @@ public struct Administration: Feature {
     }
 
     /// The routes for the admin port, at `/api/admin`. They ask for no credential and have no rate limit.
-    public func operatorResponder() -> APIResponder {
+    public func operatorResponder(with others: [Route] = []) -> APIResponder {
         let limits = RateLimitGate(
             configuration: RateLimitConfiguration(isOn: false), limiter: LocalRateLimiter(capacity: 64))
         let table = RouteTable(authenticator: system.authenticator, limits: limits)
-        for var route in adminRoutes {
+        for var route in adminRoutes + others {
             route.access = .anyone
             table.add([route], tag: tag)
         }
@@ -113,7 +113,7 @@ public struct Administration: Feature {
     }
 
     /// A route for administrators, which the admin port serves too.
-    func admin(
+    package func admin(
         _ method: HTTPRequest.Method, _ path: String, _ summary: String, segments: [String: Schema]? = nil,
         query: Schema? = nil, body: Schema? = nil, response: Schema,
         handler: @escaping @Sendable (APIRequest) async throws -> JSON

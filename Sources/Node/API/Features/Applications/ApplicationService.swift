@@ -88,6 +88,8 @@ public struct ApplicationService: Sendable {
     /// Any application, without its counts, for a person who is asked to authorise it. 403/50001 while its owner is locked.
     func find(toAuthorize id: ApplicationID) async throws -> Entry {
         guard let application = try await applications.find(id) else { throw APIError.unknownApplication }
+        // A plugin's bot owns itself, and belongs to one guild.
+        guard application.ownerID != id else { throw APIError.unknownApplication }
         guard try await !AdministeredUsers(system.database).isLocked(application.ownerID) else {
             throw APIError.missingAccess
         }

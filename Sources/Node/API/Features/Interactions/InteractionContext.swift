@@ -91,7 +91,7 @@ extension Services {
 }
 
 /// Returns nil where the work is refused with 403 or 404.
-func unlessHidden<Value>(_ work: () async throws -> Value) async throws -> Value? {
+package func unlessHidden<Value>(_ work: () async throws -> Value) async throws -> Value? {
     do {
         return try await work()
     } catch let error as APIError where error.status == 403 || error.status == 404 {

@@ -1,0 +1,28 @@
+import FluxCore
+
+/// What a guild has stored about a plugin. The defaults stand for one that it has never used.
+struct GuildPlugin: Sendable {
+    enum Status: String {
+        case off, on, paused
+        case needsConsent = "needs_consent"
+    }
+
+    var botID: UserID?
+    /// Nil while the bot is not a member.
+    var botRoles: [RoleID]?
+    var isEnabled = false
+    var isPaused = false
+    var settings: JSON = [:]
+    var consent = PluginGrant(stored: [:])
+    var revision = 0
+    var errorCount = 0
+
+    /// The bot's id, while it is a member.
+    var memberID: UserID? { botRoles == nil ? nil : botID }
+
+    func status(with manifest: PluginManifest) -> Status {
+        guard isEnabled else { return .off }
+        guard consent.covers(manifest) else { return .needsConsent }
+        return isPaused ? .paused : .on
+    }
+}

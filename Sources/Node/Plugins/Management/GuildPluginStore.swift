@@ -1,0 +1,141 @@
+import FluxCore
+import FluxStore
+
+/// The queries with which people read and change a guild's plugins.
+struct GuildPluginStore: Sendable {
+    let database: Database
+
+    /// By the plugin's id: all of them, or the one given.
+    func plugins(of guild: GuildID, only id: String? = nil) async throws -> [String: GuildPlugin] {
+        var found: [String: GuildPlugin] = [:]
+        for row in try await database.run(Statement(Self.list, [.id(guild), .text(id)])) {
+            found[try row.text("plugin_id")] = try GuildPlugin(
+                botID: row.optionalID("bot_id"), botRoles: row.isNull("roles") ? nil : row.ids("roles"),
+                isEnabled: row.bool("enabled"), isPaused: row.bool("paused"),
+                settings: JSON.parse(row.json("settings")),
+                consent: PluginGrant(stored: JSON.parse(row.json("consent"))), revision: row.integer("revision"),
+                errorCount: row.integer("errors"))
+        }
+        return found
+    }
+
+    func plugin(_ id: String, of guild: GuildID) async throws -> GuildPlugin {
+        try await plugins(of: guild, only: id)[id] ?? GuildPlugin()
+    }
+
+    /// Stores a change with its audit entry. Returns false if the row has changed since it was read, or the bot has left.
+    func save(_ change: PluginChange, of id: String, in guild: GuildID, entry: AuditEntry?) async throws -> Bool {
+        let key: [SQLValue] = [.id(guild), .text(id)]
+        let new = change.result
+        let values: [SQLValue] = [
+            .int(new.revision), .id(new.botID), .bool(new.isEnabled), .bool(change.resumes),
+            .json(new.settings.encoded()), .json(new.consent.json.encoded()),
+        ]
+        return try await commit([Statement(Self.insert, key), Statement(Self.save, key + values)], with: entry)
+    }
+
+    /// Records that the bot has left, if it has. Otherwise its return alone would turn the plugin on again.
+    func markOff(_ id: String, in guild: GuildID) async throws {
+        try await database.run(Statement(Self.markOff, [.id(guild), .text(id)]))
+    }
+
+    /// Deletes settings, data and the bot's application. Returns false if there is nothing to delete, or the bot is a member.
+    func delete(_ id: String, in guild: GuildID, entry: AuditEntry?) async throws -> Bool {
+        let key: [SQLValue] = [.id(guild), .text(id)]
+        while try await database.run(Statement(Self.deleteData, key)).affectedCount == Maintenance.pieceSize {}
+        return try await commit([Statement(Self.delete, key)], with: entry)
+    }
+
+    /// The newest entries, the oldest first.
+    /// - Parameter whole: false for only those since the bot last joined.
+    func log(_ id: String, in guild: GuildID, after: Snowflake?, whole: Bool) async throws -> [JSON] {
+        let values: [SQLValue] = [.id(guild), .text(id), .id(after ?? Snowflake(0)), .bool(whole)]
+        return try await database.run(Statement(Self.log, values)).reversed().map { row -> JSON in
+            let time = try row.timestamp("time")
+            let fields: JSON = try [
+                "id": JSON(row.id("id")), "level": .string(row.text("level")),
+                "message": .string(row.text("message")), "count": JSON(row.integer("count", as: Int.self)),
+            ]
+            return fields.overlaid(with: .written { $0.object { $0.field("time", time) } })
+        }
+    }
+
+    /// The guilds that have stored anything about a plugin.
+    func guilds(using id: String) async throws -> [(id: GuildID, botID: UserID?)] {
+        try await database.run(Statement(Self.guilds, [.text(id)])).map { try ($0.id(0), $0.optionalID(1)) }
+    }
+
+    /// In how many guilds each plugin is on.
+    func guildCounts() async throws -> [String: Int] {
+        let rows = try await database.run(Statement(Self.counts))
+        return Dictionary(uniqueKeysWithValues: try rows.map { try ($0.text(0), $0.integer(1)) })
+    }
+
+    /// The entry is stored only if the last statement changes a row.
+    private func commit(_ statements: [Statement], with entry: AuditEntry?) async throws -> Bool {
+        try await database.transaction { transaction throws(StoreError) in
+            guard try transaction.run(statements).last?.affectedCount == 1 else { return false }
+            if let entry { _ = try transaction.run(.insertAuditEntry(entry)) }
+            return true
+        }
+    }
+
+    private static let isRow = "p.guild_id = $1 AND p.plugin_id = $2"
+    private static let joinedAt =
+        "(SELECT joined_at FROM members m WHERE m.guild_id = p.guild_id AND m.user_id = p.bot_id)"
+
+    private static let list = PreparedQuery(
+        "guildPlugins.list",
+        """
+        SELECT plugin_id, bot_id, m.roles, enabled AND m.user_id IS NOT NULL AS enabled, paused, settings, consent, revision,
+            (SELECT coalesce(sum(l.count), 0) FROM plugin_logs l
+                WHERE l.guild_id = p.guild_id AND l.plugin_id = p.plugin_id AND l.level = 'error') AS errors
+        FROM guild_plugins p LEFT JOIN members m ON m.guild_id = p.guild_id AND m.user_id = p.bot_id
+        WHERE p.guild_id = $1 AND ($2 IS NULL OR plugin_id = $2)
+        """, [.int8, .text])
+
+    private static let insert = PreparedQuery(
+        "guildPlugins.insert", "INSERT INTO guild_plugins (guild_id, plugin_id) VALUES ($1, $2) ON CONFLICT DO NOTHING",
+        [.int8, .text])
+
+    private static let save = PreparedQuery(
+        "guildPlugins.save",
+        """
+        UPDATE guild_plugins p SET revision = revision + 1, enabled = $5, paused = paused AND NOT $6, settings = $7, consent = $8
+        WHERE \(isRow) AND revision = $3 AND bot_id IS NOT DISTINCT FROM $4 AND (NOT $5 OR \(joinedAt) IS NOT NULL)
+        """, [.int8, .text, .int8, .int8, .bool, .bool, .json, .json])
+
+    private static let markOff = PreparedQuery(
+        "guildPlugins.markOff",
+        """
+        UPDATE guild_plugins p SET revision = revision + 1, enabled = false, paused = false
+        WHERE \(isRow) AND enabled AND \(joinedAt) IS NULL
+        """, [.int8, .text], repeatable: true)
+
+    private static let deleteData = PreparedQuery(
+        "guildPlugins.deleteData",
+        """
+        DELETE FROM plugin_data WHERE ctid = ANY (ARRAY(SELECT ctid FROM plugin_data p WHERE \(isRow) LIMIT \(Maintenance.pieceSize)))
+            AND NOT EXISTS (SELECT FROM enabled_plugins p WHERE \(isRow))
+        """, [.int8, .text], repeatable: true)
+
+    private static let delete = PreparedQuery(
+        "guildPlugins.delete",
+        """
+        DELETE FROM guild_plugins p
+        WHERE \(isRow) AND (\(joinedAt) IS NULL OR (SELECT deleted_at FROM guilds WHERE id = $1) IS NOT NULL)
+        """, [.int8, .text])
+
+    private static let log = PreparedQuery(
+        "guildPlugins.log",
+        """
+        SELECT l.id, l.time, l.level, l.message, l.count FROM plugin_logs l JOIN guild_plugins p USING (guild_id, plugin_id)
+        WHERE \(isRow) AND l.id > $3 AND ($4 OR l.time >= \(joinedAt)) ORDER BY l.id DESC LIMIT 500
+        """, [.int8, .text, .int8, .bool])
+
+    private static let guilds = PreparedQuery(
+        "guildPlugins.guilds", "SELECT guild_id, bot_id FROM guild_plugins WHERE plugin_id = $1", [.text])
+
+    private static let counts = PreparedQuery(
+        "guildPlugins.counts", "SELECT plugin_id, count(*) FROM enabled_plugins GROUP BY plugin_id")
+}

@@ -1,0 +1,80 @@
+import FluxAPI
+import FluxCore
+
+/// Adding, updating and removing code.
+extension PluginFeature {
+    /// JSON's escapes can make a folder six times as large.
+    package static let bodyLimit = 4 << 20
+
+    /// The admin port serves these too.
+    @RouteBuilder package var adminRoutes: [Route] {
+        administration.admin(.get, "/admin/plugins", "List plugins", response: ["plugins": .list(.serverPlugin)]) { _ in
+            ["plugins": .array(try await describe(Array(catalog.all().values)))]
+        }
+        administration.admin(
+            .put, "/admin/plugins/{plugin}", "Install a plugin", segments: ["plugin": .text],
+            body: ["files": .map(.text)], response: .serverPlugin
+        ) { try await install($0.text("plugin"), from: $0.json(limit: Self.bodyLimit)) }
+        administration.admin(
+            .delete, "/admin/plugins/{plugin}", "Remove a plugin", segments: ["plugin": .text], response: ["id": .text]
+        ) { request in
+            let id = try request.text("plugin")
+            try await remove(id)
+            return ["id": .string(id)]
+        }
+    }
+
+    private func describe(_ codes: [PluginCode]) async throws -> [JSON] {
+        let (installed, counts) = try await (catalog.installedIDs(), store.guildCounts())
+        return codes.sorted { $0.manifest.id < $1.manifest.id }.map {
+            $0.json(isInstalled: installed.contains($0.manifest.id), guildCount: counts[$0.manifest.id] ?? 0)
+        }
+    }
+
+    private func install(_ id: String, from body: JSON) async throws -> JSON {
+        func refusal(_ message: String) -> APIError { .form(["files"], code: "PLUGIN_INVALID", message: message) }
+        guard let files = body["files"].flatMap(PluginCatalog.files) else {
+            throw refusal("Must be an object with the text of each file.")
+        }
+        let code: PluginCode
+        do throws(PluginProblem) {
+            code = try PluginCode(files: files)
+            try await PluginWorker.check(code.files, on: loops)
+        } catch {
+            throw refusal(error.description)
+        }
+        guard code.manifest.id == id else { throw refusal("plugin.yaml: The id differs from the one in the path.") }
+        guard try await catalog.install(code) else {
+            throw APIError.notAdministrable("\(PluginCatalog.limit) plugins are installed already. Remove one first.")
+        }
+        try await announceCode(of: id)
+        return try await describe([code])[0]
+    }
+
+    private func remove(_ id: String) async throws {
+        let isBundled = PluginCatalog.bundled[id] != nil
+        guard try await catalog.installedIDs().contains(id) else {
+            throw isBundled ? APIError.notAdministrable("This plugin comes with Flux.") : APIError.unknownPlugin
+        }
+        // The code goes last, so after a crash the plugin is still listed and can be removed again.
+        let guilds = isBundled ? [] : try await removeFromGuilds(id)
+        try await catalog.remove(id)
+        // A guild may have turned it on meanwhile.
+        let late = isBundled ? [] : try await removeFromGuilds(id)
+        try await announceCode(of: id, alsoIn: guilds + late)
+    }
+
+    private func removeFromGuilds(_ id: String) async throws -> [GuildID] {
+        try await boundedMap(store.guilds(using: id), concurrency: 4) { guild in
+            if let botID = guild.botID { try await bots.leave(guild.id, as: botID) }
+            _ = try await store.delete(id, in: guild.id, entry: nil)
+            return guild.id
+        }
+    }
+
+    private func announceCode(of id: String, alsoIn others: [GuildID] = []) async throws {
+        await changed(nil)
+        let guilds = try await store.guilds(using: id).map(\.id) + others
+        _ = try await boundedMap(guilds, concurrency: 8) { await services.announcePlugin(id, in: $0) }
+    }
+}

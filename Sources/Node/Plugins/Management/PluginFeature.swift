@@ -1,0 +1,59 @@
+import FluxAPI
+import FluxCore
+import FluxStore
+import NIOCore
+
+/// The routes with which guilds use plugins, and administrators install them (docs/plugins/routes.md).
+package struct PluginFeature: Feature {
+    package let tag = "Plugins"
+    let services: Services
+    let administration: Administration
+    let catalog: PluginCatalog
+    let store: GuildPluginStore
+    let bots: PluginBots
+    let loops: any EventLoopGroup
+    let changed: @Sendable (GuildID?) async -> Void
+
+    /// - Parameter changed: runs before a change is acknowledged, with its guild, or with nil for a change of code.
+    package init(
+        system: AccountSystem, services: Services, administration: Administration, catalog: PluginCatalog,
+        loops: any EventLoopGroup, changed: @escaping @Sendable (GuildID?) async -> Void
+    ) {
+        (self.services, self.administration, self.catalog) = (services, administration, catalog)
+        self.loops = loops
+        self.changed = changed
+        store = GuildPluginStore(database: system.database)
+        bots = PluginBots(database: system.database, owners: services.owners)
+    }
+
+    package var routes: [Route] {
+        let path = "/guilds/{guild}/plugins/{plugin}"
+        Route(.get, "/guilds/{guild}/plugins", "List a guild's plugins", access: .person, response: .list(.guildPlugin))
+        {
+            .json(try await PluginEditor(self, $0).list())
+        }
+        Route(
+            .patch, path, "Change a guild's plugin", access: .person, limit: .guildChange, segments: ["plugin": .text],
+            body: ["enabled?": .bool, "settings?": .object, "consent?": .text], response: .guildPlugin
+        ) { .json(try await PluginEditor(self, $0).change()) }
+        Route(
+            .delete, path, "Delete a plugin's data", access: .person, limit: .guildChange, segments: ["plugin": .text]
+        ) {
+            try await PluginEditor(self, $0).delete()
+            return .noContent
+        }
+        Route(
+            .get, path + "/log", "Get a plugin's log", access: .person, segments: ["plugin": .text],
+            query: ["after?": .id], response: .list(.pluginLogEntry)
+        ) { .json(try await PluginEditor(self, $0).log()) }
+        adminRoutes
+    }
+}
+
+extension Services {
+    /// Tells a guild's managers to read its plugins again.
+    func announcePlugin(_ id: String, in guild: GuildID) async {
+        let body: JSON = ["guild_id": JSON(guild), "plugin_id": .string(id)]
+        try? await publish(.guildIntegrationsUpdate, body, in: guild, toHoldersOf: .manageGuild)
+    }
+}
