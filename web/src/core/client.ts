@@ -2,7 +2,7 @@ import type { Api } from "./api/api";
 import type { Upload } from "./api/upload";
 import type { Payload } from "./gateway/payloads";
 import type { Histories } from "./history/histories";
-import type { Id } from "./model/types";
+import type { Id, User } from "./model/types";
 import type { Notifications } from "./notifications/notifications";
 import type { Drafts } from "./outbox/drafts";
 import type { Outbox } from "./outbox/outbox";
@@ -84,4 +84,6 @@ export interface Client {
   loadMembers(guild: Id, which: MemberFilter): Promise<void>;
   /** Loads the members that the store may lack, in batches and each only once. */
   needMembers(guild: Id, users: Iterable<Id>): void;
+  /** Stores a user from a response, unless an event has brought them meanwhile. */
+  addUser(user: User): void;
 }

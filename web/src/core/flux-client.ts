@@ -15,7 +15,7 @@ import { StoredParts } from "./gateway/stored-parts";
 import { ChannelHistories } from "./history/channel-histories";
 import { DatabaseHistoryStorage } from "./history/history-storage";
 import { now } from "./i18n/times";
-import type { Id, Message } from "./model/types";
+import type { Id, Message, User } from "./model/types";
 import { LocalNotifications } from "./notifications/local-notifications";
 import { DatabaseDraftStorage } from "./outbox/draft-storage";
 import { JobSender } from "./outbox/job-sender";
@@ -238,6 +238,10 @@ export class FluxClient implements Client {
 
   needMembers(guild: Id, users: Iterable<Id>): void {
     this.#missingMembers.need(guild, users);
+  }
+
+  addUser(user: User): void {
+    if (!this.store.users.peek(user.id)) this.store.users.put(user.id, user);
   }
 
   async postAuth<T>(path: string, body: object): Promise<T> {

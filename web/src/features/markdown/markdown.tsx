@@ -199,6 +199,10 @@ function MarkdownLink({
 function UserMention({ id, guild }: { id: Id; guild: Id | undefined }) {
   const name = useValue(() => namesIn(guild).user(id), [id, guild]);
   const isMe = useValue(() => client.store.me.get()?.id === id, [id]);
+  const isUnknown = useValue(() => !!client.store.me.get() && !client.store.users.get(id), [id]);
+  useEffect(() => {
+    if (isUnknown) import("./find-mentioned").then(({ findUser }) => findUser(id), console.warn);
+  }, [id, isUnknown]);
   return (
     <button type="button" className={isMe ? "mention me-too" : "mention"} {...userButtonProps(id, guild)}>
       {`@${name}`}
@@ -221,7 +225,7 @@ function ChannelLink({ id, message }: { id: Id; message?: Id | undefined }) {
   const t = useStrings(markdownStrings);
   const isUnknown = !channel;
   useEffect(() => {
-    if (isUnknown) import("./find-post").then(({ findPost }) => findPost(id), console.warn);
+    if (isUnknown) import("./find-mentioned").then(({ findPost }) => findPost(id), console.warn);
   }, [id, isUnknown]);
   if (!channel) return <span className="mention">{`#${name}`}</span>;
   return (

@@ -1,0 +1,52 @@
+import { ApiError } from "../../core/api/api";
+import { subscribe } from "../../core/event-bus";
+import { type Id, isThread } from "../../core/model/types";
+import { client } from "../../core/start";
+import { Throttle } from "../../core/throttle";
+
+/** One message can mention hundreds of made-up ids. Beyond this many, those that have waited longest stay unknown. */
+const maxQueued = 100;
+
+/** Returns a function that loads each id once, at a limited rate. */
+function finder(load: (id: Id) => Promise<void>): (id: Id) => void {
+  const asked = new Set<Id>();
+  let queue: Id[] = [];
+  const requests = new Throttle(askNext, { burst: 15, intervalMs: 2000 });
+
+  subscribe({
+    READY: () => asked.clear(),
+    LOGGED_OUT() {
+      queue = [];
+    },
+  });
+
+  async function askNext(): Promise<void> {
+    const id = queue.shift();
+    if (!id) return;
+    if (queue.length > 0) requests.request();
+    asked.add(id);
+    try {
+      await load(id);
+    } catch (error) {
+      // Only a refusal is final.
+      if (!(error instanceof ApiError && [403, 404].includes(error.status))) asked.delete(id);
+    }
+  }
+
+  return (id) => {
+    if (asked.has(id) || queue.includes(id)) return;
+    queue = [...queue, id].slice(-maxQueued);
+    requests.request();
+  };
+}
+
+/** A mentioned channel that the store lacks may be an archived post or thread. */
+export const findPost = finder(async (id) => {
+  const found = await client.api.get(`/channels/${id}`);
+  if (isThread(found) && !client.store.channels.peek(id)) client.applyOptimistic("THREAD_CREATE", found);
+});
+
+/** A message brings only the users whom it notifies, and a bot's log or leaderboard notifies nobody. */
+export const findUser = finder(async (id) => {
+  if (!client.store.users.peek(id)) client.addUser(await client.api.get(`/users/${id}`));
+});
