@@ -84,10 +84,19 @@ local function date_of(item)
   return date:match("^%d%d%d%d%-.*") or ""
 end
 
+-- The commonest mistakes in feeds are control characters, and an & that starts no entity.
+local function repair(xml)
+  return (xml:gsub("%c", " "):gsub("&(#?%w*)(;?)", function(name, ending) return ending == "" and "&amp;" .. name end))
+end
+
 -- Returns the feed's title and its articles, newest first, or nil if the text is not a feed.
 return function(xml, url)
-  local root = flux.xml.decode(xml)
-  local channel = root and (root.name == "feed" and root or child(root, "channel"))
+  local root = flux.xml.decode(xml) or flux.xml.decode(repair(xml))
+  if not root then return nil end
+  local channel = root.name == "feed" and root
+  for _, node in ipairs(root.children) do
+    if node.name == "channel" then channel = node end
+  end
   if not channel then return nil end
   local articles, base = {}, resolve(root.attributes["xml:base"], url)
   -- RSS 1.0 has its items beside the channel.
