@@ -16,6 +16,7 @@ from harness.client import TIMEOUT, Client, Gateway, until
 from harness.conversations import befriend
 from harness.dashboard import Dashboard
 from harness.machine import sql
+from harness.plugins import Plugin, install
 from harness.scheduling import schedule
 from harness.settling import settle
 from harness.sounds import SILENCE
@@ -296,6 +297,15 @@ class Names:
         path = self.fill("/applications/{app}/guilds/{guild}/commands")
         made = self.create(path, {"name": "ping", "description": self.scene.secret(GUILD, VIEW)})
         self.boss.put(f"{path}/{made}/permissions", {"permissions": [{"id": self.guild, "type": 1, "permission": True}]})
+        return made
+
+    @per()
+    def plugin(self):
+        """It can read the text channel, and has a secret in its settings and its log."""
+        secret = self.scene.secret(TEXT, STAFF | HISTORY)
+        made = install(self.scene.cluster.nodes[0], 'flux.on("CONFIGURE", function() print(flux.settings.text) end)',
+                       settings=[{"key": kind, "type": kind, "label": kind} for kind in ("channel", "text")])
+        Plugin(self.boss, self.guild, made).enable(channel=self.scene.channels[TEXT], text=secret).logged(secret)
         return made
 
     @per()

@@ -72,6 +72,11 @@ E = G + "/scheduled-events/{event}"
 
 # The member who keeps access makes these in order, so an entry that destroys something stands after those that use it.
 ENTRIES = [
+    *at(GUILD, entry(f"GET {G}/plugins", STAFF)),
+    *at(TEXT,
+        entry(f"GET {G}/plugins/{{plugin}}/log", STAFF | HISTORY),
+        entry(f"PATCH {G}/plugins/{{plugin}}", STAFF | HISTORY, {"settings": {}}),
+        entry(f"DELETE {G}/plugins/{{plugin}}", STAFF | HISTORY)),
     *at(DM,
         entry(f"POST {C}/call/ring", WRITE, {}),
         entry(f"POST {C}/call/stop-ringing", WRITE, {"recipients": ["{owner}"]})),

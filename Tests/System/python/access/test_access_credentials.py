@@ -149,7 +149,7 @@ EXEMPT = {
     "It is what the person logs in with, or has applied with.": "passwords second_factors registrations",
     "It belongs to a guild, and opens no account.": "invites publications webhooks guild_templates proofs moves bridges bridged_channels",
     "It lets a bot answer one command.": "interactions",
-    "It belongs to the server.": "signing_keys join_tokens acme_certificates",
+    "It belongs to the server.": "signing_keys join_tokens acme_certificates plugins",
 }
 
 

@@ -17,6 +17,7 @@ from harness.dashboard import REDIRECT, Dashboard
 from harness.homes import link_of
 from harness.moving import bring
 from harness.pictures import grey_jpeg
+from harness.plugins import files, install
 from harness.scheduling import SCHEDULED, schedule
 from harness.sounds import SILENCE
 from harness.times import later
@@ -173,6 +174,11 @@ class World:
     founder = functools.cached_property(person)
     spare_guild = made("/guilds", {"name": "Spare"})
     template = functools.cached_property(lambda self: self.owner.post(f"/guilds/{self.guild}/templates", {"name": "Clubs"})["code"])
+
+    @functools.cached_property
+    def plugin(self):
+        row = [{"key": kind, "type": kind, "label": kind} for kind in ("text", "number", "emoji", "channel")]
+        return install(self.node, settings=[{"key": "rows", "type": "list", "label": "Rows", "fields": row}])
 
     def without_template(self):
         for template in self.owner.get(f"/guilds/{self.spare_guild}/templates"):
@@ -347,6 +353,9 @@ BODIES = {
     "POST /users/@me/archive": lambda w: Valid(WRONG_PASSWORD, refusal=400),
     "POST /users/@me/delete": lambda w: Valid(WRONG_PASSWORD, refusal=400),
     "PUT /users/@me/push": World.subscription,
+    "PATCH /guilds/{guild}/plugins/{plugin}": lambda w: {
+        "settings": {"rows": [{"text": "Hello", "number": 1, "emoji": "👍", "channel": w.channel}]}},
+    "PUT /admin/plugins/{plugin}": lambda w: Valid({"files": files("costly")}, path={"plugin": "costly"}),
     "POST /admin/settings": lambda w: {"key": "auth.registration", "value": "open"},
     "PUT /admin/announcement": lambda w: {"text": "News"},
     "PUT /admin/log-level": lambda w: {"text": "info"},
@@ -471,6 +480,7 @@ BODIES = {
 # Routes whose only input is their path and query.
 WITHOUT_BODY = {f"{method} {path}" for method, paths in {
     "GET": """
+        /admin/plugins /guilds/{guild}/plugins /guilds/{guild}/plugins/{plugin}/log
         /admin/address-bans /admin/announcement /admin/files /admin/files/usage /admin/guilds /admin/guilds/{guild}
         /admin/guilds/{guild}/members /admin/log-level /admin/messages /admin/online /admin/quarantine /admin/reports
         /admin/reports/{report} /admin/settings /admin/statistics /admin/users /admin/users/{user} /applications /applications/@me
@@ -527,6 +537,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
     # Its body is stored unread. test_resumable_uploads.py tries its limits.
     "PATCH": "/users/@me/uploads/{upload}",
     "DELETE": """
+        /admin/plugins/{plugin} /guilds/{guild}/plugins/{plugin}
         /admin/registrations /admin/registrations/{registration}
         /guilds/{guild}/imported-authors/{author}/claim /moves/{guild} /guilds/{guild}/bridge /guilds/{guild}/templates/{code}
         /channels/{channel}/publication /channels/{channel}/retention /admin/guilds/{guild}/channels/{channel}/retention

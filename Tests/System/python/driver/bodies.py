@@ -8,6 +8,7 @@ from urllib.parse import urlencode
 import pyotp
 from harness.dashboard import REDIRECT, parameters
 from harness.homes import link_of, query_of
+from harness.plugins import files
 from nodes import wait_for
 from support.pictures import png
 from tabs import Tab
@@ -52,6 +53,21 @@ def overwrite_in_view(d):
 def role(d):
     permissions = sum(d.some([ADMINISTRATOR, VIEW, MANAGE_MESSAGES, MENTION_EVERYONE, MANAGE_THREADS]))
     return {"mentionable": d.chance(0.8), **d.part(name=d.name, permissions=str(permissions), hoist=d.chance(), color=d.one(0, 255))}
+
+
+def plugin_code(d):
+    """It does nothing, so only its bot, role and overwrites change."""
+    settings = [{"key": "channel", "type": "channel", "label": "Channel"}, {"key": "roles", "type": "list", "of": "role", "label": "Roles"}]
+    return {"files": files(d.plugin, permissions=d.some(["VIEW_CHANNEL", "SEND_MESSAGES", "MANAGE_ROLES"], 3), settings=settings)}
+
+
+def installed_plugin(d):
+    return d.one(*(one["id"] for one in d.call(d.administrator, "GET", "/admin/plugins")["plugins"] if not one["bundled"]))
+
+
+def plugin_change(d):
+    consent = d.one(*(one["consent"] for one in d.call(d.owner, "GET", "/guilds/{guild}/plugins") if one["id"] == d.plugin))
+    return {"enabled": d.chance(0.8), "consent": consent, "settings": {"channel": d.channel, "roles": d.some(d.ids("role"))}}
 
 
 def channel(kind):
