@@ -106,12 +106,17 @@ let package = Package(
         // The crash reporter. It is C because it runs in a signal handler, where Swift's runtime may not.
         .target(name: "CCrash", path: "Sources/C/CCrash"),
 
+        // Starts and confines the two kinds of worker below.
+        .target(name: "CWorkerProcess", path: "Sources/C/CWorkerProcess"),
+
         // The process that converts pictures with libvips. It is C because it forks, which Swift's runtime does not survive.
-        .target(name: "CImageWorker", path: "Sources/C/CImageWorker"),
+        .target(name: "CImageWorker", dependencies: ["CWorkerProcess"], path: "Sources/C/CImageWorker"),
 
         // The process that runs plugins. It is C because Lua's errors jump over stack frames.
         .systemLibrary(name: "CLua", path: "Sources/C/CLua", pkgConfig: "lua5.4", providers: [.apt(["liblua5.4-dev"])]),
-        .target(name: "CPluginWorker", dependencies: ["CLua", "CXML"], path: "Sources/C/CPluginWorker"),
+        .target(
+            name: "CPluginWorker", dependencies: ["CLua", "CXML", "CWorkerProcess"], path: "Sources/C/CPluginWorker",
+            exclude: ["prelude.lua"]),
 
         // The folders of `plugins`, and the Lua files of `flux plugin`.
         .target(name: "CPluginFiles", path: "Sources/C/CPluginFiles"),

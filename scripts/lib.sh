@@ -65,8 +65,8 @@ prepare_apt() {
 can_install() {
     local missing
     if ! command -v apt-get >/dev/null 2>&1; then
-        { has_postgres && pkg-config --exists libpq 'openssl >= 3' libargon2 libnghttp2 libsrtp2 jemalloc libzstd libbrotlidec zlib libpng libxml-2.0 libarchive; } 2>/dev/null ||
-            die "Install by hand, this is no Debian or Ubuntu: PostgreSQL, pkg-config, and the headers of libpq, OpenSSL 3, libargon2, libnghttp2, libsrtp2, jemalloc, libzstd, Brotli, zlib, libpng, libxml2 and libarchive. Resizing pictures needs libvips, without headers."
+        { has_postgres && pkg-config --exists libpq 'openssl >= 3' libargon2 libnghttp2 libsrtp2 lua5.4 jemalloc libzstd libbrotlidec zlib libpng libxml-2.0 libarchive; } 2>/dev/null ||
+            die "Install by hand, this is no Debian or Ubuntu: PostgreSQL, pkg-config, and the headers of libpq, OpenSSL 3, libargon2, libnghttp2, libsrtp2, Lua 5.4, jemalloc, libzstd, Brotli, zlib, libpng, libxml2 and libarchive. Resizing pictures needs libvips, without headers."
         return 0
     fi
     mapfile -t missing < <(missing_packages "$@")

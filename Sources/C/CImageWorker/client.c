@@ -3,9 +3,6 @@
 #include <errno.h>
 #include <poll.h>
 #include <signal.h>
-#include <spawn.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <sys/socket.h>
 #include <sys/time.h>
 #include <sys/wait.h>
@@ -15,32 +12,7 @@
 
 #ifdef __linux__
 pid_t flux_image_worker_start(const char *library, int *socket) {
-    int ends[2];
-    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0) return -1;
-    // The worker keeps each request's time limit. This one is for a worker that hangs itself.
-    struct timeval timeout = {.tv_sec = 60};
-    setsockopt(ends[0], SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof timeout);
-    setsockopt(ends[0], SOL_SOCKET, SO_SNDTIMEO, &timeout, sizeof timeout);
-
-    posix_spawn_file_actions_t actions;
-    posix_spawn_file_actions_init(&actions);
-    posix_spawn_file_actions_adddup2(&actions, ends[1], STDIN_FILENO);
-    posix_spawnattr_t attributes;
-    posix_spawnattr_init(&attributes);
-    sigset_t all, none;
-    sigfillset(&all);
-    sigemptyset(&none);
-    posix_spawnattr_setsigdefault(&attributes, &all);
-    posix_spawnattr_setsigmask(&attributes, &none);
-    posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETPGROUP);
-
-    // The node's environment may hold secrets, so only what the dynamic linker needs is passed on.
-    char path[4096], preload[4096];
-    snprintf(path, sizeof path, "LD_LIBRARY_PATH=%s", getenv("LD_LIBRARY_PATH") ?: "");
-    snprintf(preload, sizeof preload, "LD_PRELOAD=%s", getenv("LD_PRELOAD") ?: "");
     char *environment[] = {
-        path,
-        preload,
         "VIPS_CONCURRENCY=1",
         // No generated code, which systemd's MemoryDenyWriteExecute forbids, and no temporary files.
         "VIPS_NOVECTOR=1",
@@ -52,16 +24,12 @@ pid_t flux_image_worker_start(const char *library, int *socket) {
         NULL,
     };
     char *arguments[] = {WORKER_NAME, (char *)library, NULL};
-    pid_t process;
-    int failure = posix_spawn(&process, "/proc/self/exe", &actions, &attributes, arguments, environment);
-    posix_spawnattr_destroy(&attributes);
-    posix_spawn_file_actions_destroy(&actions);
-    close(ends[1]);
-    if (failure) {
-        close(ends[0]);
-        return -1;
-    }
-    *socket = ends[0];
+    pid_t process = flux_worker_start(arguments, environment, socket);
+    if (process < 0) return -1;
+    // The worker keeps each request's time limit. This one is for a worker that hangs itself.
+    struct timeval timeout = {.tv_sec = 60};
+    setsockopt(*socket, SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof timeout);
+    setsockopt(*socket, SOL_SOCKET, SO_SNDTIMEO, &timeout, sizeof timeout);
     return process;
 }
 #else

@@ -1,5 +1,6 @@
 #pragma once
 #include "include/image_worker.h"
+#include "worker_process.h"
 
 /// The worker's `argv[0]`. `argv[1]` is the library.
 #define WORKER_NAME "flux-images"
@@ -17,6 +18,3 @@ const char *flux_vips_load(const char *library);
 
 /// Frees nothing, because its process ends with it.
 void flux_vips_convert(const flux_image_request *request, void *input, flux_image_result *result);
-
-/// Lets the process take `memory` more bytes, and leaves it the system calls that computing needs.
-bool flux_image_confine(size_t memory);

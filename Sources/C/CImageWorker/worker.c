@@ -1,14 +1,10 @@
 // The worker's loop. It never looks into a picture, and unmaps each, so no fork can see another's.
 #ifdef __linux__
 #define _GNU_SOURCE
-#include <fcntl.h>
 #include <signal.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
-#include <sys/resource.h>
-#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -32,7 +28,7 @@ static void convert_in_fork(const flux_image_request *request, void *input, flux
     if (child == 0) {
         close(STDIN_FILENO);
         prctl(PR_SET_PDEATHSIG, SIGKILL);
-        if (flux_image_confine(request->memory)) {
+        if (flux_worker_confine(request->memory)) {
             flux_vips_convert(request, input, result);
         } else {
             flux_image_fail(result, FLUX_IMAGE_UNAVAILABLE, "the system refuses the seccomp filter or the memory limit");
@@ -69,26 +65,10 @@ static bool answer(const char *unavailable) {
     return is_sent;
 }
 
-/// Lets go of the node's descriptors and its log, and gives way to the node when processor or memory run short.
-static void detach(void) {
-    if (syscall(SYS_close_range, 3, ~0U, 0) != 0) {
-        for (long descriptor = sysconf(_SC_OPEN_MAX); descriptor > 2; descriptor--) close((int)descriptor);
-    }
-    int file = open("/dev/null", O_WRONLY);
-    dup2(file, STDOUT_FILENO);
-    dup2(file, STDERR_FILENO);
-    close(file);
-    file = open("/proc/self/oom_score_adj", O_WRONLY);
-    dprintf(file, "1000");
-    close(file);
-    setpriority(PRIO_PROCESS, 0, 5);
-    prctl(PR_SET_NAME, WORKER_NAME);
-}
-
 /// Runs before `main`, while the process has one thread, which forking needs. glibc passes a constructor the arguments.
 __attribute__((constructor)) static void become_worker(int count, char **arguments) {
     if (count != 2 || strcmp(arguments[0], WORKER_NAME) != 0) return;
-    detach();
+    flux_worker_detach(WORKER_NAME);
     const char *unavailable = flux_vips_load(arguments[1]);
     while (answer(unavailable)) {}
     _exit(0);

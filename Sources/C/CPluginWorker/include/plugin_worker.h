@@ -6,9 +6,11 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-/// The most bytes of a name and a body together, to the worker and from it.
+/// The most bytes of a name and a body that go in.
 #define FLUX_PLUGIN_INPUT_LIMIT (8 << 20)
+/// The most bytes of a body and of a name that come out.
 #define FLUX_PLUGIN_OUTPUT_LIMIT (1 << 20)
+#define FLUX_PLUGIN_NAME_LIMIT 64
 
 typedef enum {
     // From the node.

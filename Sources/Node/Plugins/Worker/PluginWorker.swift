@@ -22,13 +22,17 @@ package final class PluginWorker: Sendable {
         self.callLimit = callLimit
     }
 
-    /// Compiles every Lua file, and runs the top level of main.lua.
+    /// Compiles every Lua file, and runs the top level of main.lua, which may handle only the manifest's events.
     package static func check(_ files: [String: String], on group: any EventLoopGroup) async throws(PluginProblem) {
+        let declared = (try? PluginCode(files: files)).map { code in
+            let names = code.manifest.events.map { "\($0.name)" } + ["CONFIGURE", "INTERACTION_CREATE"]
+            return JSON.object(JSONObject(names.map { .init(key: $0, value: true) }))
+        }
         let worker = PluginWorker(files: files, on: group)
         defer { worker.stop() }
         let context = PluginContext(guildID: Snowflake(1), botID: Snowflake(1), revision: 0, settings: [:])
         do {
-            try await worker.run("", Array("{}".utf8), in: context) { _, _ in .success(nil) }
+            try await worker.run("CHECK", (declared ?? .null).encoded(), in: context) { _, _ in .success(nil) }
         } catch {
             let parts = error.message.split(separator: ":", maxSplits: 2).map(String.init)
             guard parts.count == 3, files[parts[0]] != nil, let line = Int(parts[1]) else {

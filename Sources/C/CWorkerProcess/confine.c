@@ -1,4 +1,4 @@
-// The limits of the process that decodes a picture.
+// The limits of a process that decodes a picture or runs a plugin.
 #ifdef __linux__
 #define _GNU_SOURCE
 #include <errno.h>
@@ -12,7 +12,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include "internal.h"
+#include "include/worker_process.h"
 
 #if defined(__x86_64__)
 #define ARCHITECTURE AUDIT_ARCH_X86_64
@@ -25,28 +25,31 @@
 #define LOAD(field) BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, field))
 #define RETURN(action) BPF_STMT(BPF_RET | BPF_K, action)
 #define ALLOW(call) BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_##call, 0, 1), RETURN(SECCOMP_RET_ALLOW)
+#define REFUSE RETURN(SECCOMP_RET_ERRNO | ENOSYS)
+/// Allows a call if its first argument passes a test.
+#define ALLOW_IF(call, test, value)                                       \
+    BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_##call, 0, 4), LOAD(args[0]), \
+        BPF_JUMP(BPF_JMP | test | BPF_K, value, 0, 1), RETURN(SECCOMP_RET_ALLOW), REFUSE
 
-/// Memory, threads and clocks. All else fails as if the kernel lacked it, so that glibc falls back from clone3 to clone, whose
-/// flags a filter can read.
+/// Memory, threads, clocks and standard input. All else fails as if the kernel lacked it, so that glibc falls back from clone3 to
+/// clone, whose flags a filter can read.
 static struct sock_filter filter[] = {
     LOAD(arch),
     BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, ARCHITECTURE, 1, 0),
     RETURN(SECCOMP_RET_KILL_PROCESS),
     LOAD(nr),
+    ALLOW_IF(read, BPF_JEQ, STDIN_FILENO), ALLOW_IF(write, BPF_JEQ, STDIN_FILENO),
     ALLOW(futex), ALLOW(mmap), ALLOW(munmap), ALLOW(mremap), ALLOW(mprotect), ALLOW(madvise), ALLOW(brk),
     ALLOW(rt_sigprocmask), ALLOW(rt_sigaction), ALLOW(rt_sigreturn), ALLOW(set_robust_list), ALLOW(rseq),
     ALLOW(sched_yield), ALLOW(sched_getaffinity), ALLOW(getpid), ALLOW(gettid), ALLOW(getrandom),
     ALLOW(clock_gettime), ALLOW(clock_nanosleep), ALLOW(gettimeofday), ALLOW(exit), ALLOW(exit_group),
-    BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_clone, 0, 3),
-    LOAD(args[0]),
-    BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, CLONE_THREAD, 0, 1),
-    RETURN(SECCOMP_RET_ALLOW),
-    RETURN(SECCOMP_RET_ERRNO | ENOSYS),
+    ALLOW_IF(clone, BPF_JSET, CLONE_THREAD),
+    REFUSE,
 };
 
 static bool limit(int resource, size_t value) { return setrlimit(resource, &(struct rlimit){value, value}) == 0; }
 
-bool flux_image_confine(size_t memory) {
+bool flux_worker_confine(size_t memory) {
     size_t pages = 0;
     FILE *sizes = fopen("/proc/self/statm", "r");
     if (!sizes) return false;
