@@ -23,7 +23,9 @@ struct WorkerFrame: Sendable {
         guard buffer.readableBytes >= headerSize else { return nil }
         // The buffer holds a whole header, which has only integers.
         let header = buffer.withUnsafeReadableBytes { $0.loadUnaligned(as: flux_plugin_header.self) }
-        guard header.name_size <= FLUX_PLUGIN_NAME_LIMIT, header.body_size <= FLUX_PLUGIN_OUTPUT_LIMIT else { throw TooLarge() }
+        guard header.name_size <= FLUX_PLUGIN_NAME_LIMIT, header.body_size <= FLUX_PLUGIN_OUTPUT_LIMIT else {
+            throw TooLarge()
+        }
         var rest = buffer
         rest.moveReaderIndex(forwardBy: headerSize)
         guard let name = rest.readString(length: Int(header.name_size)),
