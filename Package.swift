@@ -209,7 +209,7 @@ let package = Package(
             name: "FluxData",
             dependencies: [
                 "CArchive", "CEmbedded", "CPNG", "FluxCore", "FluxSecurity", "FluxStore", "FluxCommands", "FluxClient",
-                "FluxAPI", "FluxConfiguration", "FluxPlugins", nioCore, nioPosix, concurrencyHelpers, logging,
+                "FluxAPI", "FluxConfiguration", nioCore, nioPosix, concurrencyHelpers, logging,
             ],
             path: "Sources/Node/Data", exclude: ["Slack/Resources"], swiftSettings: strict),
         .target(

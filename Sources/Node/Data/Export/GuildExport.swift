@@ -4,7 +4,7 @@ import Foundation
 
 /// Writes one file a channel, page by page, and a layout file with everything that the format has no place for.
 final class GuildExport {
-    let loaded: LoadedGuild
+    private(set) var loaded: LoadedGuild
     let database: Database
     let media: ExportedMedia
     /// In their exported form.
@@ -24,6 +24,7 @@ final class GuildExport {
 
     /// Returns the number of messages.
     func run() async throws -> Int {
+        try await writePlugins()
         try await readThreads()
         for emoji in loaded.emojis { emojiPictures[emoji.id] = try await media.emoji(emoji) }
         for sticker in loaded.stickers { stickerPictures[sticker.id] = try await media.sticker(sticker) }
@@ -45,6 +46,18 @@ final class GuildExport {
             try await write(channel, parent: channel.parentID.flatMap { names[$0] })
         }
         return count
+    }
+
+    /// Plugins arrive off, so the roles and overwrites of their bots are left out.
+    private func writePlugins() async throws {
+        let plugins = PluginExport(of: loaded.guild.id, in: database)
+        let file = try media.create(ExportFormat.pluginsFile)
+        try await plugins.read { try file.write(contentsOf: $0.flatMap { $0.encoded() + "\n".utf8 }) }
+        try file.close()
+        let bots = try await plugins.bots()
+        let ids = bots.union(loaded.roles.filter { $0.botID.map(bots.contains) == true }.map(\.id))
+        loaded.roles.removeAll { ids.contains($0.id) }
+        for index in channels.indices { channels[index].overwrites.removeAll { ids.contains($0.id) } }
     }
 
     /// A guild is loaded without most of its threads.

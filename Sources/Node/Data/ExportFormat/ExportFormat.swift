@@ -5,6 +5,8 @@ enum ExportFormat {
     /// The file with the settings, roles and members of a Flux guild. Tools that read `*.json` pass it over.
     static let layoutFile = "guild.flux"
     static let layoutVersion = 1
+    /// The settings, storage and timers of its plugins, one JSON object a line.
+    static let pluginsFile = "plugins.flux"
     /// The flags that move with a message. A follower's copy becomes a webhook's plain message, with files of its own.
     static let messageFlags = MessageLimits.senderFlags | MessageLimits.crosspostedFlag
 

@@ -107,6 +107,20 @@ struct ExportSummary {
         for emoji in json.elements("emojis") { survey.add(emoji: emoji, in: file) }
         survey.stickers = json.elements("stickers")
         survey.events = json.elements("guild_scheduled_events")
+        try readPlugins("\(ExportFolder.folder(of: file))/\(ExportFormat.pluginsFile)", into: survey)
+    }
+
+    private func readPlugins(_ file: String, into survey: ExportedGuild) throws(CommandFailure) {
+        guard FileManager.default.fileExists(atPath: file) else { return }
+        var plugins = PluginImport(into: survey.layout.guild.id)
+        do {
+            plugins.read(try folder.bytes(at: file, limit: ExportFolder.fileLimit)) { line, reason in
+                report.problem("\(folder.name(of: file)):\(line)", "plugin's record skipped: \(reason)")
+            }
+        } catch {
+            throw CommandFailure(.failure, "\(file): \(error.reason); move it away to import without plugins")
+        }
+        survey.plugins = plugins
     }
 
     /// Tells by a file's first bytes how to get one that can be read.

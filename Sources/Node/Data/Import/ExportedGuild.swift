@@ -43,6 +43,7 @@ final class ExportedGuild {
     var events: [JSON] = []
     /// AutoMod rules as the API has them.
     var rules: [JSON] = []
+    var plugins: PluginImport?
     var bans: [Ban] = []
     /// The overwrites as Discord has them. Those in `layout` may be stricter.
     var sourceOverwrites: [ChannelID: [Overwrite]] = [:]

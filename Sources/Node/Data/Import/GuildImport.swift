@@ -113,6 +113,7 @@ final class GuildImport {
         if let client = survey.clientID, try await ImportedGuild.find(guildID, in: database)?.clientID == nil {
             rows.append(ImportedGuild.setClient(client, of: guildID))
         }
+        if later == nil { rows += survey.plugins?.statements ?? [] }
         try await run.write(rows + [run.finish(isNew: later == nil, nobody: ExportFormat.deletedUser)])
         summarize(authors: authors.count)
     }
@@ -122,6 +123,9 @@ final class GuildImport {
         if later == nil {
             report.say(
                 "\(title): imported \(messages), \(channels) and \(counted(authors, "author")) for \(owner.username)")
+            if let count = survey.plugins?.ids.count, count > 0 {
+                report.say("It has data of \(counted(count, "plugin")). Turn plugins on in the guild's settings.")
+            }
         } else {
             report.say("\(title): added \(messages) and \(channels), and updated \(counted(counts.changed, "message"))")
         }
