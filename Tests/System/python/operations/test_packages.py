@@ -17,7 +17,9 @@ from pathlib import Path
 import httpx
 import pytest
 from harness.client import TRANSPORT, Client, until
-from harness.machine import make_certificate, new_channel, run, stop_node
+from harness.fresh_debian import RELEASES
+from harness.machine import log_in, make_certificate, new_channel, run, stop_node
+from harness.plugins import Plugin, files
 from nodes import ROOT, Cluster, free_port
 from pebble import DOMAIN, Pebble
 
@@ -73,10 +75,12 @@ def home():
         yield Path(path)
 
 
-@pytest.fixture(scope="module")
-def debian(home):
-    release = re.search("VERSION_CODENAME=(.*)", Path("/etc/os-release").read_text())[1]
-    run("mmdebstrap", "--variant=apt", "--skip=cleanup/apt/lists", "--dpkgopt=force-unsafe-io", release, home / "debian")
+@pytest.fixture(scope="module", params=RELEASES)
+def debian(home, request):
+    """Debian 12 and 13, one after the other. `-k trixie` chooses one."""
+    for earlier in "debian", "booted":
+        shutil.rmtree(home / earlier, ignore_errors=True)
+    run("mmdebstrap", "--variant=apt", "--skip=cleanup/apt/lists", "--dpkgopt=force-unsafe-io", request.param, home / "debian")
     shutil.copy("/etc/hosts", home / "debian/etc")
     # No package may start a service on this machine's ports.
     policy = home / "debian/usr/sbin/policy-rc.d"
@@ -143,9 +147,32 @@ def test_a_copy_is_restored_as_documented_from_a_directory_that_the_service_cann
 def test_the_manual_comes_with_the_files_that_it_tells_an_operator_to_use(root):
     root.install(NEW)
     manual = root.path / "usr/share/doc/flux-chat"
-    links = [page.parent / link for page in manual.glob("operating/*.md") for link in re.findall(r"\]\(([\w./-]+)[#)]", page.read_text())]
+    links = [page.parent / link for page in manual.rglob("*.md") for link in re.findall(r"\]\(([\w./-]+)[#)]", page.read_text())]
     bots = [manual / path for path in re.findall(r"examples/\w+\.py", (manual / "api/bots.md").read_text())]
     assert links and bots and [path for path in links + bots if not path.exists()] == []
+
+
+def test_a_bundled_plugin_and_an_installed_one_work(root):
+    root.install(NEW)
+    url = f"http://127.0.0.1:{free_port()}"
+    said = root.run("flux", "setup", "--yes", "--listen", url[7:], *PORTS, "--address", url)
+    owner = log_in(url, "admin", re.search(r"with the password (\S+)", said)[1])
+    channel = new_channel(owner)
+    guild = owner.get(f"/channels/{channel}")["guild_id"]
+    (root.path / "root/echo").mkdir()
+    source = 'flux.on("MESSAGE_CREATE", function(message) flux.send(message.channel_id, message.content:upper()) end)'
+    for name, text in files("echo", source, events=["MESSAGE_CREATE"]).items():
+        (root.path / "root/echo" / name).write_text(text)
+    root.run("flux", "plugin", "install", "/root/echo")
+
+    echo, tickets = Plugin(owner, guild, "echo").enable(), Plugin(owner, guild, "tickets").enable(channel=channel)
+    owner.send(channel, "hello")
+    until(lambda: "HELLO" in [one["content"] for one in echo.messages(channel)])
+    panel, = until(lambda: tickets.messages(channel))
+    presser = tickets.invoker(owner, channel)
+    assert "Your ticket is open" in presser.answer(presser.press(panel, "open"))["content"]
+    # As the release workflow does.
+    root.run("runuser", "-u", "flux", "--", "flux", "plugin", "test", "/usr/share/doc/flux-chat/plugins/greeting")
 
 
 def test_setup_refuses_certbots_files_and_takes_the_copies_of_the_documented_hook(root):
@@ -234,7 +261,7 @@ def test_systemd_restarts_the_node_on_upgrade_and_stops_it_on_removal(root, home
     (booted.path / "etc/systemd/system/steps.service").write_text(
         "[Unit]\nSuccessAction=poweroff-immediate\nFailureAction=poweroff-immediate\n"
         "[Service]\nExecStart=/bin/sh /under_systemd.sh\nEnvironment=SYSTEMD_PAGER=\nStandardOutput=tty\nTTYPath=/dev/ttyS0\n")
-    run("mke2fs", "-q", "-t", "ext4", "-d", booted.path, disk, "4G")
+    run("mke2fs", "-qF", "-t", "ext4", "-d", booted.path, disk, "4G")
     run("qemu-system-x86_64", "-accel", "tcg", "-m", "1500", "-nic", "none", "-display", "none", "-serial", f"file:{console}", "-no-reboot",
         "-drive", f"file={disk},format=raw,if=none,id=disk,cache=unsafe", "-device", "nvme,drive=disk,serial=1",
         "-kernel", next(booted.path.glob("boot/vmlinuz*")),
