@@ -76,7 +76,7 @@ def moderators(nia, node: Node) -> Scenes:
     nia.go(f"{club}/settings/channels/{repairs}").get_by_role("switch", name="Private channel").check()
     page.get_by_label("Add members or roles").click()
     press(page, "Wardens")
-    page.get_by_text("10 members lose access").first.wait_for()
+    page.get_by_text("members lose access").first.wait_for()
     page.get_by_label("Add members or roles").fill("Guides")
     page.get_by_role("button", name="Drivers").wait_for(state="detached")
     yield "private-channel", settings

@@ -1,6 +1,7 @@
 import ArgumentParser
 import FluxConfiguration
 import FluxData
+import FluxPlugins
 import FluxRuntime
 import FluxSecurity
 import FluxStore
@@ -65,9 +66,11 @@ struct DemoCommand: AsyncParsableCommand {
             try await NodeFounding(configuration: configuration, isAnew: false, logger: logger).run {
                 if large {
                     try await DemoFilling.fillLarge(
-                        $0, isTenth: tenth, isYoung: young, seed: seed ?? 1, password: password, logger: logger)
+                        $0, isTenth: tenth, isYoung: young, seed: seed ?? 1, password: password, logger: logger,
+                        plugins: BundledPlugins.provision)
                 } else {
-                    try await DemoFilling.fill($0, configuration: configuration, in: $1, password: password)
+                    try await DemoFilling.fill(
+                        $0, configuration: configuration, in: $1, password: password, plugins: BundledPlugins.provision)
                 }
             }
         } catch let error as StoreError {

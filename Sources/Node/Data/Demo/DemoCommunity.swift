@@ -142,6 +142,8 @@ package enum DemoCommunity {
             Role(
                 name: "Guides", color: 0xB4533C, permissions: [.pinMessages], isApart: true,
                 members: ["jonas", "maren"]),
+            Role(name: "Early risers", color: 0, members: ["piotr", "yusuf"]),
+            Role(name: "Work party", color: 0, members: ["oskar", "ravi"]),
         ],
         emojis: [.hut, .marmot, .kettle], invite: "larchhut",
         channels: [

@@ -13,7 +13,8 @@ import NIOPosix
 package enum DemoFilling {
     /// - Parameter password: everybody's.
     package static func fill(
-        _ database: Database, configuration: NodeConfiguration, in directory: DataDirectory, password: String
+        _ database: Database, configuration: NodeConfiguration, in directory: DataDirectory, password: String,
+        plugins: DemoPlugins.Setup
     ) async throws {
         try await requireNew(database)
         let storage = try configuration.storage.open(
@@ -23,19 +24,19 @@ package enum DemoFilling {
             images: ImageStore(storage: storage, files: files),
             attachments: AttachmentStore(storage: storage, files: files),
             directMessages: DirectMessages(database), passwordHash: try await PasswordHasher().hash(password))
-        try await writer.write()
+        try await writer.write(setup: plugins)
         try await database.transaction(writer.statements, timeout: .seconds(60))
     }
 
     package static func fillLarge(
-        _ database: Database, isTenth: Bool, isYoung: Bool, seed: UInt64, password: String, logger: Logger
-    )
-        async throws
-    {
+        _ database: Database, isTenth: Bool, isYoung: Bool, seed: UInt64, password: String, logger: Logger,
+        plugins: DemoPlugins.Setup
+    ) async throws {
         try await requireNew(database)
-        let demo = LargeDemo(
+        var demo = LargeDemo(
             scale: isTenth ? 1 : 10, halfYears: isYoung ? 1 : 10, seed: seed,
             passwordHash: try await PasswordHasher().hash(password), now: .now())
+        try demo.addPlugins(plugins)
         try await demo.history.write(to: database) { logger.info("writing \($0)") }
     }
 

@@ -17,6 +17,7 @@ struct DemoWriter {
     var identifiers = ImportedIdentifiers()
     private var people: [String: UserID] = [:]
     private var announcements = DemoAnnouncements()
+    private var plugins: DemoPlugins?
 
     init(images: ImageStore, attachments: AttachmentStore, directMessages: DirectMessages, passwordHash: String) {
         self.images = images
@@ -26,7 +27,7 @@ struct DemoWriter {
     }
 
     /// Goes through all of ``DemoCommunity``.
-    mutating func write() async throws {
+    mutating func write(setup: DemoPlugins.Setup) async throws {
         let founded = now.adding(seconds: -70 * 86_400)
         let talks = try DemoCommunity.guilds.map { try $0.channels.map { try Talk($0.talk, at: now) } }
         // Who is seen to come made the account then; the others were there from the beginning.
@@ -41,6 +42,7 @@ struct DemoWriter {
         for conversation in DemoCommunity.conversations { try await write(conversation) }
         for name in DemoCommunity.friends { try befriend(DemoCommunity.visitor, name, isMutual: true) }
         for name in DemoCommunity.askers { try befriend(name, DemoCommunity.visitor, isMutual: false) }
+        statements += try plugins?.statements(setup, at: now, &identifiers) ?? []
     }
 
     // MARK: People
@@ -121,6 +123,11 @@ struct DemoWriter {
         scribe.emojis = try await writeExpressions(guild.emojis, in: row)
         if guild.owner == DemoCommunity.visitor { try await writeSounds(in: row) }
         try await writeChannels(of: guild, scribe, founded: founded)
+        if let channel = scribe.channels["welcome"], let staff = scribe.roles["Wardens"] {
+            let menu = guild.roles.filter(\.permissions.isEmpty).compactMap { scribe.roles[$0.name] }
+            plugins = DemoPlugins(
+                guild: guildID, channel: channel, menu: menu, staff: staff, topPosition: guild.roles.count)
+        }
         for event in DemoEvent.all where event.guild == guild.name {
             statements += try await event.statements(id: identifiers.next(at: now), scribe, images: images, at: now)
         }

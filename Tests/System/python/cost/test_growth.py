@@ -39,15 +39,24 @@ def cost_of(cluster, name, action):
     return buffers_of(cluster, action, ignored="search_")
 
 
+def posts_of_plugins(workshop):
+    return int(*workshop.column(f"SELECT count(*) FROM messages WHERE channel_id = {workshop.channels['reception']}"))
+
+
 def measure(flags):
     # A connection reads the catalogue of each partition once. Inside a function or a trigger, Postgres charges that to the statement.
     one_connection_each = ["--set", "database.lanes=1", "--set", "database.connections=1"]
     with large_demo(os.environ["FLUX"], "--tenth", *flags, options=one_connection_each) as cluster:
         workshop = Workshop(cluster)
+        wait_for("the plugins' buttons", lambda: posts_of_plugins(workshop) == 2)
         # All jobs run when a node starts.
         wait_for("the jobs to rest", lambda: cost_of(cluster, "idle", lambda: time.sleep(1)).total() < SLACK / 2
                  and not workshop.column("SELECT pid FROM pg_stat_progress_create_index"), 300)
-        costs = {name: cost_of(cluster, name, action) for name, action in workshop.everyday()}
+        costs = {}
+        for name, action in workshop.everyday():
+            costs[name] = cost_of(cluster, name, action)
+            if name == "join":
+                wait_for("the greeting", lambda: posts_of_plugins(workshop) == 3)
         return costs | {"recount badges": Counter({query: count for query, count in buffers_so_far(cluster).items() if re.search(RECOUNT, query)})}
 
 
@@ -66,13 +75,15 @@ def test_no_everyday_action_grows_with_the_history():
 
 @pytest.mark.long
 def test_the_large_demo_follows_its_seed_and_has_the_index_that_a_node_builds():
-    digest = """SELECT md5(string_agg(line, '' ORDER BY line)) FROM messages JOIN users u ON u.id = author_id,
+    digest = """SELECT md5(string_agg(line, '' ORDER BY line)) FROM messages JOIN users u ON u.id = author_id AND NOT is_bot,
         concat(seq, username, regexp_replace(content, '<@&?[0-9]+>', '@')) AS line"""
     digests = []
     for seed in "7", "7", "8":
         with large_demo(os.environ["FLUX"], "--tenth", "--young", "--seed", seed) as cluster:
             digests.append(sql(cluster.database, digest))
             if seed == "8":
+                wait_for("the plugins' buttons in the index", lambda: sql(cluster.database, """
+                    SELECT count(*) FROM search_entries JOIN channels c ON c.id = channel_id WHERE name = 'reception'""") == "2")
                 compare_indexes(cluster.database)
     assert digests[0] == digests[1] != digests[2]
 

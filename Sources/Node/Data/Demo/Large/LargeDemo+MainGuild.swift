@@ -39,6 +39,10 @@ extension LargeDemo {
         }
     }
 
+    mutating func addPlugins(_ setup: DemoPlugins.Setup) throws {
+        history.finalStatements = try plugins?.statements(setup, at: now, &identifiers) ?? []
+    }
+
     private mutating func addRoles() -> Roles {
         let moderating: Permissions = [
             .kickMembers, .banMembers, .moderateMembers, .manageMessages, .pinMessages, .manageThreads,
@@ -72,7 +76,7 @@ extension LargeDemo {
         }
     }
 
-    /// Categories of ten channels. Every third needs a role. Returns the text channels in which members write, and the forum.
+    /// Categories of about ten channels. Every third needs a role. Returns the text channels in which members write, and the forum.
     private mutating func addChannels(with roles: Roles) -> (rooms: [ChannelID], forum: ChannelID) {
         let common = [
             Overwrite(id: roles.muted, kind: .role, allow: [], deny: [.sendMessages, .addReactions, .speak]),
@@ -104,6 +108,9 @@ extension LargeDemo {
         }
         let forum = add("help", .forum, in: hall, common)
         let (notices, staff) = (add("notices", .text, in: hall, readOnly), add("moderators", .text, in: hall, hidden))
+        plugins = DemoPlugins(
+            guild: guildID, channel: add("reception", .text, in: hall, common), menu: Array(roles.interests.prefix(5)),
+            staff: roles.moderator, topPosition: roles.interests.count + 3)
         _ = add("Lounge", .voice, in: hall, common)
         let moderators = history.users.prefix(Self.moderatorCount).map(\.id)
         history.conversations += [notices, staff].map {

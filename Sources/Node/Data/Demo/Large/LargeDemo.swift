@@ -36,7 +36,7 @@ package struct LargeDemo {
     static let day: Int64 = 86_400
     static let moderatorCount = 12
 
-    /// The size in tenths: 10 gives 300 channels, and in five years 50,000 members and a million messages.
+    /// The size in tenths: 10 gives about 300 channels, and in five years 50,000 members and a million messages.
     let scale: Int
     let halfYears: Int
     let now: Timestamp
@@ -45,6 +45,7 @@ package struct LargeDemo {
     var random: SplitMix64
     var identifiers = ImportedIdentifiers()
     var history: GeneratedHistory
+    var plugins: DemoPlugins?
 
     init(scale: Int, halfYears: Int, seed: UInt64, passwordHash: String, now: Timestamp) {
         self.scale = scale
