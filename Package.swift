@@ -241,7 +241,8 @@ let package = Package(
             name: "FluxCLI",
             dependencies: [
                 "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore", "FluxMedia", "FluxAPI", "FluxPlugins",
-                "FluxConfiguration", "FluxData", "FluxRuntime", "FluxBotRun", nioCore, nioPosix, nioHTTP1, logging,
+                "FluxConfiguration", "FluxData", "FluxRuntime", "FluxBotRun", "FluxClient", nioCore, nioPosix, nioHTTP1,
+                logging,
                 concurrencyHelpers, metrics,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ],

@@ -53,6 +53,27 @@ static const struct flux_plugin_file files[] = {
     {"plugins/warnings", "plugin.yaml", TEXT{
 #embed "../../../plugins/warnings/plugin.yaml" suffix(, 0)
     }},
+    {"annotations", "luarc.json", TEXT{
+#embed "lua/annotations/luarc.json" suffix(, 0)
+    }},
+    {"annotations", "testing.lua", TEXT{
+#embed "lua/annotations/testing.lua" suffix(, 0)
+    }},
+    {"template", "main.lua", TEXT{
+#embed "lua/template/main.lua" suffix(, 0)
+    }},
+    {"template", "plugin.yaml", TEXT{
+#embed "lua/template/plugin.yaml" suffix(, 0)
+    }},
+    {"template", "test.lua", TEXT{
+#embed "lua/template/test.lua" suffix(, 0)
+    }},
+    {"testing", "flux-test-person.lua", TEXT{
+#embed "lua/testing/flux-test-person.lua" suffix(, 0)
+    }},
+    {"testing", "flux-test.lua", TEXT{
+#embed "lua/testing/flux-test.lua" suffix(, 0)
+    }},
 };
 
 const struct flux_plugin_file *const flux_plugin_files = files;

@@ -1,6 +1,7 @@
 import ArgumentParser
 import FluxConfiguration
 import FluxCore
+import FluxPlugins
 import Foundation
 
 /// The `flux` command.
@@ -19,7 +20,7 @@ public struct FluxCommand: AsyncParsableCommand {
         subcommands: [
             SetupCommand.self, DoctorCommand.self, BackupCommand.self, RestoreCommand.self, NodeCommand.self,
             ConfigurationCommand.self, PostgresCommand.self, AdminCommand.self, MetricsCommand.self,
-            DemoCommand.self, ImportCommand.self, ExportCommand.self, BotCommand.self,
+            DemoCommand.self, ImportCommand.self, ExportCommand.self, BotCommand.self, PluginCommand.self,
         ])
 
     /// One line a status.
@@ -44,6 +45,9 @@ public struct FluxCommand: AsyncParsableCommand {
         } catch let failure as CommandFailure {
             FileHandle.standardError.write(Data("flux: \(failure.message)\n".utf8))
             Foundation.exit(failure.status.rawValue)
+        } catch let problem as PluginProblem {
+            FileHandle.standardError.write(Data("\(problem)\n".utf8))
+            Foundation.exit(ExitStatus.failure.rawValue)
         } catch let failure as LoggedFailure {
             Foundation.exit(failure.status.rawValue)
         } catch let problems as ConfigurationProblems {

@@ -1,0 +1,12 @@
+test("/hello counts its greetings", function(t)
+  t.enable({ greeting = "Number {count} is {user}." })
+  local ada = t.join("Ada")
+  t.contains(t.owner:command(t.channel_id, "hello").content, "Number 1")
+  t.equal(ada:command(t.channel_id, "hello").content, "Number 2 is <@" .. ada.id .. ">.")
+end)
+
+test("!ping gets an answer", function(t)
+  t.enable()
+  t.owner:send(t.channel_id, "!ping")
+  t.equal(t.next_message(t.channel_id).content, "Pong!")
+end)
