@@ -53,7 +53,7 @@ public struct WebAddress: Sendable, Equatable {
     public var url: String { origin + target }
 
     /// The address that a redirect or a link on this page means (RFC 3986, 5.2). Nil if that is no `http` or `https` URL.
-    func resolving(_ reference: String) -> WebAddress? {
+    package func resolving(_ reference: String) -> WebAddress? {
         guard reference.utf8.count <= 8_192 else { return nil }
         let text = reference.withoutSpaceAround.cuttingCharacters().replacing(" ", with: "%20").prefix { $0 != "#" }
         if text.prefix(while: { $0 != "/" && $0 != "?" }).contains(":") { return WebAddress(String(text)) }

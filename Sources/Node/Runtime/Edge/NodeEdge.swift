@@ -3,6 +3,7 @@ import FluxConfiguration
 import FluxCore
 import FluxData
 import FluxGateway
+import FluxPlugins
 import FluxRealtime
 import FluxSecurity
 import FluxStore
@@ -24,6 +25,7 @@ package struct NodeEdge: Sendable {
     let jobs: [Job]
     let gateway: Gateway
     let admission: ReadAdmission
+    let plugins: PluginHost
     /// Answers the administrators' API on the admin port.
     let operatorResponder: APIResponder
     private let responder: APIResponder
@@ -99,7 +101,6 @@ package struct NodeEdge: Sendable {
         let administration = Administration(
             system: accounts, services: services, settings: shared, adminState: adminState,
             connectedUsers: realtime.users)
-        operatorResponder = administration.operatorResponder()
         var webClient = try WebClientLocation(configuration.web).read(publicOrigin: address.origin, logger: logger)
         do throws(WebClientError) {
             try webClient.setApp(
@@ -116,7 +117,23 @@ package struct NodeEdge: Sendable {
             configuration: shared.current(\.rateLimits), limiter: RealtimeRateLimiter(realtime: realtime))
         let routes = RouteTable(authenticator: accounts.authenticator, limits: limits)
         routes.admission = admission
-        for feature in features { routes.add(feature.routes, tag: feature.tag) }
+        let tagged = features.map { (routes: $0.routes, tag: $0.tag) }
+        for feature in tagged { routes.add(feature.routes, tag: feature.tag) }
+
+        let catalog = PluginCatalog(store.database)
+        plugins = PluginHost(
+            services: PluginServices(
+                system: engine.system, sessions: realtime, database: store.database, shared: services,
+                api: PluginAPI(routes: tagged.flatMap(\.routes), limits: limits, admission: admission, logger: logger),
+                outgoing: configuration.outgoingHTTP(on: group, logger: logger), publicOrigin: address.origin,
+                logger: logger),
+            catalog: catalog)
+        let management = PluginFeature(
+            system: accounts, services: services, administration: administration, catalog: catalog, loops: group
+        ) { [plugins] in await plugins.changed($0) }
+        routes.add(management.routes, tag: management.tag)
+        operatorResponder = administration.operatorResponder(with: management.adminRoutes)
+
         var answers = APIResponder.Configuration(bodyLimit: shared.current(\.uploads.totalBytes), logger: logger)
         answers.trustedProxies = trustedProxies
         answers.isBanned = adminState.isBanned
@@ -124,7 +141,7 @@ package struct NodeEdge: Sendable {
         webClient.invites = InviteTags(services: services, publicOrigin: address.origin)
         answers.webClient = webClient
         responder = routes.makeResponder(configuration: answers)
-        jobs = features.flatMap(\.jobs) + [webClient.job]
+        jobs = features.flatMap(\.jobs) + management.jobs + plugins.jobs + [webClient.job]
 
         var settings = GatewayConfiguration(publicOrigin: address.origin)
         settings.unsentByteLimit = configuration.limits.slowConsumerBytes

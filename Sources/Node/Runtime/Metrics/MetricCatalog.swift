@@ -5,6 +5,11 @@ public enum MetricCatalog {
         MetricDefinition(
             "flux_http_request_seconds", .histogram, "HTTP requests by route, method and class of status."),
         MetricDefinition("flux_http_requests_total", .counter, "HTTP requests that reached the router."),
+        MetricDefinition("flux_plugins_running", .gauge, "Plugins that this node runs, counted once for each guild."),
+        MetricDefinition(
+            "flux_plugin_handlers_total", .counter, "Handlers of plugins, by outcome: ok, error, limit or interrupted."),
+        MetricDefinition(
+            "flux_plugin_dropped_events_total", .counter, "Events that a plugin missed because it could not keep up."),
         MetricDefinition("flux_gateway_connections", .gauge, "Open gateway connections."),
         MetricDefinition("flux_gateway_connections_opened_total", .counter, "Gateway connections since the start."),
         MetricDefinition(

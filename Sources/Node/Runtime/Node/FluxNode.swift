@@ -3,6 +3,7 @@ import FluxAPI
 import FluxCluster
 import FluxConfiguration
 import FluxMedia
+import FluxPlugins
 import FluxRealtime
 import FluxStore
 import Foundation
@@ -279,6 +280,7 @@ public final class FluxNode: Sendable {
         if await !engine.cluster.handSlotsOver(atMost: Self.handoverTime) {
             logger.warning("not every slot could be handed over; the others take them when this node has left")
         }
+        await edge.plugins.stop()
         await engine.realtime.drainSessions()
         let left = await engine.cluster.handSessionsOver()
         if left > 0 { logger.notice("sessions end that no other node has taken", metadata: ["count": "\(left)"]) }

@@ -1,0 +1,144 @@
+import FluxCore
+
+/// One run of a handler: answers its calls within its limits.
+@PluginActor
+final class PluginHandler {
+    private static var runningFetches = 0
+    private static let outage = HandlerFailure(kind: .interrupted, message: "The server was unavailable for a moment.")
+
+    private let instance: PluginInstance
+    private let plugin: LoadedPlugin
+    private let deadline = ContinuousClock.now + .seconds(PluginLimits.handlerSeconds)
+    private var requests = 0
+    private var fetches = 0
+    /// Once set, every call fails and this is the outcome, so `pcall` cannot hide it.
+    private var failure: HandlerFailure?
+
+    private var storage: PluginStorage { instance.storage }
+    private var services: PluginServices { instance.services }
+
+    init(of instance: PluginInstance) {
+        self.instance = instance
+        plugin = instance.plugin
+    }
+
+    /// Nil if it succeeds.
+    func run(_ work: PluginWork, in context: PluginContext) async -> HandlerFailure? {
+        storage.buffer.begin(completion: work.completion)
+        do {
+            try await plugin.worker.run(work.event, work.body, in: context) { await self.call($0, $1) }
+        } catch {
+            failure = failure ?? error
+        }
+        if failure?.kind == .interrupted { storage.discard() } else { storage.buffer.accept() }
+        return failure
+    }
+
+    private func call(_ name: String, _ arguments: JSON) async -> Result<JSON, CallFailure> {
+        do {
+            try checkCanContinue()
+            return .success(try await answer(name, CallArguments(arguments)))
+        } catch let error as CallFailure {
+            return .failure(error)
+        } catch {
+            let reason = error as? HandlerFailure ?? Self.outage
+            failure = reason
+            return .failure(CallFailure(reason.message))
+        }
+    }
+
+    private func checkCanContinue() throws(HandlerFailure) {
+        if let failure { throw failure }
+        if instance.isStopped { throw HandlerFailure(kind: .interrupted, message: "The plugin was stopped.") }
+        guard .now < deadline else {
+            throw HandlerFailure(
+                kind: .error, message: "the handler took more than \(PluginLimits.handlerSeconds) seconds")
+        }
+    }
+
+    private func answer(_ name: String, _ arguments: CallArguments) async throws -> JSON {
+        switch name {
+        case "request":
+            return try await send(PluginRequest(arguments, guildID: instance.run.guildID, botID: instance.run.botID))
+        case "fetch": return try await send(PluginFetch(arguments))
+        case "get": return try await storage.value(of: arguments.valueKey()).json
+        case "list":
+            return try await storage.list(
+                of: arguments.user(), prefix: arguments.text("prefix", or: ""),
+                after: arguments["after"].map { _ in try arguments.text("after") }, limit: arguments.pageSize())
+        case "top": return try await storage.top(arguments.text("key"), limit: arguments.pageSize())
+        case "set": try await storage.set(arguments.valueKey(), to: arguments.value("value"))
+        case "schedule": try await storage.set(arguments.timerKey(), to: arguments.timer(at: .now()))
+        case "cancel": try await storage.set(arguments.timerKey(), to: nil)
+        case "log":
+            storage.buffer.log(
+                arguments["text"]?.stringValue ?? "", isError: arguments["level"]?.stringValue == "error")
+        default: throw CallFailure("there is no such call")
+        }
+        return .null
+    }
+
+    private func send(_ request: PluginRequest) async throws -> JSON {
+        requests += 1
+        guard requests <= PluginLimits.requests else {
+            throw CallFailure("a handler may make at most \(PluginLimits.requests) requests")
+        }
+        if let refusal = try await refusal(by: request.condition) {
+            return [
+                "status": JSON(refusal.status),
+                "body": ["code": JSON(refusal.code), "message": .string(refusal.message)],
+            ]
+        }
+        while true {
+            if request.method != .get { try await prepareWrite(isIdempotent: request.method != .post) }
+            let response = try await instance.guild.send(request, as: instance.run.botID)
+            guard let delay = response.retryAfter, .now + delay < deadline - .seconds(1) else {
+                guard response.status != 503 else { throw Self.outage }
+                return ["status": JSON(response.status), "body": response.body]
+            }
+            try await Task.sleep(for: delay)
+            try checkCanContinue()
+        }
+    }
+
+    /// Another guild's channel looks like one that does not exist.
+    private func refusal(by condition: PluginRequest.Condition?) async throws -> APIError? {
+        switch condition {
+        case nil: return nil
+        case .member(let userID):
+            return try await services.store.isMember(userID, in: instance.run) ? nil : .unknownMember
+        case .ownChannel(let channelID):
+            do {
+                let guildID = try await services.shared.owners.guild(of: channelID)
+                return guildID == nil || guildID == instance.run.guildID ? nil : .unknownChannel
+            } catch let error as APIError where error == .unknownChannel {
+                return error
+            }
+        }
+    }
+
+    private func send(_ fetch: PluginFetch) async throws -> JSON {
+        fetches += 1
+        guard fetches <= PluginLimits.fetches else {
+            throw CallFailure("a handler may make at most \(PluginLimits.fetches) fetches")
+        }
+        while Self.runningFetches >= PluginLimits.concurrentFetches { try await waitToRetry() }
+        Self.runningFetches += 1
+        defer { Self.runningFetches -= 1 }
+        if fetch.isWrite { try await prepareWrite(isIdempotent: fetch.method != .POST) }
+        return await fetch.send(for: plugin.code.manifest, services)
+    }
+
+    /// Commits what must be stored before a write leaves. That also proves that no other node has started the plugin.
+    private func prepareWrite(isIdempotent: Bool) async throws {
+        if isIdempotent { storage.buffer.acceptIfChanged() } else { storage.buffer.accept() }
+        while (try? await storage.commitAndCheckFence()) == nil { try await waitToRetry() }
+        try checkCanContinue()
+    }
+
+    /// If the handler's time ends here, that is not its fault.
+    private func waitToRetry() async throws {
+        try await Task.sleep(for: .milliseconds(250))
+        guard .now < deadline, !instance.isStopped else { throw Self.outage }
+    }
+}

@@ -1,0 +1,128 @@
+import FluxCore
+import HTTPTypes
+
+/// A request to the API that a plugin may make, with the events that it may cause.
+///
+/// The writes are a list, because a route whose events are unknown could trigger a plugin. Webhooks and crossposts are missing for that reason.
+struct PluginRequest {
+    private typealias Effect = PluginEffects.Effect
+
+    /// What is left to check, because it needs a lookup.
+    enum Condition: Equatable {
+        case ownChannel(ChannelID)
+        case member(UserID)
+    }
+
+    let method: HTTPRequest.Method
+    let path: String
+    let reason: String
+    private(set) var body: JSON?
+    private(set) var condition: Condition?
+    private(set) var effects: [PluginEffects.Effect] = []
+    private let segments: [Substring]
+
+    init(_ arguments: CallArguments, guildID: GuildID, botID: UserID) throws(CallFailure) {
+        let name = try arguments.text("method").uppercased()
+        guard let method = HTTPRequest.Method(name), [.get, .post, .put, .patch, .delete].contains(method) else {
+            throw CallFailure("method must be GET, POST, PUT, PATCH or DELETE")
+        }
+        self.method = method
+        path = try arguments.text("path", bytes: PluginLimits.addressBytes).unicodeScalars.map {
+            ("!"..."~").contains($0) && $0 != "#" ? String($0) : PercentEncoding.encode(String($0))
+        }.joined()
+        reason = try arguments.text("reason", or: "", bytes: PluginLimits.valueBytes)
+        body = arguments["body"]
+        segments = path.prefix { $0 != "?" }.dropFirst().split(separator: "/", omittingEmptySubsequences: false)
+        // The router must read the path as we do. Only an emoji, which comes later, needs an escape.
+        let isPlain = path.hasPrefix("/") && !segments.contains("") && !segments.prefix(5).joined().contains("%")
+        guard isPlain, admit(guildID: guildID, botID: botID) else {
+            throw CallFailure("a plugin may not request \(name) \(path.prefix(100))")
+        }
+    }
+
+    private func segment(_ index: Int) -> Substring { index < segments.count ? segments[index] : "" }
+    private func id(_ index: Int) -> Snowflake? { Snowflake(String(segment(index))) }
+
+    private mutating func admit(guildID: GuildID, botID: UserID) -> Bool {
+        switch segment(0) {
+        case "guilds":
+            return id(1) == guildID && (method == .get ? segment(2) != "webhooks" : admitGuildWrite())
+        case "channels":
+            condition = id(1).map(Condition.ownChannel)
+            return condition != nil && (method == .get ? segment(2) != "webhooks" : admitChannelWrite())
+        case "users" where method == .post && segments == ["users", "@me", "channels"]:
+            condition = body?["recipient_id"]?.snowflakeValue.map(Condition.member)
+            return condition != nil
+        case "users":
+            return method == .get && segments.count == 2
+        case "interactions":
+            // These two types carry a message.
+            if [4, 7].contains(body?["type"]?.intValue) { silenceMentions(in: "data") }
+            return segment(3) == "callback"
+        case "webhooks":
+            silenceMentions()
+            effects = method == .delete ? [Effect([.messageDelete], about: id(4))] : []
+            return id(1) == botID && ["", "messages"].contains(segment(3))
+        case "applications":
+            return id(1) == botID && segment(2) == "guilds" && id(3) == guildID
+        default:
+            return false
+        }
+    }
+
+    private mutating func admitGuildWrite() -> Bool {
+        let ofMember: [EventKind] = [.guildMemberUpdate, .voiceStateUpdate]
+        switch segment(2) {
+        // This would add a member.
+        case "members" where method == .put && segments.count == 4: return false
+        case "members": effects = [Effect(ofMember + [.guildMemberRemove], about: id(3))]
+        case "bans":
+            effects = [
+                Effect(ofMember + [.guildMemberRemove, .guildBanAdd, .guildBanRemove], about: id(3)),
+                Effect([.messageDelete, .messageDeleteBulk]),
+            ]
+        case "roles": effects = [Effect(ofMember)]
+        case "channels": effects = [Effect([.voiceStateUpdate])]
+        case "emojis", "scheduled-events": break
+        default: return false
+        }
+        return true
+    }
+
+    private mutating func admitChannelWrite() -> Bool {
+        // Any write may unarchive a thread.
+        effects = [Effect([.threadUpdate, .threadDelete], about: id(1))]
+        switch (segment(2), segment(3), segment(4)) {
+        case ("", _, _), ("permissions", _, _):
+            // A thread has the id of the message that started it.
+            effects += [Effect([.voiceStateUpdate]), Effect([.messageUpdate, .messageDelete], about: id(1))]
+        case ("messages", "", _): silenceMentions()
+        case ("messages", "bulk-delete", _): effects.append(Effect([.messageDelete, .messageDeleteBulk], about: id(1)))
+        case ("messages", "pins", _): effects.append(Effect([.messageUpdate], about: id(4)))
+        case ("messages", _, ""):
+            silenceMentions()
+            effects.append(Effect([.messageUpdate, .messageDelete], about: id(3)))
+        case ("messages", _, "reactions"):
+            let kinds: [EventKind] = [.messageReactionRemove, .messageReactionRemoveAll, .messageReactionRemoveEmoji]
+            if segment(6) != "@me" { effects.append(Effect(kinds, about: id(3), id(6))) }
+        case ("messages", _, "threads"), ("pins", _, _), ("polls", _, _):
+            effects.append(Effect([.messageUpdate], about: id(3)))
+        case ("threads", _, _): silenceMentions(in: "message")
+        case ("thread-members", _, _), ("invites", _, _), ("typing", _, _), ("voice-status", _, _): break
+        default: return false
+        }
+        return true
+    }
+
+    /// Makes the message in the body, or in one of its fields, mention nobody unless it says otherwise.
+    private mutating func silenceMentions(in field: String? = nil) {
+        guard var outer = body?.objectValue, var message = field.map({ outer[$0]?.objectValue }) ?? outer,
+            message["allowed_mentions"]?.isNull ?? true,
+            // Of somebody else's message only the flags may be edited.
+            message.members.contains(where: { $0.key != "flags" })
+        else { return }
+        message["allowed_mentions"] = ["parse": []]
+        if let field { outer[field] = .object(message) } else { outer = message }
+        body = .object(outer)
+    }
+}

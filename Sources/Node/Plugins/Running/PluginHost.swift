@@ -1,0 +1,150 @@
+import FluxAPI
+import FluxCore
+import Metrics
+
+/// Runs the plugins of the guilds that this node owns. See docs/internals/plugins.md.
+@PluginActor
+package final class PluginHost {
+    private let services: PluginServices
+    private let catalog: PluginCatalog
+    private var loaded: [String: LoadedPlugin] = [:]
+    /// All guilds with plugins, whoever owns them.
+    private var guilds: [GuildID: PluginGuild] = [:]
+    /// By bot.
+    private var instances: [UserID: PluginInstance] = [:]
+    /// That of the last full load. Nil asks for another.
+    private var checksum: Int64?
+    private var latestUpdate: Task<Void, any Error>?
+    private var isNotifying = false
+    private var isStopping = false
+
+    package nonisolated init(services: PluginServices, catalog: PluginCatalog) {
+        self.services = services
+        self.catalog = catalog
+    }
+
+    package nonisolated var jobs: [Job] {
+        [
+            Job("plugins.poll", every: .seconds(1)) { try await self.poll() },
+            Job("plugins.commit", every: .seconds(1)) { try await self.commit() },
+            Job("plugins.expire", every: .seconds(300)) { try await self.services.store.expireLog() },
+        ]
+    }
+
+    /// Takes up a change of a guild's plugins, and waits up to three seconds until they run with it, on whichever node.
+    /// - Parameter guildID: nil after a change of code.
+    package func changed(_ guildID: GuildID?) async {
+        let start = ContinuousClock.now
+        while .now < start + .seconds(3), !Task.isCancelled {
+            try? await update { try await self.load(guildID) }
+            guard let guildID, guilds[guildID]?.plugins.allSatisfy(\.isSettled) == false else { return }
+            try? await Task.sleep(for: .milliseconds(10) + (.now - start) / 4)
+        }
+    }
+
+    /// Lets the plugins finish their queues, and commits their changes.
+    package func stop() async {
+        isStopping = true
+        for instance in instances.values { instance.stop(within: .seconds(2)) }
+        let deadline = ContinuousClock.now + .seconds(4)
+        while .now < deadline, !instances.values.allSatisfy(\.hasEnded) {
+            // In a task, because Postgres may not answer within the deadline.
+            Task { try? await commit() }
+            try? await Task.sleep(for: .milliseconds(50))
+        }
+    }
+
+    private func commit() async throws {
+        try await services.committer.commit(
+            instances.values.map(\.storage).filter { !$0.buffer.isCommitted && !$0.isFenced })
+    }
+
+    private func poll() async throws {
+        try await update { [self] in
+            let now = Timestamp.now()
+            let (latest, due) = try await services.store.poll(at: now)
+            if latest != checksum {
+                try await load(nil)
+                checksum = latest
+            }
+            for instance in due.compactMap({ instances[$0] }).shuffled().prefix(PluginLimits.startsPerPoll) {
+                instance.findDueWork(at: now)
+            }
+        }
+    }
+
+    /// Reads from Postgres and acts on the result. Updates run one at a time, so that an older reading never replaces a newer one.
+    private func update(reading: @escaping @PluginActor () async throws -> Void) async throws {
+        latestUpdate = Task { [previous = latestUpdate] in
+            _ = await previous?.result
+            let ended = instances.filter(\.value.hasEnded).keys
+            for botID in ended { instances[botID] = nil }
+            // A kick of the bot does not change the checksum.
+            if !ended.isEmpty { checksum = nil }
+            try await reading()
+            if !isStopping { try await reconcile() }
+            Gauge(label: "flux_plugins_running").record(instances.count)
+        }
+        try await latestUpdate?.value
+    }
+
+    /// - Parameter guildID: nil for all guilds.
+    private func load(_ guildID: GuildID?) async throws {
+        let codes = try await catalog.all()
+        // New code may need consent in any guild.
+        let scope = codes.mapValues(\.digest) == loaded.mapValues(\.code.digest) ? guildID : nil
+        let rows = Dictionary(
+            grouping: try await services.store.enabled(in: scope, codes: codes), by: \.latestRun.guildID)
+        loaded = codes.mapValues { code in
+            loaded[code.manifest.id].flatMap { $0.code.digest == code.digest ? $0 : nil } ?? LoadedPlugin(code)
+        }
+        for id in scope.map({ [$0] }) ?? Set(guilds.keys).union(rows.keys) {
+            let (guild, plugins) = (guilds[id] ?? PluginGuild(id, services: services), rows[id] ?? [])
+            for former in guild.plugins where !plugins.contains(where: { $0.botID == former.botID }) {
+                instances[former.botID]?.stop()
+            }
+            guild.plugins = plugins
+            guilds[id] = plugins.isEmpty ? nil : guild
+        }
+    }
+
+    private func reconcile() async throws {
+        var (unstarted, halted) = ([EnabledPlugin](), [EnabledPlugin]())
+        for guild in guilds.values {
+            let ownsGuild = services.system.owns(guild.slot)
+            for row in guild.plugins {
+                let instance = instances[row.botID]
+                switch row.step(ownsGuild: ownsGuild, ownRun: instance?.run.number) {
+                case .keep: if let plugin = loaded[row.latestRun.pluginID] { instance?.update(to: row, plugin: plugin) }
+                case .start: unstarted.append(row)
+                case .handOver: instance?.stop(within: .seconds(2))
+                case .stop: instance?.stop()
+                case .notifyOwner: halted.append(row)
+                }
+            }
+        }
+        if !halted.isEmpty, !isNotifying { notifyOwners(of: halted) }
+        if !unstarted.isEmpty { try await start(unstarted.prefix(PluginLimits.startsPerPoll)) }
+    }
+
+    private func start(_ rows: ArraySlice<EnabledPlugin>) async throws {
+        for (run, configured) in try await services.store.claim(rows.map(\.latestRun), for: services.system.identity) {
+            guard !isStopping, var row = rows.first(where: { $0.botID == run.botID }), let guild = guilds[run.guildID],
+                let plugin = loaded[run.pluginID]
+            else { continue }
+            (row.latestRun, row.configured) = (run, configured)
+            let instance = PluginInstance(row, plugin: plugin, guild: guild, services: services)
+            instances[run.botID] = instance
+            instance.update(to: row, plugin: plugin)
+        }
+    }
+
+    private func notifyOwners(of rows: [EnabledPlugin]) {
+        isNotifying = true
+        Task {
+            for row in rows where !isStopping { try? await services.notifyOwner(of: row) }
+            try? await update { try await self.load(nil) }
+            isNotifying = false
+        }
+    }
+}

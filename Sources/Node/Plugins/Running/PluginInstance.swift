@@ -1,0 +1,212 @@
+import FluxCommands
+import FluxCore
+import FluxRealtime
+import Metrics
+
+/// One plugin that runs in one guild. It takes events from its session and stored work from Postgres, and runs one handler at a time.
+@PluginActor
+final class PluginInstance {
+    private static let succeeded = Counter(label: "flux_plugin_handlers_total", dimensions: [("outcome", "ok")])
+
+    nonisolated let run: PluginRun
+    let guild: PluginGuild
+    let services: PluginServices
+    let storage: PluginStorage
+    private(set) var plugin: LoadedPlugin
+    private var row: EnabledPlugin
+    /// Nil until the settings are read.
+    private var context: PluginContext?
+    private var session: PluginSession?
+    private var isSessionReady = false
+    private var queue = EventQueue()
+    private var failures = FailureCount()
+    private var mayHaveDueWork = false
+    /// Timers that are due later wait for the next poll, so that one that sets itself cannot spin.
+    private var timerCutoff = Timestamp(microseconds: 0)
+    private var isWorking = false
+    /// Set once it has been told to stop.
+    private var deadline: ContinuousClock.Instant?
+
+    /// Whether it may no longer act.
+    var isStopped: Bool { storage.isFenced || deadline.map { $0 <= .now } ?? false }
+    /// Whether its last changes are committed, or never can be.
+    var hasEnded: Bool { deadline != nil && !isWorking && (storage.isFenced || storage.buffer.isCommitted) }
+
+    init(_ row: EnabledPlugin, plugin: LoadedPlugin, guild: PluginGuild, services: PluginServices) {
+        run = row.latestRun
+        (self.row, self.plugin, self.guild, self.services) = (row, plugin, guild, services)
+        storage = PluginStorage(run: run, store: services.store, committer: services.committer)
+        storage.buffer.configured = row.configured
+    }
+
+    /// Takes up new settings or code, and retries what has failed. The host calls it at each poll.
+    func update(to row: EnabledPlugin, plugin: LoadedPlugin) {
+        if storage.isFenced { stop() }
+        guard deadline == nil else { return }
+        if row.revision != self.row.revision || plugin !== self.plugin {
+            if plugin.code.manifest.events != self.plugin.code.manifest.events { endSession() }
+            (self.row, self.plugin, context, failures) = (row, plugin, nil, FailureCount())
+        }
+        if session == nil { session = PluginSession(of: self, events: plugin.code.manifest.events, services: services) }
+        if context == nil || !queue.isEmpty { wake() }
+    }
+
+    func findDueWork(at now: Timestamp) {
+        guard deadline == nil else { return }
+        (mayHaveDueWork, timerCutoff) = (true, now)
+        wake()
+    }
+
+    /// Takes no new events, and handles the queued ones for at most this long.
+    func stop(within time: Duration = .zero) {
+        let former = deadline
+        deadline = min(former ?? .now + time, .now + time)
+        guard former == nil else { return }
+        endSession()
+        wake()
+    }
+
+    // MARK: Events
+
+    func receive(_ events: [StreamEvent], from sender: PluginSession) {
+        guard sender === session else { return }
+        for event in events where deadline == nil { receive(event) }
+    }
+
+    func sessionEnded(_ sender: PluginSession) { if sender === session { endSession() } }
+
+    private func endSession() {
+        session.take()?.end()
+        isSessionReady = false
+    }
+
+    private func receive(_ event: StreamEvent) {
+        if event.kind == .guildCreate {
+            // A member's removal may have been missed.
+            storage.invalidateCache()
+            isSessionReady = true
+            return wake()
+        }
+        guard let body = try? JSON.parse(event.body) else { return }
+        switch event.kind {
+        case .guildDelete where body["unavailable"]?.boolValue != true: return stop()
+        case .channelDelete: if let id = body["id"]?.snowflakeValue { queue.remove(channel: id) }
+        // Their account may have been deleted.
+        case .guildMemberRemove: storage.invalidateCache()
+        // The join itself is read from Postgres.
+        case .guildMemberAdd: return findDueWork(at: timerCutoff)
+        default: break
+        }
+        guard event.kind == .interactionCreate || plugin.code.manifest.events.contains(event.kind),
+            body["guild_id"]?.snowflakeValue == run.guildID, !guild.effects.includes(event.kind, body)
+        else { return }
+        let channelID: ChannelID? =
+            switch event.audience {
+            case .viewers(let id), .threadReaders(_, let id): id
+            default: nil
+            }
+        queue.append(.init(kind: event.kind, body: event.body, channelID: channelID, time: .now))
+        wake()
+    }
+
+    // MARK: Handlers
+
+    private func wake() {
+        guard !isWorking, isSessionReady || deadline != nil else { return }
+        isWorking = true
+        Task {
+            // After an error the next poll wakes it again.
+            try? await work()
+            if deadline != nil {
+                plugin.worker.forget(run.guildID)
+                storage.buffer.accepted.endsRun = true
+                try? await storage.commit()
+            }
+            isWorking = false
+        }
+    }
+
+    private func work() async throws {
+        // Events and stored work take turns, so that neither a raid nor a busy channel starves the other.
+        var prefersEvent = false
+        while !isStopped {
+            reportDroppedEvents()
+            let hasDueWork = deadline == nil && (mayHaveDueWork || !storage.dueWork.isEmpty)
+            guard let context else {
+                try await configure()
+                continue
+            }
+            if storage.buffer.isFull {
+                try await storage.commit()
+            } else if prefersEvent || queue.hasInteraction || !hasDueWork, let event = queue.next(at: .now) {
+                prefersEvent = false
+                try await handle(PluginWork(event), in: context)
+            } else if !hasDueWork {
+                return reportDroppedEvents()
+            } else if storage.dueWork.isEmpty {
+                mayHaveDueWork = false
+                try await storage.loadDueWork(cutoff: timerCutoff)
+            } else {
+                (prefersEvent, mayHaveDueWork) = (true, true)
+                if let work = try await addingMember(to: storage.dueWork.removeFirst()) {
+                    try await handle(work, in: context)
+                }
+            }
+        }
+    }
+
+    /// Reads the settings, and runs CONFIGURE if they or the code are new.
+    private func configure() async throws {
+        let (row, manifest) = (row, plugin.code.manifest)
+        let settings = PluginSettings(try await services.store.settings(of: run), fields: manifest.settings).values
+        let context = PluginContext(
+            guildID: run.guildID, botID: run.botID, revision: Int(row.revision), settings: settings)
+        if storage.buffer.configured != row.configuration {
+            try await services.bots.update(run.botID, in: run.guildID, to: manifest)
+            guard row.configuration == self.row.configuration else { return }
+            try await handle(PluginWork(configuration: row.configuration), in: context)
+            try await storage.commit()
+        }
+        if row.configuration == self.row.configuration { self.context = context }
+    }
+
+    /// Gives a join its body. Nil, with the join marked as handled, if the member has left or the plugin no longer wants joins.
+    private func addingMember(to work: PluginWork) async throws -> PluginWork? {
+        guard let userID = work.newMember else { return work }
+        do {
+            let command = GuildCommand(caller: Caller(userID: run.botID, isBot: true), operation: .member(userID))
+            var member = try JSON.parse(await services.shared.owners.perform(command, on: run.guildID).body).objectValue
+            member?["guild_id"] = JSON(run.guildID)
+            if let member, plugin.code.manifest.events.contains(.guildMemberAdd) {
+                var work = work
+                work.body = JSON.object(member).encoded()
+                return work
+            }
+        } catch let error as APIError where error == .unknownMember {}
+        storage.buffer.accepted.merge(work.completion)
+        return nil
+    }
+
+    /// Throws if the handler was interrupted.
+    private func handle(_ work: PluginWork, in context: PluginContext) async throws {
+        let failure = await PluginHandler(of: self).run(work, in: context)
+        failures.record(failure?.kind, at: .now)
+        guard let failure else { return Self.succeeded.increment() }
+        Counter(label: "flux_plugin_handlers_total", dimensions: [("outcome", "\(failure.kind)")]).increment()
+        guard !isStopped else { return }
+        storage.buffer.log(failure.message, isError: true)
+        if work.event == EventKind.interactionCreate.name {
+            try? await services.reportFailure(of: work.body, as: run.botID)
+        }
+        if failure.kind == .interrupted { throw failure }
+        guard failures.demandsPause else { return }
+        storage.buffer.accepted.pausedAt = row.revision
+        stop()
+    }
+
+    private func reportDroppedEvents() {
+        guard queue.dropped > 0 else { return }
+        Counter(label: "flux_plugin_dropped_events_total").increment(by: exchange(&queue.dropped, with: 0))
+        storage.buffer.log("The plugin could not keep up, and has missed some events.", isError: true)
+    }
+}

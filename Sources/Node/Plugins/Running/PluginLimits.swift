@@ -1,0 +1,34 @@
+/// The limits that the node enforces. `PluginWorker` limits processor time and memory.
+enum PluginLimits {
+    // Of one handler.
+    static let handlerSeconds = 60
+    static let requests = 100
+    static let fetches = 10
+    static let writtenBytes = 1 << 20
+
+    // Of one call.
+    static let addressBytes = 4_096
+    static let responseBytes = 2 << 20
+    static let fetchTime = Duration.seconds(10)
+    static let redirects = 5
+    static let keyBytes = 200
+    static let valueBytes = 32 << 10
+    static let pageSize = 100
+    static let timerSeconds = 5 * 366 * 86_400
+    static let logCharacters = 500
+
+    // Of one plugin in one guild.
+    static let storedBytes = 32 << 20
+    static let timers = 10_000
+    static let queuedEvents = 1_000
+    static let queuedBytes = 4 << 20
+    static let queuedTime = Duration.seconds(120)
+    /// Of each level.
+    static let logLines = 100
+
+    // Of a node.
+    static let concurrentFetches = 32
+    static let cachedBytes = 16 << 20
+    /// How many plugins are started, and how many are woken for their timers, in a second.
+    static let startsPerPoll = 200
+}

@@ -1,0 +1,29 @@
+import FluxAPI
+import FluxCluster
+import FluxRealtime
+import FluxStore
+import Logging
+
+/// What running plugins use of their node.
+package final class PluginServices: Sendable {
+    let system: ClusterActorSystem
+    let sessions: any SessionService
+    let shared: Services
+    let api: PluginAPI
+    let outgoing: OutgoingHTTP
+    let publicOrigin: String
+    let store: PluginStore
+    let committer: PluginCommitter
+    let bots: PluginBots
+
+    package init(
+        system: ClusterActorSystem, sessions: any SessionService, database: Database, shared: Services, api: PluginAPI,
+        outgoing: OutgoingHTTP, publicOrigin: String, logger: Logger
+    ) {
+        (self.system, self.sessions, self.shared, self.api) = (system, sessions, shared, api)
+        (self.outgoing, self.publicOrigin) = (outgoing, publicOrigin)
+        store = PluginStore(database: database)
+        committer = PluginCommitter(store: store, logger: logger)
+        bots = PluginBots(database: database, owners: shared.owners)
+    }
+}

@@ -1,0 +1,29 @@
+import FluxCore
+
+/// What one handler is run for.
+struct PluginWork {
+    let event: String
+    var body: [UInt8] = []
+    /// Records that stored work is done. Until that is committed, the work may run again.
+    private(set) var completion = PluginChanges()
+    /// The member who has joined. The body is read just before the handler runs, because they may have left.
+    private(set) var newMember: UserID?
+
+    init(_ queued: EventQueue.Event) { (event, body) = (queued.kind.name, queued.body) }
+
+    init(configuration: String) {
+        (event, body) = ("CONFIGURE", Array("{}".utf8))
+        completion.configured = configuration
+    }
+
+    init(join id: Int64, of userID: UserID) {
+        (event, newMember) = (EventKind.guildMemberAdd.name, userID)
+        completion.handledJoins = [id]
+    }
+
+    init(_ timer: PluginTimer, _ key: TimerKey, at now: Timestamp) {
+        let fields: JSON = ["name": .string(key.name), "key": .string(key.key), "data": timer.data.json]
+        (event, body) = ("TIMER", fields.encoded())
+        completion.timers[key] = .some(timer.next(after: now))
+    }
+}

@@ -1,0 +1,124 @@
+import FluxAPI
+import FluxCore
+import FluxStore
+
+/// The values, timers and joins of one plugin in one guild. It reads through a cache and writes through a buffer.
+@PluginActor
+final class PluginStorage {
+    private struct CacheKey: Hashable {
+        let namespace: UInt64
+        let key: ValueKey
+    }
+
+    private static var cache = GenerationCache<CacheKey, StoredValue>(generationLimit: PluginLimits.cachedBytes / 2) {
+        $0.bytes.count + PluginLimits.keyBytes
+    }
+
+    let run: PluginRun
+    var buffer = WriteBuffer()
+    /// Whether a later run has replaced this one.
+    var isFenced = false
+    /// Joins and timers that were read and wait for their handlers.
+    var dueWork: [PluginWork] = []
+    private let store: PluginStore
+    private let committer: PluginCommitter
+    private var namespace = UInt64.random(in: 0 ... .max)
+    /// An upper bound. Timers that fire and accounts that are deleted do not lower it.
+    private var usage: PluginUsage?
+    private var countedAt = ContinuousClock.now
+
+    init(run: PluginRun, store: PluginStore, committer: PluginCommitter) {
+        (self.run, self.store, self.committer) = (run, store, committer)
+    }
+
+    func invalidateCache() { namespace = .random(in: 0 ... .max) }
+
+    /// Takes back what the running handler has changed.
+    func discard() {
+        if !buffer.draft.isEmpty {
+            invalidateCache()
+            usage = nil
+        }
+        buffer.discard()
+        dueWork = []
+    }
+
+    func commit() async throws {
+        if !buffer.isCommitted, !isFenced { try await committer.commit([self]) }
+        if isFenced { throw StoreError.fenced }
+    }
+
+    func commitAndCheckFence() async throws {
+        if buffer.isCommitted, try await !store.isLatest(run) { isFenced = true }
+        try await commit()
+    }
+
+    func loadDueWork(cutoff: Timestamp) async throws {
+        try await commit()
+        dueWork = try await store.dueWork(of: run, cutoff: cutoff)
+    }
+
+    func value(of key: ValueKey) async throws -> StoredValue {
+        let cacheKey = CacheKey(namespace: namespace, key: key)
+        if let value = buffer[key] ?? Self.cache.find(cacheKey) { return value }
+        let (value, isCacheable) = try await store.value(of: key, in: run)
+        if isCacheable { Self.cache.insert(value, for: cacheKey) }
+        return value
+    }
+
+    func list(of userID: UserID, prefix: String, after: String?, limit: Int) async throws -> JSON {
+        buffer.acceptIfChanged()
+        try await commit()
+        return try await store.list(of: userID, prefix: prefix, after: after, limit: limit, in: run)
+    }
+
+    func top(_ key: String, limit: Int) async throws -> JSON {
+        buffer.acceptIfChanged()
+        try await commit()
+        return try await store.top(key, limit: limit, in: run)
+    }
+
+    func set(_ key: ValueKey, to value: StoredValue) async throws {
+        let former = try await self.value(of: key)
+        guard value != former else { return }
+        try buffer.count(bytes: max(key.size(with: value), PluginLimits.keyBytes))
+        try await reserve(PluginUsage(bytes: key.size(with: value) - key.size(with: former), timers: 0))
+        buffer.draft.values[key] = value
+        let cacheKey = CacheKey(namespace: namespace, key: key)
+        if Self.cache.find(cacheKey) != nil { Self.cache.insert(value, for: cacheKey) }
+    }
+
+    func set(_ key: TimerKey, to timer: PluginTimer?) async throws {
+        let bytes = timer?.data.bytes.count ?? 0
+        try buffer.count(bytes: bytes + PluginLimits.keyBytes)
+        if timer != nil { try await reserve(PluginUsage(bytes: bytes, timers: 1)) }
+        buffer.draft.timers[key] = .some(timer)
+        dueWork.removeAll { $0.completion.timers.keys.contains(key) }
+    }
+
+    private func reserve(_ growth: PluginUsage) async throws {
+        // Counting reads every row, so a plugin at its limit is recounted only once a second.
+        if usage == nil || usage?.refusal(of: growth) != nil && .now - countedAt > .seconds(1) {
+            buffer.acceptIfChanged()
+            try await commit()
+            usage = try await store.usage(of: run)
+            countedAt = .now
+        }
+        if let refusal = usage?.refusal(of: growth) { throw refusal }
+        usage?.bytes += growth.bytes
+        usage?.timers += growth.timers
+    }
+}
+
+struct PluginUsage {
+    var bytes: Int
+    var timers: Int
+
+    func refusal(of growth: PluginUsage) -> CallFailure? {
+        if growth.bytes > 0, bytes + growth.bytes > PluginLimits.storedBytes {
+            return CallFailure("the plugin's storage of \(PluginLimits.storedBytes >> 20) MiB is full")
+        }
+        guard growth.timers > 0, timers + growth.timers > PluginLimits.timers else { return nil }
+        return CallFailure("a plugin may have at most \(PluginLimits.timers) timers")
+    }
+}

@@ -1,0 +1,56 @@
+/// The uncommitted changes of one plugin in one guild.
+///
+/// A handler's changes are accepted only together with the record that its work is done. So work that runs again has stored nothing.
+struct WriteBuffer {
+    /// Those of the running handler.
+    var draft = PluginChanges()
+    /// Those for the next commit.
+    var accepted = PluginChanges()
+    /// The last configuration whose CONFIGURE will not run again.
+    var configured = ""
+    private var completion = PluginChanges()
+    private var committing = PluginChanges()
+    private var handlerBytes = 0
+    private var bytesSinceCommit = 0
+
+    var isCommitted: Bool { accepted.isEmpty && committing.isEmpty }
+    /// Whether the next handler has to wait for a commit.
+    var isFull: Bool { bytesSinceCommit > PluginLimits.writtenBytes / 4 && !isCommitted }
+
+    subscript(key: ValueKey) -> StoredValue? { draft.values[key] ?? accepted.values[key] ?? committing.values[key] }
+
+    mutating func begin(completion: PluginChanges) { (self.completion, handlerBytes) = (completion, 0) }
+
+    mutating func count(bytes: Int) throws(CallFailure) {
+        guard handlerBytes + bytes <= PluginLimits.writtenBytes else {
+            throw CallFailure("a handler may store at most \(PluginLimits.writtenBytes >> 20) MiB")
+        }
+        handlerBytes += bytes
+        bytesSinceCommit += bytes
+    }
+
+    /// From the next commit on, the handler's work will not run again.
+    mutating func accept() {
+        configured = completion.configured ?? configured
+        accepted.merge(completion)
+        accepted.merge(draft)
+        discard()
+    }
+
+    mutating func acceptIfChanged() { if !draft.isEmpty { accept() } }
+
+    mutating func discard() { (draft, completion) = (PluginChanges(), PluginChanges()) }
+
+    mutating func log(_ text: String, isError: Bool) {
+        let scalars = text.unicodeScalars.prefix(PluginLimits.logCharacters).filter { $0 != "\0" }
+        accepted.append(.init(text: String(String.UnicodeScalarView(scalars)), isError: isError))
+    }
+
+    /// What to commit now. It includes the changes of a commit that has failed.
+    mutating func beginCommit() -> PluginChanges {
+        committing.merge(exchange(&accepted, with: PluginChanges()))
+        return committing
+    }
+
+    mutating func finishCommit() { (committing, bytesSinceCommit) = (PluginChanges(), 0) }
+}
