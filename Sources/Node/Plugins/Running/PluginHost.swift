@@ -90,6 +90,7 @@ package final class PluginHost {
 
     /// - Parameter guildID: nil for all guilds.
     private func load(_ guildID: GuildID?) async throws {
+        checksum = nil
         let codes = try await catalog.all()
         // New code may need consent in any guild.
         let scope = codes.mapValues(\.digest) == loaded.mapValues(\.code.digest) ? guildID : nil

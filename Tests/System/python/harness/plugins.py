@@ -6,6 +6,7 @@ import textwrap
 import httpx
 
 from harness.client import TIMEOUT, TRANSPORT, Client, until
+from harness.database import sql
 from harness.invoker import Invoker
 
 
@@ -64,3 +65,14 @@ class Plugin:
 
     def invoker(self, person, channel):
         return Invoker(person, self, channel)
+
+
+def start(cluster, club, source, events=("MESSAGE_CREATE",), **manifest):
+    """Installs a plugin and turns it on in a club. Returns when it runs."""
+    plugin = Plugin(club.owner, club.guild, install(cluster.nodes[0], source, events=events, **manifest)).enable()
+    wait_until_configured(cluster, plugin)
+    return plugin
+
+
+def wait_until_configured(cluster, plugin):
+    until(lambda: sql(cluster, f"SELECT configured LIKE revision || ' %' FROM guild_plugins WHERE bot_id = {plugin.bot}") == "t")

@@ -22,7 +22,7 @@ struct PluginStore: Sendable {
     private static let poll = PreparedQuery(
         "pluginRuns.poll",
         """
-        SELECT coalesce((SELECT bit_xor(hashint8extended(bot_id, hashtextextended(notified, (revision << 32) + run * 2 + paused::int)))
+        SELECT coalesce((SELECT bit_xor(hashint8extended(bot_id, (revision << 32) + run * 2 + paused::int))
                 FROM guild_plugins WHERE enabled), 0) # coalesce((SELECT bit_xor(hashtextextended(digest, 0)) FROM plugins), 0),
             ARRAY(SELECT bot_id FROM guild_plugins WHERE running AND bot_id IS NOT NULL AND (guild_id, plugin_id) IN (
                 SELECT guild_id, plugin_id FROM plugin_timers WHERE due <= $1 UNION SELECT guild_id, plugin_id FROM plugin_joins))

@@ -1,0 +1,84 @@
+"""Plugins through restarts, kills, freezes and hand-overs."""
+import signal
+from concurrent.futures import ThreadPoolExecutor
+from types import SimpleNamespace
+
+import pytest
+from harness.client import Client, until
+from harness.database import sql
+from harness.owners import guild_on, owns
+from harness.plugins import start
+
+pytestmark = pytest.mark.long
+
+
+def club_on(node):
+    owner = Client(node.cluster.nodes[0].url).register()
+    guild, channel = guild_on(node, owner)
+    return SimpleNamespace(owner=owner, guild=guild, channel=channel)
+
+
+def test_timers_and_storage_survive_a_restart(own_cluster):
+    cluster = own_cluster(1)
+    node = cluster.nodes[0]
+    club = club_on(node)
+    plugin = start(cluster, club, """
+        flux.on("CONFIGURE", function()
+            flux.after(1000, "once", {data = {"kept"}})
+            flux.after(1001, "once", {key = "cancelled"})
+            flux.every(2000, "again")
+            print("old")
+        end)
+        flux.on("MESSAGE_CREATE", function(m) flux.storage:set("last", m.content) end)
+        flux.timer("once", function(data) flux.cancel("once", "cancelled") print(data[1]) end)
+        flux.timer("again", function() print(flux.storage:get("last")) end)""")
+    club.owner.send(club.channel, "buffered")
+    assert node.end(signal.SIGTERM) == 0
+    sql(cluster, "UPDATE plugin_timers SET due = due - interval '1 day'; UPDATE plugin_logs SET time = time - interval '1 day'")
+    node.start()
+    until(lambda: plugin.log() == ["kept", "buffered"])
+    assert sql(cluster, "SELECT name, due > now() FROM plugin_timers") == "again|t"
+
+
+@pytest.mark.parametrize("fault", ["kill", "freeze", "stop", "postgres"])
+def test_everybody_gets_the_role_and_nobody_is_greeted_twice(own_cluster, fault):
+    cluster = own_cluster(3)
+    victim = cluster.nodes[2]
+    club = club_on(victim)
+    plugin = start(cluster, club, f"""flux.on("GUILD_MEMBER_ADD", function(member)
+        for _, role in ipairs(flux.get("/guilds/" .. flux.guild_id .. "/roles")) do
+            if role.name == "Member" then pcall(flux.add_role, member.user.id, role.id) end
+        end
+        flux.storage:set("count", (flux.storage:get("count") or 0) + 1)
+        flux.send("{club.channel}", member.user.id) end)""", ["GUILD_MEMBER_ADD"], permissions=["VIEW_CHANNEL", "SEND_MESSAGES", "MANAGE_ROLES"])
+    role = club.owner.post(f"/guilds/{club.guild}/roles", {"name": "Member"})["id"]
+    invite = club.owner.post(f"/channels/{club.channel}/invites", {})["code"]
+    people = [Client(cluster.nodes[number % 2].url).register() for number in range(40)]
+
+    def join(one):
+        until(lambda: one.request("POST", f"/invites/{invite}", {}, timeout=70).status_code == 200, 90)
+
+    session = club.owner.connect()
+    with ThreadPoolExecutor(2) as pool:
+        joins = pool.map(join, people)
+        session.expect("MESSAGE_CREATE", content=people[2].id)
+        if fault == "postgres":
+            cluster.kill_postgres()
+        elif fault == "freeze":
+            victim.process.send_signal(signal.SIGSTOP)
+            try:
+                until(lambda: sql(cluster, "SELECT run FROM guild_plugins") != "1", 60)
+            finally:
+                victim.process.send_signal(signal.SIGCONT)
+        else:
+            victim.end(signal.SIGKILL if fault == "kill" else signal.SIGTERM)
+            until(lambda: not owns(victim, club.guild))
+        list(joins)
+    until(lambda: sql(cluster, "SELECT count(*) FROM plugin_joins") == "0", 60)
+    members = club.owner.get(f"/guilds/{club.guild}/members?limit=100")
+    assert {one["user"]["id"] for one in members if role in one["roles"]} == {one.id for one in people}
+    assert sql(cluster, "SELECT value FROM plugin_data") == "40" and plugin.state()["status"] == "on"
+    # Only the greeting that was being sent may be missing.
+    until(lambda: len(plugin.messages(club.channel)) >= (40 if fault == "stop" else 39))
+    greeted = [one["content"] for one in plugin.messages(club.channel)]
+    assert len(greeted) == len(set(greeted))
