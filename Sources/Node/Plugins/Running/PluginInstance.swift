@@ -1,12 +1,14 @@
 import FluxCommands
 import FluxCore
 import FluxRealtime
+import Logging
 import Metrics
 
 /// One plugin that runs in one guild. It takes events from its session and stored work from Postgres, and runs one handler at a time.
 @PluginActor
 final class PluginInstance {
     private static let succeeded = Counter(label: "flux_plugin_handlers_total", dimensions: [("outcome", "ok")])
+    private static var nextWarning = ContinuousClock.now - .seconds(1)
 
     nonisolated let run: PluginRun
     let guild: PluginGuild
@@ -48,7 +50,7 @@ final class PluginInstance {
             (self.row, self.plugin, context, failures) = (row, plugin, nil, FailureCount())
         }
         if session == nil { session = PluginSession(of: self, events: plugin.code.manifest.events, services: services) }
-        if context == nil || !queue.isEmpty { wake() }
+        if context == nil || !queue.isEmpty || mayHaveDueWork { wake() }
     }
 
     func findDueWork(at now: Timestamp) {
@@ -115,8 +117,7 @@ final class PluginInstance {
         guard !isWorking, isSessionReady || deadline != nil else { return }
         isWorking = true
         Task {
-            // After an error the next poll wakes it again.
-            try? await work()
+            do { try await work() } catch { await backOff(after: error) }
             if deadline != nil {
                 plugin.worker.forget(run.guildID)
                 storage.buffer.accepted.endsRun = true
@@ -124,6 +125,17 @@ final class PluginInstance {
             }
             isWorking = false
         }
+    }
+
+    /// The next poll or event wakes it again.
+    private func backOff(after error: any Error) async {
+        guard deadline == nil, !storage.isFenced else { return }
+        if .now >= Self.nextWarning {
+            Self.nextWarning = .now + .seconds(60)
+            services.logger.warning(
+                "a plugin was interrupted", metadata: ["plugin": "\(run.pluginID)", "error": "\(error)"])
+        }
+        try? await Task.sleep(for: .seconds(1))
     }
 
     private func work() async throws {

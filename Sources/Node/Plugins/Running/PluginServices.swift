@@ -15,13 +15,14 @@ package final class PluginServices: Sendable {
     let store: PluginStore
     let committer: PluginCommitter
     let bots: PluginBots
+    let logger: Logger
 
     package init(
         system: ClusterActorSystem, sessions: any SessionService, database: Database, shared: Services, api: PluginAPI,
         outgoing: OutgoingHTTP, publicOrigin: String, logger: Logger
     ) {
         (self.system, self.sessions, self.shared, self.api) = (system, sessions, shared, api)
-        (self.outgoing, self.publicOrigin) = (outgoing, publicOrigin)
+        (self.outgoing, self.publicOrigin, self.logger) = (outgoing, publicOrigin, logger)
         store = PluginStore(database: database)
         committer = PluginCommitter(store: store, logger: logger)
         bots = PluginBots(database: database, owners: shared.owners)

@@ -117,7 +117,8 @@ struct PluginRequest {
     /// Makes the message in the body, or in one of its fields, mention nobody unless it says otherwise.
     private mutating func silenceMentions(in field: String? = nil) {
         guard var outer = body?.objectValue, var message = field.map({ outer[$0]?.objectValue }) ?? outer,
-            message["allowed_mentions"]?.isNull ?? true,
+            // Lua's empty table arrives as an array.
+            [.null, .array([])].contains(message["allowed_mentions"] ?? .null),
             // Of somebody else's message only the flags may be edited.
             message.members.contains(where: { $0.key != "flags" })
         else { return }
