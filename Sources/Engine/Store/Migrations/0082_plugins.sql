@@ -26,6 +26,8 @@ CREATE TABLE guild_plugins (
     -- The revision and code for which CONFIGURE was handled, and those of whose halt the guild's owner was told.
     configured  text        NOT NULL DEFAULT '',
     notified    text        NOT NULL DEFAULT '',
+    -- The imported authors whose data has yet to follow a claim. See apply_plugin_claims.
+    claims      bigint[]    NOT NULL DEFAULT '{}',
     PRIMARY KEY (guild_id, plugin_id)
 );
 
@@ -49,6 +51,7 @@ CREATE TABLE plugin_data (
     FOREIGN KEY (guild_id, plugin_id) REFERENCES guild_plugins ON DELETE CASCADE
 );
 CREATE INDEX plugin_data_user ON plugin_data (user_id) WHERE user_id <> 0;
+CREATE INDEX plugin_data_claimed ON plugin_data (former_user) WHERE former_user IS NOT NULL;
 CREATE INDEX plugin_data_ranking ON plugin_data (guild_id, plugin_id, key, number DESC, user_id)
     WHERE number IS NOT NULL AND user_id <> 0;
 
@@ -132,6 +135,8 @@ BEGIN
     DELETE FROM plugin_data WHERE user_id = OLD.id AND user_id <> 0;
     DELETE FROM plugin_data d USING imported_authors a
     WHERE a.claimed_by = OLD.id AND (d.guild_id, d.user_id) = (a.guild_id, a.user_id) AND d.user_id <> 0;
+    DELETE FROM plugin_timers t USING imported_authors a
+    WHERE a.claimed_by = OLD.id AND (t.guild_id, t.user_id) = (a.guild_id, a.user_id) AND t.user_id <> 0;
     DELETE FROM plugin_timers WHERE user_id = OLD.id AND user_id <> 0;
     RETURN NULL;
 END $$;
@@ -149,45 +154,64 @@ BEGIN
 END $$;
 CREATE TRIGGER bot_of_deleted AFTER DELETE ON guild_plugins FOR EACH ROW EXECUTE FUNCTION forget_plugin_bot();
 
--- An imported author's values and timers go to the member who claims the author, and back if the claim is undone.
-CREATE FUNCTION move_plugin_data() RETURNS trigger
+-- Moves the values and timers that came with an imported author to their claimant, or back to the author.
+CREATE FUNCTION move_plugin_data(guild bigint, plugin text, author bigint, receiver bigint) RETURNS void
     LANGUAGE plpgsql AS $$
 DECLARE
-    author   bigint  := NEW.user_id;
-    is_undo  boolean := NEW.granted IS NULL;
-    giver    bigint  := CASE WHEN is_undo THEN OLD.claimed_by ELSE author END;
-    receiver bigint  := CASE WHEN is_undo THEN author ELSE NEW.claimed_by END;
-    held     plugin_data;
+    held plugin_data;
 BEGIN
-    -- These plugins start again, so that they drop their caches.
-    UPDATE guild_plugins SET run = run + 1 WHERE guild_id = NEW.guild_id AND plugin_id IN (
-        SELECT plugin_id FROM plugin_data WHERE guild_id = NEW.guild_id AND user_id = giver AND user_id <> 0
-        UNION SELECT plugin_id FROM plugin_timers WHERE guild_id = NEW.guild_id AND user_id = giver AND user_id <> 0);
-
-    FOR held IN SELECT * FROM plugin_data
-        WHERE guild_id = NEW.guild_id AND user_id = giver AND user_id <> 0 AND author IN (user_id, former_user)
+    FOR held IN SELECT * FROM plugin_data WHERE guild_id = guild AND plugin_id = plugin
+        AND (user_id = author OR former_user = author) AND user_id <> receiver
     LOOP
         -- A value that came by another claim stays.
         INSERT INTO plugin_data AS d (guild_id, plugin_id, user_id, key, value, number, former_user)
-        VALUES (held.guild_id, held.plugin_id, receiver, held.key, held.value, held.number, nullif(author, receiver))
+        VALUES (guild, plugin, receiver, held.key, held.value, held.number, nullif(author, receiver))
         ON CONFLICT (guild_id, plugin_id, user_id, key) DO UPDATE
         SET value = held.value, number = held.number, former_user = excluded.former_user,
-            former_value = CASE WHEN NOT is_undo THEN d.value END
+            former_value = CASE WHEN receiver <> author THEN d.value END
         WHERE d.former_user IS NULL;
         CONTINUE WHEN NOT FOUND;
-        DELETE FROM plugin_data WHERE (guild_id, plugin_id, user_id, key) = (held.guild_id, held.plugin_id, giver, held.key);
+        DELETE FROM plugin_data WHERE (guild_id, plugin_id, user_id, key) = (guild, plugin, held.user_id, held.key);
+        CONTINUE WHEN held.former_value IS NULL;
         INSERT INTO plugin_data (guild_id, plugin_id, user_id, key, value, number)
-        SELECT held.guild_id, held.plugin_id, giver, held.key, own, CASE WHEN json_typeof(own) = 'number' THEN own::text::float8 END
-        FROM unnest(ARRAY[held.former_value]) own WHERE own IS NOT NULL;
+        VALUES (guild, plugin, held.user_id, held.key, held.former_value,
+            (CASE json_typeof(held.former_value) WHEN 'number' THEN held.former_value::text END)::float8);
     END LOOP;
 
     -- A timer's handler learns of its member only from the key or the data.
     UPDATE plugin_timers t
-    SET user_id = receiver, former_user = nullif(author, receiver), data = replace(data::text, giver::text, receiver::text)::json,
-        key = coalesce((SELECT replace(t.key, giver::text, receiver::text)
-            EXCEPT SELECT key FROM plugin_timers WHERE (guild_id, plugin_id, name) = (t.guild_id, t.plugin_id, t.name)), key)
-    WHERE guild_id = NEW.guild_id AND user_id = giver AND user_id <> 0 AND author IN (user_id, former_user);
+    SET user_id = receiver, former_user = nullif(author, receiver), data = replace(data::text, user_id::text, receiver::text)::json,
+        key = coalesce((SELECT moved FROM replace(t.key, t.user_id::text, receiver::text) moved WHERE NOT EXISTS (
+            SELECT FROM plugin_timers WHERE (guild_id, plugin_id, name, key) = (guild, plugin, t.name, moved))), key)
+    WHERE guild_id = guild AND plugin_id = plugin AND author IN (user_id, former_user) AND user_id <> receiver;
+END $$;
+
+-- A running plugin calls this between two handlers, because its cache or its buffered writes would otherwise undo a move.
+CREATE FUNCTION apply_plugin_claims(guild bigint, plugin text) RETURNS void
+    LANGUAGE plpgsql AS $$
+DECLARE
+    authors bigint[];
+BEGIN
+    SELECT claims INTO authors FROM guild_plugins WHERE guild_id = guild AND plugin_id = plugin FOR NO KEY UPDATE;
+    PERFORM move_plugin_data(guild, plugin, author, receiver) FROM (
+        SELECT a.user_id, u.id FROM imported_authors a
+        JOIN users u ON u.id = CASE WHEN a.granted IS NULL THEN a.user_id ELSE a.claimed_by END
+        WHERE a.guild_id = guild AND a.user_id = ANY (authors) AND NOT is_deleted_person(u.is_bot, u.username) FOR SHARE OF u
+    ) moves (author, receiver);
+    UPDATE guild_plugins SET claims = '{}' WHERE guild_id = guild AND plugin_id = plugin;
+END $$;
+
+CREATE FUNCTION queue_plugin_claim() RETURNS trigger
+    LANGUAGE plpgsql AS $$
+BEGIN
+    UPDATE guild_plugins SET claims = claims || NEW.user_id, revision = revision + running::integer
+    WHERE guild_id = NEW.guild_id AND plugin_id IN (
+        SELECT plugin_id FROM plugin_data
+        WHERE guild_id = NEW.guild_id AND (user_id = NEW.user_id AND user_id <> 0 OR former_user = NEW.user_id)
+        UNION SELECT plugin_id FROM plugin_timers WHERE guild_id = NEW.guild_id AND NEW.user_id IN (user_id, former_user));
+    PERFORM apply_plugin_claims(guild_id, plugin_id) FROM guild_plugins
+    WHERE guild_id = NEW.guild_id AND claims <> '{}' AND NOT running;
     RETURN NULL;
 END $$;
 CREATE TRIGGER plugin_data_of_claimed AFTER UPDATE OF granted ON imported_authors FOR EACH ROW
-    WHEN ((OLD.granted IS NULL) <> (NEW.granted IS NULL)) EXECUTE FUNCTION move_plugin_data();
+    WHEN ((OLD.granted IS NULL) <> (NEW.granted IS NULL)) EXECUTE FUNCTION queue_plugin_claim();

@@ -170,6 +170,7 @@ final class PluginInstance {
     /// Reads the settings, and runs CONFIGURE if they or the code are new.
     private func configure() async throws {
         let (row, manifest) = (row, plugin.code.manifest)
+        try await storage.applyClaims()
         let settings = PluginSettings(try await services.store.settings(of: run), fields: manifest.settings).values
         let context = PluginContext(
             guildID: run.guildID, botID: run.botID, revision: Int(row.revision), settings: settings)

@@ -20,6 +20,9 @@ flux admin user show ada
 cat /proc/net/udp* | grep :1CEA
 cat /proc/net/tcp* | grep :1CEA
 
+: The unit lets a worker confine itself and check a plugin.
+flux plugin install /usr/share/doc/flux-chat/plugins/greeting
+
 : A removal stops the node cleanly, and its Postgres.
 dpkg --remove flux-chat >/dev/null
 [ "$(state ActiveState)" = inactive ]

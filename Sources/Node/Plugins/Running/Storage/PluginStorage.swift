@@ -53,6 +53,14 @@ final class PluginStorage {
         try await commit()
     }
 
+    /// Gives members the data of the imported authors whom they have claimed. No handler may be running.
+    func applyClaims() async throws {
+        try await commit()
+        invalidateCache()
+        dueWork = []
+        try await store.applyClaims(in: run)
+    }
+
     func loadDueWork(cutoff: Timestamp) async throws {
         try await commit()
         dueWork = try await store.dueWork(of: run, cutoff: cutoff)

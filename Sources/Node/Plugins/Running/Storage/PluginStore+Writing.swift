@@ -57,6 +57,14 @@ extension PluginStore {
         return changes.log.isEmpty ? statements : statements + [run.statement(trimLog)]
     }
 
+    func applyClaims(in run: PluginRun) async throws {
+        try await database.run(run.statement(Self.claims, .int(run.number)))
+    }
+
+    private static let claims = query(
+        "claims",
+        "SELECT apply_plugin_claims($1, $2) FROM guild_plugins WHERE \(ownRows) AND run = $3 AND claims <> '{}'", .int8)
+
     /// In a deadlock with a write of the chat, this transaction is the one that gives up.
     private static let lockTimeout = PreparedQuery("pluginRuns.lockTimeout", "SET LOCAL lock_timeout = '200ms'")
     private static let lockRuns = PreparedQuery(
