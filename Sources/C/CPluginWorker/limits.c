@@ -14,8 +14,13 @@
 
 #define TICKS_PER_SECOND 50
 #define TICK_LIMIT (HANDLER_SECONDS * TICKS_PER_SECOND)
-/// Thread Sanitizer delivers this signal at once. It would hold SIGPROF back until Lua calls the C library.
-#define TICK_SIGNAL SIGSYS
+
+// Thread Sanitizer would hold the signal back until Lua calls the C library, so the handler is hidden from it.
+#define UNINSTRUMENTED __attribute__((disable_sanitizer_instrumentation))
+#if __has_feature(thread_sanitizer)
+typeof(sigaction) __sigaction;
+#define sigaction(...) __sigaction(__VA_ARGS__)
+#endif
 
 /// NULL in a program without jemalloc.
 __attribute__((weak)) int mallctl(const char *name, void *old, size_t *old_size, void *new, size_t new_size);
@@ -38,11 +43,11 @@ static _Noreturn void stop(work_outcome outcome) {
 static void stop_in_hook(lua_State *lua, lua_Debug *event) { stop(WORK_STOPPED_IN_LUA); }
 
 /// The hook gets one tick's time first, because it leaves a stack that tells the line.
-static void stop_if_overdue(void) {
+UNINSTRUMENTED static void stop_if_overdue(void) {
     if (running && running->ticks > TICK_LIMIT && !is_stop_deferred) stop(WORK_STOPPED_IN_C);
 }
 
-static void tick(int signal) {
+UNINSTRUMENTED static void tick(int signal) {
     if (!running) return;
     // Lua allows `lua_sethook` in a signal handler.
     if (++running->ticks == TICK_LIMIT) lua_sethook(running_thread, stop_in_hook, LUA_MASKCOUNT, 1);
@@ -52,10 +57,10 @@ static void tick(int signal) {
 bool flux_limits_start_timer(void) {
     // The timer never stops and the signal is never blocked, so an event needs no system call for either.
     struct sigaction action = {.sa_handler = tick, .sa_flags = SA_NODEFER | SA_RESTART};
-    struct sigevent event = {.sigev_notify = SIGEV_SIGNAL, .sigev_signo = TICK_SIGNAL};
+    struct sigevent event = {.sigev_notify = SIGEV_SIGNAL, .sigev_signo = SIGPROF};
     struct timespec interval = {.tv_nsec = 1000000000 / TICKS_PER_SECOND};
     timer_t timer;
-    return sigaction(TICK_SIGNAL, &action, NULL) == 0 && timer_create(CLOCK_THREAD_CPUTIME_ID, &event, &timer) == 0 &&
+    return sigaction(SIGPROF, &action, NULL) == 0 && timer_create(CLOCK_THREAD_CPUTIME_ID, &event, &timer) == 0 &&
            timer_settime(timer, 0, &(struct itimerspec){interval, interval}, NULL) == 0;
 }
 
