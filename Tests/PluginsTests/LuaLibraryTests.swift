@@ -1,4 +1,5 @@
 import FluxCore
+import Foundation
 import NIOPosix
 import Testing
 
@@ -58,6 +59,21 @@ import Testing
         #expect(outcome.calls.first?["request"]?["body"] == sent)
         let message = "main.lua:1: data.content: Too long. (status 400 from POST /interactions/5/TOKEN/callback)"
         #expect(outcome.failure?.message == message)
+    }
+
+    @Test func everyNameAndEventIsDocumented() async throws {
+        let root = URL(filePath: #filePath).deletingLastPathComponent().path + "/../.."
+        let reference = try String(contentsOfFile: root + "/docs/plugins/reference.md", encoding: .utf8)
+        let annotations = try String(contentsOfFile: root + "/plugins/flux.lua", encoding: .utf8)
+        let listing = "for name in pairs(flux) do print(name) end"
+        let (real, annotated) = (PluginWorker(handler: listing), PluginWorker(handler: "\(annotations)\n\(listing)"))
+        defer { for worker in [real, annotated] { worker.stop() } }
+        let names = await real.outcome().printed.sorted()
+        #expect(names.contains("send"))
+        #expect(await annotated.outcome().printed.sorted() == names)
+        for name in names.map({ "flux.\($0)" }) + PluginEvents.offered.map(\.name) {
+            #expect(reference.contains("`\(name)"))
+        }
     }
 
     @Test func interactionsReachTheirHandlers() async {

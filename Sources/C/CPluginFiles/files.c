@@ -53,6 +53,9 @@ static const struct flux_plugin_file files[] = {
     {"plugins/warnings", "plugin.yaml", TEXT{
 #embed "../../../plugins/warnings/plugin.yaml" suffix(, 0)
     }},
+    {"plugins", "flux.lua", TEXT{
+#embed "../../../plugins/flux.lua" suffix(, 0)
+    }},
     {"annotations", "luarc.json", TEXT{
 #embed "lua/annotations/luarc.json" suffix(, 0)
     }},
