@@ -102,6 +102,10 @@ flux.guild_id = ""
 ---@type flux.Id
 flux.bot_id = ""
 
+---Such as "https://chat.example.com". A message is at /channels/GUILD/CHANNEL/MESSAGE.
+---@type string
+flux.server_url = ""
+
 ---JSON's null, for a field that a request clears.
 ---@type any
 flux.null = {}

@@ -311,7 +311,8 @@ local function load_plugin()
   setmetatable(flux.settings, Object)
   setmetatable(flux, nil)
   for key, value in pairs(context.settings) do flux.settings[key] = value end
-  flux.guild_id, flux.bot_id, is_loaded = context.guild_id, context.bot_id, true
+  flux.guild_id, flux.bot_id, flux.server_url = context.guild_id, context.bot_id, context.server_url
+  is_loaded = true
 end
 
 return function(name, event)

@@ -173,7 +173,8 @@ final class PluginInstance {
         try await storage.applyClaims()
         let settings = PluginSettings(try await services.store.settings(of: run), fields: manifest.settings).values
         let context = PluginContext(
-            guildID: run.guildID, botID: run.botID, revision: Int(row.revision), settings: settings)
+            guildID: run.guildID, botID: run.botID, revision: Int(row.revision), settings: settings,
+            serverURL: services.publicOrigin)
         if storage.buffer.configured != row.configuration {
             try await services.bots.update(run.botID, in: run.guildID, to: manifest)
             guard row.configuration == self.row.configuration else { return }

@@ -8,11 +8,19 @@ package struct PluginContext: Sendable {
     package var revision: Int
     /// An object, with the defaults filled in.
     package var settings: JSON
+    /// The public origin, from which a plugin makes links.
+    package var serverURL: String
 
-    package init(guildID: Snowflake, botID: Snowflake, revision: Int, settings: JSON) {
+    package init(guildID: Snowflake, botID: Snowflake, revision: Int, settings: JSON, serverURL: String = "") {
         self.guildID = guildID
         self.botID = botID
         self.revision = revision
         self.settings = settings
+        self.serverURL = serverURL
+    }
+
+    /// As the prelude reads it.
+    var json: JSON {
+        ["guild_id": JSON(guildID), "bot_id": JSON(botID), "settings": settings, "server_url": .string(serverURL)]
     }
 }

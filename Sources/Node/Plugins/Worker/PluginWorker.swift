@@ -59,7 +59,7 @@ package final class PluginWorker: Sendable {
             while let request = try await nextCall(after: frame) {
                 // A new state begins by asking for its context.
                 if request.name == "context", frame.header.kind == FLUX_PLUGIN_EVENT {
-                    frame = Self.answer(.success(context.forLua), to: handler)
+                    frame = Self.answer(.success(context.json), to: handler)
                     continue
                 }
                 guard callsLeft > 0 else {
@@ -143,8 +143,4 @@ package final class PluginWorker: Sendable {
     private func onLoop(_ work: @escaping @Sendable () -> Void) {
         if eventLoop.inEventLoop { work() } else { eventLoop.execute(work) }
     }
-}
-
-extension PluginContext {
-    fileprivate var forLua: JSON { ["guild_id": JSON(guildID), "bot_id": JSON(botID), "settings": settings] }
 }
