@@ -84,14 +84,9 @@ local function date_of(item)
   return date:match("^%d%d%d%d%-.*") or ""
 end
 
--- The commonest mistakes in feeds are control characters, and an & that starts no entity.
-local function repair(xml)
-  return (xml:gsub("%c", " "):gsub("&(#?%w*)(;?)", function(name, ending) return ending == "" and "&amp;" .. name end))
-end
-
 -- Returns the feed's title and its articles, newest first, or nil if the text is not a feed.
 return function(xml, url)
-  local root = flux.xml.decode(xml) or flux.xml.decode(repair(xml))
+  local root = flux.xml.decode(xml)
   if not root then return nil end
   local channel = root.name == "feed" and root
   for _, node in ipairs(root.children) do

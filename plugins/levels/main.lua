@@ -17,15 +17,17 @@ local function contains(list, wanted)
   end
 end
 
--- Cooldowns are variables, so most messages cost no call. If they are reset, one more message counts.
--- The older of two tables is dropped each minute, which forgets members who have gone quiet.
-local recent, older, dropped_at = {}, {}, 0
+-- Variables hold the cooldowns, so a message during one costs no call. Dropping the older table forgets quiet members.
+local recent, older, dropped_at, loaded_at = {}, {}, 0, flux.now()
 
-local function start_cooldown(user_id)
+local function start_cooldown(user_id, storage)
   local now = flux.now()
   if now - dropped_at >= COOLDOWN then recent, older, dropped_at = {}, recent, now end
-  if now - (recent[user_id] or older[user_id] or 0) < COOLDOWN then return false end
+  -- Variables can be reset between events. For a minute after that, storage may know more.
+  recent[user_id] = recent[user_id] or older[user_id] or now - loaded_at < COOLDOWN and storage:get("earned_at") or 0
+  if now - recent[user_id] < COOLDOWN then return false end
   recent[user_id] = now
+  storage:set("earned_at", now)
   return true
 end
 
@@ -51,8 +53,8 @@ end
 flux.on("MESSAGE_CREATE", function(message)
   if message.author.bot or not message.member or (message.type ~= DEFAULT and message.type ~= REPLY) then return end
   if contains(flux.settings.ignored_channels, message.channel_id) then return end
-  if not start_cooldown(message.author.id) then return end
   local storage = flux.member_storage(message.author.id)
+  if not start_cooldown(message.author.id, storage) then return end
   local xp = (storage:get("xp") or 0) + flux.settings.xp
   storage:set("xp", xp)
   local level, earned = level_of(xp)

@@ -26,12 +26,19 @@ local function template_for(entry)
   end
 end
 
--- The lines of one second share a message. Otherwise, banning a raid would use up the rate limit for minutes.
-local unsent = ""
+-- A moderator's quick actions share a message. Otherwise, banning a raid would use up the rate limit for minutes.
+local function flush(user_id)
+  local storage = flux.member_storage(user_id)
+  local unsent = storage:get("unsent")
+  storage:set("unsent", nil)
+  if unsent then post(unsent) end
+end
 
-local function flush()
-  if unsent ~= "" then post(unsent) end
-  unsent = ""
+local function add(user_id, line)
+  local storage = flux.member_storage(user_id)
+  if #(storage:get("unsent") or "") + #line > 2000 then flush(user_id) end
+  storage:set("unsent", (storage:get("unsent") or "") .. line)
+  flux.after(1, "flush", { key = user_id, user_id = user_id, data = user_id })
 end
 
 flux.timer("flush", flush)
@@ -44,9 +51,7 @@ flux.on("GUILD_AUDIT_LOG_ENTRY_CREATE", function(entry)
     member = entry.target_id and flux.mention(entry.target_id),
     reason = entry.reason and "Reason: " .. entry.reason:gsub("%s+", " ") or "",
   })
-  if #unsent + #line > 2000 then flush() end
-  if unsent == "" then flux.after(1, "flush") end
-  unsent = unsent .. line
+  add(entry.user_id or flux.bot_id, line)
 end)
 
 return post

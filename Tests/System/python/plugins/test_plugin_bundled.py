@@ -23,7 +23,7 @@ def roles_of(club, who):
 def test_each_passes_its_own_tests():
     folders = sorted(manifest.parent for manifest in ROOT.glob("plugins/*/plugin.yaml"))
     assert folders and all((folder / "test.lua").exists() for folder in folders)
-    result = subprocess.run([os.environ["FLUX"], "plugin", "test", *folders], capture_output=True, text=True, timeout=280)
+    result = subprocess.run([os.environ["FLUX"], "plugin", "test", "--timeout", "60", *folders], capture_output=True, text=True, timeout=280)
     assert result.returncode == 0, result.stdout + result.stderr
 
 
