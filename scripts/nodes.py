@@ -191,7 +191,6 @@ class Cluster:
         self.home = Path(tempfile.mkdtemp(prefix="flux-measure-", dir=self.place))
         self.home.chmod(0o755)
         self.nodes: list[Node] = []
-        self.people: str | None = None
         self.certificate = self.make_certificate() if tls else None
         self.options = list(options)
         if tls:

@@ -1,1 +1,1 @@
-"""The modules of scripts/bench* and scripts/measure*."""
+"""The parts of scripts/bench."""

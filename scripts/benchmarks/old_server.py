@@ -1,89 +1,100 @@
-"""`scripts/measure-large --json`: the same measurements several times, on a server that is made only once."""
-import argparse
-import io
+"""The large demo. It is made once, and each benchmark changes a copy."""
 import json
-import re
-import sys
-import tempfile
-import time
-import traceback
-from collections.abc import Callable
-from contextlib import redirect_stdout
+import os
+import signal
+import statistics
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager, suppress
 from pathlib import Path
+from typing import Any
 
-from benchmarks.large_guild import Report, cpu
-from benchmarks.old_copies import fresh_copy, make, wait_until_calm
-from benchmarks.old_loads import failover, pages, returns
-from large_costs import measure_actions, measure_evening, sign_in_members
-from large_demo import Workshop
-from nodes import Cluster
-
-ACTION = re.compile(r"^ *([\d.]+) ms  (.+) \((\d+) times; the first (\d+) ms\)$", re.M)
-MEMORY = re.compile(r"at most (\d+) MB")
+from benchmarks.results import Figures
+from benchmarks.setup import Person, Setup, require, restart, server_processes, wait_until_idle
+from harness.client import Client
+from harness.machine import run, sql
+from large_demo import PASSWORD, Workshop, sign_in_members
+from nodes import Cluster, Node, process_tree
 
 
-def printed_by(function: Callable[..., object], *arguments: object) -> str:
-    """What the function prints. It also goes to standard error."""
-    text = io.StringIO()
-    try:
-        with redirect_stdout(text):
-            function(*arguments)
-    finally:
-        print(text.getvalue(), end="", file=sys.stderr, flush=True)
-    return text.getvalue()
+def make_demo(setup: Setup) -> None:
+    """Leaves a stopped server whose first jobs are done, so that no copy repeats them."""
+    with setup.cluster(0) as cluster:
+        cluster.nodes.append(node := Node(cluster, 1))
+        # On a busy machine Postgres reads the demo's statements so slowly that the connection would count as dead.
+        options = [f"{word}?tcp_user_timeout=0" if word == cluster.database else word for word in node.options]
+        run(setup.flux, "demo", "--large", *["--tenth"] * setup.is_small, "--password", PASSWORD, "--name", node.name, *options)
+        node.start()
+        wait_until_idle(cluster)
+        node.end(signal.SIGTERM)
+        sql(cluster.database, "VACUUM ANALYZE")
+        cluster.postgres.terminate()
+        cluster.postgres.wait()
+        unfinished = setup.demo.with_name(f"{setup.demo.name}.{os.getpid()}")
+        unfinished.mkdir(parents=True)
+        run("mv", *(path for path in cluster.home.iterdir() if path.is_dir()), unfinished)
+        unfinished.rename(setup.demo)
 
 
-def actions(cluster: Cluster, _: argparse.Namespace, result: Report) -> None:
-    """Fills in `result` as it goes, so that a failure loses no earlier figure."""
-    workshop = Workshop(cluster)
-    people = sign_in_members(workshop)
-    wait_until_calm(cluster)
-    result["actions"] = {name: {"times": int(times), "first_ms": float(first), "median_ms": float(median)}
-                         for median, name, times, first in ACTION.findall(printed_by(measure_actions, workshop, people))}
-    memory = MEMORY.search(printed_by(measure_evening, workshop, people))
-    if not result["actions"] or not memory:
-        raise RuntimeError("the actions or the evening gave no figures")
-    report = json.loads((cluster.home / "report").read_text())
-    step = report["steps"][0]
-    result |= {"evening": step, "megabytes": int(memory[1]), "cores": cpu(step) / step["seconds"], "violations": report["violations"]}
+@contextmanager
+def copy_of_demo(setup: Setup, count: int = 1, settings: Sequence[str] = (), tls: bool = False) -> Iterator[Workshop]:
+    if not setup.demo.exists():
+        make_demo(setup)
+    with setup.cluster(count, settings, tls, setup.demo) as cluster:
+        yield Workshop(cluster)
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(prog="scripts/measure-large", description=__doc__)
-    parser.add_argument("flux", help="the path of the binary")
-    parser.add_argument("--json", action="store_true")
-    for case in failover, returns, pages:
-        parser.add_argument(f"--{case.__name__}", dest="case", action="store_const", const=case, default=actions, help=case.__doc__)
-    parser.add_argument("--online", type=int, help="default: 15,000 for --failover, or a tenth of that, and 500 for --returns")
-    parser.add_argument("--keep", type=Path, metavar="DIR", help="make the server there, unless that directory exists")
-    parser.add_argument("--migrate", type=Path, metavar="DIR", help="make it from the server that an earlier build has kept there")
-    parser.add_argument("--flux-bench", metavar="PATH", help="another generator for --failover, --returns and --pages")
-    parser.add_argument("--tenth", action="store_true", help="a tenth of the size")
-    parser.add_argument("--runs", type=int, default=1)
-    parser.add_argument("--logs", metavar="DIR", help="keep the logs of the node there")
-    options, begun, status = parser.parse_args(), time.monotonic(), 0
-    Cluster.logs = options.logs
-    options.flux_bench = options.flux_bench or f"{options.flux}-bench"
-    with tempfile.TemporaryDirectory(prefix="flux-original-") as scratch:
-        original = options.keep or Path(scratch, "server")
-        if not original.exists():
-            make(options.flux, original, options.tenth, options.migrate)
-            print(f"made in {time.monotonic() - begun:.0f} s", file=sys.stderr, flush=True)
-        for _ in range(options.runs):
-            result: Report = {}
-            try:
-                with (fresh_copy(options.flux, original, 3 if options.case is failover else 1, tls=options.case is failover) as cluster,
-                      redirect_stdout(sys.stderr)):
-                    options.case(cluster, options, result)
-            except (Exception, SystemExit) as error:
-                traceback.print_exc()
-                # Only the kind, because the text may hold paths and the password of Postgres.
-                result["error"] = type(error).__name__
-            finally:
-                print(json.dumps(result), flush=True)
-            status = max(status, 2 if result.get("violations") else 1 if "error" in result else 0)
-    return status
+def write_people(path: Path, people: Sequence[Person]) -> str:
+    path.write_text("".join(json.dumps(person) + "\n" for person in people))
+    return str(path)
 
 
-if __name__ == "__main__":
-    sys.exit(main())
+def roster(workshop: Workshop, members: int, channels: int) -> str:
+    """The file for flux-bench. It names new channels, whose badges the audit can know."""
+    people = sign_in_members(workshop, members)
+    require(len(people) == members, f"only {len(people)} members can write")
+    ids = [workshop.owner.post(f"{workshop.path}/channels", {"name": f"evening-{number}"})["id"] for number in range(channels)]
+    return write_people(workshop.cluster.home / "members.jsonl", [one | {"guild_ids": [workshop.id], "channel_ids": ids} for one in people])
+
+
+def thread_times(cluster: Cluster) -> dict[Path, float]:
+    """The milliseconds that each thread has run. A process's own count has steps of 10 ms."""
+    times: dict[Path, float] = {}
+    for process in process_tree(server_processes(cluster)):
+        with suppress(OSError):
+            times |= {path: int(path.read_text().split()[0]) / 1e6 for path in Path(f"/proc/{process}/task").glob("*/schedstat")}
+    return times
+
+
+def measure_actions(workshop: Workshop, members: list[Client]) -> Figures:
+    def cost(action: Callable[[Any], object], arguments: list[Any]) -> dict[str, float]:
+        costs = []
+        for argument in arguments:
+            before = thread_times(workshop.cluster)
+            action(argument)
+            costs.append(sum(spent - before.get(thread, 0) for thread, spent in thread_times(workshop.cluster).items()))
+        return {"CPU the first time, ms": costs[0], "CPU when repeated, ms": statistics.median(costs[1:])}
+
+    def ready(person: Client) -> None:
+        person.connect(lazy_members=True, watch=[workshop.channels["general"]]).socket.close()
+
+    get, search = workshop.moderator.get, f"{workshop.path}/messages/search?content="
+    restart(workshop.cluster)
+    wait_until_idle(workshop.cluster)
+    return {
+        "a request for the guild, which loads it": cost(get, [workshop.path] * 5),
+        "READY of an ordinary member": cost(ready, members),
+        "READY of a member of 100 guilds after a year away": cost(ready, [workshop.returning] * 5),
+        "search for a rare word": cost(get, [f"{search}harmonium&exact_total=false"] * 5),
+        "search for a common word": cost(get, [f"{search}plywood&exact_total=false"] * 5),
+        "the same with the exact total": cost(get, [f"{search}plywood"] * 3),
+    }
+
+
+def actions(setup: Setup) -> list[Figures]:
+    """A five-year-old server
+
+    This is [the large demo](testing.md#a-large-old-server), with 50,000 members and a million messages. The node and Postgres restart before each run.
+    """
+    with copy_of_demo(setup) as workshop:
+        members = [Client(workshop.cluster.nodes[0].url, one["access_token"]) for one in sign_in_members(workshop, 21)]
+        return [measure_actions(workshop, members) for _ in range(setup.runs)]

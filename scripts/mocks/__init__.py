@@ -1,1 +1,1 @@
-"""Stand-ins for outside services and their files, for tests and benchmarks."""
+"""Stand-ins for outside services and their files, for tests."""

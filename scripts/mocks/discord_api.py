@@ -12,12 +12,12 @@ from collections.abc import Callable
 from typing import Any
 
 from mocks.discord_cdn import ANIMATED_WEBP, GIF, MP4, PNG, WEBP, content_type
-from mocks.discord_guild import CONTENT_INTENT, MEMBERS_INTENT, History
+from mocks.discord_guild import CONTENT_INTENT, MEMBERS_INTENT
 from mocks.discord_http import API, Answer, Json, Request, Server, refusal
 from mocks.discord_objects import moment
 from mocks.discord_routes import Routes
 
-__all__ = ["ANIMATED_WEBP", "CONTENT_INTENT", "GIF", "MEMBERS_INTENT", "MP4", "PNG", "WEBP", "Discord", "History", "moment", "options", "refusal"]
+__all__ = ["ANIMATED_WEBP", "CONTENT_INTENT", "GIF", "MEMBERS_INTENT", "MP4", "PNG", "WEBP", "Discord", "moment", "options", "refusal"]
 
 
 def options(url: str) -> list[str]:

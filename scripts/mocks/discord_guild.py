@@ -3,7 +3,7 @@ import bisect
 import secrets
 import threading
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from datetime import datetime, timedelta, timezone
 from typing import Any
 from urllib.parse import quote
@@ -23,14 +23,14 @@ def snowflake(seconds: float) -> int:
 
 
 class History:
-    """A channel's messages. `make` gives those that are not stored, so that a million need no memory."""
+    """A channel's messages."""
 
-    def __init__(self, ids: Sequence[int] = (), make: Callable[[int], Json] | None = None) -> None:
-        self.ids, self.make = ids, make
+    def __init__(self) -> None:
+        self.ids: list[int] = []
         self.stored: dict[int, Json] = {}
 
     def get(self, number: int) -> Json | None:
-        return self.make(number) if self.make else self.stored.get(number)
+        return self.stored.get(number)
 
     def page(self, limit: int, after: str | None, before: str | None) -> list[Json]:
         """Newest first."""

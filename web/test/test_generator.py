@@ -16,7 +16,7 @@ from support.recorder import Recorder
 from support.watch import HIDE
 
 # support.nodes has put the scripts on the path.
-from benchmarks.large_guild import Generator
+from benchmarks.generator import Generator
 
 HEARTBEAT, RESUME, MEMBERS, MEMBER_LIST, WATCH = 1, 6, 8, 14, 102
 

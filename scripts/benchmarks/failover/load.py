@@ -39,7 +39,7 @@ class Load:
     """A sender in each of twelve guilds, so that every node owns some. Requests go to `addresses` in turn, as through a load balancer."""
 
     def __init__(self, addresses: list[str]) -> None:
-        self.addresses, self.turns, self.token, self.retries = addresses, itertools.count(), "", 0
+        self.addresses, self.turns, self.token = addresses, itertools.count(), ""
         self.stopped, self.pool = threading.Event(), ThreadPoolExecutor(GUILDS + 8)
         # For each worker, the times at which its steps ended.
         self.progress: dict[Future[None], list[float]] = {}
@@ -65,7 +65,6 @@ class Load:
         def attempt() -> tuple[int, Any] | None:
             addresses = self.addresses
             answer = request(addresses[next(self.turns) % len(addresses)], method, API + path, self.token if token is None else token, body)
-            self.retries += answer[0] in (0, 503)
             return None if answer[0] in (0, 503) else answer
 
         return wait_for(f"{method} {path}", attempt, 180, interval=0.2)

@@ -1,1 +1,1 @@
-"""The parts of scripts/bench-peers."""
+"""The parts of `scripts/bench fan-out`."""

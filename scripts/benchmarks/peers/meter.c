@@ -1,4 +1,4 @@
-// The meter of bench-peers. It sends a frame at a fixed rate, and times its arrival on sockets that are connected already.
+// The meter of `scripts/bench fan-out`. It sends a frame at a fixed rate, and times its arrival on sockets that are connected already.
 //
 //   meter RATE SECONDS DESCRIPTOR... < FRAME        prints: expected delivered p50 p99 (ms)
 //

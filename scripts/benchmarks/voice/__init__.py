@@ -1,1 +1,1 @@
-"""The parts of scripts/bench-voice."""
+"""The parts of `scripts/bench voice`."""

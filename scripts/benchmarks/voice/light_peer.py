@@ -13,7 +13,7 @@ from aiortc import RTCCertificate
 from OpenSSL import SSL
 from pylibsrtp import Policy, Session
 
-ADDRESS = "10.77.0.1"
+ADDRESS = "127.0.0.1"
 SO_TIMESTAMPNS = 35
 CERTIFICATE = RTCCertificate.generateCertificate()
 CONTEXT = SSL.Context(SSL.DTLS_METHOD)
@@ -35,11 +35,11 @@ class LightPeer:
         self.name, self.password, self.ssrc = secrets.token_hex(4), secrets.token_hex(12), secrets.randbits(31)
         self.sequence = 0
 
-    def describe(self, directions: list[str], setup: str = "actpass") -> str:
+    def describe(self, directions: list[str]) -> str:
         lines = ["v=0", "o=- 1 1 IN IP4 0.0.0.0", "s=-", "t=0 0", "a=group:BUNDLE " + " ".join(map(str, range(len(directions))))]
         for mid, direction in enumerate(directions):
             lines += ["m=audio 9 UDP/TLS/RTP/SAVPF 111", "c=IN IP4 0.0.0.0", f"a=mid:{mid}", f"a={direction}", "a=rtcp-mux",
-                      f"a=ice-ufrag:{self.name}", f"a=ice-pwd:{self.password}", f"a=setup:{setup}", "a=rtpmap:111 opus/48000/2",
+                      f"a=ice-ufrag:{self.name}", f"a=ice-pwd:{self.password}", "a=setup:actpass", "a=rtpmap:111 opus/48000/2",
                       f"a=fingerprint:sha-256 {CERTIFICATE.getFingerprints()[0].value}",
                       f"a=candidate:1 1 udp 2130706431 {ADDRESS} {self.socket.getsockname()[1]} typ host"]
             lines += [f"a=ssrc:{self.ssrc} cname:{self.name}"] * (direction == "sendonly")
@@ -78,15 +78,6 @@ class LightPeer:
                 return dtls
             if 20 <= (datagram := self.socket.recv(2048))[0] < 64:
                 dtls.bio_write(datagram)
-            elif datagram.startswith(b"\0\1"):
-                self.answer_check(datagram)
-
-    def answer_check(self, request: bytes) -> None:
-        """Janus checks back, even when it calls itself ICE-lite."""
-        answer = stun.Message(stun.Method.BINDING, stun.Class.RESPONSE, request[8:20])
-        answer.attributes["XOR-MAPPED-ADDRESS"] = self.socket.getpeername()
-        answer.add_message_integrity(self.password.encode())
-        self.socket.send(bytes(answer))
 
     def consent(self) -> None:
         self.socket.send(bytes(self.check))

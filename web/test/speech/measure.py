@@ -1,4 +1,5 @@
-"""The commands of ./run. docs/internals/benchmarks.md explains the figures."""
+"""The commands of ./run. A first syllable is the first 200 ms of speech, and its share is that of the energy above 200 Hz.
+The gate's thresholds were tuned on these recordings, with seed 1."""
 
 import json
 import subprocess

@@ -1,7 +1,9 @@
 """Nodes on the server of `flux demo --large`, and what people do there."""
 import contextlib
+import json
 import signal
 import ssl
+from pathlib import Path
 
 import httpx
 from harness.client import Client
@@ -99,3 +101,16 @@ class Workshop:
         yield "delete a common role", lambda: self.owner.delete(f"{self.path}/roles/{self.roles['Verified']}")
         yield "delete the busiest channel", lambda: self.owner.delete(f"/channels/{self.channels['general']}")
         yield "delete the guild", lambda: self.owner.delete(self.path)
+
+
+def sign_in_members(workshop, total=None):
+    """Tokens for a tenth of the members, or for `total`, those with the most read states first. Provisioning finds people by their names."""
+    total = total or int(*workshop.column(f"SELECT count(*) / 10 FROM members WHERE guild_id = {workshop.id}"))
+    count, = workshop.column(f"""WITH chosen AS (
+            SELECT user_id, row_number() OVER (ORDER BY (SELECT count(*) FROM read_states WHERE user_id = m.user_id) DESC, user_id) - 1 AS n
+            FROM members m WHERE guild_id = {workshop.id} AND roles <> '{{}}' AND {workshop.roles["Muted"]} <> ALL (roles)
+                AND user_id NOT IN (SELECT user_id FROM passwords UNION ALL SELECT id FROM users WHERE is_bot)),
+        renamed AS (UPDATE users SET username = 'user' || n FROM chosen
+            WHERE id = user_id AND n < {total} RETURNING 1)
+        SELECT count(*) FROM renamed""")
+    return [json.loads(line) for line in Path(workshop.cluster.provision(int(count), 0, 1)).read_text().splitlines()]

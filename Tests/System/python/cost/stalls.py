@@ -1,9 +1,6 @@
-"""Measures how long one request or frame holds an event loop. `scripts/measure-stalls` runs it."""
-import argparse
+"""Measures how long one request or frame holds an event loop. `scripts/bench stalls` runs it."""
 import contextlib
 import itertools
-import re
-import signal
 import sys
 import threading
 import time
@@ -13,9 +10,6 @@ import largest
 from costly import OPCODES, Opcode, Route
 from costly_routes import BODIES, World
 from harness.client import TIMEOUT, Client
-from large_demo import Workshop, large_demo
-from mocks.discord_api import Discord
-from nodes import Cluster
 from websockets.sync.client import connect
 
 AIM = 0.050
@@ -143,39 +137,12 @@ def measure_large(meter, workshop):
             meter.results.append((meter.once(lambda: (action(), time.sleep(1))), name))
 
 
-def main():
-    parser = argparse.ArgumentParser(prog="scripts/measure-stalls", description=__doc__)
-    parser.add_argument("flux", help="the path of the binary")
-    inputs = parser.add_mutually_exclusive_group()
-    inputs.add_argument("--large", nargs="?", const="full", choices=["full", "tenth"], help="everyday actions on `flux demo --large` instead")
-    inputs.add_argument("--only", default="", metavar="REGEX", help="routes, opcodes or kinds, such as 'largest|POST /guilds$'")
-    parser.add_argument("--show", type=int, default=15, metavar="COUNT", help="how many of the longest to print")
-    arguments = parser.parse_args()
-    signal.signal(signal.SIGTERM, signal.default_int_handler)
-    with contextlib.ExitStack() as stack:
-        # Of two nodes one does not own the actor, so the body and the reply also cross a link.
-        if arguments.large:
-            flags = ["--tenth"] if arguments.large == "tenth" else []
-            cluster = stack.enter_context(large_demo(arguments.flux, *flags, count=2, options=["--set", "loops=1"]))
-        else:
-            discord = Discord()
-            stack.callback(discord.stop)
-            cluster = Cluster(2, ["--rate-limits", "off", "--set", "loops=1", *discord.options], program=arguments.flux)
-            stack.callback(cluster.stop)
+def measure(cluster, send):
+    """The seconds and the name of each input that `send` gives to a meter, longest first, and how many inputs failed."""
+    meter = Meter(cluster.nodes)
+    try:
+        send(meter)
+    finally:
         # The probes fail when their nodes stop.
-        stack.callback(setattr, threading, "excepthook", lambda _: None)
-        meter = Meter(cluster.nodes)
-        if arguments.large:
-            measure_large(meter, Workshop(cluster))
-        else:
-            measure_all(meter, re.compile(arguments.only).search)
-    results = sorted(meter.results, reverse=True)
-    for held, name in results[:arguments.show]:
-        print(f"{held * 1000:6.1f} ms  {name}")
-    over = sum(held > AIM for held, _ in results)
-    print(f"{len(results)} inputs; {over} held a loop for more than {AIM * 1000:.0f} ms; {meter.failures} failed")
-    return 1 if over or meter.failures else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+        threading.excepthook = lambda _: None
+    return sorted(meter.results, reverse=True), meter.failures

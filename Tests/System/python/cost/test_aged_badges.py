@@ -5,8 +5,7 @@ import os
 import pytest
 from harness.client import Client
 from harness.messages import say
-from large_costs import sign_in_members
-from large_demo import Workshop, large_demo
+from large_demo import Workshop, large_demo, sign_in_members
 
 pytestmark = [pytest.mark.standalone, pytest.mark.long]
 

@@ -1,10 +1,33 @@
-"""The loads of flux-bench that the Swift suites do not run."""
+"""The loads of flux-bench that the Swift suites do not run, and how scripts/bench repeats and reports."""
 import json
 import re
 import subprocess
 from pathlib import Path
 
 import pytest
+
+
+def test_a_benchmark_goes_on_where_it_stopped_and_keeps_its_failures(tmp_path, monkeypatch):
+    # Its WebRTC libraries would slow down the collection of all tests.
+    from benchmarks.main import Setup, measure
+
+    outcomes = [3, KeyboardInterrupt(), 1500, RuntimeError("a message was lost"), 0.5]
+
+    def benchmark(_):
+        if isinstance(outcome := outcomes.pop(0), BaseException):
+            raise outcome
+        return [{"send": {"ms": outcome}}]
+
+    def attempt():
+        return measure(benchmark, Setup("flux", None, tmp_path, False, 3), tmp_path / "results.json")
+
+    monkeypatch.setattr("nodes.Cluster.logs", None)
+    with pytest.raises(KeyboardInterrupt):
+        attempt()
+    assert len(attempt().runs) == 2
+    text = attempt().markdown()
+    assert "| send | 3 (0.5 to 1,500) |" in text and "a message was lost" in text
+    assert attempt().markdown() == text
 
 
 @pytest.mark.long

@@ -17,9 +17,9 @@ class Line:
         self.answer = b""
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
 
-    def upgrade(self, path: str, protocol: str | None = None) -> "Line":
+    def upgrade(self, path: str) -> "Line":
         head = [f"GET {path} HTTP/1.1", "Host: 127.0.0.1", "Upgrade: websocket", "Connection: Upgrade", "Sec-WebSocket-Version: 13",
-                f"Sec-WebSocket-Key: {'A' * 22}==", *([f"Sec-WebSocket-Protocol: {protocol}"] if protocol else []), "\r\n"]
+                f"Sec-WebSocket-Key: {'A' * 22}==", "\r\n"]
         self.socket.sendall("\r\n".join(head).encode())
         return self.expect("\r\n\r\n")
 
@@ -35,6 +35,6 @@ class Line:
         self.answer = b""
         while text.encode() not in self.answer:
             if not (more := self.socket.recv(1 << 20)):
-                raise SystemExit(f"the connection ended before {text!r}, after {self.answer[-300:]!r}")
+                raise RuntimeError(f"the connection ended before {text!r}, after {self.answer[-300:]!r}")
             self.answer += more
         return self

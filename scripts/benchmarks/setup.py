@@ -1,0 +1,91 @@
+"""What every benchmark is given, and how it starts and observes a server."""
+import json
+import re
+import signal
+import subprocess
+import time
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+from nodes import Cluster, Node, megabytes, processor_seconds, wait_for
+
+Person = dict[str, Any]
+
+
+@dataclass(frozen=True)
+class Setup:
+    # flux-bench lies beside it.
+    flux: str
+    former: str | None
+    demo: Path
+    is_small: bool
+    # How many are still wanted. A benchmark that returns fewer is called again.
+    runs: int
+
+    def size(self, full: int) -> int:
+        return max(10, full // 100) if self.is_small else full
+
+    def seconds(self, full: int) -> int:
+        return max(1, full // 20) if self.is_small else full
+
+    @contextmanager
+    def cluster(self, count: int = 1, settings: Sequence[str] = (), tls: bool = False, original: Path | None = None,
+                program: str | None = None) -> Iterator[Cluster]:
+        options = ["--rate-limits", "off", *(word for setting in settings for word in ("--set", setting))]
+        cluster = Cluster(count, options, tls=tls, original=original, program=program or self.flux)
+        try:
+            if original:
+                # Otherwise the disk would write the copy during the measurement.
+                subprocess.run(["sync", "--file-system", cluster.home], check=True)
+            yield cluster
+        finally:
+            cluster.stop()
+
+
+def require(condition: object, problem: str) -> None:
+    if not condition:
+        raise RuntimeError(problem)
+
+
+def read_people(path: str) -> list[Person]:
+    return [json.loads(line) for line in Path(path).read_text().splitlines()]
+
+
+def metric(node: Node, name: str) -> float:
+    """The sum over its labels."""
+    text = wait_for("the metrics", lambda: node.get("/metrics"))
+    return sum(map(float, re.findall(rf"^{re.escape(name)}(?:\{{.*\}})? (\S+)$", text, re.M)))
+
+
+def server_processes(cluster: Cluster) -> list[int]:
+    """With their descendants, these are the nodes, their workers and Postgres."""
+    return [*(node.process.pid for node in cluster.nodes), wait_for("Postgres", cluster.postmaster)]
+
+
+def memory(cluster: Cluster) -> float:
+    return sum(map(megabytes, server_processes(cluster)))
+
+
+def cores(cluster: Cluster, seconds: float) -> float:
+    """How many the server uses during the next seconds."""
+    processes = server_processes(cluster)
+    before, start = processor_seconds(processes), time.monotonic()
+    time.sleep(seconds)
+    return (processor_seconds(processes) - before) / (time.monotonic() - start)
+
+
+def wait_until_idle(cluster: Cluster) -> None:
+    wait_for("the server to be idle", lambda: cores(cluster, 1) < 0.2, 600)
+
+
+def restart(cluster: Cluster) -> None:
+    """Gives a single node and its Postgres new processes with empty caches."""
+    node, = cluster.nodes
+    node.end(signal.SIGTERM)
+    former = cluster.kill_postgres(signal.SIGINT)
+    wait_for("Postgres to restart", lambda: cluster.postmaster() not in (None, former))
+    node.start()
+    cluster.wait_until_whole()

@@ -1,0 +1,73 @@
+"""A cluster goes from an earlier build to this one, node by node."""
+import signal
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import replace
+from functools import cache
+
+from benchmarks.generator import run_load, start_load
+from benchmarks.results import Figures, column
+from benchmarks.setup import Setup, require
+from nodes import Cluster
+
+CLIENTS = "--heartbeat 5 --connect-rate 100000 --drain 60"
+
+
+@contextmanager
+def former_cluster(setup: Setup) -> Iterator[tuple[Cluster, str]]:
+    users = setup.size(2000)
+    with setup.cluster(3, program=setup.former) as cluster:
+        yield cluster, cluster.provision(users, users // 10, 10)
+
+
+@cache
+def capacity(setup: Setup) -> int:
+    """Messages a second. A rate has two tries, because a hiccup is no limit."""
+    with former_cluster(setup) as (cluster, people):
+        def keeps_up(rate: int) -> bool:
+            step, = run_load(setup, cluster, people, f"rooms --rate {rate} --duration 5 --repeats 0 {CLIENTS}")["steps"]
+            failures, p99 = step["counters"]["failures"], step["acknowledgement_ms"]["p99"]
+            print(f"upgrade: {rate} messages a second, {failures} failures, p99 {p99} ms", file=sys.stderr)
+            return not failures and p99 < 1000
+
+        highest = 0
+        for rate in [20] if setup.is_small else range(500, 100_000, 500):
+            if not (keeps_up(rate) or keeps_up(rate)):
+                break
+            highest = rate
+    require(highest, "the cluster did not keep up with the lowest rate")
+    return highest
+
+
+def upgrade(setup: Setup) -> list[Figures]:
+    """A rolling upgrade
+
+    Three nodes go from an earlier build to this one, while 2,000 sessions in 200 channels send at half the earlier build's capacity. That is the highest
+    rate, in steps of 500, that it takes for 5 s without a failure and with a p99 below a second.
+    **On a saturated machine, requests fail during an upgrade**, and clients must retry them.
+    """
+    rate = capacity(replace(setup, runs=1)) / 2
+    with former_cluster(setup) as (cluster, people), start_load(setup, cluster, people, f"chaos --rate {rate} --marks --duration 600 {CLIENTS}") as load:
+        load.wait_until_sending()
+        time.sleep(setup.seconds(5))
+        for node in cluster.nodes:
+            load.mark(f"restart {node.name}")
+            require(node.end(signal.SIGTERM) == 0, f"{node.name} did not stop cleanly")
+            node.program = setup.flux
+            node.start()
+            cluster.wait_until_whole()
+            time.sleep(setup.seconds(3))
+        report = load.end()
+
+    def longest(*keys: str) -> float:
+        return max(restart[key]["max"] or 0 for restart in report["recoveries"] for key in keys) / 1e3
+
+    return [column({
+        "messages a second": rate,
+        "failed requests": report["counters"]["failures"],
+        "sessions that could not resume": report["counters"]["lost_sessions"],
+        "longest pause of a channel, s": longest("silence_ms"),
+        "longest pause of a session, s": longest("delivery_silence_ms", "return_silence_ms"),
+    })]
