@@ -36,7 +36,7 @@ end
 local function post(feed, name, article)
   local text = flux.format(flux.settings.message, { feed = name, title = article.title, link = flux.raw(article.link) })
   if feed.role then text = "<@&" .. feed.role .. "> " .. text end
-  flux.send(feed.channel, { content = text, allowed_mentions = { roles = { feed.role } } })
+  flux.send(feed.channel, { content = text:match(".*%S"), allowed_mentions = { roles = { feed.role } } })
 end
 
 local function check(key, feed)

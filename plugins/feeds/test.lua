@@ -1,7 +1,7 @@
 local function rss(...)
   local items = ""
   for _, title in ipairs({ ... }) do
-    items = items .. ("<item><title>%s</title><link>https://news.invalid/%s</link></item>"):format(title, title)
+    items = items .. ("<item><title>%s</title><link>/%s</link></item>"):format(title, title)
   end
   return "<rss><channel><title>News</title>" .. items .. "</channel></rss>"
 end
@@ -12,7 +12,7 @@ test("posts the newest article, and then each new one once", function(t)
     t.advance(600)
   end
   t.enable({ feeds = { { url = t.serve("/feed.xml", rss("b", "a")), channel = t.channel_id } } })
-  t.equal(t.next_message(t.channel_id).content, "**b**\nhttps://news.invalid/b")
+  t.equal(t.next_message(t.channel_id).content, "**b**\n" .. t.serve("/b", "The article"))
   check(rss("d", "c", "c", "b"))
   t.contains(t.next_message(t.channel_id).content, "**c**")
   t.contains(t.next_message(t.channel_id).content, "**d**")

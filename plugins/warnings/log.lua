@@ -36,8 +36,9 @@ end
 
 local function add(user_id, line)
   local storage = flux.member_storage(user_id)
-  if #(storage:get("unsent") or "") + #line > 2000 then flush(user_id) end
-  storage:set("unsent", (storage:get("unsent") or "") .. line)
+  if #(storage:get("unsent") or "") + #line >= 2000 then flush(user_id) end
+  local unsent = storage:get("unsent")
+  storage:set("unsent", unsent and unsent .. "\n" .. line or line)
   flux.after(1, "flush", { key = user_id, user_id = user_id, data = user_id })
 end
 
@@ -46,7 +47,7 @@ flux.timer("flush", flush)
 flux.on("GUILD_AUDIT_LOG_ENTRY_CREATE", function(entry)
   local template = flux.settings.channel and template_for(entry)
   if not template then return end
-  local line = flux.format(template .. "\n", {
+  local line = flux.format(template, {
     moderator = entry.user_id and flux.mention(entry.user_id) or "The server",
     member = entry.target_id and flux.mention(entry.target_id),
     reason = entry.reason and "Reason: " .. entry.reason:gsub("%s+", " ") or "",

@@ -35,7 +35,7 @@ def test_the_greeting_waits_for_the_rules(club, person):
         club.owner.invite(who, club.channel)
     for count, who in enumerate([quick, slow], 1):
         assert roles_of(club, who) == []
-        who.put(f"/guilds/{club.guild}/requests/@me", {"form_fields": [{"response": True}]})
+        who.put(f"/guilds/{club.guild}/requests/@me", {"form_fields": [{**RULES, "response": True}]})
         assert texts(plugin, club.channel, count)[count - 1:] == [f"Welcome to Club, <@{who.id}>!"]
         assert roles_of(club, who) == [given]
 
@@ -94,7 +94,7 @@ FEEDS = {
         "<title type='html'><![CDATA[It&#8217;s <em>new</em>]]></title></entry></feed>"),
     "No title": rss("<item><description>&lt;p>No&lt;/p>&lt;p>title&lt;/p></description><link>javascript:x</link></item>"),
     r"\*\*Episode\*\* SITE/1.mp3": "\n\n" + rss("<item><title>**Episode**</title><enclosure url='/1.mp3'/></item>"),
-    "Q & A SITE/?a=1&b=2": rss("<item><title>Q &&nbsp;A</title><link>/?a=1&amp;b=2</link></item>"),
+    "Q &\xa0A SITE/?a=1&b=2": rss("<item><title>Q &&nbsp;A</title><link>/?a=1&amp;b=2</link></item>"),
     "字" * 200 + "…": rss(f"<item><title>{'字' * 3000}</title></item>"),
     "N800": numbered(800, "<category domain='topics'>Talk</category>" * 12 + f"<description>{'word ' * 330}</description>"),
 }
