@@ -32,7 +32,7 @@ import Testing
     }
 
     @Test(arguments: [
-        ("error('a\\0b', 0)", "a b"),
+        ("error('a\\27b', 0)", "a b"),
         ("error({})", "the handler raised a table value as an error"),
         ("flux.storage:get('key')", "refused"),
         ("flux.storage.get('key')", "call storage with a colon, as in flux.storage:get(key)"),
