@@ -3,6 +3,7 @@ import ssl
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
+from dataclasses import dataclass
 
 import httpx
 from benchmarks.generator import start_load
@@ -15,6 +16,14 @@ from nodes import Cluster
 CHANNELS = 20
 
 
+@dataclass
+class Chat:
+    # Messages a second.
+    rate: float
+    # Known once the chat has ended.
+    failed_requests: int = 0
+
+
 def client_of(cluster: Cluster, person: Person) -> Client:
     client = Client(next(node.url for node in cluster.nodes if node.process.poll() is None), person["access_token"])
     if cluster.certificate:
@@ -23,8 +32,8 @@ def client_of(cluster: Cluster, person: Person) -> Client:
 
 
 @contextmanager
-def evening(setup: Setup, cluster: Cluster, file: str) -> Iterator[float]:
-    """All are online, and a tenth look and write every 20 s. Gives the messages a second, and audits them afterwards."""
+def evening(setup: Setup, cluster: Cluster, file: str) -> Iterator[Chat]:
+    """All are online, and a tenth look and write every 20 s. Leaving the context audits the chat."""
     people = read_people(file)
     rate = 5 if setup.is_small else len(people) / 10 / 20
     wait_until_idle(cluster)
@@ -35,14 +44,15 @@ def evening(setup: Setup, cluster: Cluster, file: str) -> Iterator[float]:
         for channel in people[0]["channel_ids"]:
             last.send(channel, "Good evening")
         time.sleep(2 + len(people) / 1000)
-        yield rate
+        yield (chat := Chat(rate))
         require(load.process.poll() is None, "the load ended before the last run; ask for fewer runs at a time")
-        require(not load.end()["counters"]["failures"], "requests of the chat failed")
+        chat.failed_requests = load.end()["counters"]["failures"]
 
 
 def measure(setup: Setup, cluster: Cluster, file: str) -> list[dict[str, float]]:
-    with evening(setup, cluster, file) as rate:
-        return [{"messages a second": rate, "cores": cores(cluster, setup.seconds(8)), "memory, MB": memory(cluster)} for _ in range(setup.runs)]
+    with evening(setup, cluster, file) as chat:
+        runs = [{"messages a second": chat.rate, "cores": cores(cluster, setup.seconds(8)), "memory, MB": memory(cluster)} for _ in range(setup.runs)]
+    return [run | {"failed requests in all": chat.failed_requests} for run in runs]
 
 
 def sizes(setup: Setup) -> list[Figures]:

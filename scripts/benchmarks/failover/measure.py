@@ -43,7 +43,7 @@ def database(setup: Setup) -> list[Figures]:
     The three machines of the manual are built from namespaces, and twelve guilds each get up to five messages a second. Postgres's time runs
     from the fault to the new primary's first commit, and Flux's from there until every guild has had a send acknowledged.
     """
-    require(os.geteuid() == 0 and "FLUX_BENCH_ISOLATED" in os.environ, "this needs root and a network namespace")
+    require(os.geteuid() == 0 and "BENCH_IS_ISOLATED" in os.environ, "this needs root and a network namespace")
     runs = []
     with three_machines(setup.flux, Path(str(Cluster.logs))) as machines:
         addresses = [machine.address for machine in machines]

@@ -130,5 +130,7 @@ def measure(setup: Setup) -> list[Pairs]:
         wait_until_running(workshop.cluster, 0)
         here, elsewhere = (Bundled(workshop, guild, feed) for guild in (workshop.id, workshop.owner.post("/guilds", {"name": "Annex"})["id"]))
         here.give_xp()
-        with evening(setup, workshop.cluster, roster(workshop, setup.size(5000), CHANNELS)) as rate:
-            return list(take_turns(setup, here, elsewhere, rate))
+        with evening(setup, workshop.cluster, roster(workshop, setup.size(5000), CHANNELS)) as chat:
+            runs = list(take_turns(setup, here, elsewhere, chat.rate))
+    require(not chat.failed_requests, f"{chat.failed_requests} requests of the chat failed")
+    return runs

@@ -3,6 +3,8 @@ import sys
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from pathlib import Path
 from typing import Any
 
 from benchmarks.chat import client_of
@@ -16,6 +18,12 @@ MEMBERS = 10
 SERVED = """SELECT count(*) FROM (
     SELECT guild_id, plugin_id FROM plugin_data WHERE key = 'xp'
     UNION ALL SELECT p.guild_id, plugin_id FROM guild_plugins p JOIN messages m ON m.author_id = p.bot_id AND m.content <> '') work"""
+
+
+def is_image_worker(process: int) -> bool:
+    with suppress(OSError):
+        return Path(f"/proc/{process}/cmdline").read_bytes().startswith(b"flux-images")
+    return False
 
 
 class Guilds:
@@ -50,8 +58,11 @@ class Guilds:
         self.each(self.visit)
         self.visits += 1
         wait_for("every plugin to serve its visitor once", lambda: count(cluster, SERVED) == wanted, 120, interval=0.5)
-        total, (node, postgres) = memory(cluster), server_processes(cluster)
-        workers = [size for process in process_tree([node]) if process != node and (size := megabytes(process))]
+        node, postgres = server_processes(cluster)
+        children = {process: megabytes(process) for process in process_tree([node]) if process != node}
+        # The image worker ends a minute after the start, so it would count in some runs only.
+        workers = [size for process, size in children.items() if size and not is_image_worker(process)]
+        total = memory(cluster) - sum(children.values()) + sum(workers)
         require(len(workers) >= plugins, "the workers' memory cannot be read; run this as root")
         print(f"plugins: {running} run in {total:.0f} MB, of which workers {sum(workers):.0f} and Postgres {megabytes(postgres):.0f}", file=sys.stderr)
         require_no_errors(cluster)
