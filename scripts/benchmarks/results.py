@@ -18,7 +18,7 @@ def number(value: float) -> str:
 
 def median_and_range(values: list[float]) -> str:
     median, least, most = map(number, (statistics.median(values), min(values), max(values)))
-    return median if least == most else f"{median} ({least} to {most})"
+    return median if least == most else f"{median} ({least}–{most})"
 
 
 @dataclass

@@ -26,7 +26,7 @@ def test_a_benchmark_goes_on_where_it_stopped_and_keeps_its_failures(tmp_path, m
         attempt()
     assert len(attempt().runs) == 2
     text = attempt().markdown()
-    assert "| send | 3 (0.5 to 1,500) |" in text and "a message was lost" in text
+    assert "| send | 3 (0.5–1,500) |" in text and "a message was lost" in text
     assert attempt().markdown() == text
 
 
