@@ -196,7 +196,10 @@ final class PluginInstance {
                 work.body = JSON.object(member).encoded()
                 return work
             }
-        } catch let error as APIError where error == .unknownMember {}
+        } catch let error as APIError where error == .unknownMember {
+            // A node that has lost the guild without knowing it answers from an outdated list.
+            if try await services.store.isMember(userID, in: run) { throw APIError.serviceUnavailable }
+        }
         storage.buffer.accepted.merge(work.completion)
         return nil
     }

@@ -11,6 +11,8 @@ final class PluginHandler {
     private let deadline = ContinuousClock.now + .seconds(PluginLimits.handlerSeconds)
     private var requests = 0
     private var fetches = 0
+    /// Whether it has waited for the node. It is then not its fault if its time ends.
+    private var wasDelayed = false
     /// Once set, every call fails and this is the outcome, so `pcall` cannot hide it.
     private var failure: HandlerFailure?
 
@@ -51,6 +53,7 @@ final class PluginHandler {
         if let failure { throw failure }
         if instance.isStopped { throw HandlerFailure(kind: .interrupted, message: "The plugin was stopped.") }
         guard .now < deadline else {
+            if wasDelayed { throw Self.outage }
             throw HandlerFailure(
                 kind: .error, message: "the handler took more than \(PluginLimits.handlerSeconds) seconds")
         }
@@ -92,8 +95,9 @@ final class PluginHandler {
         while true {
             if request.method != .get { try await prepareWrite(isIdempotent: request.method != .post) }
             let response = try await instance.guild.send(request, as: instance.run.botID)
+            if response.status == 503 { wasDelayed = true }
             guard let delay = response.retryAfter, .now + delay < deadline - .seconds(1) else {
-                guard response.status != 503 else { throw Self.outage }
+                if wasDelayed, [429, 503].contains(response.status) { throw Self.outage }
                 return ["status": JSON(response.status), "body": response.body]
             }
             try await Task.sleep(for: delay)
@@ -136,8 +140,8 @@ final class PluginHandler {
         try checkCanContinue()
     }
 
-    /// If the handler's time ends here, that is not its fault.
     private func waitToRetry() async throws {
+        wasDelayed = true
         try await Task.sleep(for: .milliseconds(250))
         guard .now < deadline, !instance.isStopped else { throw Self.outage }
     }
