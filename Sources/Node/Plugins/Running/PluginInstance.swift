@@ -206,8 +206,10 @@ final class PluginInstance {
 
     /// Throws if the handler was interrupted.
     private func handle(_ work: PluginWork, in context: PluginContext) async throws {
-        let failure = await PluginHandler(of: self).run(work, in: context)
-        failures.record(failure?.kind, at: .now)
+        let handler = PluginHandler(of: self)
+        let failure = await handler.run(work, in: context)
+        // One member's flood of commands makes every answer late, and must not pause the plugin for all.
+        if failure?.kind != .error || !handler.answeredTooLate { failures.record(failure?.kind, at: .now) }
         guard let failure else { return Self.succeeded.increment() }
         Counter(label: "flux_plugin_handlers_total", dimensions: [("outcome", "\(failure.kind)")]).increment()
         guard !isStopped else { return }

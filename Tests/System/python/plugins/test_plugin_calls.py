@@ -170,3 +170,12 @@ def test_a_runaway_is_stopped_while_all_else_goes_on(cluster, club, code):
     until(lambda: len(echo.messages(club.channel)) == 2)
     runaway.logged("then walk")
     assert len(runaway.log("error")) == 1 and runaway.log("info") == ["then walk"]
+
+
+def test_answers_to_expired_interactions_pause_nothing(cluster, club):
+    plugin = start(cluster, club, """flux.on("MESSAGE_CREATE", function(m)
+        if m.content == "late" then flux.reply({id = m.id, token = "expired"}, "hello") end print("fine") end)""")
+    for text in ["late"] * 10 + ["good"]:
+        club.member.send(club.channel, text)
+    plugin.logged("fine")
+    assert "Unknown Interaction" in plugin.log("error")[0] and plugin.state()["status"] == "on"

@@ -13,6 +13,8 @@ final class PluginHandler {
     private var fetches = 0
     /// Whether it has waited for the node. It is then not its fault if its time ends.
     private var wasDelayed = false
+    /// Whether its interaction expired before the answer.
+    private(set) var answeredTooLate = false
     /// Once set, every call fails and this is the outcome, so `pcall` cannot hide it.
     private var failure: HandlerFailure?
 
@@ -98,6 +100,7 @@ final class PluginHandler {
             if response.status == 503 { wasDelayed = true }
             guard let delay = response.retryAfter, .now + delay < deadline - .seconds(1) else {
                 if wasDelayed, [429, 503].contains(response.status) { throw Self.outage }
+                if response.body["code"]?.intValue == APIError.unknownInteraction.code { answeredTooLate = true }
                 return ["status": JSON(response.status), "body": response.body]
             }
             try await Task.sleep(for: delay)

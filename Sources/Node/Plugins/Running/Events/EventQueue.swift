@@ -35,7 +35,7 @@ struct EventQueue {
     mutating func next(at now: ContinuousClock.Instant) -> Event? {
         while let event = interactions.popFirst() ?? others.popFirst() {
             bytes -= event.body.count
-            // The answer to an expired interaction would be refused, and count as the plugin's failure.
+            // The answer to an expired interaction would be refused.
             if now - event.time < (event.kind == .interactionCreate ? .seconds(3) : PluginLimits.queuedTime) {
                 return event
             }
