@@ -102,6 +102,9 @@ final class PluginInstance {
         guard event.kind == .interactionCreate || plugin.code.manifest.events.contains(event.kind),
             body["guild_id"]?.snowflakeValue == run.guildID, !guild.effects.includes(event.kind, body)
         else { return }
+        // After a hand-over, an event that names no actor can arrive later than the response to the request that caused it.
+        guard event.kind == .interactionCreate || event.kind == .messageCreate || services.system.owns(guild.slot)
+        else { return }
         let channelID: ChannelID? =
             switch event.audience {
             case .viewers(let id), .threadReaders(_, let id): id

@@ -53,14 +53,16 @@ struct PluginStore: Sendable {
         }
     }
 
-    /// The former owner has five seconds to commit its changes and release the plugin.
+    /// The former owner has five seconds to commit its changes and release the guild's plugins.
+    /// They wait for each other, because this node would not recognise the events of one that still runs there.
     private static let claim = PreparedQuery(
         "pluginRuns.claim",
         """
         UPDATE guild_plugins SET run = run + 1, running = true WHERE bot_id = ANY (ARRAY(
             SELECT p.bot_id FROM unnest($1, $2) w (bot_id, slot) JOIN guild_plugins p USING (bot_id) JOIN leases l USING (slot)
             WHERE l.node = $3 AND l.incarnation = $4 AND p.enabled AND NOT p.paused
-                AND (NOT p.running OR l.acquired_at < now() - interval '5 seconds')
+                AND (l.acquired_at < now() - interval '5 seconds'
+                    OR NOT EXISTS (SELECT FROM guild_plugins o WHERE o.guild_id = p.guild_id AND o.running AND o.bot_id = ANY ($1)))
             FOR NO KEY UPDATE OF p SKIP LOCKED))
         RETURNING guild_id, plugin_id, bot_id, run, configured
         """, [.int8Array, .int8Array, .int8, .int8])
