@@ -146,7 +146,7 @@ function flux.timer(name, handler) end
 ---@return flux.Message
 function flux.send(channel_id, message) end
 
----Answers an interaction, once and within 3 seconds.
+---Answers an interaction, once and within 10 seconds.
 ---@param interaction flux.Interaction
 ---@param message string|flux.Raw|flux.NewMessage
 function flux.reply(interaction, message) end

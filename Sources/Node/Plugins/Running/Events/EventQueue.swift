@@ -1,7 +1,7 @@
 import DequeModule
 import FluxCore
 
-/// The events that wait for one plugin in one guild. Interactions come first, because they expire after three seconds.
+/// The events that wait for one plugin in one guild. Interactions come first, because they expire within seconds.
 struct EventQueue {
     struct Event: Equatable {
         var kind: EventKind
@@ -36,7 +36,8 @@ struct EventQueue {
         while let event = interactions.popFirst() ?? others.popFirst() {
             bytes -= event.body.count
             // The answer to an expired interaction would be refused.
-            if now - event.time < (event.kind == .interactionCreate ? .seconds(3) : PluginLimits.queuedTime) {
+            let answerTime = Duration.seconds(Interaction.answerSeconds - 1)
+            if now - event.time < (event.kind == .interactionCreate ? answerTime : PluginLimits.queuedTime) {
                 return event
             }
             dropped += 1
