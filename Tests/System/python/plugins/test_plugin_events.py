@@ -84,7 +84,7 @@ def test_a_handler_waits_for_a_rate_limit(standalone):
     owner = WaitingClient(standalone.nodes[0].url).register()
     guild = owner.post("/guilds", {"name": "Club"})["id"]
     channel = owner.post(f"/guilds/{guild}/channels", {"name": "talk"})["id"]
-    source = f'flux.on("CONFIGURE", function() for n = 1, 12 do flux.send("{channel}", tostring(n)) end print("sent") end)'
+    source = f'flux.on("CONFIGURE", function() for n = 1, 60 do flux.send("{channel}", tostring(n)) end print("sent") end)'
     plugin = Plugin(owner, guild, install(standalone.nodes[0], source)).enable()
     assert until(plugin.log, 60) == ["sent"]
-    assert [int(one["content"]) for one in plugin.messages(channel)] == list(range(1, 13))
+    assert [int(one["content"]) for one in plugin.messages(channel)] == list(range(1, 61))
