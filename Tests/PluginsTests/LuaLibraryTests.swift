@@ -12,6 +12,7 @@ import Testing
             ("flux.format('{a} {b} {c} {d}', { a = '*{b}*', b = flux.mention('5'), c = -1 })", #"\*{b}\* <@5> -1 {d}"#),
             ("flux.escape('<@&5> @everyone')", "\\<@\u{200B}&5\\> @\u{200B}everyone"),
             (#"flux.escape('- a\n1. [b](https://c)')"#, "\\- a\n1\\. \\[b\\](https\\://c)"),
+            ("flux.format('{a} {b}', { a = '1.', b = '1.5' })", #"1\. 1.5"#),
             ("'to ' .. flux.mention('5'), { flux.raw('*') }", #"to <@5> ["*"]"#),
             ("flux.time('1970-01-02T01:00:00.5+01:00'), flux.time('soon')", "86400 nil"),
             ("flux.timestamp(86400)", "1970-01-02T00:00:00Z"),

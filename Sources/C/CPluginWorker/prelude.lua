@@ -105,7 +105,7 @@ function flux.escape(value)
     :gsub("[\\*_~|`<>#%[%]]", "\\%0")
     :gsub("://", "\\://")
     :gsub("(\n *)([-+])", "%1\\%2")
-    :gsub("(\n *%d+)([.)] )", "%1\\%2")
+    :gsub("(\n *%d+)([.)])%f[ \0]", "%1\\%2")
     :gsub("@", "@\u{200B}") -- A backslash does not keep a mention from notifying.
     :sub(2)
 end
