@@ -75,7 +75,19 @@ local function toggle(menu, member, role_id)
   return "You now have <@&" .. role_id .. ">."
 end
 
+-- All members share the bot's rate limit, so one must not use it up. Replies do not count against it.
+local clicks, counted_since = {}, 0
+
+local function is_too_fast(user_id)
+  if flux.now() - counted_since >= 10 then clicks, counted_since = {}, flux.now() end
+  clicks[user_id] = (clicks[user_id] or 0) + 1
+  return clicks[user_id] > 10
+end
+
 flux.component("role", function(interaction, argument)
+  if is_too_fast(interaction.member.user.id) then
+    return flux.reply(interaction, { content = "You are clicking too fast. Wait a few seconds.", ephemeral = true })
+  end
   local number, role_id = argument:match("(%d+):(%d+)")
   local menu = flux.settings.menus[tonumber(number)]
   -- The settings decide, because an old message may still show a role that is no longer offered there.

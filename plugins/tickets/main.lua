@@ -48,6 +48,15 @@ local function greet(thread_id, user_id)
   })
 end
 
+-- All members share the bot's rate limit, and each new ticket notifies the staff.
+local clicks, counted_since = {}, 0
+
+local function is_too_fast(user_id)
+  if flux.now() - counted_since >= 60 then clicks, counted_since = {}, flux.now() end
+  clicks[user_id] = (clicks[user_id] or 0) + 1
+  return clicks[user_id] > 5
+end
+
 flux.component("open", function(interaction)
   if interaction.channel_id ~= flux.settings.channel then return tell(interaction, "This button is out of date.") end
   if tonumber(interaction.member.permissions) & SEND_MESSAGES_IN_THREADS == 0 then
@@ -55,6 +64,7 @@ flux.component("open", function(interaction)
     return tell(interaction, "You may not write in this channel's threads. Please tell a moderator.")
   end
   local user_id = interaction.member.user.id
+  if is_too_fast(user_id) then return tell(interaction, "You are clicking too fast. Wait a minute.") end
   local former = flux.member_storage(user_id):get("ticket")
   if former and is_open(former) then
     -- It may have gone idle, or the member may have left it.
@@ -71,7 +81,11 @@ flux.component("open", function(interaction)
     invitable = false,
     auto_archive_duration = WEEK_IN_MINUTES,
   })
-  flux.put("/channels/" .. thread.id .. "/thread-members/" .. user_id)
+  -- The member may have left since the click.
+  if flux.request("PUT", "/channels/" .. thread.id .. "/thread-members/" .. user_id) ~= 204 then
+    flux.delete("/channels/" .. thread.id)
+    return tell(interaction, "I could not add you to a ticket. Please tell a moderator.")
+  end
   greet(thread.id, user_id)
   flux.member_storage(user_id):set("ticket", thread.id)
   tell(interaction, "Your ticket is open: <#" .. thread.id .. ">")

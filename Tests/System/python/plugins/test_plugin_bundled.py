@@ -2,6 +2,9 @@
 import gzip
 import os
 import subprocess
+from functools import partial
+
+import pytest
 
 from harness.client import until
 from harness.guilds import join, make_channel, role
@@ -52,6 +55,18 @@ def test_quick_clicks_leave_one_role_and_one_ticket(club):
     assert len(roles_of(club, club.member)) == 1
     click(Plugin(club.owner, club.guild, "tickets").enable(channel=club.channel), "open", "open", "open")
     assert len(club.owner.get(f"/guilds/{club.guild}/threads/active")["threads"]) == 1
+
+
+@pytest.mark.long
+def test_a_member_who_keeps_clicking_is_refused_and_others_are_not(club):
+    given = role(club)
+    menus = Plugin(club.owner, club.guild, "role-menus").enable(menus=[{"channel": club.channel, "roles": [{"role": given}]}])
+    tickets = Plugin(club.owner, club.guild, "tickets").enable(channel=club.channel)
+    for plugin, button, success in (menus, f"role:1:{given}", "You now have"), (tickets, "open", "Your ticket is open"):
+        (panel,) = until(partial(plugin.messages, club.channel))
+        eager, other = (plugin.invoker(who, club.channel) for who in (club.member, club.owner))
+        assert any("too fast" in eager.answer(eager.press(panel, button))["content"] for _ in range(30))
+        assert success in other.answer(other.press(panel, button))["content"]
 
 
 def test_a_menu_that_could_not_be_updated_gives_no_withdrawn_role(club):
