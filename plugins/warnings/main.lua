@@ -1,6 +1,7 @@
 local log = require("log")
 
 local MODERATE_MEMBERS = 1 << 40
+local IN_PROMPT = 1 -- Members choose a role with this flag in onboarding, so it gives no rank.
 local MAX_WARNINGS = 100 -- One page of storage.
 
 local function tell(interaction, text)
@@ -10,7 +11,7 @@ end
 local function rank(guild, user_id, member)
   if user_id == guild.owner_id then return math.huge end
   local positions, highest = {}, 0
-  for _, role in ipairs(guild.roles) do positions[role.id] = role.position end
+  for _, role in ipairs(guild.roles) do positions[role.id] = role.flags & IN_PROMPT == 0 and role.position end
   for _, id in ipairs(member and member.roles or {}) do highest = math.max(highest, positions[id] or 0) end
   return highest
 end

@@ -30,6 +30,17 @@ test("a moderator acts only on those below, and a long list fits into a message"
   t.contains(run(t, ada, "warnings", ada), "older.")
 end)
 
+test("a role from onboarding gives no rank", function(t)
+  local guild, ada, bob = "/guilds/" .. t.guild_id, t.join("Ada"), t.join("Bob")
+  local tea, moderator = t.role("Tea", { permissions = "0" }), t.role("Moderator", { permissions = tostring(1 << 40) })
+  local prompt = { title = "Which?", options = { { title = "Tea", role_ids = { tea } } } }
+  t.owner:put(guild .. "/onboarding", { enabled = true, prompts = { prompt } })
+  t.owner:put(guild .. "/members/" .. ada.id .. "/roles/" .. moderator)
+  t.owner:put(guild .. "/members/" .. bob.id .. "/roles/" .. tea)
+  t.enable({ notify = false })
+  t.contains(run(t, ada, "warn", bob, { reason = "Spam" }), "1 in all")
+end)
+
 test("the log has moderators' actions, without channels or messages", function(t)
   local log, ada = t.channel("log"), t.join("Ada")
   t.enable({ channel = log })
