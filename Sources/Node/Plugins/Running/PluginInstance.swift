@@ -211,8 +211,8 @@ final class PluginInstance {
     private func handle(_ work: PluginWork, in context: PluginContext) async throws {
         let handler = PluginHandler(of: self)
         let failure = await handler.run(work, in: context)
-        // One member's flood of commands makes every answer late, and must not pause the plugin for all.
-        if failure?.kind != .error || !handler.answeredTooLate { failures.record(failure?.kind, at: .now) }
+        // A member must not pause the plugin for all, by a flood of commands or by using them in a category.
+        if failure?.kind != .error || !handler.couldNotAnswer { failures.record(failure?.kind, at: .now) }
         guard let failure else { return Self.succeeded.increment() }
         Counter(label: "flux_plugin_handlers_total", dimensions: [("outcome", "\(failure.kind)")]).increment()
         guard !isStopped else { return }

@@ -69,6 +69,17 @@ def test_a_member_who_keeps_clicking_is_refused_and_others_are_not(club):
         assert success in other.answer(other.press(panel, button))["content"]
 
 
+@pytest.mark.long
+def test_commands_in_a_channel_without_messages_pause_nothing(club):
+    plugin = Plugin(club.owner, club.guild, "levels").enable()
+    user = plugin.invoker(club.member, make_channel(club, type=15))
+    for _ in range(11):
+        user.run("rank")
+    until(lambda: plugin.state()["error_count"] >= 11)
+    user.channel = club.channel
+    assert "level 0" in user.answer(user.run("rank"))["content"]
+
+
 def test_a_menu_that_could_not_be_updated_gives_no_withdrawn_role(club):
     old, new = role(club), role(club)
     plugin = Plugin(club.owner, club.guild, "role-menus").enable(menus=[{"channel": club.channel, "roles": [{"role": old}]}])

@@ -5,6 +5,8 @@ import FluxCore
 final class PluginHandler {
     private static var runningFetches = 0
     private static let outage = HandlerFailure(kind: .interrupted, message: "The server was unavailable for a moment.")
+    /// The refusals of an answer that are the plugin's fault. The first is that of an invalid body.
+    private static let invalidAnswerCodes = [50035, APIError.emptyMessage.code, APIError.interactionAnswered.code]
 
     private let instance: PluginInstance
     private let plugin: LoadedPlugin
@@ -13,8 +15,8 @@ final class PluginHandler {
     private var fetches = 0
     /// Whether it has waited for the node. It is then not its fault if its time ends.
     private var wasDelayed = false
-    /// Whether its interaction expired before the answer.
-    private(set) var answeredTooLate = false
+    /// Whether its interaction expired before the answer, or its channel takes no message.
+    private(set) var couldNotAnswer = false
     /// Once set, every call fails and this is the outcome, so `pcall` cannot hide it.
     private var failure: HandlerFailure?
 
@@ -100,7 +102,9 @@ final class PluginHandler {
             if response.status == 503 { wasDelayed = true }
             guard let delay = response.retryAfter, .now + delay < deadline - .seconds(1) else {
                 if wasDelayed, [429, 503].contains(response.status) { throw Self.outage }
-                if response.body["code"]?.intValue == APIError.unknownInteraction.code { answeredTooLate = true }
+                if request.path.hasPrefix("/interactions/"), let code = response.body["code"]?.intValue {
+                    couldNotAnswer = !Self.invalidAnswerCodes.contains(code)
+                }
                 return ["status": JSON(response.status), "body": response.body]
             }
             try await Task.sleep(for: delay)
