@@ -125,6 +125,8 @@ def test_data_goes_with_the_account_and_with_the_guild(cluster, club, keeper, ex
     sql(cluster, f"UPDATE plugin_data SET value = '\"for moderators\"' WHERE user_id = {club.member.id} AND key = 'score'")
     assert "for moderators" not in json.dumps(club.member.get(archive_of(club.member)))
     folder = export()
+    sql(cluster, f"INSERT INTO plugin_logs (guild_id, plugin_id, level, message) SELECT guild_id, plugin_id, 'error', 'GET /users/{club.member.id}' "
+                 f"FROM guild_plugins WHERE guild_id = {club.guild}")
     club.member.post("/users/@me/delete", {"password": club.member.password})
     until(lambda: not in_plugin_tables(cluster, club.member.id))
     assert in_plugin_tables(cluster, theirs)
