@@ -148,6 +148,7 @@ struct PluginChangeTests {
     @Test mutating func consentChangesOnlyTheUpdatesPermissions() throws {
         manifest = try Self.manifest(adding: "KICK_MEMBERS")
         person.permissions.insert(.kickMembers)
+        person.channels[open] = person.permissions
         guild.roles[botRole]?.permissions.remove(.sendMessages)
         #expect(refusal() == "consent PLUGIN_CONSENT_REQUIRED")
         #expect(refusal(.init(consent: stored.consent.digest)) == "consent PLUGIN_CONSENT_REQUIRED")
