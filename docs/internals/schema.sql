@@ -138,6 +138,7 @@ CREATE INDEX applications_owner ON applications USING btree (owner_id, id);
 CREATE TRIGGER pictures_of_changed AFTER UPDATE ON applications FOR EACH ROW WHEN (old.icon IS DISTINCT FROM new.icon) EXECUTE FUNCTION follow_pictures('icon');
 CREATE TRIGGER pictures_of_new AFTER INSERT ON applications FOR EACH ROW WHEN (new.icon IS NOT NULL) EXECUTE FUNCTION follow_pictures('icon');
 CREATE TRIGGER pictures_of_removed AFTER DELETE ON applications FOR EACH ROW WHEN (old.icon IS NOT NULL) EXECUTE FUNCTION follow_pictures('icon');
+CREATE TRIGGER plugin_data_of_deleted AFTER DELETE ON applications FOR EACH ROW EXECUTE FUNCTION forget_plugin_data();
 CREATE TRIGGER restrictions_of_deleted AFTER DELETE ON applications FOR EACH ROW EXECUTE FUNCTION forget_restrictions();
 CREATE TRIGGER resumable_uploads_of_deleted AFTER DELETE ON applications FOR EACH ROW EXECUTE FUNCTION forget_resumable_uploads();
 
@@ -601,6 +602,29 @@ CREATE INDEX guild_events_due ON guild_events USING btree (due) WHERE due IS NOT
 CREATE INDEX guild_events_image ON guild_events USING btree (image) WHERE image IS NOT NULL;
 CREATE TRIGGER pictures AFTER INSERT OR DELETE OR UPDATE OF image ON guild_events FOR EACH ROW EXECUTE FUNCTION follow_pictures('image');
 
+-- guild deletion: purge("guild_id")
+-- export: guild
+CREATE TABLE guild_plugins (
+    guild_id bigint NOT NULL,
+    plugin_id text COLLATE "C" NOT NULL,
+    bot_id bigint,
+    enabled boolean NOT NULL DEFAULT false,
+    paused boolean NOT NULL DEFAULT false,
+    settings json NOT NULL DEFAULT '{}'::json,
+    consent json NOT NULL DEFAULT '{}'::json,
+    revision bigint NOT NULL DEFAULT 0,
+    run bigint NOT NULL DEFAULT 0,
+    running boolean NOT NULL DEFAULT false,
+    configured text NOT NULL DEFAULT ''::text,
+    notified text NOT NULL DEFAULT ''::text,
+    claims bigint[] NOT NULL DEFAULT '{}'::bigint[],
+    CONSTRAINT guild_plugins_bot_id_fkey FOREIGN KEY (bot_id) REFERENCES applications(id) ON DELETE SET NULL,
+    CONSTRAINT guild_plugins_bot_id_key UNIQUE (bot_id),
+    CONSTRAINT guild_plugins_guild_id_fkey FOREIGN KEY (guild_id) REFERENCES guilds(id) ON DELETE CASCADE,
+    CONSTRAINT guild_plugins_pkey PRIMARY KEY (guild_id, plugin_id)
+);
+CREATE TRIGGER bot_of_deleted AFTER DELETE ON guild_plugins FOR EACH ROW EXECUTE FUNCTION forget_plugin_bot();
+
 -- guild deletion: expire
 -- account deletion: expire
 -- export: omitted
@@ -764,6 +788,7 @@ CREATE TABLE imported_authors (
 CREATE INDEX imported_authors_claimant ON imported_authors USING btree (claimed_by, guild_id) WHERE claimed_by IS NOT NULL;
 CREATE INDEX imported_authors_claimed ON imported_authors USING btree (guild_id) WHERE claimed_by IS NOT NULL;
 CREATE INDEX imported_authors_moving ON imported_authors USING btree (guild_id) WHERE is_moving;
+CREATE TRIGGER plugin_data_of_claimed AFTER UPDATE OF granted ON imported_authors FOR EACH ROW WHEN ((old.granted IS NULL) <> (new.granted IS NULL)) EXECUTE FUNCTION queue_plugin_claim();
 
 -- guild deletion: purge("guild_id")
 -- export: omitted
@@ -990,6 +1015,8 @@ CREATE INDEX members_user ON members USING btree (user_id, guild_id);
 CREATE TRIGGER lost_nickname AFTER DELETE ON members FOR EACH ROW WHEN (old.nick IS NOT NULL) EXECUTE FUNCTION note_lost_nickname();
 CREATE TRIGGER pictures_of_changed AFTER UPDATE ON members FOR EACH ROW WHEN (old.avatar IS DISTINCT FROM new.avatar OR old.banner IS DISTINCT FROM new.banner) EXECUTE FUNCTION follow_pictures('avatar', 'banner');
 CREATE TRIGGER pictures_of_removed AFTER DELETE ON members FOR EACH ROW WHEN (COALESCE(old.avatar, old.banner) IS NOT NULL) EXECUTE FUNCTION follow_pictures('avatar', 'banner');
+CREATE TRIGGER plugin_joins_of_accepted AFTER UPDATE OF pending ON members FOR EACH ROW WHEN (old.pending AND NOT new.pending AND has_plugins(new.guild_id)) EXECUTE FUNCTION queue_plugin_joins();
+CREATE TRIGGER plugin_joins_of_new AFTER INSERT ON members FOR EACH ROW WHEN (NOT new.pending AND new.joined_at > (now() - '00:10:00'::interval) AND has_plugins(new.guild_id)) EXECUTE FUNCTION queue_plugin_joins();
 CREATE TRIGGER public_pages_of_changed AFTER UPDATE OF nick ON members FOR EACH ROW WHEN (old.nick IS DISTINCT FROM new.nick AND has_publication(old.guild_id)) EXECUTE FUNCTION outdate_pages_of_row('user_id');
 CREATE TRIGGER public_pages_of_new AFTER INSERT ON members FOR EACH ROW WHEN (has_publication(new.guild_id)) EXECUTE FUNCTION outdate_pages_of_row('user_id');
 CREATE TRIGGER public_pages_of_removed AFTER DELETE ON members FOR EACH ROW WHEN (has_publication(old.guild_id)) EXECUTE FUNCTION outdate_pages_of_row('user_id');
@@ -1387,6 +1414,81 @@ CREATE TABLE performed_commands (
     CONSTRAINT performed_commands_pkey PRIMARY KEY (target_key, idempotency_key)
 );
 CREATE INDEX performed_commands_by_time ON performed_commands USING btree (performed_at);
+
+-- guild deletion: purge("guild_id")
+-- account deletion: trigger("forget_plugin_data")
+-- export: guild
+CREATE TABLE plugin_data (
+    guild_id bigint NOT NULL,
+    plugin_id text COLLATE "C" NOT NULL,
+    user_id bigint NOT NULL DEFAULT 0,
+    key text COLLATE "C" NOT NULL,
+    value json NOT NULL,
+    number double precision,
+    former_user bigint,
+    former_value json,
+    CONSTRAINT plugin_data_guild_id_plugin_id_fkey FOREIGN KEY (guild_id, plugin_id) REFERENCES guild_plugins(guild_id, plugin_id) ON DELETE CASCADE,
+    CONSTRAINT plugin_data_pkey PRIMARY KEY (guild_id, plugin_id, user_id, key)
+);
+CREATE INDEX plugin_data_claimed ON plugin_data USING btree (former_user) WHERE former_user IS NOT NULL;
+CREATE INDEX plugin_data_ranking ON plugin_data USING btree (guild_id, plugin_id, key, number DESC, user_id) WHERE number IS NOT NULL AND user_id <> 0;
+CREATE INDEX plugin_data_user ON plugin_data USING btree (user_id) WHERE user_id <> 0;
+
+-- guild deletion: cascade
+-- account deletion: cascade
+-- export: omitted
+CREATE TABLE plugin_joins (
+    guild_id bigint NOT NULL,
+    plugin_id text COLLATE "C" NOT NULL,
+    id bigint NOT NULL GENERATED BY DEFAULT AS IDENTITY,
+    user_id bigint NOT NULL,
+    CONSTRAINT plugin_joins_guild_id_plugin_id_fkey FOREIGN KEY (guild_id, plugin_id) REFERENCES guild_plugins(guild_id, plugin_id) ON DELETE CASCADE,
+    CONSTRAINT plugin_joins_guild_id_user_id_fkey FOREIGN KEY (guild_id, user_id) REFERENCES members(guild_id, user_id) ON DELETE CASCADE,
+    CONSTRAINT plugin_joins_pkey PRIMARY KEY (guild_id, plugin_id, id)
+);
+CREATE INDEX plugin_joins_member ON plugin_joins USING btree (guild_id, user_id);
+
+-- guild deletion: purge("guild_id")
+-- account deletion: expire
+-- export: omitted
+CREATE TABLE plugin_logs (
+    guild_id bigint NOT NULL,
+    plugin_id text COLLATE "C" NOT NULL,
+    id bigint NOT NULL GENERATED BY DEFAULT AS IDENTITY,
+    "time" timestamp with time zone NOT NULL DEFAULT now(),
+    level text NOT NULL,
+    message text NOT NULL,
+    count integer NOT NULL DEFAULT 1,
+    CONSTRAINT plugin_logs_guild_id_plugin_id_fkey FOREIGN KEY (guild_id, plugin_id) REFERENCES guild_plugins(guild_id, plugin_id) ON DELETE CASCADE,
+    CONSTRAINT plugin_logs_pkey PRIMARY KEY (guild_id, plugin_id, id)
+);
+
+-- guild deletion: purge("guild_id")
+-- account deletion: trigger("forget_plugin_data")
+-- export: guild
+CREATE TABLE plugin_timers (
+    guild_id bigint NOT NULL,
+    plugin_id text COLLATE "C" NOT NULL,
+    name text COLLATE "C" NOT NULL,
+    key text COLLATE "C" NOT NULL DEFAULT ''::text,
+    user_id bigint NOT NULL DEFAULT 0,
+    due timestamp with time zone NOT NULL,
+    every integer,
+    data json,
+    former_user bigint,
+    CONSTRAINT plugin_timers_guild_id_plugin_id_fkey FOREIGN KEY (guild_id, plugin_id) REFERENCES guild_plugins(guild_id, plugin_id) ON DELETE CASCADE,
+    CONSTRAINT plugin_timers_pkey PRIMARY KEY (guild_id, plugin_id, name, key)
+);
+CREATE INDEX plugin_timers_due ON plugin_timers USING btree (due);
+CREATE INDEX plugin_timers_user ON plugin_timers USING btree (user_id) WHERE user_id <> 0;
+
+-- export: omitted
+CREATE TABLE plugins (
+    id text COLLATE "C" NOT NULL,
+    digest text NOT NULL,
+    files json NOT NULL,
+    CONSTRAINT plugins_pkey PRIMARY KEY (id)
+);
 
 -- guild deletion: purge("channel_id")
 -- account deletion: keep("they belong to a guild or a conversation")
@@ -2159,6 +2261,7 @@ CREATE TRIGGER oauth_grants_of_deleted AFTER UPDATE OF username ON users FOR EAC
 CREATE TRIGGER origin_of_deleted AFTER UPDATE OF username ON users FOR EACH ROW WHEN (is_deleted_person(new.is_bot, new.username)) EXECUTE FUNCTION forget_origin();
 CREATE TRIGGER passkeys_of_unprotected AFTER UPDATE OF mfa_enabled ON users FOR EACH ROW WHEN (NOT new.mfa_enabled) EXECUTE FUNCTION forget_passkeys();
 CREATE TRIGGER pictures_of_changed AFTER UPDATE ON users FOR EACH ROW WHEN (old.avatar IS DISTINCT FROM new.avatar OR old.banner IS DISTINCT FROM new.banner) EXECUTE FUNCTION follow_pictures('avatar', 'banner');
+CREATE TRIGGER plugin_data_of_deleted AFTER UPDATE OF username ON users FOR EACH ROW WHEN (is_deleted_person(new.is_bot, new.username)) EXECUTE FUNCTION forget_plugin_data();
 CREATE TRIGGER public_pages AFTER UPDATE ON users FOR EACH ROW WHEN (old.username IS DISTINCT FROM new.username OR old.global_name IS DISTINCT FROM new.global_name) EXECUTE FUNCTION outdate_pages_of_row('id');
 CREATE TRIGGER remotes_of_deleted AFTER UPDATE OF username ON users FOR EACH ROW WHEN (is_deleted_person(new.is_bot, new.username)) EXECUTE FUNCTION forget_remotes();
 CREATE TRIGGER restrictions_of_deleted AFTER UPDATE OF username ON users FOR EACH ROW WHEN (is_deleted_person(new.is_bot, new.username)) EXECUTE FUNCTION forget_restrictions();
@@ -2268,6 +2371,27 @@ UNION ALL
     scheduled_uploads.filename,
     true AS is_scheduled
    FROM scheduled_uploads;
+
+CREATE VIEW enabled_plugins AS
+ SELECT p.guild_id,
+    p.plugin_id,
+    p.bot_id,
+    p.enabled,
+    p.paused,
+    p.settings,
+    p.consent,
+    p.revision,
+    p.run,
+    p.running,
+    p.configured,
+    p.notified,
+    p.claims
+   FROM guild_plugins p
+  WHERE (p.enabled AND (EXISTS ( SELECT
+           FROM members m
+          WHERE ((m.guild_id = p.guild_id) AND (m.user_id = p.bot_id)))) AND (EXISTS ( SELECT
+           FROM guilds g
+          WHERE ((g.id = p.guild_id) AND (g.deleted_at IS NULL)))));
 
 CREATE VIEW file_peers AS
  SELECT own.node,
@@ -2390,6 +2514,22 @@ BEGIN
         JOIN imported_authors a ON a.guild_id = guild AND a.user_id = target.author AND a.is_moving
         WHERE m.channel_id = channel AND m.id BETWEEN low AND high AND m.kind = 19);
     IF changed <> '{}' THEN PERFORM outdate_search(channel, changed); END IF;
+END $function$;
+
+CREATE OR REPLACE FUNCTION apply_plugin_claims(guild bigint, plugin text)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+    authors bigint[];
+BEGIN
+    SELECT claims INTO authors FROM guild_plugins WHERE guild_id = guild AND plugin_id = plugin FOR NO KEY UPDATE;
+    PERFORM move_plugin_data(guild, plugin, author, receiver) FROM (
+        SELECT a.user_id, u.id FROM imported_authors a
+        JOIN users u ON u.id = CASE WHEN a.granted IS NULL THEN a.user_id ELSE a.claimed_by END
+        WHERE a.guild_id = guild AND a.user_id = ANY (authors) AND NOT is_deleted_person(u.is_bot, u.username) FOR SHARE OF u
+    ) moves (author, receiver);
+    UPDATE guild_plugins SET claims = '{}' WHERE guild_id = guild AND plugin_id = plugin;
 END $function$;
 
 CREATE OR REPLACE FUNCTION begin_upload(file text, place text)
@@ -2875,6 +3015,30 @@ BEGIN
     RETURN NULL;
 END $function$;
 
+CREATE OR REPLACE FUNCTION forget_plugin_bot()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    DELETE FROM bot_tokens WHERE bot_id = OLD.bot_id;
+    DELETE FROM applications WHERE id = OLD.bot_id;
+    RETURN NULL;
+END $function$;
+
+CREATE OR REPLACE FUNCTION forget_plugin_data()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    DELETE FROM plugin_data WHERE user_id = OLD.id AND user_id <> 0;
+    DELETE FROM plugin_data d USING imported_authors a
+    WHERE a.claimed_by = OLD.id AND (d.guild_id, d.user_id) = (a.guild_id, a.user_id) AND d.user_id <> 0;
+    DELETE FROM plugin_timers t USING imported_authors a
+    WHERE a.claimed_by = OLD.id AND (t.guild_id, t.user_id) = (a.guild_id, a.user_id) AND t.user_id <> 0;
+    DELETE FROM plugin_timers WHERE user_id = OLD.id AND user_id <> 0;
+    RETURN NULL;
+END $function$;
+
 CREATE OR REPLACE FUNCTION forget_poll()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -2956,6 +3120,15 @@ BEGIN
     WHERE user_id = NEW.user_id AND own_blocks
         AND other_id = ANY ((SELECT recipients FROM channels WHERE id = NEW.channel_id)::bigint[]);
     RETURN NEW;
+END $function$;
+
+CREATE OR REPLACE FUNCTION has_plugins(guild bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+    RETURN EXISTS (SELECT FROM guild_plugins WHERE guild_id = guild);
 END $function$;
 
 CREATE OR REPLACE FUNCTION has_publication(guild bigint)
@@ -3146,6 +3319,39 @@ BEGIN
     RETURN QUERY SELECT m.* FROM unnest(ids) AS wanted, LATERAL (
         SELECT * FROM messages WHERE channel_id = channel AND id = wanted AND id BETWEEN lowest AND highest LIMIT 1) m
     WHERE m.deleted_seq IS NULL;
+END $function$;
+
+CREATE OR REPLACE FUNCTION move_plugin_data(guild bigint, plugin text, author bigint, receiver bigint)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+    held plugin_data;
+BEGIN
+    FOR held IN SELECT * FROM plugin_data WHERE guild_id = guild AND plugin_id = plugin
+        AND (user_id = author OR former_user = author) AND user_id <> receiver
+    LOOP
+        -- A value that came by another claim stays.
+        INSERT INTO plugin_data AS d (guild_id, plugin_id, user_id, key, value, number, former_user)
+        VALUES (guild, plugin, receiver, held.key, held.value, held.number, nullif(author, receiver))
+        ON CONFLICT (guild_id, plugin_id, user_id, key) DO UPDATE
+        SET value = held.value, number = held.number, former_user = excluded.former_user,
+            former_value = CASE WHEN receiver <> author THEN d.value END
+        WHERE d.former_user IS NULL;
+        CONTINUE WHEN NOT FOUND;
+        DELETE FROM plugin_data WHERE (guild_id, plugin_id, user_id, key) = (guild, plugin, held.user_id, held.key);
+        CONTINUE WHEN held.former_value IS NULL;
+        INSERT INTO plugin_data (guild_id, plugin_id, user_id, key, value, number)
+        VALUES (guild, plugin, held.user_id, held.key, held.former_value,
+            (CASE json_typeof(held.former_value) WHEN 'number' THEN held.former_value::text END)::float8);
+    END LOOP;
+
+    -- A timer's handler learns of its member only from the key or the data.
+    UPDATE plugin_timers t
+    SET user_id = receiver, former_user = nullif(author, receiver), data = replace(data::text, user_id::text, receiver::text)::json,
+        key = coalesce((SELECT moved FROM replace(t.key, t.user_id::text, receiver::text) moved WHERE NOT EXISTS (
+            SELECT FROM plugin_timers WHERE (guild_id, plugin_id, name, key) = (guild, plugin, t.name, moved))), key)
+    WHERE guild_id = guild AND plugin_id = plugin AND author IN (user_id, former_user) AND user_id <> receiver;
 END $function$;
 
 CREATE OR REPLACE FUNCTION note_bridged_message()
@@ -3464,6 +3670,40 @@ BEGIN
         SELECT id, parent_id FROM channels WHERE id = ANY (ARRAY(SELECT DISTINCT channel_id FROM added));
     ELSE
         INSERT INTO search_queue (channel_id, parent_id) SELECT id, parent_id FROM channels;
+    END IF;
+    RETURN NULL;
+END $function$;
+
+CREATE OR REPLACE FUNCTION queue_plugin_claim()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    UPDATE guild_plugins SET claims = claims || NEW.user_id, revision = revision + running::integer
+    WHERE guild_id = NEW.guild_id AND plugin_id IN (
+        SELECT plugin_id FROM plugin_data
+        WHERE guild_id = NEW.guild_id AND (user_id = NEW.user_id AND user_id <> 0 OR former_user = NEW.user_id)
+        UNION SELECT plugin_id FROM plugin_timers WHERE guild_id = NEW.guild_id AND NEW.user_id IN (user_id, former_user));
+    PERFORM apply_plugin_claims(guild_id, plugin_id) FROM guild_plugins
+    WHERE guild_id = NEW.guild_id AND claims <> '{}' AND NOT running;
+    RETURN NULL;
+END $function$;
+
+CREATE OR REPLACE FUNCTION queue_plugin_joins()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+    own text := (SELECT plugin_id FROM guild_plugins WHERE bot_id = NEW.user_id);
+BEGIN
+    IF own IS NOT NULL THEN
+        -- A plugin that is turned on again does not continue with the joins of its former time.
+        DELETE FROM plugin_joins WHERE guild_id = NEW.guild_id AND plugin_id = own;
+    ELSE
+        -- The lock keeps a plugin's deletion from failing the join.
+        INSERT INTO plugin_joins (guild_id, plugin_id, user_id)
+        SELECT guild_id, plugin_id, NEW.user_id FROM enabled_plugins
+        WHERE guild_id = NEW.guild_id AND NOT paused AND consent::jsonb -> 'events' ? 'GUILD_MEMBER_ADD' FOR KEY SHARE;
     END IF;
     RETURN NULL;
 END $function$;

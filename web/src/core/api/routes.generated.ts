@@ -32,6 +32,9 @@ export interface Routes {
   "DELETE /admin/messages": { query: { older_than_seconds?: number; before?: Snowflake; guild_id?: Snowflake; channel_id?: Snowflake; user?: string; include_pinned?: boolean; cursor?: string }; response: { deleted: number; cursor: string | null } };
   "GET /admin/messages": { query: { older_than_seconds?: number; before?: Snowflake; guild_id?: Snowflake; channel_id?: Snowflake; user?: string; include_pinned?: boolean; cursor?: string }; response: { count: number; direct_count: number; exact: boolean; before: Snowflake } };
   "GET /admin/online": { query: { before?: Snowflake; limit?: number }; response: { users: Array<(Account) & ({ nodes: string[] })>; silent_nodes: string[] } };
+  "GET /admin/plugins": { response: { plugins: ServerPlugin[] } };
+  "DELETE /admin/plugins/{}": { response: { id: string } };
+  "PUT /admin/plugins/{}": { body: { files: Record<string, string> }; response: ServerPlugin };
   "GET /admin/quarantine": { query: { before?: Snowflake; limit?: number }; response: { files: Array<{ id: Snowflake; filename: string | null; username: string | null; reason: string; created_at: string }> } };
   "DELETE /admin/quarantine/{}": { response: { quarantined: boolean } };
   "PUT /admin/quarantine/{}": { body: { reason?: string }; response: { quarantined: boolean } };
@@ -253,6 +256,10 @@ export interface Routes {
   "PUT /guilds/{}/onboarding-responses": { body: { onboarding_responses?: Snowflake[] }; response: { guild_id: Snowflake; user_id: Snowflake; onboarding_responses: Snowflake[] } };
   "POST /guilds/{}/permissions/preview": { body: { role?: { id: Snowflake; permissions: Permissions }; deleted_role_id?: Snowflake; channel?: { id: Snowflake; permission_overwrites: Overwrite[] }; moves?: Array<{ id: Snowflake; parent_id?: Snowflake | null; lock_permissions?: boolean }> }; response: { gained: number; lost: number; channels: Array<{ id: Snowflake; gained: number; lost: number; lost_by_me: boolean }> } };
   "POST /guilds/{}/permissions/view-as": { body: { role_ids?: Snowflake[] }; response: { permissions: Permissions; channels: Array<{ id: Snowflake; permissions: Permissions; thread_permissions: Permissions }> } };
+  "GET /guilds/{}/plugins": { response: GuildPlugin[] };
+  "DELETE /guilds/{}/plugins/{}": { response: undefined };
+  "PATCH /guilds/{}/plugins/{}": { body: { enabled?: boolean; settings?: object; consent?: string }; response: GuildPlugin };
+  "GET /guilds/{}/plugins/{}/log": { query: { after?: Snowflake }; response: PluginLogEntry[] };
   "GET /guilds/{}/preview": { response: GuildPreview };
   "GET /guilds/{}/proof": { response: { guild: { id: Snowflake; name: string; icon: ImageHash }; sign_in_url: string } };
   "POST /guilds/{}/proof": { body: { access_token: string }; response: { code: string } };
@@ -274,6 +281,7 @@ export interface Routes {
   "DELETE /guilds/{}/roles/{}": { response: undefined };
   "GET /guilds/{}/roles/{}": { response: Role };
   "PATCH /guilds/{}/roles/{}": { body: RoleEdit; response: Role };
+  "GET /guilds/{}/roles/{}/member-ids": { response: Snowflake[] };
   "GET /guilds/{}/safety": { response: Safety };
   "PATCH /guilds/{}/safety": { body: NewMemberLimits; response: Safety };
   "GET /guilds/{}/scheduled-events": { query: { with_user_count?: boolean }; response: ScheduledEvent[] };
@@ -469,6 +477,7 @@ export type Guild = model.Guild;
 export type GuildBrief = { id: Snowflake; name: string; icon: ImageHash; banner: ImageHash; features: string[]; approximate_member_count?: number; approximate_presence_count?: number };
 export type GuildEmoji = { id: Snowflake; name: string; animated: boolean; available: boolean; roles: Snowflake[]; user?: User };
 export type GuildOptions = { description?: string | null; afk_channel_id?: Snowflake | null; afk_timeout?: number; verification_level?: number; default_message_notifications?: number; explicit_content_filter?: number; system_channel_id?: Snowflake | null; system_channel_flags?: number; rules_channel_id?: Snowflake | null; public_updates_channel_id?: Snowflake | null; preferred_locale?: string };
+export type GuildPlugin = (Plugin) & (PluginGrant) & ({ enabled: boolean; status: "off" | "on" | "paused" | "needs_consent"; manageable: boolean; settings: object; consent: string; added: PluginGrant; bot_id: Snowflake | null; error_count: number });
 export type GuildPreview = { id: Snowflake; name: string; icon: ImageHash; splash: ImageHash; description: string | null; features: string[]; emojis: GuildEmoji[]; stickers: Sticker[]; approximate_member_count: number; approximate_presence_count: number };
 export type GuildSettings = (Notifications) & ({ suppress_everyone?: boolean | null; channel_overrides?: Array<(Notifications) & ({ channel_id: Snowflake })> | null });
 export type GuildSummary = (GuildBrief) & ({ owner: boolean; permissions: Permissions });
@@ -517,6 +526,10 @@ export type Passkey = { id: Snowflake; name: string; passwordless: boolean; crea
 export type PasskeyOptions = object;
 export type Permissions = string;
 export type PersonalToken = { id: Snowflake; name: string; created_at: string; last_used_at: string | null; access?: "read" | "chat" | "moderate" | null; expires_at?: string | null };
+export type Plugin = { id: string; name: string; version: string; description: string; bundled: boolean; commands: Array<{ name: string; description: string }>; fields: PluginField[] };
+export type PluginField = { key: string; type: "text" | "number" | "switch" | "choice" | "channel" | "role" | "emoji" | "list"; label: string; help?: string; required: boolean; default?: string | number | boolean | Array<string | number | boolean | object>; max_length?: number; multiline?: boolean; min?: number; max?: number; choices?: Array<{ value: string; label: string }>; channel_types?: number[]; max_items?: number; of?: "text" | "number" | "switch" | "choice" | "channel" | "role" | "emoji" | "list"; fields?: PluginField[] };
+export type PluginGrant = { permissions: Permissions; events: string[]; hosts: string[] };
+export type PluginLogEntry = { id: Snowflake; time: string; level: "info" | "error"; message: string; count: number };
 export type Poll = { question: { text: string }; answers: PollAnswer[]; expiry: string | null; allow_multiselect: boolean; layout_type: number; results?: { is_finalized: boolean; answer_counts: Array<{ id: number; count: number; me_voted: boolean }> } };
 export type PollAnswer = { answer_id?: number; poll_media: { text: string; emoji?: Emoji } };
 export type PostList = (ThreadList) & ({ first_messages: Message[]; total_results: number; doing_deep_historical_index?: boolean });
@@ -547,6 +560,7 @@ export type ScreeningField = { field_type: "TERMS" | "TEXT_INPUT" | "PARAGRAPH" 
 export type SearchResults = { total_results: number; exact_total: boolean; messages: Array<Message[]>; doing_deep_historical_index: boolean; threads: Channel[]; members: ThreadMember[] };
 export type SecondFactorNeeded = { mfa: boolean; totp: boolean; passkey: boolean; backup: boolean; ticket: string };
 export type ServerNotice = { id: Snowflake; text: string; created_at: string };
+export type ServerPlugin = (Plugin) & (PluginGrant) & ({ replaces_bundled: boolean; digest: string; guild_count: number });
 export type Session = { user: OwnUser; expires_in: number; token?: string; refresh_token?: string };
 export type Settings = { theme?: string | null; locale?: string | null; status?: string | null; custom_status?: { text?: string | null; emoji_name?: string | null; emoji_id?: Snowflake | null; expires_at?: string | null } | null; restricted_guilds?: Snowflake[] | null; default_guilds_restricted?: boolean | null; friend_source_flags?: object | null; read_receipts?: boolean | null };
 export type SlackAttachment = { fallback?: string; color?: string; pretext?: string; author_name?: string; author_link?: string; author_icon?: string; title?: string; title_link?: string; text?: string; fields?: Array<{ title?: string; value?: string; short?: boolean }>; image_url?: string; thumb_url?: string; footer?: string; footer_icon?: string; ts?: number };
