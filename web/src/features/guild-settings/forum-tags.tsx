@@ -12,7 +12,7 @@ import { reorder, useSortable } from "../../ui/sortable";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { EmojiGlyph } from "../emoji/glyph";
-import { EmojiPopover } from "../emoji/popover";
+import { EmojiSelect } from "../emoji/select";
 
 interface TagsFieldProps {
   guild: Id;
@@ -137,36 +137,14 @@ interface EmojiFieldProps {
 
 /** One emoji, or none. */
 export function EmojiField({ label, hint, guild, emoji, onChange }: EmojiFieldProps) {
-  const t = useStrings(forumSettingsStrings);
   const key = useValue(() => emojiKey(emoji, client.store.guilds.get(guild)), [emoji, guild]);
-  const [at, setAt] = useState<Element>();
   return (
-    <fieldset className="field">
-      <legend>{label}</legend>
-      <div className="start-line">
-        <Button
-          kind="plain"
-          aria-expanded={at !== undefined}
-          onClick={(event) => setAt(at ? undefined : event.currentTarget)}
-        >
-          {key ? <EmojiGlyph emoji={key} /> : <Icon name="emoji" />}
-          {t.selectEmoji}
-        </Button>
-        {key && (
-          <Button kind="quiet" onClick={() => onChange(null)}>
-            {t.removeEmoji}
-          </Button>
-        )}
-      </div>
-      {hint && <small>{hint}</small>}
-      {at && (
-        <EmojiPopover
-          at={at}
-          guild={guild}
-          onPick={(picked) => onChange(forumEmoji(picked))}
-          onClose={() => setAt(undefined)}
-        />
-      )}
-    </fieldset>
+    <EmojiSelect
+      label={label}
+      hint={hint}
+      guild={guild}
+      value={key ?? ""}
+      onChange={(picked) => onChange(picked ? forumEmoji(picked) : null)}
+    />
   );
 }

@@ -2,6 +2,7 @@ import { newMemberSettingsStrings } from "strings/newMemberSettings";
 import type { Id } from "../../../core/model/types";
 import { Field, RadioGroup, Select, Switch, TextField } from "../../../ui/field";
 import { UnsavedBar, useFormEdits } from "../../../ui/form-edits";
+import { ListEditor } from "../../../ui/list-editor";
 import { useStrings } from "../../../ui/strings";
 import { toast } from "../../../ui/toast";
 import { useValue } from "../../../ui/value";
@@ -9,7 +10,6 @@ import { Loaded } from "../parts";
 import { isOn, useScreening } from "../queries";
 import { ScreeningForm } from "../screening-form";
 import type { FormField, Screening } from "../types";
-import { ListEditor } from "./editors";
 import { PreviewButton } from "./preview";
 import { save } from "./saving";
 

@@ -1,75 +1,16 @@
-import { type ReactNode, useState } from "react";
+import { useState } from "react";
+import { listEditorStrings } from "strings/listEditor";
 import { newMemberSettingsStrings } from "strings/newMemberSettings";
 import { ChannelType, type Id } from "../../../core/model/types";
 import { client } from "../../../core/start";
 import { Button, IconButton } from "../../../ui/button";
 import { Select } from "../../../ui/field";
+import { Chips } from "../../../ui/list-editor";
 import { useStrings } from "../../../ui/strings";
 import { useValue } from "../../../ui/value";
 import { EmojiPopover } from "../../emoji/popover";
 import { Decoration } from "../parts";
 import type { OptionalEmoji } from "../types";
-
-interface ListEditorProps<T> {
-  items: readonly T[];
-  limit: number;
-  /** The title of the item with this number, from 1. */
-  nameOf(number: number): string;
-  addLabel: string;
-  create(): T;
-  onChange(items: T[]): void;
-  children(item: T, change: (item: T) => void, name: string): ReactNode;
-  /** Each item is a single field, labelled by its name. */
-  isFlat?: boolean;
-}
-
-/** A list whose items can be added, changed, moved up and removed. */
-export function ListEditor<T>({
-  items,
-  limit,
-  nameOf,
-  addLabel,
-  create,
-  onChange,
-  children,
-  isFlat,
-}: ListEditorProps<T>) {
-  const t = useStrings(newMemberSettingsStrings);
-  const replace = (index: number, count: number, ...by: T[]) =>
-    onChange([...items.slice(0, index), ...by, ...items.slice(index + count)]);
-  return (
-    <div className="list-editor">
-      {items.map((item, index) => {
-        const name = nameOf(index + 1);
-        const raise = () => replace(index - 1, 2, item, ...items.slice(index - 1, index));
-        const fields = children(item, (changed) => replace(index, 1, changed), name);
-        const tools = (
-          <div key="tools" className="list-editor-tools">
-            <IconButton icon="up" label={t.moveUp(name)} disabled={index === 0} onClick={raise} />
-            <IconButton icon="delete" label={t.remove(name)} onClick={() => replace(index, 1)} />
-          </div>
-        );
-        return isFlat ? (
-          <div key={name} className="list-editor-row">
-            {fields}
-            {tools}
-          </div>
-        ) : (
-          <fieldset key={name} className="list-editor-card">
-            <legend>{name}</legend>
-            {tools}
-            {fields}
-          </fieldset>
-        );
-      })}
-      {items.length < limit && (
-        <Button kind="plain" icon="add" onClick={() => onChange([...items, create()])}>
-          {addLabel}
-        </Button>
-      )}
-    </div>
-  );
-}
 
 interface Choice {
   value: Id;
@@ -94,7 +35,7 @@ interface MultiSelectProps {
 export function MultiSelect({ label, hint, choices, chosen, onChange }: MultiSelectProps) {
   const t = useStrings(newMemberSettingsStrings);
   return (
-    <div className="multi-select">
+    <div>
       <Select
         label={label}
         hint={hint}
@@ -102,23 +43,11 @@ export function MultiSelect({ label, hint, choices, chosen, onChange }: MultiSel
         options={[{ value: "", label: t.add }, ...choices.filter(({ value }) => !chosen.includes(value))]}
         onChange={(id) => id && onChange([...chosen, id])}
       />
-      {chosen.length > 0 && (
-        <ul>
-          {chosen.map((id) => {
-            const name = choices.find(({ value }) => value === id)?.label ?? id;
-            return (
-              <li key={id}>
-                <bdi>{name}</bdi>
-                <IconButton
-                  icon="close"
-                  label={t.remove(name)}
-                  onClick={() => onChange(chosen.filter((one) => one !== id))}
-                />
-              </li>
-            );
-          })}
-        </ul>
-      )}
+      <Chips
+        values={chosen}
+        nameOf={(id) => choices.find(({ value }) => value === id)?.label ?? id}
+        onChange={onChange}
+      />
     </div>
   );
 }
@@ -133,6 +62,7 @@ interface EmojiFieldProps {
 
 export function EmojiField({ guild, emoji, onChange }: EmojiFieldProps) {
   const t = useStrings(newMemberSettingsStrings);
+  const { remove } = useStrings(listEditorStrings);
   const [at, setAt] = useState<Element>();
   const pick = (picked: string) => {
     const [, name = picked, id = null] = /(\w+):(\d+)$/.exec(picked) ?? [];
@@ -145,7 +75,7 @@ export function EmojiField({ guild, emoji, onChange }: EmojiFieldProps) {
         <Decoration emoji={emoji} />
         {t.emoji}
       </Button>
-      {emoji.name && <IconButton icon="close" label={t.remove(t.emoji)} onClick={() => onChange(noEmoji)} />}
+      {emoji.name && <IconButton icon="close" label={remove(t.emoji)} onClick={() => onChange(noEmoji)} />}
       {at && <EmojiPopover at={at} guild={guild} onPick={pick} onClose={() => setAt(undefined)} />}
     </div>
   );

@@ -3,12 +3,13 @@ import type { Id } from "../../../core/model/types";
 import { client } from "../../../core/start";
 import { Field, Switch } from "../../../ui/field";
 import { UnsavedBar, useFormEdits } from "../../../ui/form-edits";
+import { ListEditor } from "../../../ui/list-editor";
 import { useStrings } from "../../../ui/strings";
 import { useValue } from "../../../ui/value";
 import { Loaded } from "../parts";
 import { useOnboarding } from "../queries";
 import type { Onboarding, Option, Prompt } from "../types";
-import { EmojiField, ListEditor, MultiSelect, noEmoji, useChannelChoices } from "./editors";
+import { EmojiField, MultiSelect, noEmoji, useChannelChoices } from "./editors";
 import { PreviewButton, PromptsPreview } from "./preview";
 import { save } from "./saving";
 

@@ -2,13 +2,14 @@ import { newMemberSettingsStrings } from "strings/newMemberSettings";
 import type { Id } from "../../../core/model/types";
 import { Field, Select, Switch, TextField } from "../../../ui/field";
 import { UnsavedBar, useFormEdits } from "../../../ui/form-edits";
+import { ListEditor } from "../../../ui/list-editor";
 import { useStrings } from "../../../ui/strings";
 import { useValue } from "../../../ui/value";
 import { Loaded } from "../parts";
 import { isOn, useWelcomeScreen } from "../queries";
 import type { WelcomeScreen } from "../types";
 import { Welcome } from "../welcome";
-import { EmojiField, ListEditor, useChannelChoices } from "./editors";
+import { EmojiField, useChannelChoices } from "./editors";
 import { PreviewButton } from "./preview";
 import { save } from "./saving";
 
