@@ -117,6 +117,19 @@ def test_a_kick_says_that_the_call_has_ended(two):
     expect(panel(ben)).to_have_count(0)
 
 
+def test_leaving_the_community_ends_its_call_without_a_notice(two):
+    ada, ben = two
+    guild = gather(ada, ben)["guild_id"]
+    join(ben)
+    ben.page.locator(f".rail a[href*='{guild}']").click(button="right")
+    ben.page.get_by_role("menuitem", name="Leave").click()
+    ben.page.get_by_role("dialog").get_by_role("button", name="Leave").click()
+    expect(ben.page.locator(f".rail a[href*='{guild}']")).to_have_count(0)
+    expect(panel(ben)).to_have_count(0)
+    # `expect` would wait until the toast has gone by itself.
+    assert ben.page.get_by_text("You were disconnected").count() == 0
+
+
 def test_a_call_and_its_stream_outlast_a_restart(people, request):
     server = serve(os.environ["FLUX"], 1)
     request.addfinalizer(server.stop)

@@ -135,6 +135,8 @@ export interface Events extends GatewayEvents {
   CHANNEL_PRESSED: Channel;
   /** A channel whose earlier events were missed. */
   CHANNEL_WATCHED: Id;
+  /** A guild that the person is about to leave or delete. */
+  GUILD_LEAVING: Id;
   /** A message in an open channel. */
   JUMP_PRESSED: OfChannel<{ id: Id }>;
   LOGGED_OUT: undefined;

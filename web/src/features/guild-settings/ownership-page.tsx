@@ -1,5 +1,6 @@
 import { useEffect, useState } from "react";
 import { guildSettingsStrings } from "strings/guildSettings";
+import { emit } from "../../core/event-bus";
 import { foldText } from "../../core/i18n/fold";
 import { searchMembers } from "../../core/member-search";
 import type { Guild, Id } from "../../core/model/types";
@@ -93,6 +94,7 @@ function DeleteGuild({ guild, onClose }: { guild: Guild; onClose(): void }) {
   const remove = async () => {
     if (!isSure) return;
     const isDone = await tryOrToast(t.notDeleted, async () => {
+      emit("GUILD_LEAVING", guild.id);
       await client.api.delete(`/guilds/${guild.id}`);
       client.applyOptimistic("GUILD_DELETE", { id: guild.id });
     });

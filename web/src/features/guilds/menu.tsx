@@ -1,6 +1,7 @@
 import { folderStrings } from "strings/folder";
 import { guildStrings } from "strings/guild";
 import { markRead, saveGuildSettings } from "../../core/actions";
+import { emit } from "../../core/event-bus";
 import { Permission } from "../../core/model/permissions";
 import type { Guild, Id } from "../../core/model/types";
 import { showOverlay } from "../../core/overlays";
@@ -114,6 +115,7 @@ function LeaveGuild({ guild, onClose }: { guild: Guild; onClose(): void }) {
   const t = useStrings(guildStrings);
   const leaveNow = () =>
     tryOrToast(t.notLeft, async () => {
+      emit("GUILD_LEAVING", guild.id);
       await client.api.delete(`/users/@me/guilds/${guild.id}`);
       client.applyOptimistic("GUILD_DELETE", { id: guild.id });
     });

@@ -314,6 +314,8 @@ subscribe({
   READY: () => dispatch({ type: "gateway", isNew: true }),
   RESUMED: () => dispatch({ type: "gateway", isNew: false }),
   LOGGED_OUT: leave,
+  // The server's events would look like a kick.
+  GUILD_LEAVING: (guild) => guild === membership.session?.guild && leave(),
   CHANNEL_DELETE: (d: Channel) => d.id === membership.session?.channel && dispatch({ type: "removed" }),
   GUILD_DELETE: (d: { id: Id; unavailable?: boolean }) =>
     d.id === membership.session?.guild && !d.unavailable && dispatch({ type: "removed" }),
