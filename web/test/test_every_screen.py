@@ -52,6 +52,7 @@ def furnish(nia) -> dict[str, str]:
     bot = call("POST", "/applications", {"name": "Ranger"})["id"]
     call("POST", f"/oauth2/authorize?client_id={bot}&scope=bot", {"guild_id": guild})
     call("PUT", f"/applications/{bot}/commands", COMMANDS)
+    call("PATCH", f"{api}/plugins/greeting", {"enabled": True, "settings": {"channel": channels[0]}})
     start = (datetime.now(UTC) + timedelta(days=2)).isoformat()
     event = {"name": "Winter talk", "entity_type": 2, "channel_id": channels[2], "privacy_level": 2, "scheduled_start_time": start}
     thread = call("POST", f"{text}/threads", {"name": "Ropes", "type": 11})["id"]
@@ -120,6 +121,7 @@ def test_every_screen(demo, people, size):
     assert not tour.faults, "\n".join(tour.faults)
     # Nothing above names these: the tour has found them.
     assert only or {"/channels/ID/settings/roles/ID > Permissions", "/admin/guilds/ID", "/settings/security > Set up"} <= set(tour.screens)
+    assert only or {"/channels/ID/settings/plugins/greeting > Welcome channel", "/admin/plugins"} <= set(tour.screens)
 
 
 def test_the_tour_finds_planted_faults(chromium):

@@ -47,6 +47,7 @@ export interface GatewayEvents {
   GUILD_CREATE: GuildCreate;
   GUILD_DELETE: { id: Id; unavailable?: boolean };
   GUILD_EMOJIS_UPDATE: OfGuild<{ emojis: GuildEmoji[] }>;
+  GUILD_INTEGRATIONS_UPDATE: OfGuild;
   GUILD_JOIN_REQUEST_CREATE: OfGuild;
   GUILD_JOIN_REQUEST_DELETE: OfGuild;
   GUILD_JOIN_REQUEST_UPDATE: OfGuild;

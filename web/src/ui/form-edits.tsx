@@ -77,12 +77,13 @@ interface UnsavedBarProps {
   edit: FormEdits<object>;
   /** Answers whether it worked; then the changes are forgotten. */
   onSave: () => Promise<boolean>;
+  saveLabel?: string | undefined;
   /** What saving would do. */
   children?: ReactNode;
 }
 
 /** The bar that saves or discards a form's changes. */
-export function UnsavedBar({ edit, onSave, children }: UnsavedBarProps) {
+export function UnsavedBar({ edit, onSave, saveLabel, children }: UnsavedBarProps) {
   const t = useStrings(editStrings);
   // The bar goes away with the changes, so the focus returns to where it came from.
   const previous = useRef<HTMLElement | null>(null);
@@ -105,7 +106,7 @@ export function UnsavedBar({ edit, onSave, children }: UnsavedBarProps) {
       <Button kind="plain" onClick={edit.undo}>
         {t.undo}
       </Button>
-      <Button onClick={save}>{t.save}</Button>
+      <Button onClick={save}>{saveLabel ?? t.save}</Button>
     </section>
   );
 }

@@ -5,6 +5,7 @@ import { Link } from "../../ui/link";
 import { SettingsLayout } from "../../ui/settings-layout";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
+import { useContributions } from "../slots/slots";
 import { AccountPage } from "./account-page";
 import { AccountsPage } from "./accounts-page";
 import { AddressesPage } from "./addresses-page";
@@ -23,6 +24,7 @@ export function Administration({ address, home }: { address: string; home: strin
   const t = useStrings(adminStrings);
   const registrations = useStrings(registrationsStrings);
   const isRefused = useValue(() => serverStatus().data?.administrator === false, []);
+  const contributed = useContributions("administration", {});
   const [, page, id] = address.match(/^\/admin\/(\w+)(?:\/(\d+))?/) ?? [];
   if (isRefused) {
     return (
@@ -71,6 +73,7 @@ export function Administration({ address, home }: { address: string; home: strin
             },
             { id: "bulk", label: t.bulk, icon: "shield", view: () => <BulkPage /> },
             { id: "addresses", label: t.addresses, icon: "lock", view: () => <AddressesPage /> },
+            ...contributed,
             { id: "settings", label: t.settings, icon: "settings", view: () => <SettingsPage /> },
           ],
         },

@@ -25,7 +25,7 @@ const order = {
   moderation: ["safety", "reports", "filters", "bans", "audit"],
   joining: ["invites", "access", "applications", "onboarding", "welcome"],
   expressions: ["emoji", "stickers", "soundboard"],
-  apps: ["integrations", "webhooks", "commands"],
+  apps: ["plugins", "integrations", "webhooks", "commands"],
 };
 const listed = Object.values(order).flat();
 

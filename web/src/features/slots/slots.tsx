@@ -85,6 +85,7 @@ interface Lists {
   "person-menu": [{ user: Id; guild: Id | undefined }, MenuItems[number]];
   "own-menu": [object, MenuItems[number]];
   settings: [{ item: string | undefined }, PageDefinition | false];
+  administration: [object, PageDefinition];
   "guild-settings": [{ guild: Id; item: string | undefined }, PageDefinition | false];
 }
 
