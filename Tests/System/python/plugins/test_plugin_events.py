@@ -59,7 +59,7 @@ def test_a_join_counts_when_the_rules_are_accepted(cluster, club, person):
     waiting, accepting = person(), person()
     for one in waiting, accepting:
         club.owner.invite(one, club.channel)
-    accepting.put(f"/guilds/{club.guild}/requests/@me", {"form_fields": [{"response": True}]})
+    accepting.put(f"/guilds/{club.guild}/requests/@me", {"form_fields": [{**RULES, "response": True}]})
     assert until(plugin.log) == [club.guild + accepting.id]
 
 
