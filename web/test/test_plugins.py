@@ -201,7 +201,7 @@ def test_a_plugin_is_installed_paused_updated_and_removed(server, people, tmp_pa
     switch(page, "Loud").check()
     page.get_by_label("Mood").select_option("Calm")
     page.get_by_role("group", name="Badge").get_by_role("button").click()
-    page.get_by_role("dialog").get_by_text("😀").first.click()
+    page.get_by_role("tabpanel").get_by_text("😀").first.click()
     for word in ("rope", "axe"):
         press(page, "Add to Words")
         page.get_by_role("textbox", name="Words").last.fill(word)

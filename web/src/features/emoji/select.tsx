@@ -20,25 +20,27 @@ export function EmojiSelect({ label, hint, error, guild, value, onChange }: Emoj
   const t = useStrings(emojiSelectStrings);
   const [at, setAt] = useState<Element>();
   return (
-    <fieldset className={error ? "field bad" : "field"}>
-      <legend>{label}</legend>
-      <div className="start-line">
-        <Button
-          kind="plain"
-          aria-expanded={at !== undefined}
-          onClick={(event) => setAt(at ? undefined : event.currentTarget)}
-        >
-          {value ? <EmojiGlyph emoji={value} /> : <Icon name="emoji" />}
-          {t.selectEmoji}
-        </Button>
-        {value && (
-          <Button kind="quiet" onClick={() => onChange("")}>
-            {t.removeEmoji}
+    <>
+      <fieldset className={error ? "field bad" : "field"}>
+        <legend>{label}</legend>
+        <div className="start-line">
+          <Button
+            kind="plain"
+            aria-expanded={at !== undefined}
+            onClick={(event) => setAt(at ? undefined : event.currentTarget)}
+          >
+            {value ? <EmojiGlyph emoji={value} /> : <Icon name="emoji" />}
+            {t.selectEmoji}
           </Button>
-        )}
-      </div>
-      {error ? <small role="alert">{error}</small> : hint && <small>{hint}</small>}
+          {value && (
+            <Button kind="quiet" onClick={() => onChange("")}>
+              {t.removeEmoji}
+            </Button>
+          )}
+        </div>
+        {error ? <small role="alert">{error}</small> : hint && <small>{hint}</small>}
+      </fieldset>
       {at && <EmojiPopover at={at} guild={guild} onPick={onChange} onClose={() => setAt(undefined)} />}
-    </fieldset>
+    </>
   );
 }
