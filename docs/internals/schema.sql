@@ -3036,6 +3036,7 @@ BEGIN
     DELETE FROM plugin_timers t USING imported_authors a
     WHERE a.claimed_by = OLD.id AND (t.guild_id, t.user_id) = (a.guild_id, a.user_id) AND t.user_id <> 0;
     DELETE FROM plugin_timers WHERE user_id = OLD.id AND user_id <> 0;
+    DELETE FROM plugin_logs WHERE strpos(message, OLD.id::text) > 0;
     RETURN NULL;
 END $function$;
 
