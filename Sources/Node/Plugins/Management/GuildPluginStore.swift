@@ -47,9 +47,8 @@ struct GuildPluginStore: Sendable {
     }
 
     /// The newest entries, the oldest first.
-    /// - Parameter whole: false for only those since the bot last joined.
-    func log(_ id: String, in guild: GuildID, after: Snowflake?, whole: Bool) async throws -> [JSON] {
-        let values: [SQLValue] = [.id(guild), .text(id), .id(after ?? Snowflake(0)), .bool(whole)]
+    func log(_ id: String, in guild: GuildID, after: Snowflake?) async throws -> [JSON] {
+        let values: [SQLValue] = [.id(guild), .text(id), .id(after ?? Snowflake(0))]
         return try await database.run(Statement(Self.log, values)).reversed().map { row -> JSON in
             let time = try row.timestamp("time")
             let fields: JSON = try [
@@ -129,9 +128,9 @@ struct GuildPluginStore: Sendable {
     private static let log = PreparedQuery(
         "guildPlugins.log",
         """
-        SELECT l.id, l.time, l.level, l.message, l.count FROM plugin_logs l JOIN guild_plugins p USING (guild_id, plugin_id)
-        WHERE \(isRow) AND l.id > $3 AND ($4 OR l.time >= \(joinedAt)) ORDER BY l.id DESC LIMIT 500
-        """, [.int8, .text, .int8, .bool])
+        SELECT p.id, p.time, p.level, p.message, p.count FROM plugin_logs p
+        WHERE \(isRow) AND p.id > $3 ORDER BY p.id DESC LIMIT 500
+        """, [.int8, .text, .int8])
 
     private static let guilds = PreparedQuery(
         "guildPlugins.guilds", "SELECT guild_id, bot_id FROM guild_plugins WHERE plugin_id = $1", [.text])

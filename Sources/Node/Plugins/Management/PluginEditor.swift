@@ -33,12 +33,10 @@ struct PluginEditor: Sendable {
     }
 
     func log() async throws -> JSON {
-        let rights = try await rights(code().manifest)
-        try rights.check()
-        // Nothing tells what the bot could see during an earlier membership.
-        let whole = rights.person.permissions.contains(.administrator)
+        // A line may quote a channel that the bot saw at the time, and only an administrator is sure to see them all.
+        try await services.access(of: userID, in: guildID).require(.administrator)
         let after = try request.query.snowflake("after")
-        return .array(try await store.log(rights.manifest.id, in: guildID, after: after, whole: whole))
+        return .array(try await store.log(code().manifest.id, in: guildID, after: after))
     }
 
     func change() async throws -> JSON {

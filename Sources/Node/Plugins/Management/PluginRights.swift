@@ -61,7 +61,7 @@ struct PluginRights: Sendable {
             hasRole: (stored.botRoles ?? []).contains, overwrites: channel.overwrites, isTimedOut: false)
     }
 
-    /// Throws 403/50013 unless the person may turn the plugin on, change it, and read its settings and log.
+    /// Throws 403/50013 unless the person may turn the plugin on, change it, and read its settings.
     func check() throws(APIError) {
         let lacking = botPermissions.intersection(.all).subtracting(person.permissions)
         guard lacking.isEmpty else {

@@ -74,7 +74,7 @@ E = G + "/scheduled-events/{event}"
 ENTRIES = [
     *at(GUILD, entry(f"GET {G}/plugins", STAFF)),
     *at(TEXT,
-        entry(f"GET {G}/plugins/{{plugin}}/log", STAFF | HISTORY),
+        entry(f"GET {G}/plugins/{{plugin}}/log", VIEW, by="owner"),
         entry(f"PATCH {G}/plugins/{{plugin}}", STAFF | HISTORY, {"settings": {}}),
         entry(f"DELETE {G}/plugins/{{plugin}}", STAFF | HISTORY)),
     *at(DM,

@@ -103,14 +103,15 @@ def test_a_moderator_stays_within_their_own_rights(club, plugin):
     promote(club, MANAGE_ROLES)
     assert mistake(theirs, settings={"channel": hidden}) == ("settings.channel", "CHANNEL_INVALID")
     assert mistake(theirs, settings={"roles": [high]}) == ("settings.roles.0", "PLUGIN_ROLE_TOO_HIGH")
-    theirs.enable(channel=club.channel, roles=[role(club)]).logged("configured 1")
+    theirs.enable(channel=club.channel, roles=[role(club)])
+    plugin.logged("configured 1")
 
     plugin.enable(channel=hidden).logged("configured 2")
     assert_out_of_reach()
     assert theirs.change(enabled=False)["status"] == "off"
     assert_out_of_reach()
     plugin.enable(channel=club.channel).logged("configured 3")
-    assert theirs.log() == ["configured 3"] and len(plugin.log()) == 3
+    assert club.member.refusal("GET", f"{theirs.path}/log") == DENIED and len(plugin.log()) == 3
 
 
 def test_deleted_choices_leave_the_settings(club, plugin):

@@ -3,6 +3,7 @@ import { pluginStrings } from "strings/plugin";
 import { ApiError } from "../../core/api/api";
 import { serverMessage } from "../../core/i18n/server-message";
 import { getStrings } from "../../core/i18n/strings";
+import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
@@ -12,6 +13,7 @@ import { Link } from "../../ui/link";
 import { focusable } from "../../ui/popover";
 import { useStrings } from "../../ui/strings";
 import { toast, tryOrToast } from "../../ui/toast";
+import { useValue } from "../../ui/value";
 import { Fields } from "./fields";
 import { GrantList } from "./grant";
 import { RecentErrors } from "./log";
@@ -42,6 +44,7 @@ export function PluginForm({ guild, plugin }: { guild: Id; plugin: Plugin }) {
   const values = formValues(plugin.fields, edit.value);
   const problems = findProblems(plugin.fields, values);
   const [refused, setRefused] = useState<{ values: Values; errors: Map<string, string> }>();
+  const readsLog = useValue(() => Boolean(client.store.permissions({ guild }) & Permission.administrator), [guild]);
   const page = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // At first that is the link at the top, and after a refusal the first wrong field.
@@ -108,7 +111,7 @@ export function PluginForm({ guild, plugin }: { guild: Id; plugin: Plugin }) {
               />
             </section>
           )}
-          {plugin.bot_id && <RecentErrors guild={guild} plugin={plugin.id} />}
+          {plugin.bot_id && readsLog && <RecentErrors guild={guild} plugin={plugin.id} />}
           <div className="start-line">
             <ConfirmButton
               icon="delete"
