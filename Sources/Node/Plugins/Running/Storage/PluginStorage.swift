@@ -69,9 +69,13 @@ final class PluginStorage {
     func value(of key: ValueKey) async throws -> StoredValue {
         let cacheKey = CacheKey(namespace: namespace, key: key)
         if let value = buffer[key] ?? Self.cache.find(cacheKey) { return value }
-        let (value, isCacheable) = try await store.value(of: key, in: run)
-        if isCacheable { Self.cache.insert(value, for: cacheKey) }
-        return value
+        // A write that commits during the query leaves the buffer, yet may be missing from the result.
+        let unwritten = buffer
+        let (values, isCacheable) = try await store.values(near: key, in: run)
+        for (key, value) in values where isCacheable {
+            Self.cache.insert(unwritten[key] ?? value, for: CacheKey(namespace: cacheKey.namespace, key: key))
+        }
+        return values[key] ?? StoredValue(column: nil)
     }
 
     func list(of userID: UserID, prefix: String, after: String?, limit: Int) async throws -> JSON {

@@ -22,15 +22,25 @@ extension PluginStore {
         try await !database.run(run.statement(Self.member, .id(userID))).isEmpty
     }
 
-    private static let value = query(
-        "value",
-        "SELECT (SELECT value FROM plugin_data WHERE \(ownRows) AND user_id = $3 AND key = $4), $3 = 0 OR EXISTS (\(member.sql))",
-        .int8, .text)
+    private static let values = query(
+        "values",
+        """
+        SELECT $4, (SELECT value FROM plugin_data WHERE \(ownRows) AND user_id = $3 AND key = $4), $3 = 0 OR EXISTS (\(member.sql))
+        UNION ALL SELECT key, value, false FROM (
+            SELECT key, value FROM plugin_data WHERE \(ownRows) AND user_id = $3 AND $3 <> 0 ORDER BY key LIMIT 8) others
+        WHERE octet_length(value::text) <= 200
+        """, .int8, .text)
 
-    /// The value of somebody who is no member is not cacheable, because no event would tell of their account's deletion.
-    func value(of key: ValueKey, in run: PluginRun) async throws -> (StoredValue, isCacheable: Bool) {
-        let row = try await database.run(run.statement(Self.value, .id(key.userID), .text(key.name)))[0]
-        return (StoredValue(column: try row.optionalJSON(0)), try row.bool(1))
+    /// A value, and a few small ones of the same member, because a handler often reads several.
+    ///
+    /// Those of somebody who is no member are not cacheable, because no event would tell of their account's deletion.
+    func values(near key: ValueKey, in run: PluginRun) async throws -> ([ValueKey: StoredValue], isCacheable: Bool) {
+        let rows = try await database.run(run.statement(Self.values, .id(key.userID), .text(key.name)))
+        var values: [ValueKey: StoredValue] = [:]
+        for row in rows {
+            values[ValueKey(userID: key.userID, name: try row.text(0))] = StoredValue(column: try row.optionalJSON(1))
+        }
+        return (values, try rows.contains { try $0.bool(2) })
     }
 
     /// The keys with a prefix follow each other, so the limit can come before the filter.
