@@ -138,7 +138,13 @@ def test_the_form_keeps_its_changes_and_follows_those_of_others(server, people):
     expect(page.locator(".bad")).to_have_count(0)
 
     press(page, "Add to Roles")
+    # Enter without a search must not take the first role, which is the highest.
+    select(page, "Role").press("Enter")
+    page.get_by_role("dialog").get_by_role("searchbox").press("Enter")
+    expect(select(page, "Role")).to_have_text("Select…")
+    page.keyboard.press("Escape")
     choose(page, "Role", "Staff")
+    expect(page.locator(".plugin-warning")).to_contain_text("“Staff” has moderator permissions.")
     press(page, "Save and turn on")
     expect(select(page, "Role")).to_have_accessible_description("Choose a role below your highest role.")
     look(ben, "plugin-menus")

@@ -8,10 +8,12 @@ import { ListEditor } from "../../ui/list-editor";
 import { useStrings } from "../../ui/strings";
 import { EmojiSelect } from "../emoji/select";
 import { PickedField, PickedList } from "./picked-field";
+import { RoleWarning } from "./role-warning";
 import { isPicked, itemSetting, newItem, parseNumber, type Setting, type Value, type Values } from "./values";
 
 interface Form {
   guild: Id;
+  givesRoles: boolean;
   errorAt(path: string): string | undefined;
 }
 
@@ -54,6 +56,8 @@ function SettingField(props: SettingProps) {
   const { type, required } = setting;
   const label = required || setting.default !== undefined ? setting.label : t.optional(setting.label);
   const field = { label, hint: setting.help, error: errorAt(path), onChange };
+  const given = props.givesRoles && (setting.of ?? type) === "role" ? ([value].flat() as Id[]) : [];
+  const warnings = [...new Set(given)].map((role) => <RoleWarning key={role} guild={guild} role={role} />);
   switch (type) {
     case "text": {
       const Input = setting.multiline ? TextField : Field;
@@ -84,17 +88,25 @@ function SettingField(props: SettingProps) {
       return <EmojiSelect {...field} guild={guild} value={value as string} />;
     case "channel":
     case "role":
-      return <PickedField {...field} guild={guild} setting={setting} value={value as string} />;
+      return (
+        <>
+          <PickedField {...field} guild={guild} setting={setting} value={value as string} />
+          {warnings}
+        </>
+      );
     case "list":
       if (!isPicked(setting.of)) return <ListField {...props} label={label} />;
       return (
-        <PickedList
-          {...field}
-          guild={guild}
-          setting={itemSetting(setting)}
-          value={value as string[]}
-          errorOf={(index) => errorAt(`${path}.${index}`)}
-        />
+        <>
+          <PickedList
+            {...field}
+            guild={guild}
+            setting={itemSetting(setting)}
+            value={value as string[]}
+            errorOf={(index) => errorAt(`${path}.${index}`)}
+          />
+          {warnings}
+        </>
       );
   }
 }

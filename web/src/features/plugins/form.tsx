@@ -103,6 +103,7 @@ export function PluginForm({ guild, plugin }: { guild: Id; plugin: Plugin }) {
               {!plugin.enabled && <p>{t.fillIn}</p>}
               <Fields
                 guild={guild}
+                givesRoles={Boolean(BigInt(plugin.permissions) & Permission.manageRoles)}
                 errorAt={errorAt}
                 prefix=""
                 settings={plugin.fields}

@@ -68,13 +68,13 @@ export function SearchSelect({
   );
 }
 
-/** The arrows move through the search field and its results, and Enter in the field takes the first. */
-function moveFocus(event: KeyboardEvent<HTMLElement>): void {
+/** The arrows move through the search field and its results, and Enter in the field takes the first match. */
+function moveFocus(event: KeyboardEvent<HTMLElement>, hasQuery: boolean): void {
   const stops = [...event.currentTarget.querySelectorAll<HTMLElement>("input, button")];
   const index = stops.indexOf(event.target as HTMLElement);
   if (event.key === "ArrowDown") stops[(index + 1) % stops.length]?.focus();
   else if (event.key === "ArrowUp") stops.at(index - 1)?.focus();
-  else if (event.key === "Enter" && index === 0) stops[1]?.click();
+  else if (event.key === "Enter" && index === 0 && hasQuery) stops[1]?.click();
   else return;
   event.preventDefault();
 }
@@ -101,7 +101,7 @@ function Options({ id, options, creation, onPick }: OptionsProps & { id: string 
   };
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: it handles the keys of the controls within
-    <div id={id} onKeyDown={moveFocus}>
+    <div id={id} onKeyDown={(event) => moveFocus(event, name !== "")}>
       <SearchField label={creation?.searchLabel ?? t.search} value={query} onChange={setQuery} />
       <ul ref={list}>
         {found.map(({ value, label, detail }, index) => (
