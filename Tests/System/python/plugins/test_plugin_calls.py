@@ -168,7 +168,8 @@ def test_a_runaway_is_stopped_while_all_else_goes_on(cluster, club, code):
     for text in "run", "walk":
         club.member.send(club.channel, text)
     until(lambda: len(echo.messages(club.channel)) == 2)
-    runaway.logged("then walk")
+    # Its limit is processor time, of which a worker gets little on a busy machine.
+    until(lambda: "then walk" in runaway.log(), seconds=180)
     assert len(runaway.log("error")) == 1 and runaway.log("info") == ["then walk"]
 
 
