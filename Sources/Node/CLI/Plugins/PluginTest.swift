@@ -17,7 +17,7 @@ final class PluginTest {
         """
         SELECT 1 FROM enabled_plugins p WHERE guild_id = $1::text::bigint AND NOT paused AND (configured NOT LIKE revision || ' %'
             OR EXISTS (SELECT FROM plugin_timers t WHERE t.guild_id = p.guild_id AND due <= now())
-            OR EXISTS (SELECT FROM plugin_joins j WHERE j.guild_id = p.guild_id))
+            OR EXISTS (SELECT FROM outbox) OR EXISTS (SELECT FROM plugin_joins j WHERE j.guild_id = p.guild_id))
         """, [.text]
     )
 
@@ -65,7 +65,12 @@ final class PluginTest {
             hasReadLog = true
             return try await node.call(.GET, path + "/log", token: ownerToken)
         case "serve": return .string(try await pages.serve(arguments.text("text"), at: arguments.text("path")))
-        case "is_settled": return .bool(try await node.database.run(Statement(Self.pending, [.text(guildID)])).isEmpty)
+        case "is_settled":
+            let hasStoredWork = try await !node.database.run(Statement(Self.pending, [.text(guildID)])).isEmpty
+            guard let id = scene["guild_id"]?.snowflakeValue, try await node.plugins?.flush(id) == true else {
+                return false
+            }
+            return .bool(!hasStoredWork)
         case "advance":
             try await node.database.run(Statement(Self.advance, [.text(guildID), .text(arguments.text("time"))]))
         case "sleep": try await Task.sleep(for: .milliseconds(min(arguments["milliseconds"]?.intValue ?? 0, 60_000)))

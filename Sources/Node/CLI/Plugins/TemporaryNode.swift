@@ -1,6 +1,7 @@
 import FluxAPI
 import FluxConfiguration
 import FluxCore
+import FluxPlugins
 import FluxRuntime
 import FluxStore
 import Foundation
@@ -18,6 +19,7 @@ struct TemporaryNode: Sendable {
     let url: String
     let admin: AdminClient
     let database: Database
+    let plugins: PluginHost?
     let http = OutgoingHTTP()
 
     /// Runs a node with these configuration keys for the time of `work`. Nil if a signal ended it first.
@@ -41,7 +43,9 @@ struct TemporaryNode: Sendable {
             return try await installation.withDatabase(
                 at: installation.runningDatabaseURL(installation.identity()) ?? ""
             ) {
-                try await work(TemporaryNode(configuration: configuration, url: url, admin: admin, database: $0))
+                try await work(
+                    TemporaryNode(
+                        configuration: configuration, url: url, admin: admin, database: $0, plugins: node.plugins))
             }
         }
         // SIGHUP means here that the terminal was closed.

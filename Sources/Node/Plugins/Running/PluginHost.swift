@@ -1,4 +1,5 @@
 import FluxAPI
+import FluxCluster
 import FluxCore
 import Metrics
 
@@ -52,6 +53,16 @@ package final class PluginHost {
             Task { try? await commit() }
             try? await Task.sleep(for: .milliseconds(50))
         }
+    }
+
+    /// Commits at once. Returns whether a guild's plugins had already handled their events and committed their changes.
+    package func flush(_ guildID: GuildID) async throws -> Bool {
+        // Their sessions live on this loop, and may not have passed an event on yet.
+        let mesh = services.system.mesh
+        await withCheckedContinuation { passed in mesh.post(to: mesh.index(of: Slot(of: guildID))) { passed.resume() } }
+        let wereIdle = instances.values.allSatisfy { $0.run.guildID != guildID || $0.isIdle }
+        try await commit()
+        return wereIdle
     }
 
     private func commit() async throws {

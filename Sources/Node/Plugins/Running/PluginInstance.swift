@@ -31,8 +31,9 @@ final class PluginInstance {
 
     /// Whether it may no longer act.
     var isStopped: Bool { storage.isFenced || deadline.map { $0 <= .now } ?? false }
-    /// Whether its last changes are committed, or never can be.
-    var hasEnded: Bool { deadline != nil && !isWorking && (storage.isFenced || storage.buffer.isCommitted) }
+    /// Whether no handler runs, and its changes are committed or never can be.
+    var isIdle: Bool { !isWorking && (storage.isFenced || storage.buffer.isCommitted) }
+    var hasEnded: Bool { deadline != nil && isIdle }
 
     init(_ row: EnabledPlugin, plugin: LoadedPlugin, guild: PluginGuild, services: PluginServices) {
         run = row.latestRun

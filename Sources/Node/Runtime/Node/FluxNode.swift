@@ -64,6 +64,9 @@ public final class FluxNode: Sendable {
         jobs = JobRunner(metrics: metrics, logger: logger)
     }
 
+    /// Nil unless the node is serving.
+    package var plugins: PluginHost? { serving.withLockedValue { $0?.edge.plugins } }
+
     /// Asks the node to stop in good order; ``run()`` returns when it has.
     @Sendable public func stop() {
         stopping.make()

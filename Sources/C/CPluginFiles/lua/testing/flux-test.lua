@@ -3,8 +3,6 @@ local call = require("flux.call")
 local new_person = require("flux-test-person")
 
 local POLL_MILLISECONDS = 50
--- A node saves what a handler has scheduled within a second.
-local SAVE_MILLISECONDS = 1200
 -- The other types are the system's, such as the notice that the bot has joined.
 local WRITTEN_TYPES = { [0] = true, [19] = true, [20] = true, [23] = true }
 
@@ -89,7 +87,6 @@ local function new_context(scene)
   end
 
   function t.advance(seconds)
-    call("sleep", { milliseconds = SAVE_MILLISECONDS })
     settle()
     call("advance", { time = ("%.3f seconds"):format(seconds) })
     settle()
