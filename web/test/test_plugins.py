@@ -210,7 +210,7 @@ def test_a_plugin_is_installed_paused_updated_and_removed(server, people, tmp_pa
     page.get_by_role("tabpanel").get_by_text("😀").first.click()
     for word in ("rope", "axe"):
         press(page, "Add to Words")
-        page.get_by_role("textbox", name="Words").last.fill(word)
+        page.keyboard.type(word)
     press(page, "Move Words, no. 2 up")
     choose(page, "Rooms", "general")
     expect(select(page, "Rooms")).to_be_disabled()

@@ -1,6 +1,8 @@
-import type { ReactNode } from "react";
+import { type ReactNode, useRef } from "react";
+import { flushSync } from "react-dom";
 import { listEditorStrings } from "strings/listEditor";
 import { Button, IconButton } from "./button";
+import { focusable } from "./popover";
 import { useStrings } from "./strings";
 
 interface ListEditorProps<T> {
@@ -30,8 +32,14 @@ export function ListEditor<T>({
   const t = useStrings(listEditorStrings);
   const replace = (index: number, count: number, ...by: T[]) =>
     onChange([...items.slice(0, index), ...by, ...items.slice(index + count)]);
+  const list = useRef<HTMLDivElement>(null);
+  const add = () => {
+    flushSync(() => onChange([...items, create()]));
+    const field = `:is(${focusable}):not(.list-editor-tools *)`;
+    list.current?.children[items.length]?.querySelector<HTMLElement>(field)?.focus();
+  };
   return (
-    <div className="list-editor">
+    <div className="list-editor" ref={list}>
       {items.map((item, index) => {
         const name = nameOf(index + 1);
         const raise = () => replace(index - 1, 2, item, ...items.slice(index - 1, index));
@@ -56,7 +64,7 @@ export function ListEditor<T>({
         );
       })}
       {items.length < limit && (
-        <Button kind="plain" icon="add" onClick={() => onChange([...items, create()])}>
+        <Button kind="plain" icon="add" onClick={add}>
           {addLabel}
         </Button>
       )}
