@@ -2,6 +2,7 @@
 
 Cost is the node's processor time, which a busy machine hardly changes. The node has a cap on its memory.
 """
+import functools
 import json
 import os
 import re
@@ -61,8 +62,14 @@ def document(own_node):
 
 
 @pytest.fixture(scope="module")
-def shared_world(own_node):
-    return World(own_node)
+def world_of_period(own_node):
+    return functools.cache(lambda period: World(own_node))
+
+
+@pytest.fixture
+def shared_world(world_of_period):
+    """A new one every ten minutes, because its tokens expire after 15."""
+    return world_of_period(time.monotonic() // 600)
 
 
 @pytest.fixture

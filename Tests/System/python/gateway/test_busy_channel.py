@@ -29,7 +29,11 @@ def test_every_send_is_answered_and_delivered_in_order(own_cluster):
     cluster = own_cluster(2)
     people = [json.loads(row) for row in Path(cluster.provision(ONLINE, 1, ONLINE)).read_text().splitlines()]
     channel = people[0]["channel_ids"][0]
-    sessions = [Client(cluster.nodes[index % 2].url, person["access_token"]).connect(lazy_members=True) for index, person in enumerate(people)]
+    sessions = []
+    for index, person in enumerate(people):
+        sessions.append(Client(cluster.nodes[index % 2].url, person["access_token"]).connect(lazy_members=True))
+        for session in sessions:
+            session.keep_alive()
     senders = sessions[:2]
     for number in range(SENDS):
         for name, sender in enumerate(senders):

@@ -119,11 +119,14 @@ class Gateway:
     def send(self, op, data):
         self.socket.send(json.dumps({"op": op, "d": data}))
 
-    def receive(self):
-        """The next payload."""
+    def keep_alive(self):
         if time.monotonic() - self.beaten > 10:
             self.beaten = time.monotonic()
             self.send(1, None)
+
+    def receive(self):
+        """The next payload."""
+        self.keep_alive()
         return json.loads(self.socket.recv(TIMEOUT))
 
     def expect(self, name, **fields):
