@@ -51,7 +51,7 @@ def three_nodes():
     cluster.stop()
 
 
-@pytest.mark.parametrize("fault", ["postgres", "stop", "kill", "freeze"])
+@pytest.mark.parametrize("fault", ["freeze", "postgres", "stop", "kill"])
 def test_everybody_gets_the_role_and_nobody_is_greeted_twice(three_nodes, fault):
     cluster, victim = three_nodes, three_nodes.nodes[2]
     if victim.process.poll() is not None:
