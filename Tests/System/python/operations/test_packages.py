@@ -256,7 +256,7 @@ def test_systemd_restarts_the_node_on_upgrade_and_stops_it_on_removal(root, home
     shutil.copy(next(NEW.glob("*.deb")), booted.path / "new.deb")
     shutil.copy(Path(__file__).with_name("under_systemd.sh"), booted.path)
     booted.run("sh", "-ec", """
-        apt-get satisfy -y --no-install-recommends "$(dpkg -f /new.deb Depends)" systemd-sysv tiny-initramfs linux-image-cloud-amd64
+        apt-get satisfy -y --no-install-recommends "$(dpkg -f /new.deb Depends)" systemd-sysv tiny-initramfs linux-image-cloud-amd64 curl jq procps
         rm /usr/sbin/policy-rc.d""")
     (booted.path / "etc/systemd/system/steps.service").write_text(
         "[Unit]\nSuccessAction=poweroff-immediate\nFailureAction=poweroff-immediate\n"

@@ -3,7 +3,7 @@ set -eux
 state() { systemctl show flux --value -p "$1"; }
 trap 'journalctl -u flux -o cat --no-pager -n 30' EXIT
 
-flux setup --yes --administrator ada
+flux setup --yes --administrator ada >/setup.txt
 former=$(state MainPID)
 # On all addresses, as behind a proxy. The node then has to ask for them.
 echo "voice: {listen: '0.0.0.0:7402'}" >>/etc/flux/node.yaml
@@ -22,6 +22,29 @@ cat /proc/net/tcp* | grep :1CEA
 
 : The unit lets a worker confine itself and check a plugin.
 flux plugin install /usr/share/doc/flux-chat/plugins/greeting
+
+: A plugin answers, also after the kernel has killed its worker for lack of memory.
+token=
+api() { curl -sS --fail-with-body -X "$1" "127.0.0.1:8080/api/v10$2" -H "Authorization: $token" ${3:+--json "$3"}; }
+eventually() { for _ in $(seq 120); do "$@" && return; sleep 1; done; false; }
+answers() {
+    asked=$(api POST "/channels/$channel/messages" '{"content": "ping"}' | jq -r .id)
+    eventually has_answer
+}
+has_answer() { api GET "/channels/$channel/messages?after=$asked" | grep -q pong; }
+password=$(grep -oP 'with the password \K\S+' /setup.txt)
+token=$(api POST /auth/login "{\"login\": \"ada\", \"password\": \"$password\", \"return_token\": true}" | jq -r .token)
+guild=$(api POST /guilds '{"name": "Club"}' | jq -r .id)
+channel=$(api POST "/guilds/$guild/channels" '{"name": "talk"}' | jq -r .id)
+api PATCH "/guilds/$guild/plugins/custom-commands" \
+    '{"enabled": true, "settings": {"commands": [{"trigger": "ping", "response": "pong"}]}}' >/dev/null
+eventually pgrep -x flux-plugin
+answers
+worker=$(pgrep -x flux-plugin)
+echo f >/proc/sysrq-trigger
+eventually [ ! -e "/proc/$worker" ]
+answers
+[ "$(state ActiveState) $(state NRestarts)" = "active 0" ]
 
 : A removal stops the node cleanly, and its Postgres.
 dpkg --remove flux-chat >/dev/null
