@@ -102,6 +102,9 @@ def test_quiet_elsewhere_and_repeated_after_a_failure(cluster, club, device):
     def call():
         return ada.send(club.channel, "@everyone")["id"]
 
+    def until_finished(push):
+        until(lambda: sql(cluster.database, f"SELECT 1 FROM pending_pushes WHERE {push} AND due IS NULL"))
+
     session = log_in_again(ben).connect()
     read = wait_for("held", call)
     wait_for("unwanted", lambda: ben.post(f"/channels/{club.channel}/messages/{read}/ack", {}))
@@ -113,10 +116,11 @@ def test_quiet_elsewhere_and_repeated_after_a_failure(cluster, club, device):
 
     ben.patch("/users/@me/settings", {"status": "dnd"})
     wait_for("unwanted", call)
+    # The outcome is counted before it is stored, and until then the next message would join this push.
+    until_finished(f"subject_id = {club.channel}")
     ben.patch("/users/@me/settings", {"status": "online"})
     ben.post("/auth/logout")
-    last = call()
-    until(lambda: sql(cluster.database, f"SELECT 1 FROM pending_pushes WHERE message_id = {last} AND due IS NULL").strip())
+    until_finished(f"message_id = {call()}")
     assert device.arrived.empty()
 
 
