@@ -29,11 +29,20 @@ import Testing
         await killer.close()
     }
 
-    @Test func readsAreRepeatedWhenTheirConnectionIsEnded() async throws {
+    @Test func aWriteInsideWithIsNotRepeated() {
+        let query = PreparedQuery("test.with", "WITH made AS (\(Self.insert.sql) RETURNING n) SELECT n FROM made")
+        #expect(!query.isRepeatable)
+    }
+
+    @Test(arguments: [
+        "SELECT 1 AS one FROM pg_sleep(0.05)", "WITH slow AS (SELECT FROM pg_sleep(0.05)) SELECT 1 FROM slow",
+        "(SELECT 1 FROM pg_sleep(0.05)) UNION (SELECT 2)",
+    ])
+    func readsAreRepeatedWhenTheirConnectionIsEnded(sql: String) async throws {
         let test = try await TestPostgres.shared.database()
         defer { test.drop() }
         let (database, killer) = (try test.open(connections: 2), try test.open(connections: 1))
-        let slow = PreparedQuery("test.slow", "SELECT 1 AS one FROM pg_sleep(0.05)")
+        let slow = PreparedQuery("test.slow", sql)
         let reading = Task {
             for _ in 0..<20 { _ = try await database.run(Statement(slow)) }
         }

@@ -18,19 +18,16 @@ public struct PreparedQuery: Sendable, Hashable {
     /// Whether its text changes or locks rows. What a function of the schema does is not seen here.
     let writes: Bool
 
-    /// A query named `name`. Unless `repeatable` says otherwise, a query that begins with SELECT may be repeated.
+    /// A query named `name`. Unless `repeatable` says otherwise, a SELECT may be repeated, also behind a WITH that writes nothing.
     public init(_ name: String, _ sql: String, _ parameterTypes: [SQLType] = [], repeatable: Bool? = nil) {
         self.name = name
         self.sql = sql
         self.parameterTypes = parameterTypes
-        self.isRepeatable = repeatable ?? PreparedQuery.beginsWithSelect(sql)
         // The pointer that strstr returns is only compared.
-        writes = ["INSERT", "UPDATE", "DELETE"].contains { (word: String) in strstr(sql, word) != nil }
-    }
-
-    private static func beginsWithSelect(_ sql: String) -> Bool {
-        let word = sql.drop { $0.isWhitespace }.prefix(6)
-        return word.lowercased() == "select"
+        let writes = ["INSERT", "UPDATE", "DELETE"].contains { (word: String) in strstr(sql, word) != nil }
+        self.writes = writes
+        let command = sql.drop { !$0.isLetter }.prefix(while: \.isLetter)
+        isRepeatable = repeatable ?? (command.uppercased() == "SELECT" || command == "WITH" && !writes)
     }
 
     public static func == (left: PreparedQuery, right: PreparedQuery) -> Bool {

@@ -180,7 +180,7 @@ package struct PostSearch: Sendable {
                 FROM search_posts JOIN words ON title @@ word WHERE post_id = c.id) shared
             WHERE (count >= 2 OR count * 2 >= cardinality($1)) AND EXISTS (SELECT FROM posts WHERE id = c.id)
             ORDER BY score DESC, size, c.id DESC LIMIT \(similarLimit))
-        """, [.textArray, .text], repeatable: true)
+        """, [.textArray, .text])
 
     private static let indexQuery = PreparedQuery(
         "postSearch.index",

@@ -89,7 +89,7 @@ struct DeletedRows: Sendable {
             WITH RECURSIVE walk (id) AS (
                 SELECT $1 UNION ALL SELECT (SELECT min(\(column)) FROM \(table) WHERE \(column) > walk.id) FROM walk WHERE id IS NOT NULL)
             SELECT id FROM walk WHERE id > $1 LIMIT 1000
-            """, [.int8], repeatable: true)
+            """, [.int8])
     }
 
     private static func removal(_ name: String, from table: String, where condition: String) -> PreparedQuery {

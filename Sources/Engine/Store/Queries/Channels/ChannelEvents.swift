@@ -125,6 +125,6 @@ public struct ChannelEvents: Sendable {
                 SELECT * FROM messages WHERE entry.kind IS NULL AND channel_id = $1 AND id = entry.message_id AND id >= $7
                 LIMIT 1) m ON true
             ORDER BY entry.seq
-            """, [.int8, .int8, .int8, .int4, .int4, .int8, .int8], repeatable: true)
+            """, [.int8, .int8, .int8, .int4, .int4, .int8, .int8])
     }
 }

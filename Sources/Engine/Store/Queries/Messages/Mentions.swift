@@ -82,6 +82,6 @@ public struct Mentions: Sendable {
             CROSS JOIN unindexed_mentions(c.id, own.targets, $6) m
             WHERE \(Backfill.mentions.position) IS NOT NULL AND \(isListed)
             ORDER BY 2 DESC LIMIT $8
-            """, ReadableChannels.types + [.int8, .int8, .int8, .int4, .bool, .bool, .int8Array], repeatable: true)
+            """, ReadableChannels.types + [.int8, .int8, .int8, .int4, .bool, .bool, .int8Array])
     }
 }

@@ -50,7 +50,7 @@ enum PageQueries {
                 FROM totals),
             shown AS NOT MATERIALIZED (SELECT *, false AS is_quote FROM page UNION ALL SELECT *, true FROM quotes)
             \(UnionRows.sql(pageParts, typedBy: tables))
-            """, [.int8, .int8, .int4, .int8, .int8, .int4, .int8Array], repeatable: true)
+            """, [.int8, .int8, .int4, .int8, .int8, .int4, .int8Array])
     }
 
     static let pageParts: [UnionRows.Part] = [
@@ -75,7 +75,7 @@ enum PageQueries {
         WITH shown AS (SELECT *, true AS is_quote FROM messages_by_id($1, nullif($2, '{}'))),
         summary AS (SELECT \(size) <= $4 AS fits FROM shown)
         \(UnionRows.sql(quoteParts, typedBy: "shown m, users u, summary s"))
-        """, [.int8, .int8Array, .int8Array, .int8], repeatable: true)
+        """, [.int8, .int8Array, .int8Array, .int8])
 
     static let quoteParts: [UnionRows.Part] = [
         messages, users("ARRAY(\(named)) || $3"), .init(columns: ["s.fits"], source: "FROM summary s"),
