@@ -16,9 +16,9 @@ final class PluginTest {
         "plugin_test.pending",
         """
         SELECT 1 FROM enabled_plugins p WHERE guild_id = $1::text::bigint AND NOT paused AND (configured NOT LIKE revision || ' %'
-            OR EXISTS (SELECT FROM plugin_timers t WHERE t.guild_id = p.guild_id AND due <= now())
+            OR EXISTS (SELECT FROM plugin_timers t WHERE t.guild_id = p.guild_id AND due <= $2)
             OR EXISTS (SELECT FROM outbox) OR EXISTS (SELECT FROM plugin_joins j WHERE j.guild_id = p.guild_id))
-        """, [.text]
+        """, [.text, .timestamptz]
     )
 
     /// What the test starts with.
@@ -31,6 +31,8 @@ final class PluginTest {
     private let guildID: String
     private let path: String
     private let pages = TestPages()
+    /// When the present wait for the handlers began. Later timers do not count, because a plugin may always have another.
+    private var timerCutoff: Timestamp?
     /// By the person's token.
     private var sessions: [String: (client: GatewayClient, events: NIOLockedValueBox<[JSON]>)] = [:]
 
@@ -65,12 +67,7 @@ final class PluginTest {
             hasReadLog = true
             return try await node.call(.GET, path + "/log", token: ownerToken)
         case "serve": return .string(try await pages.serve(arguments.text("text"), at: arguments.text("path")))
-        case "is_settled":
-            let hasStoredWork = try await !node.database.run(Statement(Self.pending, [.text(guildID)])).isEmpty
-            guard let id = scene["guild_id"]?.snowflakeValue, try await node.plugins?.flush(id) == true else {
-                return false
-            }
-            return .bool(!hasStoredWork)
+        case "is_settled": return .bool(try await isSettled())
         case "advance":
             try await node.database.run(Statement(Self.advance, [.text(guildID), .text(arguments.text("time"))]))
         case "sleep": try await Task.sleep(for: .milliseconds(min(arguments["milliseconds"]?.intValue ?? 0, 60_000)))
@@ -86,6 +83,18 @@ final class PluginTest {
         for session in sessions.values { await session.client.close() }
         pages.stop()
         return (try? await node.call(.GET, path + "/log", token: ownerToken))?.arrayValue ?? []
+    }
+
+    private func isSettled() async throws -> Bool {
+        let cutoff = timerCutoff ?? .now()
+        timerCutoff = cutoff
+        let pending = Statement(Self.pending, [.text(guildID), .timestamp(cutoff)])
+        // Stored work starts handlers, and handlers store work.
+        guard let id = scene["guild_id"]?.snowflakeValue, try await node.database.run(pending).isEmpty,
+            try await node.plugins?.flush(id) == true, try await node.database.run(pending).isEmpty
+        else { return false }
+        timerCutoff = nil
+        return true
     }
 
     /// An empty Lua table arrives as a list, where the API wants an object.
