@@ -9,7 +9,7 @@ from harness.database import sql, tables_with
 from harness.machine import Machine, log_in
 from harness.messages import word
 from harness.moving import bring, details, flux, newcomer
-from harness.plugins import Plugin, install
+from harness.plugins import Plugin, install, start
 
 SOURCE = """
     flux.on("MESSAGE_CREATE", function(message)
@@ -198,3 +198,13 @@ def test_the_demo_has_three_plugins_at_work(flags, invite):
             presser = plugin.invoker(visitor, channel)
             assert answer in presser.answer(presser.press(*with_button(plugin, channel)))["content"]
         assert [(plugin.change(settings=plugin.state()["settings"])["status"], plugin.log("error")) for plugin in plugins] == [("on", [])] * 3
+
+
+def test_no_later_line_of_the_log_names_a_deleted_account(cluster, club):
+    plugin = start(cluster, club, 'flux.on("MESSAGE_CREATE", function(message) print(message.content) end)')
+    club.member.post("/users/@me/delete", {"password": club.member.password})
+    until(lambda: sql(cluster, f"SELECT is_deleted_person(is_bot, username) FROM users WHERE id = {club.member.id}") == "t")
+    kept = f"/channels/{club.channel}/{club.owner.id}/{'9' * 19}/{'9' * 30}"
+    for text in f"GET /users/{club.member.id}", kept:
+        club.owner.send(club.channel, text)
+    assert until(plugin.log) == [kept]

@@ -61,6 +61,9 @@ struct PluginChanges: Equatable {
         let text: String
         let isError: Bool
         var count = 1
+
+        /// The long numbers in it, each of which may be a user's id.
+        var ids: [UserID] { text.split { !$0.isNumber }.filter { $0.count >= 15 }.compactMap { UserID(cursor: $0) } }
     }
 
     var values: [ValueKey: StoredValue] = [:]
@@ -76,6 +79,11 @@ struct PluginChanges: Equatable {
     private(set) var log: [LogLine] = []
 
     var isEmpty: Bool { self == PluginChanges() }
+
+    /// The users whom it may concern.
+    var userIDs: Set<UserID> {
+        Set(values.keys.map(\.userID)).union(timers.values.compactMap { $0?.userID }).union(log.flatMap(\.ids))
+    }
 
     mutating func merge(_ later: PluginChanges) {
         values.merge(later.values) { $1 }

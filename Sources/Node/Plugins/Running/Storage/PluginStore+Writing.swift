@@ -6,9 +6,7 @@ extension PluginStore {
     ///
     /// The changes are sent only when the rows are locked. So a commit that has timed out cannot land after a later one.
     func commit(_ batch: [(run: PluginRun, changes: PluginChanges)]) async throws(StoreError) -> Set<PluginRun> {
-        let users = batch.flatMap {
-            $0.changes.values.keys.map(\.userID) + $0.changes.timers.values.compactMap { $0?.userID }
-        }
+        let users = batch.flatMap(\.changes.userIDs)
         return try await database.transaction { transaction throws(StoreError) in
             let locked = try transaction.run([
                 Statement(Self.lockTimeout), Statement(Self.lockRuns, [.ids(batch.map(\.run.botID))]),
@@ -52,7 +50,7 @@ extension PluginStore {
                 run.statement(setState, .text(changes.configured), .int(changes.pausedAt), .bool(changes.endsRun)))
         }
         statements += changes.log.map {
-            run.statement(log, .text($0.isError ? "error" : "info"), .text($0.text), .int($0.count))
+            run.statement(log, .text($0.isError ? "error" : "info"), .text($0.text), .int($0.count), .ids($0.ids))
         }
         return changes.log.isEmpty ? statements : statements + [run.statement(trimLog)]
     }
@@ -103,14 +101,15 @@ extension PluginStore {
         UPDATE guild_plugins SET configured = coalesce($3, configured), paused = paused OR (revision = $4) IS TRUE, running = NOT $5
         WHERE \(ownRows)
         """, .text, .int8, .bool)
-    /// A repeated error gets a new id, so that readers of the log see it again.
+    /// A repeated error gets a new id, so that readers of the log see it again. No line may name a deleted account.
     private static let log = query(
         "log",
         """
         WITH same AS (DELETE FROM plugin_logs WHERE \(ownRows) AND $3 = 'error' AND level = $3 AND message = $4 RETURNING count)
         INSERT INTO plugin_logs (guild_id, plugin_id, level, message, count)
         SELECT $1, $2, $3, $4, least($5 + coalesce(sum(count), 0), 1e9) FROM same
-        """, .text, .text, .int8)
+        HAVING NOT EXISTS (SELECT FROM users WHERE id = ANY ($6) AND is_deleted_person(is_bot, username))
+        """, .text, .text, .int8, .int8Array)
     private static let trimLog = query(
         "trimLog",
         """
