@@ -82,7 +82,9 @@ flux.component("open", function(interaction)
     auto_archive_duration = WEEK_IN_MINUTES,
   })
   -- The member may have left since the click.
-  if flux.request("PUT", "/channels/" .. thread.id .. "/thread-members/" .. user_id) ~= 204 then
+  local added, problem = pcall(flux.put, "/channels/" .. thread.id .. "/thread-members/" .. user_id)
+  if not added then
+    flux.report("Could not add a member to their ticket: " .. problem)
     flux.delete("/channels/" .. thread.id)
     return tell(interaction, "I could not add you to a ticket. Please tell a moderator.")
   end
