@@ -37,7 +37,7 @@ extension PluginServices {
         }
         let message: JSON = [
             "content":
-                "Something went wrong. Those who manage this community can see why in its settings, under Plugins.",
+                "Something went wrong. This community's administrators can see why in its settings, under Plugins.",
             "flags": 64,
         ]
         let response = try await api.send(
