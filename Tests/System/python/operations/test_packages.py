@@ -262,7 +262,9 @@ def test_systemd_restarts_the_node_on_upgrade_and_stops_it_on_removal(root, home
         "[Unit]\nSuccessAction=poweroff-immediate\nFailureAction=poweroff-immediate\n"
         "[Service]\nExecStart=/bin/sh /under_systemd.sh\nEnvironment=SYSTEMD_PAGER=\nStandardOutput=tty\nTTYPath=/dev/ttyS0\n")
     run("mke2fs", "-qF", "-t", "ext4", "-d", booted.path, disk, "4G")
-    run("qemu-system-x86_64", "-accel", "tcg", "-m", "1500", "-nic", "none", "-display", "none", "-serial", f"file:{console}", "-no-reboot",
+    # With -icount the guest's clock follows its instructions, so a slow host causes no timeouts in it.
+    run("qemu-system-x86_64", "-accel", "tcg", "-icount", "shift=0", "-m", "1500", "-nic", "none",
+        "-display", "none", "-serial", f"file:{console}", "-no-reboot",
         "-drive", f"file={disk},format=raw,if=none,id=disk,cache=unsafe", "-device", "nvme,drive=disk,serial=1",
         "-kernel", next(booted.path.glob("boot/vmlinuz*")),
         "-append", "root=/dev/nvme0n1 rootwait rw console=ttyS0 quiet panic=-1 mitigations=off systemd.unit=steps.service")

@@ -24,9 +24,11 @@ cat /proc/net/tcp* | grep :1CEA
 flux plugin install /usr/share/doc/flux-chat/plugins/greeting
 
 : A plugin answers, also after the kernel has killed its worker for lack of memory.
+# The trace would show the password.
+set +x
 token=
 api() { curl -sS --fail-with-body -X "$1" "127.0.0.1:8080/api/v10$2" -H "Authorization: $token" ${3:+--json "$3"}; }
-eventually() { for _ in $(seq 120); do "$@" && return; sleep 1; done; false; }
+eventually() { for _ in $(seq 120); do "$@" && return; sleep 1; done; echo "Timed out: $*"; false; }
 answers() {
     asked=$(api POST "/channels/$channel/messages" '{"content": "ping"}' | jq -r .id)
     eventually has_answer
@@ -44,6 +46,7 @@ worker=$(pgrep -x flux-plugin)
 echo f >/proc/sysrq-trigger
 eventually [ ! -e "/proc/$worker" ]
 answers
+set -x
 [ "$(state ActiveState) $(state NRestarts)" = "active 0" ]
 
 : A removal stops the node cleanly, and its Postgres.
