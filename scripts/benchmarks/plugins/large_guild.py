@@ -96,20 +96,26 @@ def take_turns(setup: Setup, here: Bundled, elsewhere: Bundled, rate: float) -> 
     """Each run is compared with the mean of the periods before and after it, because the machine's speed drifts."""
     cluster = here.workshop.cluster
 
+    def is_on_schedule() -> bool:
+        before = metric(cluster.nodes[0], "flux_messages_total")
+        time.sleep(1)
+        return abs(metric(cluster.nodes[0], "flux_messages_total") - before - rate) <= rate / 4
+
     def cost(name: str, seconds: int, handlers_of_a_message: int = 0) -> float:
         """The CPU milliseconds for each message that a person sends."""
-        # Everybody hears of the bots that have just come or gone.
-        time.sleep(3)
+        # The load stalls while its sessions hear of the bots' roles, and its backlog must not count towards this period.
+        wait_for("the chat to be steady", lambda: all(is_on_schedule() for _ in range(3)), 120)
         seconds, sent, handled = setup.seconds(seconds), metric(cluster.nodes[0], "flux_messages_total"), handlers(cluster)
         milliseconds = cores(cluster, seconds) * 1e3 / rate
         sent, handled = metric(cluster.nodes[0], "flux_messages_total") - sent, handlers(cluster) - handled
         print(f"plugins: {name}: {milliseconds:.2f} ms for each of {sent:.0f} messages, {handled:.0f} handlers", file=sys.stderr)
         least = rate * (seconds - 1)
         require(sent >= least and handled >= least * handlers_of_a_message, "the chat or the plugins fell behind")
+        require(handlers_of_a_message or sent <= rate * (seconds + 1), "a backlog fell into a period without plugins")
         require(handlers_of_a_message or not handled, "handlers ran for a guild without plugins")
         return milliseconds
 
-    after = cost("none", 15)
+    after = cost("none", 30)
     for _ in range(setup.runs):
         with elsewhere.turned_on():
             beside = cost("in another guild", 15)
@@ -118,7 +124,7 @@ def take_turns(setup: Setup, here: Bundled, elsewhere: Bundled, rate: float) -> 
             with_them = cost("in this guild", XP_SECONDS, handlers_of_a_message=2)
             require(here.xp() > xp, "nobody earned XP")
             here.require_responses()
-        before, after = after, cost("none", 15)
+        before, after = after, cost("none", 30)
         without = (before + after) / 2
         yield {"CPU of a message, ms": (without, with_them), "the same if only another guild has them, ms": (without, beside)}
 
