@@ -62,14 +62,15 @@ def document(own_node):
 
 
 @pytest.fixture(scope="module")
-def world_of_period(own_node):
-    return functools.cache(lambda period: World(own_node))
+def recent_world(own_node):
+    """Gives a new world every ten minutes, because its tokens expire after 15."""
+    start, world_of = time.monotonic(), functools.cache(lambda period: World(own_node))
+    return lambda: world_of((time.monotonic() - start) // 600)
 
 
 @pytest.fixture
-def shared_world(world_of_period):
-    """A new one every ten minutes, because its tokens expire after 15."""
-    return world_of_period(time.monotonic() // 600)
+def shared_world(recent_world):
+    return recent_world()
 
 
 @pytest.fixture
