@@ -14,6 +14,7 @@ def look(person, screen):
     """Asks axe in both themes."""
     for theme in ("dark", "light"):
         person.page.emulate_media(color_scheme=theme)
+        expect(person.page.locator("html")).to_have_attribute("data-theme", theme)
         assert not person.ask_axe(screen, colors=theme == "dark")
 
 

@@ -167,10 +167,9 @@ class Person:
         """The findings of axe on the screen. `colors`: nothing else has changed since it was asked last. `within`: a script for a part of it."""
         if not self.page.evaluate("'axe' in window"):
             self.page.evaluate(AXE_SCRIPT)
-        # Colours in the middle of a transition have any contrast. So the running ones are finished, and no new one may begin.
+        # Colours in the middle of a transition have any contrast. A change of theme begins its transitions in the next frame.
         self.page.evaluate(
             """async () => {
-                document.documentElement.style.setProperty("--quick", "0s linear");
                 await new Promise(requestAnimationFrame);
                 for (const one of document.getAnimations()) if (one.effect.getTiming().iterations < Infinity) one.finish();
             }"""
@@ -179,7 +178,6 @@ class Person:
         # Describing what has passed would take most of the time.
         options["resultTypes"] = ["violations"]
         found = self.page.evaluate(f"(options) => axe.run({within}, options).then((result) => result.violations)", options)
-        self.page.evaluate("document.documentElement.style.removeProperty('--quick')")
         return [f"{screen}: {one['id']}: {one['help']} {[node['target'] for node in one['nodes'][:5]]}" for one in found]
 
     def check_access(self, screen: str) -> None:
