@@ -5,7 +5,7 @@ final class LoadedPlugin: Sendable {
 
     init(_ code: PluginCode) {
         self.code = code
-        worker = PluginWorker(files: code.files, on: PluginActor.loop)
+        worker = PluginWorker(files: code.files, on: PluginActor.executor.eventLoop)
     }
 
     deinit { worker.stop() }

@@ -1,3 +1,4 @@
+import FluxCluster
 import NIOCore
 import NIOPosix
 
@@ -5,9 +6,8 @@ import NIOPosix
 @globalActor
 package actor PluginActor {
     package static let shared = PluginActor()
-    static let loop = group.next()
-    private static let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
-    private let executor = PluginActor.loop.executor
+    /// A task that prefers it reaches Postgres without waking a thread of Swift's pool on the way there and back.
+    static let executor = LoopMesh(group: MultiThreadedEventLoopGroup(numberOfThreads: 1)).executors[0]
 
-    package nonisolated var unownedExecutor: UnownedSerialExecutor { executor.asUnownedSerialExecutor() }
+    package nonisolated var unownedExecutor: UnownedSerialExecutor { Self.executor.asUnownedSerialExecutor() }
 }

@@ -120,15 +120,17 @@ final class PluginInstance {
     private func wake() {
         guard !isWorking, isSessionReady || deadline != nil else { return }
         isWorking = true
-        Task {
-            do { try await work() } catch { await backOff(after: error) }
-            if deadline != nil {
-                plugin.worker.forget(run.guildID)
-                storage.buffer.accepted.endsRun = true
-                try? await storage.commit()
-            }
-            isWorking = false
+        Task(executorPreference: PluginActor.executor) { await self.workUntilIdle() }
+    }
+
+    private func workUntilIdle() async {
+        do { try await work() } catch { await backOff(after: error) }
+        if deadline != nil {
+            plugin.worker.forget(run.guildID)
+            storage.buffer.accepted.endsRun = true
+            try? await storage.commit()
         }
+        isWorking = false
     }
 
     /// The next poll or event wakes it again.

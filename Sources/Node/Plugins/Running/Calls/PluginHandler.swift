@@ -137,7 +137,10 @@ final class PluginHandler {
         Self.runningFetches += 1
         defer { Self.runningFetches -= 1 }
         if fetch.isWrite { try await prepareWrite(isIdempotent: fetch.method != .POST) }
-        return await fetch.send(for: plugin.code.manifest, services)
+        // Decoding a large response must not hold up the other plugins.
+        return await withTaskExecutorPreference(globalConcurrentExecutor) { [plugin, services] in
+            await fetch.send(for: plugin.code.manifest, services)
+        }
     }
 
     /// Commits what must be stored before a write leaves. That also proves that no other node has started the plugin.

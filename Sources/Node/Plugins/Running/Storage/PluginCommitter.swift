@@ -20,16 +20,19 @@ final class PluginCommitter {
     func commit(_ storages: [PluginStorage]) async throws {
         guard !storages.isEmpty else { return }
         if waiting.isEmpty {
-            latest = Task { [previous = latest] in
-                _ = await previous?.result
-                let all = Array(exchange(&waiting, with: [:]).values)
-                for start in stride(from: 0, to: all.count, by: Self.batchSize) {
-                    try await write(all[start...].prefix(Self.batchSize))
-                }
-            }
+            let previous = latest
+            latest = Task(executorPreference: PluginActor.executor) { try await self.writeWaiting(after: previous) }
         }
         for storage in storages { waiting[storage.run] = storage }
         try await latest?.value
+    }
+
+    private func writeWaiting(after previous: Task<Void, any Error>?) async throws {
+        _ = await previous?.result
+        let all = Array(exchange(&waiting, with: [:]).values)
+        for start in stride(from: 0, to: all.count, by: Self.batchSize) {
+            try await write(all[start...].prefix(Self.batchSize))
+        }
     }
 
     private func write(_ batch: ArraySlice<PluginStorage>) async throws {
