@@ -41,4 +41,5 @@ def everyday(setup: Setup) -> list[Figures]:
     These are everyday actions and large deletions. A run fails above 50 ms.
     """
     with copy_of_demo(setup, 2, ["loops=1"]) as workshop:
+        workshop.unload()
         return measure(workshop.cluster, lambda meter: stalls.measure_large(meter, workshop))

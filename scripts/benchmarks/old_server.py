@@ -94,7 +94,9 @@ def actions(setup: Setup) -> list[Figures]:
     """A five-year-old server
 
     This is [the large demo](testing.md#a-large-old-server), with 50,000 members and a million messages. The node and Postgres restart before each run.
+    Its plugins are off, because they would load the guild when the node starts.
     """
     with copy_of_demo(setup) as workshop:
+        workshop.turn_off_plugins()
         members = [Client(workshop.cluster.nodes[0].url, one["access_token"]) for one in sign_in_members(workshop, 21)]
         return [measure_actions(workshop, members) for _ in range(setup.runs)]

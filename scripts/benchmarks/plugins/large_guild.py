@@ -131,8 +131,7 @@ def take_turns(setup: Setup, here: Bundled, elsewhere: Bundled, rate: float) -> 
 
 def measure(setup: Setup) -> list[Pairs]:
     with feed_address() as feed, copy_of_demo(setup, settings=["outgoing.allowed_networks=127.0.0.1"]) as workshop:
-        for row in workshop.column("SELECT guild_id, plugin_id FROM enabled_plugins"):
-            Plugin(workshop.owner, *row.split("|")).change(enabled=False)
+        workshop.turn_off_plugins()
         wait_until_running(workshop.cluster, 0)
         here, elsewhere = (Bundled(workshop, guild, feed) for guild in (workshop.id, workshop.owner.post("/guilds", {"name": "Annex"})["id"]))
         here.give_xp()

@@ -8,6 +8,7 @@ from pathlib import Path
 import httpx
 from harness.client import Client
 from harness.machine import run, sql
+from harness.plugins import Plugin
 from nodes import Cluster, Node, wait_for
 
 PASSWORD = "correct horse"
@@ -35,7 +36,7 @@ def large_demo(program, *flags, count=1, options=()):
 
 
 class Workshop:
-    """The main guild. Its ids come from Postgres, so that nothing is loaded before the first action."""
+    """The main guild. Its ids come from Postgres, so that reading them loads nothing."""
 
     def __init__(self, cluster):
         self.cluster = cluster
@@ -55,6 +56,19 @@ class Workshop:
         session = client.post("/auth/login", {"login": name, "password": PASSWORD, "return_token": True})
         client.token, client.id = session["token"], session["user"]["id"]
         return client
+
+    def turn_off_plugins(self):
+        for row in self.column("SELECT guild_id, plugin_id FROM enabled_plugins"):
+            Plugin(self.owner, *row.split("|")).change(enabled=False)
+
+    def unload(self):
+        """Restarts the nodes without plugins, which would load the guild at once."""
+        self.turn_off_plugins()
+        for node in self.cluster.nodes:
+            node.end(signal.SIGTERM)
+        for node in self.cluster.nodes:
+            node.start()
+        self.cluster.wait_until_whole()
 
     def everyday(self):
         """Yields the name of each action and a function that does it, in an order in which they work."""

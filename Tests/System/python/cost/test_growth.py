@@ -43,21 +43,30 @@ def posts_of_plugins(workshop):
     return int(*workshop.column(f"SELECT count(*) FROM messages WHERE channel_id = {workshop.channels['reception']}"))
 
 
+def wait_until_rested(workshop):
+    """All jobs run when a node starts."""
+    wait_for("the jobs to rest", lambda: cost_of(workshop.cluster, "idle", lambda: time.sleep(1)).total() < SLACK / 2
+             and not workshop.column("SELECT pid FROM pg_stat_progress_create_index"), 300)
+
+
 def measure(flags):
     # A connection reads the catalogue of each partition once. Inside a function or a trigger, Postgres charges that to the statement.
     one_connection_each = ["--set", "database.lanes=1", "--set", "database.connections=1"]
     with large_demo(os.environ["FLUX"], "--tenth", *flags, options=one_connection_each) as cluster:
         workshop = Workshop(cluster)
         wait_for("the plugins' buttons", lambda: posts_of_plugins(workshop) == 2)
-        # All jobs run when a node starts.
-        wait_for("the jobs to rest", lambda: cost_of(cluster, "idle", lambda: time.sleep(1)).total() < SLACK / 2
-                 and not workshop.column("SELECT pid FROM pg_stat_progress_create_index"), 300)
+        wait_until_rested(workshop)
         costs = {}
         for name, action in workshop.everyday():
             costs[name] = cost_of(cluster, name, action)
             if name == "join":
                 wait_for("the greeting", lambda: posts_of_plugins(workshop) == 3)
-        return costs | {"recount badges": Counter({query: count for query, count in buffers_so_far(cluster).items() if re.search(RECOUNT, query)})}
+        costs["recount badges"] = Counter({query: count for query, count in buffers_so_far(cluster).items() if re.search(RECOUNT, query)})
+        # Its plugins had loaded the guild before the first action.
+        workshop.unload()
+        wait_until_rested(workshop)
+        name, load = next(workshop.everyday())
+        return costs | {name: cost_of(cluster, name, load)}
 
 
 def test_no_everyday_action_grows_with_the_history():
@@ -69,7 +78,7 @@ def test_no_everyday_action_grows_with_the_history():
         print(f"{before:7} {after:7}  {name}")
         if after > FACTOR * before + SLACK + ALLOWANCES.get(name, 0):
             grown.append(f"{name}: from {before} to {after} buffers, most of them in\n{old[name].most_common(1)[0][0]}")
-    assert old["open a channel"].total() > 0 and old["recount badges"].total() > 0
+    assert old["open a channel"].total() > 0 and old["recount badges"].total() > 0 and old["load the guild"].total() > SLACK
     assert not grown, "\n".join(grown)
 
 
