@@ -9,6 +9,7 @@ import httpx
 from harness.client import Client
 from harness.machine import run, sql
 from harness.plugins import Plugin
+from harness.settling import settle
 from nodes import Cluster, Node, wait_for
 
 PASSWORD = "correct horse"
@@ -64,6 +65,8 @@ class Workshop:
     def unload(self):
         """Restarts the nodes without plugins, which would load the guild at once."""
         self.turn_off_plugins()
+        # So would a notice that is still in the outbox.
+        settle(self.cluster)
         for node in self.cluster.nodes:
             node.end(signal.SIGTERM)
         for node in self.cluster.nodes:
