@@ -40,7 +40,8 @@ def test_messages_files_replies_edits_and_deletions_go_both_ways(target, discord
     discord.edit_message(bridged.old, "old, edited")
     owner.patch(f"/channels/{talk}/messages/{ours['id']}", {"content": "edited here"})
     until(lambda: sent["content"].endswith("edited here") and texts(owner, talk)[0] == "old, edited")
-    assert bridged.here() == ["edited there", "edited here", "a reply"] and len(history(owner, talk)[2]["attachments"]) == 1
+    until(lambda: bridged.here() == ["edited there", "edited here", "a reply"])
+    assert len(history(owner, talk)[2]["attachments"]) == 1
     # Each side's moderators delete what the other side wrote.
     discord.delete_message(sent)
     owner.delete(f"/channels/{talk}/messages/{copy['id']}")
