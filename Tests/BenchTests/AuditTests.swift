@@ -83,6 +83,18 @@ import Testing
         #expect(world.violations == [.disorderedSends: 1])
     }
 
+    @Test func aRepeatMayComeLateOnlyWhereSendsAreRefused() {
+        var world = World()
+        world.sends.swapAt(0, 1)
+        for index in 0...1 { world.sends[index].keepsOrder = true }
+        world.sends[0].isRepeated = true
+        #expect(world.violations == [.disorderedSends: 1], "a lost connection alone changes no order")
+        world.sends[2].hasFailed = true
+        #expect(world.violations == [:])
+        world.sends[0].isRepeated = false
+        #expect(world.violations == [.disorderedSends: 1], "its only attempt was stored")
+    }
+
     @Test func anAnswerThatNamesAnotherMessage() {
         var world = World()
         world.sends[0] = SendEvidence(channel: 0, author: 7, nonce: "n11", state: .acknowledged(id: 999, seq: 11))
