@@ -18,7 +18,7 @@ TIMEOUT = 60_000
 FLAGS = ["--no-sandbox", "--disable-dev-shm-usage", "--allow-loopback-in-peer-connection"]
 # A microphone that beeps, and a camera and a tab that move. Each is granted without a question.
 DEVICES = ["--use-fake-device-for-media-stream=display-media-type=browser", "--use-fake-ui-for-media-stream"]
-CHROMIUM = {"executable_path": "/usr/bin/chromium", "args": FLAGS + DEVICES}
+CHROMIUM = {"executable_path": Path(__file__).with_name("chromium"), "args": FLAGS + DEVICES}
 SCREENSHOTS = Path(__file__).parents[2] / "screenshots"
 # Messages that the browser logs by itself when tests cut the network, or about features that it has only on HTTPS.
 EXPECTED = re.compile(
