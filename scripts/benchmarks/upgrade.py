@@ -8,7 +8,7 @@ from dataclasses import replace
 from functools import cache
 
 from benchmarks.generator import run_load, start_load
-from benchmarks.results import Figures, column
+from benchmarks.results import Figures
 from benchmarks.setup import Setup, require
 from nodes import Cluster
 
@@ -24,10 +24,10 @@ def former_cluster(setup: Setup) -> Iterator[tuple[Cluster, str]]:
 
 @cache
 def capacity(setup: Setup) -> int:
-    """Messages a second. A rate has two tries, because a hiccup is no limit."""
+    """Messages a second. A rate has two tries, because a hiccup is no limit. In a few seconds, queues would hide an overload."""
     with former_cluster(setup) as (cluster, people):
         def keeps_up(rate: int) -> bool:
-            step, = run_load(setup, cluster, people, f"rooms --rate {rate} --duration 5 --repeats 0 {CLIENTS}")["steps"]
+            step, = run_load(setup, cluster, people, f"rooms --rate {rate} --duration {setup.seconds(60)} --repeats 0 {CLIENTS}")["steps"]
             failures, p99 = step["counters"]["failures"], step["acknowledgement_ms"]["p99"]
             print(f"upgrade: {rate} messages a second, {failures} failures, p99 {p99} ms", file=sys.stderr)
             return not failures and p99 < 1000
@@ -41,14 +41,7 @@ def capacity(setup: Setup) -> int:
     return highest
 
 
-def upgrade(setup: Setup) -> list[Figures]:
-    """A rolling upgrade
-
-    Three nodes go from an earlier build to this one, while 2,000 sessions in 200 channels send at half the earlier build's capacity. That is the highest
-    rate, in steps of 500, that it takes for 5 s without a failure and with a p99 below a second.
-    **On a saturated machine, requests fail during an upgrade**, and clients must retry them.
-    """
-    rate = capacity(replace(setup, runs=1)) / 2
+def upgrade_at(setup: Setup, rate: float) -> dict[str, float]:
     with former_cluster(setup) as (cluster, people), start_load(setup, cluster, people, f"chaos --rate {rate} --marks --duration 600 {CLIENTS}") as load:
         load.wait_until_sending()
         time.sleep(setup.seconds(5))
@@ -64,10 +57,22 @@ def upgrade(setup: Setup) -> list[Figures]:
     def longest(*keys: str) -> float:
         return max(restart[key]["max"] or 0 for restart in report["recoveries"] for key in keys) / 1e3
 
-    return [column({
+    return {
         "messages a second": rate,
         "failed requests": report["counters"]["failures"],
         "sessions that could not resume": report["counters"]["lost_sessions"],
         "longest pause of a channel, s": longest("silence_ms"),
         "longest pause of a session, s": longest("delivery_silence_ms", "return_silence_ms"),
-    })]
+    }
+
+
+def upgrade(setup: Setup) -> list[Figures]:
+    """A rolling upgrade
+
+    Three nodes go from an earlier build to this one, while 2,000 sessions send in 200 channels. The capacity is the highest rate, in steps of 500,
+    that the earlier build takes for a minute without a failure and with a p99 below a second.
+    **On a saturated machine, requests fail during an upgrade**, and clients must retry them.
+    """
+    rate = capacity(replace(setup, runs=1))
+    half, full = upgrade_at(setup, rate / 2), upgrade_at(setup, rate)
+    return [{row: {"half the capacity": half[row], "full capacity": full[row]} for row in half}]

@@ -253,4 +253,7 @@ def test_the_status_page(server, people):
     expect(page.get_by_role("cell", name="alive")).to_have_count(len(server.nodes))
     expect(page.get_by_role("region", name="Lanes").get_by_role("row")).to_have_count(3)
     expect(page.get_by_role("listitem").filter(has_text="Processor")).not_to_contain_text("–")
-    look(ada, "status")
+    # Its colours come from CSS alone, so there is no theme to wait for.
+    for theme in ("dark", "light"):
+        page.emulate_media(color_scheme=theme)
+        assert not ada.ask_axe("status", colors=theme == "dark")

@@ -296,10 +296,11 @@ def test_a_phone_scrolls_through_more_posts_than_are_active(server, people):
     club.ada.page.evaluate(FILL, [club.forum, 300, club.tags["Gear"]])
     ben = club.ben.page
     search = re.compile("/threads/search")
-    ben.route(search, lambda route: route.fulfill(status=503))
+    # The list also reloads by itself, as when its connection opens. So the search fails until the click.
+    ben.route(search, lambda route: route.continue_() if ben.evaluate("window.hasClicked") else route.fulfill(status=503))
     club.ben.go(club.at(club.forum))
     expect(ben.get_by_text("Could not load posts")).to_be_attached()
-    ben.unroute(search)
+    ben.evaluate("addEventListener('click', () => { window.hasClicked = true }, true)")
     press(ben, "Try again")
     expect(ben.get_by_text("Could not load posts")).to_have_count(0)
     expect(titles(ben).first).to_have_text("Question 299")
