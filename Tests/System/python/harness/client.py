@@ -101,7 +101,7 @@ class Gateway:
 
     def __init__(self, client, resume=None, headers=None, options="", **identify):
         self.socket = connect(client.url.replace("http", "ws", 1) + "/?v=10&encoding=json" + options, proxy=None, max_size=None,
-                              max_queue=None, additional_headers=headers, open_timeout=TIMEOUT, close_timeout=1).__enter__()
+                              max_queue=None, additional_headers=headers, open_timeout=TIMEOUT, close_timeout=1, ping_interval=None).__enter__()
         self.opened.append(self)
         self.passed, self.beaten = [], time.monotonic()
         self.hello = self.receive()
