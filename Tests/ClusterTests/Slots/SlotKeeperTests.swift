@@ -309,6 +309,17 @@ import Testing
                 .send(.decline(other, 1), to: node(2))))
     }
 
+    @Test func anOfferWhoseCallOffIsLostExpires() {
+        var (keeper, _) = keeper(view(others: 2...2), leases: leases(of: 2))
+        _ = keeper.received(.offer(slot, 1), from: node(2), at: .zero)
+        let dropped = (1...70).filter { second in
+            keeper.heartbeatAnswered(living: [node(1), node(2)], at: .seconds(second)).contains(.dropCopy(slot, 1))
+        }
+        #expect(dropped == [60])
+        #expect(keeper.offers.isEmpty)
+        #expect(keeper.received(.granted(slot, 2), from: node(2), at: .seconds(70)).contains(.takeUp([slot: 2])))
+    }
+
     @Test func newsOfALaterEpochEndsOwnership() {
         var (keeper, _) = keeper(view(others: 2...2), leases: leases(of: 1))
         let route = Route(slot: slot, node: node(2), epoch: 5)

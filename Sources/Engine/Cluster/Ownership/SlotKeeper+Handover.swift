@@ -200,7 +200,7 @@ extension SlotKeeper {
             for slot in over.map(\.slot).sorted() { callOff(slot) }
         }
         for (slot, offer) in offers.takeDue(at: now) {
-            if peers[offer.owner]?.health.isLiving == true {
+            if peers[offer.owner]?.health.isLiving == true, now < offer.end {
                 offers.append(slot, offer, until: now + configuration.offerTimeout)
             } else {
                 actions.append(.dropCopy(slot, offer.epoch))
@@ -228,7 +228,8 @@ extension SlotKeeper {
             actions.append(.send(.decline(slot, epoch), to: owner))
             return
         }
-        offers.append(slot, Offer(owner: owner, epoch: epoch), until: now + configuration.offerTimeout)
+        let offer = Offer(owner: owner, epoch: epoch, end: now + Offer.lifetime)
+        offers.append(slot, offer, until: now + configuration.offerTimeout)
         leases.learn(slot, holder: owner, incarnation: peers[owner]?.incarnation, epoch: epoch)
         actions.append(.send(.accept(slot, epoch), to: owner))
     }

@@ -89,8 +89,12 @@ public struct SlotKeeper: Sendable {
 
     /// A slot that another node has offered.
     struct Offer: Sendable {
+        /// The message that calls it off may get lost. A grant that comes later needs no offer.
+        static let lifetime = Duration.seconds(60)
+
         let owner: NodeID
         let epoch: Epoch
+        let end: Duration
     }
 
     /// That a slot may be taken from an owner without Postgres.
