@@ -89,8 +89,10 @@ extension PushSubscription {
             reader.refuse("endpoint", code: "URL_TYPE_INVALID_URL", message: "Not a well formed URL.")
         }
         func key(_ name: String, _ wanted: String, _ isValid: ([UInt8]) -> Bool) -> [UInt8] {
+            // Cut in bytes, because one character can be long.
+            let start = (body["keys"]?[name]?.stringValue ?? "").utf8.prefix(100)
             // Libraries write either alphabet of base64, with or without padding.
-            let text = (body["keys"]?[name]?.stringValue ?? "").prefix(100).prefix { $0 != "=" }
+            let text = String(decoding: start, as: UTF8.self).prefix { $0 != "=" }
             let bytes = Base64URL.decode(text.replacing("+", with: "-").replacing("/", with: "_")) ?? []
             if !isValid(bytes) {
                 reader.errors.add(["keys", name], code: "BASE_TYPE_INVALID", message: "Must be \(wanted), in base64.")
