@@ -93,7 +93,8 @@ import Testing
 
     /// A sole member reads its cache without asking for the lease. That ends before a newcomer can take a slot (I9).
     @Test func nobodyTakesASlotFromANodeThatCountsAsAlone() async throws {
-        try await TestNode.run { node in
+        try await TestCluster.run(nodes: 1) { cluster in
+            let node = cluster.nodes[0]
             let (store, services) = (LeaseStore(node.database), node.realtime.services)
             let heartbeat = ClusterHeartbeat(
                 node: try await store.nodes()[0].identity, store: store, server: ServerCheck(node.database))
