@@ -13,7 +13,7 @@ def column(rows: dict[str, float], heading: str = "result") -> Figures:
 
 
 def number(value: float) -> str:
-    return f"{value:,.0f}" if abs(value) >= 100 else f"{round(value, 3 if abs(value) < 0.1 else 2):.3g}"
+    return f"{value:,.0f}" if abs(value) >= 100 else f"{round(value, 3 if abs(value) < 0.1 else 2) + 0.0:.3g}"
 
 
 def median_and_range(values: list[float]) -> str:
