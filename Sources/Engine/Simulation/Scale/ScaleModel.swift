@@ -1,4 +1,4 @@
-/// A cluster too large to run here, and the costs of its work. The costs' defaults are measurements (docs/internals/benchmarks.md).
+/// A cluster too large to run here, and the costs of its work. The costs' defaults are assumptions.
 public struct ScaleModel: Sendable {
     public var sessions = 1_000_000
     public var nodes = 10

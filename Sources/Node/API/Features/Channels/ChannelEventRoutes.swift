@@ -40,7 +40,7 @@ struct ChannelEventRoutes {
         let channel: ChannelID
         let after: SequenceNumber
         let epoch: Epoch?
-        /// Asks for the newest page if the client is far behind. An owner of wire version 10 ignores it.
+        /// Asks for the newest page if the client is far behind.
         let options: JSON
     }
 
