@@ -29,6 +29,7 @@ final class SlotDriver: @unchecked Sendable {
     private let metrics = ClusterMetrics()
     private let logger: Logger
     private let runner: MachineRunner<SlotKeeper>
+    private let offers: MachineRunner<OfferQueue>
     private var verdicts = VerdictQueue()
     private var releases = ReleaseQueue()
     /// A slot whose callers wait.
@@ -53,6 +54,10 @@ final class SlotDriver: @unchecked Sendable {
         self.ways = ways
         self.logger = logger
         runner = MachineRunner(SlotKeeper(identity: identity, view: view, at: loop.now), on: loop)
+        offers = MachineRunner(OfferQueue(), on: loop)
+        offers.perform = { [unowned self] action in
+            happen { $0.received(action.message, from: action.sender, at: $1) }
+        }
         runner.perform = { [unowned self] in perform($0) }
         runner.afterEvent = { [unowned self] in
             metrics.owned(keeper.ownedCount)
@@ -79,10 +84,16 @@ final class SlotDriver: @unchecked Sendable {
     func open() { happen { $0.open(at: $1) } }
 
     /// Handles a change of the membership view.
-    func changed(_ view: MembershipView) { happen { $0.changed(view, at: $1) } }
+    func changed(_ view: MembershipView) {
+        // A restarted owner's waiting offers must reach the keeper before its new incarnation does.
+        offers.happen { $0.changed(view, at: $1) }
+        happen { $0.changed(view, at: $1) }
+    }
 
     /// A node says something about slots.
-    func received(_ message: SlotMessage, from node: NodeID) { happen { $0.received(message, from: node, at: $1) } }
+    func received(_ message: SlotMessage, from node: NodeID) {
+        offers.happen { $0.received(message, from: node, at: $1) }
+    }
 
     /// A heartbeat was answered.
     func heartbeatAnswered(living: Set<NodeID>) { happen { $0.heartbeatAnswered(living: living, at: $1) } }
@@ -94,7 +105,10 @@ final class SlotDriver: @unchecked Sendable {
     func drain(_ isDraining: Bool) { happen { $0.drain(isDraining, at: $1) } }
 
     /// Nothing happens any more.
-    func stop() { runner.stop() }
+    func stop() {
+        offers.stop()
+        runner.stop()
+    }
 
     private func happen(_ event: @escaping MachineRunner<SlotKeeper>.Event) { runner.happen(event) }
 
