@@ -9,7 +9,7 @@ from support import scenes
 from support.chat import field, link, log, message, say
 from support.menus import item
 from support.people import PASSWORD
-from support.phone import PHONE
+from support.phone import PHONE, hold
 from support.pictures import png
 
 scene = scenes.scene
@@ -131,8 +131,13 @@ def test_a_moderator_removes_reactions_and_acts_on_an_alert(scene, device):
     expect(page.get_by_role("dialog")).to_have_count(1)
     expect(page.get_by_role("tab")).to_have_count(1)
     page.keyboard.press("Escape")
-    log(page).get_by_text("sad news").click(button="right")
+    if device:
+        hold(page, log(page).get_by_text("sad news"))
+    else:
+        log(page).get_by_text("sad news").click(button="right")
     expect(item(page, "Delete")).to_be_in_viewport()
+    if device:
+        item(page, "More").tap()
     ada.check_access("message menu")
     item(page, "Remove all reactions").click()
     page.get_by_role("button", name="Remove all reactions").click()
