@@ -85,7 +85,10 @@ def start_postgres(program: str, home: Path) -> tuple["subprocess.Popen[str]", s
         process = subprocess.Popen([program, "postgres", "run", "--data-dir", str(home / "postgres"), "--port", str(free_port())],
                                    stdout=subprocess.PIPE, stderr=log, text=True)
     assert process.stdout
-    return process, process.stdout.readline().strip()
+    if not (url := process.stdout.readline().strip()):
+        process.communicate(timeout=60)
+        raise RuntimeError("Postgres did not start:\n" + (home / "postgres.log").read_text()[-2000:])
+    return process, url
 
 
 @cache
@@ -94,11 +97,9 @@ def postgres_template(program: str, place: str | None) -> Path:
     home = Path(tempfile.mkdtemp(prefix="flux-template-", dir=place))
     atexit.register(shutil.rmtree, home, ignore_errors=True)
     home.chmod(0o755)
-    process, url = start_postgres(program, home)
+    process, _ = start_postgres(program, home)
     process.terminate()
     process.communicate(timeout=60)
-    if not url:
-        raise RuntimeError("Postgres did not start:\n" + (home / "postgres.log").read_text()[-2000:])
     return home / "postgres"
 
 

@@ -219,9 +219,10 @@ def test_from_the_deb_to_a_chat_behind_nginx_then_purge_and_restore(root):
         (root.path / "etc/nginx/conf.d/flux.conf").unlink()
 
 
-def test_three_nodes_go_from_deb_to_deb_under_load(root, home):
+def test_three_nodes_go_from_deb_to_deb_under_load(root, tmp_path):
     root.install(FORMER)
-    program = home / "flux"
+    # Clusters of one program copy one database, and each Debian has another Postgres.
+    program = tmp_path / "flux"
     program.write_text(f'#!/bin/sh\nexec {root.enter} flux "$@"\n')
     program.chmod(0o755)
     cluster = Cluster(3, program=str(program))
