@@ -16,17 +16,13 @@ PYTEST = ["-p", "testing.pytest_times", "-rfEs"]
 
 def environment(options: Options) -> dict[str, str]:
     """The variables of the tests. The build does without them, because SwiftPM plans anew for 20 s when a variable changes."""
-    variables = {
+    return {
         "FLUX_SEED": os.environ.get("FLUX_SEED", str(options.seed)),
         "FLUX_TEST_LONG": str(int(options.level == "long")),
         "FLUX_TEST_SLOW": os.environ.get("FLUX_TEST_SLOW", "1"),
         "FLUX_FUZZ": "full" if options.fuzz else os.environ.get("FLUX_FUZZ", "" if options.level == "long" else "quick"),
         "TSAN_OPTIONS": f"halt_on_error=1 suppressions='{ROOT}/scripts/tsan.suppressions' {os.environ.get('TSAN_OPTIONS', '')}",
     }
-    if options.sanitizer:
-        # jemalloc also defines C++'s `new`, whose memory would then reach a sanitizer's `free`. The C++ library's own has to come first.
-        variables["LD_PRELOAD"] = "libstdc++.so.6"
-    return variables
 
 
 def lint() -> Iterator[Job]:
