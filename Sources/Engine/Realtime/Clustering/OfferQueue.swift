@@ -20,7 +20,7 @@ struct OfferQueue: TimedMachine {
     /// Oldest first, and at most one for each slot and owner.
     private var waiting: [Route] = []
     private var inProgress: [(offer: Route, deadline: Duration)] = []
-    /// The owners whose offers do not wait, because they drain, are unfit or have gone.
+    /// The owners whose offers do not wait, because they drain, are unfit or have lost their link.
     private var urgent: Set<NodeID> = []
     private(set) var nextWakeUp = Duration.zero
 
