@@ -8,7 +8,8 @@ import Testing
     private let owner: NodeID
     private let other: NodeID
     /// The first two slots whose offers have to wait.
-    private let (first, second) = (Slot.all[OfferQueue.concurrency], Slot.all[OfferQueue.concurrency + 1])
+    private let first = Slot.all[OfferQueue.concurrency]
+    private let second = Slot.all[OfferQueue.concurrency + 1]
 
     init() throws {
         owner = try #require(NodeID(rawValue: 2))
@@ -48,16 +49,20 @@ import Testing
         #expect(actions.map(\.message) == [.offer(second, 3), .offer(second, 2)])
     }
 
+    enum OwnerState: CaseIterable { case healthy, draining, unlinked, restarted }
+
     /// Its first offers arrive before the gossip that says why.
-    @Test(arguments: [false, true]) func aDrainingOwnerDoesNotWait(isDraining: Bool) {
+    @Test(arguments: OwnerState.allCases) func onlyAHealthyOwnersOffersWait(state: OwnerState) {
         var queue = fullQueue()
+        let report = NodeReport(node: owner, incarnation: 1, isReady: true, isDraining: state == .draining)
+        let identity = NodeIdentity(name: "owner", id: owner, incarnation: state == .restarted ? 2 : 1)
         let entry = MembershipView.Entry(
-            member: ClusterMember(identity: NodeIdentity(name: "owner", id: owner, incarnation: 1), address: ""),
-            health: .alive, report: NodeReport(node: owner, incarnation: 1, isReady: true, isDraining: isDraining),
-            isLinked: true)
+            member: ClusterMember(identity: identity, address: ""), health: .alive,
+            report: state == .restarted ? nil : report, isLinked: state != .unlinked)
         var actions = queue.changed(MembershipView(node: other, members: [owner: entry]), at: .zero)
         actions += queue.received(.offer(Slot.all[100], 1), from: other, at: .zero)
         actions += queue.received(.offer(Slot.all[101], 1), from: owner, at: .zero)
-        #expect(actions.map(\.message) == (isDraining ? [first, second, Slot.all[101]].map { .offer($0, 1) } : []))
+        let expected = state == .healthy ? [] : [first, second, Slot.all[101]]
+        #expect(actions.map(\.message) == expected.map { SlotMessage.offer($0, 1) })
     }
 }
