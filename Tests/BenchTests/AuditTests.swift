@@ -83,16 +83,14 @@ import Testing
         #expect(world.violations == [.disorderedSends: 1])
     }
 
-    @Test func aRepeatMayComeLateOnlyWhereSendsAreRefused() {
+    @Test func aRetryMayComeLateButNotEarly() {
         var world = World()
         world.sends.swapAt(0, 1)
         for index in 0...1 { world.sends[index].keepsOrder = true }
-        world.sends[0].isRepeated = true
-        #expect(world.violations == [.disorderedSends: 1], "a lost connection alone changes no order")
-        world.sends[2].hasFailed = true
+        world.sends[1].mayBeLate = true
+        #expect(world.violations == [.disorderedSends: 1], "this one is early")
+        world.sends[0].mayBeLate = true
         #expect(world.violations == [:])
-        world.sends[0].isRepeated = false
-        #expect(world.violations == [.disorderedSends: 1], "its only attempt was stored")
     }
 
     @Test func anAnswerThatNamesAnotherMessage() {

@@ -127,8 +127,6 @@ struct Audit {
             violations.note(
                 .storedTwice, "\(key.nonce) in \(name(key.channel)): \(copies.map { "\($0.id) at \($0.place)" })")
         }
-        // A refusal can get lost with its connection. The repeat is then stored behind later sends (protocol 10.2).
-        let mayHaveLostRefusals = sends.contains(where: \.hasFailed)
         /// By channel and author: the last message that has to stand before the next one.
         var last: [Key: ChannelRecord.Stored] = [:]
         for send in sends where records[send.channel] != nil {
@@ -156,7 +154,7 @@ struct Audit {
                         .disorderedSends,
                         "\(send.nonce) in \(name(send.channel)) stands at \(message.place), and \(earlier.nonce ?? ""), sent "
                             + "before it, at \(earlier.place)")
-                } else if !(send.isRepeated && mayHaveLostRefusals) {
+                } else if !send.mayBeLate {
                     last[sender] = message
                 }
             case .refused:

@@ -121,6 +121,7 @@ extension LoadLoop {
         records[index].keepsOrder =
             !records[index].hasFailed && settings.route == .gateway
             && Clock.elapsed(record.due, now) < UInt64(LoadSettings.orderSeconds * 1e9)
+        records[index].mayBeLate = record.attempts > 1 && lastFailure > record.due
         unsettled -= 1
         onSettled?(records[index])
         counters.acknowledgements += 1
@@ -139,6 +140,7 @@ extension LoadLoop {
             retries.append((Clock.now + 300_000_000, index))
             return
         }
+        lastFailure = Clock.now
         switch fate {
         case .forGood:
             violations.note(.refused, "\(nonce.text(index)): \(words())")

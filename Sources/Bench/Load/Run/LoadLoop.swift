@@ -20,6 +20,8 @@ final class LoadLoop {
     var openRepeats = 0
     /// How many of them are open.
     var unsettled = 0
+    /// When an open send last failed, in nanoseconds of the monotonic clock.
+    var lastFailure: UInt64 = 0
     /// Told of each send that is acknowledged or given up.
     var onSettled: ((SendRecord) -> Void)?
     /// Requests of the ``Activity`` that are planned or in flight.

@@ -33,8 +33,7 @@ struct SendEvidence: Sendable {
     let state: SendRecord.State
     /// Whether it has to stand behind those of its author in the channel that come before it here.
     var keepsOrder = false
-    var hasFailed = false
-    var isRepeated = false
+    var mayBeLate = false
     var mayBeDeleted = false
 }
 
@@ -63,8 +62,8 @@ extension LoadLoop {
             sends: records.enumerated().map { index, record in
                 SendEvidence(
                     channel: record.channel, author: sessions[record.sender].person.id, nonce: nonce.text(index),
-                    state: record.state, keepsOrder: record.keepsOrder, hasFailed: record.hasFailed,
-                    isRepeated: record.attempts > 1, mayBeDeleted: record.mayBeDeleted)
+                    state: record.state, keepsOrder: record.keepsOrder, mayBeLate: record.mayBeLate,
+                    mayBeDeleted: record.mayBeDeleted)
             },
             catalogue: catalogue, violations: violations, acknowledgedAt: acknowledgedAt, aftermaths: aftermaths)
     }

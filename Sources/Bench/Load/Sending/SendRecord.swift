@@ -25,6 +25,9 @@ struct SendRecord: Sendable {
     var hasFailed = false
     /// Whether it has to stand behind what its sender sent before to the same channel.
     var keepsOrder = false
+    /// It was retried while others failed, so its own refusal may have been lost with its connection. It may then stand
+    /// behind later sends (protocol 10.2).
+    var mayBeLate = false
     /// How often it was sent.
     var attempts = 0
     /// When it was sent last.
