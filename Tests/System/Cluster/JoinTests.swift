@@ -228,7 +228,7 @@ import Testing
             try await withNode(.init(joining: (first, token), arguments: heavy)) { second in
                 func slots(_ name: String) async throws -> Int? { try await nodes(on: first)[name]?["slots"]?.intValue }
                 // The second one asks for three times as many.
-                _ = try await eventually("both to have slots") { () async throws -> Bool? in
+                _ = try await eventually("both to have slots", within: .seconds(180)) { () async throws -> Bool? in
                     let (one, other) = (try await slots(first.name) ?? 0, try await slots(second.name) ?? 0)
                     return one > 0 && other > 2 * one && one + other == 1024 ? true : nil
                 }

@@ -36,7 +36,7 @@ def wait_for_slots(nodes):
     def are_shared():
         time.sleep(0.1)
         seen.append(owned := [row["slots"] for row in administer(nodes[0], "/cluster/nodes", method="GET").json()["nodes"] if row["name"] in names])
-        return sum(owned) == 1024 and min(owned) * len(nodes) > 800 and seen[-3:] == [owned] * 3
+        return sum(owned) == 1024 and min(owned) * len(nodes) > 800 and seen[-6:] == [owned] * 6
 
     wait_for("the slots to be shared", are_shared, HANG)
 
