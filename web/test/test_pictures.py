@@ -2,6 +2,7 @@
 
 import os
 import re
+import subprocess
 import threading
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
@@ -9,7 +10,7 @@ from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 from playwright.sync_api import expect
 from support.chat import club
-from support.nodes import serve
+from support.nodes import ROOT, serve, start
 from support.pictures import png
 
 # Ten messages with a photo of 12 megapixels each: grain, as from a sensor, over shapes of many sizes.
@@ -44,10 +45,17 @@ LOADED = """() => [...performance.getEntriesByType("navigation"), ...performance
   .reduce((sum, one) => sum + one.transferSize, 0)"""
 
 
+@pytest.fixture(scope="module")
+def packed():
+    """A node with the client that people get. The tests' quick build is not compressed."""
+    subprocess.run([ROOT / "web/build", "--unchecked"], check=True)
+    yield from start(1)
+
+
 @pytest.mark.parametrize("density", [1, 2])
-def test_ten_large_photos_load_under_a_megabyte(server, people, density):
+def test_ten_large_photos_load_under_a_megabyte(packed, people, density):
     """All ten are in sight, and the count has the client itself, in a browser that has cached nothing."""
-    ada = people("ada", server.nodes[0], viewport={"width": 1280, "height": 3600}, device_scale_factor=density, service_workers="block")
+    ada = people("ada", packed.nodes[0], viewport={"width": 1280, "height": 3600}, device_scale_factor=density, service_workers="block")
     ada.make_account()
     guild = ada.call("POST", "/guilds", {"name": "Hut Club"})["id"]
     channel = ada.call("GET", f"/guilds/{guild}/channels")[0]["id"]
