@@ -85,6 +85,8 @@ import Testing
         case .readWithoutLease: reading
         case .missedAcksNotSent: marking
         case .watchListLostInMove, .recountBeforeCommit, .acksBypassRouter: watched
+        case .gapFilledAcrossEpochs:
+            SimulationConfiguration(seconds: 45, watchingClients: SimulationConfiguration().watchingClients)
         default: eventful
         }
     }
@@ -150,6 +152,7 @@ extension PlantedBug {
         switch self {
         case .noFencing: "I1"
         case .sequenceRestarts, .deliveredTwiceAfterResume, .sendsOvertake, .sendsOutliveOwner: "I2"
+        case .gapFilledAcrossEpochs: "I2"
         case .acknowledgedBeforeCommit: "I3"
         case .nonceForgotten: "I4"
         case .outdatedFillCached: "I5"
@@ -184,6 +187,7 @@ extension PlantedBug {
         case .missedAcksNotSent: 174
         case .reactionVoidsForgotten: 343
         case .sendsOutliveOwner: 469
+        case .gapFilledAcrossEpochs: 1_799_020_000_005
         }
     }
 }

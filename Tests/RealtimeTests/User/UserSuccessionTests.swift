@@ -1,4 +1,5 @@
 import FluxCore
+import FluxStore
 import Testing
 
 @testable import FluxRealtime
@@ -60,6 +61,22 @@ struct UserSuccessionTests {
         // It has also missed another change, or shown something that is not stored.
         #expect(gaps([head(1, 4), head(2, 3)], state: 8).isEmpty)
         #expect(gaps([head(1, 4), head(2, 4)]).isEmpty)
+    }
+
+    /// In epoch 3 a later owner of the DM has reused the number, so the inherited entry was never committed.
+    @Test(arguments: [Epoch(2), 3]) func aGapIsFilledOnlyUpToACommittedEntry(storedEpoch: Epoch) {
+        let id = ChannelID(1)
+        let gap = DirectGap(
+            shown: ChannelHead(channelID: id, sequence: 4, epoch: 2),
+            inherited: ChannelHead(channelID: id, sequence: 5, epoch: 2))
+        let heads = [DirectHead(lastSequence: 5, epoch: storedEpoch), DirectHead(lastSequence: 6, epoch: 3)]
+        let missed = heads.map { DirectEvent(channelID: id, kind: .messageCreate, body: [], head: $0, isLogged: true) }
+        let answer = DirectCorrection(
+            channelID: id, standsUpTo: nil, missed: missed, head: heads[1], epoch: 3, isComplete: true,
+            isTruncated: false)
+        let user = UserState(LoadedUser(user: User(id: UserID(1), username: "ada")))
+        let expected: Int? = storedEpoch == 2 ? 1 : nil
+        #expect(gap.correction(from: answer, for: user)?.missed.count == expected)
     }
 
     @Test func aRelayOfThisOwnerIsSentWhatItMissed() {

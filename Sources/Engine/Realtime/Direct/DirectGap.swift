@@ -10,12 +10,15 @@ package struct DirectGap: Equatable, Sendable {
     var reopens = false
 
     /// Builds the relay's correction from the DM's answer.
-    /// - Returns: nil if the answer does not fill the gap, or the relay has shown something that was never committed.
+    /// - Returns: nil if the answer does not fill the gap, or the relay or the former owner has shown something that was
+    ///   never committed.
     package func correction(from answer: DirectCorrection, for user: UserState) -> ChannelCorrection? {
         guard !answer.isTruncated, answer.standsUpTo ?? shown.sequence >= shown.sequence,
             answer.head.lastSequence >= inherited.sequence
         else { return nil }
         let missed = answer.missed.filter { $0.head.lastSequence <= inherited.sequence }
+        // A later owner of the DM has reused the inherited number, so the stream goes on with events that do not follow these (I2).
+        guard missed.allSatisfy({ $0.head.epoch <= inherited.epoch }) else { return nil }
         var events = missed.map { StreamEvent(kind: $0.kind, body: $0.body, intents: $0.kind.directIntent ?? []) }
         if reopens {
             guard let opening = missed.first(where: { $0.kind == .messageCreate })?.opening else { return nil }

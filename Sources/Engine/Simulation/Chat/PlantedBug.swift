@@ -38,6 +38,8 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     case conversationNotRetracted
     /// A user's new owner lets every relay go on, whatever it has shown.
     case staleUserViewKept
+    /// A user's new owner fills a relay's gap in a DM up to an entry that was never committed.
+    case gapFilledAcrossEpochs
     /// A session is sent to another node before it has seen all that this one will not be told.
     case frozenTooEarly
     /// All guilds wait in one line and share one allowance of sends.

@@ -97,6 +97,10 @@ final class UserOwner {
         guard let gap = gaps.dropFirst(corrections.count).first else { return respond(welcome(request, corrections)) }
         fetch(DirectLogRequest(recipientID: userID, head: gap.shown)) { [self] answer in
             guard isActive else { return respond(nil) }
+            var answer = answer
+            if world.bug == .gapFilledAcrossEpochs {
+                for index in answer?.missed.indices ?? 0..<0 { answer?.missed[index].head.epoch = 0 }
+            }
             guard let answer, let correction = gap.correction(from: answer, for: state) else {
                 return respond(welcome(request, []))
             }
