@@ -7,6 +7,7 @@ import { openDialog } from "../../ui/dialog-host";
 import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
 import { tooltip } from "../../ui/tooltip";
+import { headOf, useDownloadState } from "./download-state";
 import { fitWithin, isCovered, kindOf, needsCopy } from "./kind";
 import { pathOf, sources } from "./path";
 import { formatBytes } from "./size";
@@ -58,7 +59,8 @@ interface PictureProps {
 
 function Picture({ file, isAlone, onOpen }: PictureProps) {
   const t = useStrings(fileStrings);
-  const [state, setState] = useState<"fetching" | "there" | "missing">("fetching");
+  // Without its copy, a picture in a format that browsers lack stays a file to download.
+  const [state, setState] = useDownloadState(needsCopy(file) ? undefined : file.url);
   const [isShown, setShown] = useState(false);
   const isHidden = isCovered(file) && !isShown;
   const { width: fullWidth = 1, height: fullHeight = 1 } = file;
@@ -114,8 +116,7 @@ function Other({ file }: { file: Attachment }) {
   // A failed download gives the same error as an unknown format, so the server is asked.
   const onError = async ({ currentTarget: { error } }: SyntheticEvent<HTMLMediaElement>) => {
     if (error?.code === MediaError.MEDIA_ERR_NETWORK) return;
-    const response = await fetch(file.url, { method: "HEAD", cache: "no-store" }).catch(() => undefined);
-    if (response?.ok) setPlays("nothing");
+    if ((await headOf(file.url))?.ok) setPlays("nothing");
   };
   const { width, height } = fitWithin(file.width || 16, file.height || 9, maxSize);
   const size = file.width ? { width, aspectRatio: `${width} / ${height}` } : { aspectRatio: "16 / 9" };
