@@ -295,6 +295,8 @@ def test_a_call_in_firefox(app, node, people, visitors):
     gather(ada, ben, pushToTalk=True)
     ada.page.evaluate("""() => {
       const newValue = JSON.stringify({ ...JSON.parse(localStorage["flux-voice"]), talkKeyApp: true });
+      // The page may not have loaded the code that listens for this event yet.
+      localStorage["flux-voice"] = newValue;
       dispatchEvent(new StorageEvent("storage", { key: "flux-voice", newValue }));
     }""")
     join(ada)
