@@ -71,8 +71,7 @@ def upgrade(setup: Setup) -> list[Figures]:
 
     Three nodes go from an earlier build to this one, while 2,000 sessions send in 200 channels. The capacity is the highest rate, in steps of 500,
     that the earlier build takes for a minute without a failure and with a p99 below a second.
-    **On a saturated machine, requests fail during an upgrade**, and clients must retry them. At half the capacity, a few sends
-    are refused while slots return to a restarted node.
+    **On a saturated machine, requests fail during an upgrade**, and clients must retry them.
     """
     rate = capacity(replace(setup, runs=1))
     half, full = upgrade_at(setup, rate / 2), upgrade_at(setup, rate)
