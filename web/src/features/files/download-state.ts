@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from "react";
+import { wait } from "../../core/api/rate-limit";
 
 type DownloadState = "fetching" | "there" | "missing";
 
@@ -20,7 +21,7 @@ export function useDownloadState(retryUrl: string | undefined): [DownloadState, 
     if (state !== "missing" || !retryUrl || retries.current >= maxRetries) return;
     let isWanted = true;
     const ask = async (delay: number) => {
-      await new Promise((done) => setTimeout(done, delay));
+      await wait(delay);
       if (!isWanted) return;
       const response = await headOf(retryUrl);
       if (!response || response.status >= 500) ask(Math.min(2 * delay, maxDelay));
