@@ -10,8 +10,8 @@ package struct DirectGap: Equatable, Sendable {
     var reopens = false
 
     /// Builds the relay's correction from the DM's answer.
-    /// - Returns: nil if the answer does not fill the gap, or the relay or the former owner has shown something that was
-    ///   never committed.
+    /// - Returns: nil if the answer does not fill the gap, if the relay has shown something that was never committed,
+    ///   or if a missed event is of a later epoch than the inherited entry.
     package func correction(from answer: DirectCorrection, for user: UserState) -> ChannelCorrection? {
         guard !answer.isTruncated, answer.standsUpTo ?? shown.sequence >= shown.sequence,
             answer.head.lastSequence >= inherited.sequence
