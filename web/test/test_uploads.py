@@ -96,12 +96,19 @@ def test_ten_photos_are_small_and_pass_a_line_that_keeps_breaking(scene, chromiu
 def test_a_picture_whose_download_broke_appears_later(scene, tmp_path):
     ada, _, _ = scene(**PHONE, service_workers="block")
     ada.page.route("**/sun.png*", lambda route: route.abort("connectionreset"))
-    attach(ada, tmp_path, {"sun.png": png(64, 36)})
+    attach(ada, tmp_path, {"sun.png": png(640, 360)})
     with ada.page.expect_event("requestfailed", lambda request: request.method == "HEAD"):
         send(ada)
-    expect(log(ada.page).get_by_text("Could not load this image.")).to_be_visible()
+    expect(log(ada.page).get_by_role("img", name="Could not load this image.")).to_be_visible()
     ada.page.unroute("**/sun.png*")
     expect(log(ada.page).locator(".picture.there")).to_have_count(1)
+
+    ada.page.route("**/sun.png*", lambda route: route.abort("connectionreset"))
+    log(ada.page).locator(".picture").click()
+    viewer = ada.page.get_by_role("dialog")
+    expect(viewer.get_by_role("img", name="Could not load this image.")).to_be_visible()
+    ada.page.unroute("**/sun.png*")
+    expect(viewer.locator("img")).to_have_js_property("naturalWidth", 640)
 
 
 def test_originals_and_pictures_that_are_no_photos_stay(scene, tmp_path):

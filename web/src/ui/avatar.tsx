@@ -1,7 +1,7 @@
-import { useState } from "react";
 import { uiStrings } from "strings/ui";
 import { graphemes } from "../core/i18n/graphemes";
 import { AnimatedImage } from "./animated-image";
+import { useBrokenImage } from "./broken-image";
 import { useStrings } from "./strings";
 
 export type AvatarSize = "tiny" | "little" | "normal" | "big" | "huge";
@@ -57,9 +57,9 @@ const pixels = { tiny: 64, little: 64, normal: 128, big: 256, huge: 256 };
 
 /** An image that removes itself if it fails to load, revealing what is behind it. */
 export function OptionalImage({ url }: { url: string }) {
-  const [broken, setBroken] = useState<string>();
-  if (broken === url) return null;
-  return <AnimatedImage src={url} alt="" draggable={false} decoding="async" onError={() => setBroken(url)} />;
+  const [isBroken, onError] = useBrokenImage(url);
+  if (isBroken) return null;
+  return <AnimatedImage src={url} alt="" draggable={false} decoding="async" onError={onError} />;
 }
 
 function hueOf(id: string): number {

@@ -1,14 +1,16 @@
 import { type SyntheticEvent, useState } from "react";
 import { fileStrings } from "strings/file";
 import type { Attachment } from "../../core/model/types";
+import { headOf } from "../../core/query/file-retry";
 import { AnimatedImage } from "../../ui/animated-image";
 import { Boundary, lazy } from "../../ui/boundary";
+import { useBrokenImage } from "../../ui/broken-image";
 import { openDialog } from "../../ui/dialog-host";
 import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
 import { tooltip } from "../../ui/tooltip";
-import { headOf, useDownloadState } from "./download-state";
 import { fitWithin, isCovered, kindOf, needsCopy } from "./kind";
+import { MissingPicture } from "./missing-picture";
 import { pathOf, sources } from "./path";
 import { formatBytes } from "./size";
 
@@ -60,7 +62,8 @@ interface PictureProps {
 function Picture({ file, isAlone, onOpen }: PictureProps) {
   const t = useStrings(fileStrings);
   // Without its copy, a picture in a format that browsers lack stays a file to download.
-  const [state, setState] = useDownloadState(needsCopy(file) ? undefined : file.url);
+  const [isBroken, onError] = useBrokenImage(file.url, !needsCopy(file));
+  const [state, setState] = useState<"fetching" | "there">("fetching");
   const [isShown, setShown] = useState(false);
   const isHidden = isCovered(file) && !isShown;
   const { width: fullWidth = 1, height: fullHeight = 1 } = file;
@@ -70,14 +73,9 @@ function Picture({ file, isAlone, onOpen }: PictureProps) {
   // Its place is kept from the beginning, so that nothing moves when it comes, or when it does not.
   const style = isAlone ? { width, aspectRatio: `${width} / ${height}` } : undefined;
   const name = file.description || t.openPicture(file.filename);
-  if (state === "missing") {
+  if (isBroken) {
     if (needsCopy(file)) return <Other file={{ ...file, width: 0 }} />;
-    return (
-      <div className="picture missing" style={style}>
-        <Icon name="image" />
-        <span>{t.missing}</span>
-      </div>
-    );
+    return <MissingPicture style={style} />;
   }
   return (
     <button
@@ -99,7 +97,7 @@ function Picture({ file, isAlone, onOpen }: PictureProps) {
         decoding="async"
         draggable={false}
         onLoad={() => setState("there")}
-        onError={() => setState("missing")}
+        onError={onError}
       />
       {isHidden && <Icon name="eye" />}
       {file.content_type === "image/gif" && <span className="tag">GIF</span>}

@@ -3,6 +3,7 @@ import { fileStrings } from "strings/file";
 import { fileViewerStrings } from "strings/fileViewer";
 import type { Attachment } from "../../core/model/types";
 import { useCloseOnBack } from "../../ui/back";
+import { useBrokenImage } from "../../ui/broken-image";
 import { IconButton } from "../../ui/button";
 import { directionOf, isComplete, type Sample } from "../../ui/gesture";
 import { Icon } from "../../ui/icon";
@@ -11,6 +12,7 @@ import { useStrings } from "../../ui/strings";
 import { tooltip } from "../../ui/tooltip";
 import { Blur } from "./blur";
 import { fitWithin, isCovered, needsCopy } from "./kind";
+import { MissingPicture } from "./missing-picture";
 import { resized } from "./path";
 import { noZoom, pan, type Zoom, zoomAt } from "./zoom";
 
@@ -61,6 +63,8 @@ export function Lightbox({ pictures, start, onClose }: LightboxProps) {
   }, []);
 
   const picture = pictures[at];
+  const source = picture && sourceOf(picture, zoom.scale > 1);
+  const [isBroken, onError] = useBrokenImage(source);
   const size = fitWithin(picture?.width ?? 1, picture?.height ?? 1, {
     width: view.width * 0.94,
     height: view.height * 0.84,
@@ -166,8 +170,9 @@ export function Lightbox({ pictures, start, onClose }: LightboxProps) {
         style={{ ...size, transform: `translate(${zoom.x}px, ${zoom.y}px) scale(${zoom.scale})` }}
         onDoubleClick={(event) => (zoom.scale > 1 ? setZoom(noZoom) : resize(3, fromMiddle(event)))}
       >
-        <Blur hash={picture.placeholder} />
-        {!isHidden && <img src={sourceOf(picture, zoom.scale > 1)} alt={name} draggable={false} />}
+        {!isBroken && <Blur hash={picture.placeholder} />}
+        {!isHidden &&
+          (isBroken ? <MissingPicture /> : <img src={source} alt={name} draggable={false} onError={onError} />)}
       </div>
       {isHidden && (
         <IconButton

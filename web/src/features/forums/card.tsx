@@ -1,4 +1,4 @@
-import { memo, useEffect, useId, useState } from "react";
+import { memo, useEffect, useId } from "react";
 import { forumStrings } from "strings/forum";
 import { messageStrings } from "strings/message";
 import { postStrings } from "strings/post";
@@ -10,6 +10,7 @@ import { showOverlay } from "../../core/overlays";
 import { client } from "../../core/start";
 import { AnimatedImage } from "../../ui/animated-image";
 import { Badge } from "../../ui/badge";
+import { useBrokenImage } from "../../ui/broken-image";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
 import { roomyScreen, useMediaQuery } from "../../ui/media";
@@ -127,16 +128,17 @@ function Excerpt({ message, guild, isHidden }: ExcerptProps) {
 function Picture({ message, isGallery }: { message: Message; isGallery: boolean }) {
   const file = message.attachments.find((one) => kindOf(one) === "picture" && !isCovered(one));
   const url = file?.url ?? message.embeds.find(({ image }) => image?.proxy_url)?.image?.proxy_url;
-  const [missing, setMissing] = useState<string>();
-  if (!url || url === missing) return null;
   const side = isGallery ? 520 : 160;
+  const source = url ? sources(url, { width: side, height: side }) : undefined;
+  const [isBroken, onError] = useBrokenImage(source?.src);
+  if (!source || isBroken) return null;
   return (
     <AnimatedImage
       className="post-picture"
-      {...sources(url, { width: side, height: side })}
+      {...source}
       alt={file?.description ?? ""}
       decoding="async"
-      onError={() => setMissing(url)}
+      onError={onError}
     />
   );
 }

@@ -1,19 +1,12 @@
-import { useState } from "react";
 import type { Id } from "../../core/model/types";
 import { AnimatedImage } from "../../ui/animated-image";
+import { useBrokenImage } from "../../ui/broken-image";
 
 /** A community's emoji, or `:name:` if it has no picture, as after an import without media. */
 export function CustomEmoji({ id, name, ...rest }: { id: Id; name: string; className: string; title?: string }) {
-  const [missing, setMissing] = useState<Id>();
+  const url = `/emojis/${id}.webp?size=96`;
+  const [isBroken, onError] = useBrokenImage(url);
   const text = `:${name}:`;
-  if (missing === id) return <span className="emoji-name">{text}</span>;
-  return (
-    <AnimatedImage
-      {...rest}
-      src={`/emojis/${id}.webp?size=96`}
-      alt={text}
-      draggable={false}
-      onError={() => setMissing(id)}
-    />
-  );
+  if (isBroken) return <span className="emoji-name">{text}</span>;
+  return <AnimatedImage {...rest} src={url} alt={text} draggable={false} onError={onError} />;
 }

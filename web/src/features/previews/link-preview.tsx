@@ -2,6 +2,7 @@ import { useState } from "react";
 import { previewStrings } from "strings/preview";
 import type { Attachment, Embed } from "../../core/model/types";
 import { AnimatedImage } from "../../ui/animated-image";
+import { useBrokenImage } from "../../ui/broken-image";
 import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
 import { hexColor } from "../../ui/tint";
@@ -47,17 +48,10 @@ export function LinkPreview({ embed }: { embed: Embed }) {
 }
 
 function Thumbnail({ url }: { url: string }) {
-  const [isBroken, setBroken] = useState(false);
+  const source = sources(url, thumbnailSize);
+  const [isBroken, onError] = useBrokenImage(source.src);
   if (isBroken) return null;
-  return (
-    <AnimatedImage
-      className="preview-thumbnail"
-      loading="lazy"
-      {...sources(url, thumbnailSize)}
-      alt=""
-      onError={() => setBroken(true)}
-    />
-  );
+  return <AnimatedImage className="preview-thumbnail" loading="lazy" {...source} alt="" onError={onError} />;
 }
 
 /** Opens the video's page, because its player would tell that site who reads here. */

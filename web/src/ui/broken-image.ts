@@ -1,0 +1,16 @@
+import { useEffect, useMemo, useState } from "react";
+import { FileRetry } from "../core/query/file-retry";
+
+/** Whether an image has failed to load, and its `onError`. It stops being broken when another try is worthwhile. */
+export function useBrokenImage(url: string | undefined, canRetry = true): [boolean, () => void] {
+  const [broken, setBroken] = useState<string>();
+  const isBroken = url !== undefined && broken === url;
+  const retry = useMemo(() => (url && canRetry ? new FileRetry(url) : undefined), [url, canRetry]);
+  useEffect(() => {
+    if (!isBroken) return;
+    const controller = new AbortController();
+    retry?.next(controller.signal).then((isBack) => isBack && setBroken(undefined));
+    return () => controller.abort();
+  }, [isBroken, retry]);
+  return [isBroken, () => setBroken(url)];
+}
