@@ -15,7 +15,7 @@ from playwright.sync_api import expect
 from support import scenes
 from support.chat import field, log, say
 from support.phone import PHONE
-from support.pictures import PHOTO, as_from_a_camera, png
+from support.pictures import HEIC, PHOTO, as_from_a_camera, png
 
 scene = scenes.scene
 
@@ -109,6 +109,18 @@ def test_a_picture_whose_download_broke_appears_later(scene, tmp_path):
     expect(viewer.get_by_role("img", name="Could not load this image.")).to_be_visible()
     ada.page.unroute("**/sun.png*")
     expect(viewer.locator("img")).to_have_js_property("naturalWidth", 640)
+
+
+def test_a_heic_picture_is_a_download_until_its_copy_arrives(scene, tmp_path):
+    ada, _, _ = scene(**PHONE, service_workers="block")
+    # A busy node sends the original, as it does for an address without a size.
+    ada.page.route("**/flag.heic?*", lambda route: route.continue_(url=route.request.url.split("?")[0]))
+    attach(ada, tmp_path, {"flag.heic": HEIC})
+    with ada.page.expect_event("response", lambda response: response.request.method == "HEAD" and "flag.heic" in response.url):
+        send(ada)
+    expect(log(ada.page).locator(".file")).to_contain_text("flag.heic")
+    ada.page.unroute("**/flag.heic?*")
+    expect(log(ada.page).locator(".picture.there img")).to_have_js_property("naturalWidth", 128)
 
 
 def test_originals_and_pictures_that_are_no_photos_stay(scene, tmp_path):

@@ -1,8 +1,13 @@
 """Pictures to send."""
 
 import base64
+import runpy
 import struct
 import zlib
+
+from .nodes import ROOT
+
+HEIC = runpy.run_path(str(ROOT / "Tests/System/python/harness/pictures.py"))["HEIC"]
 
 
 def png(width: int, height: int) -> bytes:

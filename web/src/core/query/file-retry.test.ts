@@ -26,6 +26,13 @@ test("a file that is gone is asked for once", async () => {
   assert.equal(pauses.length, 1);
 });
 
+test("a HEIC picture is tried again only when the server has converted it", async () => {
+  const types = ["image/heic", "image/heic", "image/webp"];
+  const head = async () => new Response(null, { headers: { "Content-Type": types.shift() ?? "" } });
+  assert.equal(await new FileRetry("/sun.heic", async () => {}, head).next(new AbortController().signal), true);
+  assert.deepEqual(types, []);
+});
+
 test("the pauses grow and end, whether the question fails or only the download", async () => {
   for (const status of [0, 200]) {
     const { next, pauses } = retryWith(status);

@@ -15,6 +15,11 @@ async function waitUntilOnline(milliseconds: number, signal: AbortSignal): Promi
   if (!navigator.onLine) await new Promise((done) => addEventListener("online", done, { signal }));
 }
 
+/** A server that is too busy to convert a HEIC picture sends the original, which most browsers cannot show. */
+function isTemporary({ status, headers }: Response): boolean {
+  return status >= 500 || status === 429 || headers.get("Content-Type") === "image/heic";
+}
+
 /** The retries of one file whose download fails. */
 export class FileRetry {
   #count = 0;
@@ -32,7 +37,7 @@ export class FileRetry {
       if (signal.aborted) break;
       this.#count += 1;
       const response = await this.head(this.url);
-      if (response && response.status < 500 && response.status !== 429) return response.ok && !signal.aborted;
+      if (response && !isTemporary(response)) return response.ok && !signal.aborted;
     }
     return false;
   }

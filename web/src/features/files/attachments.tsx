@@ -61,8 +61,6 @@ interface PictureProps {
 
 function Picture({ file, isAlone, onOpen }: PictureProps) {
   const t = useStrings(fileStrings);
-  // Without its copy, a picture in a format that browsers lack stays a file to download.
-  const [isBroken, onError] = useBrokenImage(file.url, !needsCopy(file));
   const [state, setState] = useState<"fetching" | "there">("fetching");
   const [isShown, setShown] = useState(false);
   const isHidden = isCovered(file) && !isShown;
@@ -70,10 +68,13 @@ function Picture({ file, isAlone, onOpen }: PictureProps) {
   const box = isAlone ? maxSize : fullWidth > fullHeight ? wide : tall;
   const { width, height } = fitWithin(fullWidth, fullHeight, box);
   const isSmall = width === fullWidth && file.size < smallBytes && !needsCopy(file);
+  const source = isSmall ? { src: file.url } : sources(file.url, box);
+  const [isBroken, onError] = useBrokenImage(source.src);
   // Its place is kept from the beginning, so that nothing moves when it comes, or when it does not.
   const style = isAlone ? { width, aspectRatio: `${width} / ${height}` } : undefined;
   const name = file.description || t.openPicture(file.filename);
   if (isBroken) {
+    // Without its copy, a picture in a format that browsers lack is a file to download.
     if (needsCopy(file)) return <Other file={{ ...file, width: 0 }} />;
     return <MissingPicture style={style} />;
   }
@@ -92,7 +93,7 @@ function Picture({ file, isAlone, onOpen }: PictureProps) {
       )}
       <AnimatedImage
         loading="lazy"
-        {...(isSmall ? { src: file.url } : sources(file.url, box))}
+        {...source}
         alt=""
         decoding="async"
         draggable={false}
