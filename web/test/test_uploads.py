@@ -15,7 +15,7 @@ from playwright.sync_api import expect
 from support import scenes
 from support.chat import field, log, say
 from support.phone import PHONE
-from support.pictures import HEIC, PHOTO, as_from_a_camera, png
+from support.pictures import HEIC, PHOTO, PICTURE, as_from_a_camera, png
 
 scene = scenes.scene
 
@@ -109,6 +109,26 @@ def test_a_picture_whose_download_broke_appears_later(scene, tmp_path):
     expect(viewer.get_by_role("img", name="Could not load this image.")).to_be_visible()
     ada.page.unroute("**/sun.png*")
     expect(viewer.locator("img")).to_have_js_property("naturalWidth", 640)
+
+
+def test_copies_of_an_emoji_share_one_retry(scene):
+    ada, ben, place = scene(service_workers="block")
+    emoji = ada.call("POST", f"/guilds/{place['guild']}/emojis", {"name": "sun", "image": PICTURE})["id"]
+    held, is_broken = [], True
+
+    def answer(route):
+        if route.request.method == "HEAD":
+            return held.append(route)
+        route.abort("connectionreset") if is_broken else route.continue_()
+
+    ada.page.route("**/emojis/*.webp*", answer)
+    say(ben, place, f"<:sun:{emoji}> " * 50)
+    expect(log(ada.page).locator(".emoji-name")).to_have_count(50)
+    ada.until(lambda: len(held), 1)
+    is_broken = False
+    held[0].continue_()
+    expect(log(ada.page).get_by_role("img", name=":sun:")).to_have_count(50)
+    assert len(held) == 1
 
 
 def test_a_heic_picture_is_a_download_until_its_copy_arrives(scene, tmp_path):

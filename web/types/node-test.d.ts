@@ -2,6 +2,7 @@
 declare module "node:test" {
   export interface TestContext {
     after(end: () => void | Promise<void>): void;
+    mock: { method(object: object, name: string, implementation: (...values: never[]) => unknown): void };
   }
   type Body = (context: TestContext) => void | Promise<void>;
   export default function test(name: string, body: Body): Promise<void>;

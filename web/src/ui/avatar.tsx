@@ -1,7 +1,6 @@
 import { uiStrings } from "strings/ui";
 import { graphemes } from "../core/i18n/graphemes";
 import { AnimatedImage } from "./animated-image";
-import { useBrokenImage } from "./broken-image";
 import { useStrings } from "./strings";
 
 export type AvatarSize = "tiny" | "little" | "normal" | "big" | "huge";
@@ -57,9 +56,7 @@ const pixels = { tiny: 64, little: 64, normal: 128, big: 256, huge: 256 };
 
 /** An image that removes itself if it fails to load, revealing what is behind it. */
 export function OptionalImage({ url }: { url: string }) {
-  const [isBroken, onError] = useBrokenImage(url);
-  if (isBroken) return null;
-  return <AnimatedImage src={url} alt="" draggable={false} decoding="async" onError={onError} />;
+  return <AnimatedImage src={url} alt="" draggable={false} decoding="async" fallback={null} />;
 }
 
 function hueOf(id: string): number {

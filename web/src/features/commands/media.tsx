@@ -2,6 +2,7 @@ import { type ReactNode, useState } from "react";
 import { commandStrings } from "strings/command";
 import type { Attachment } from "../../core/model/types";
 import { AnimatedImage } from "../../ui/animated-image";
+import { useBrokenImage } from "../../ui/broken-image";
 import { useStrings } from "../../ui/strings";
 import { Attachments } from "../files/attachments";
 import { kindOf, spoilerFlag } from "../files/kind";
@@ -53,11 +54,11 @@ export function FileComponent({ id, file, name, size, spoiler }: Component) {
 /** Only `proxy_url` is loaded, because `url` would tell its owner who reads here. What the server cannot get is a link. */
 export function Media({ media, description, spoiler }: Picture) {
   const t = useStrings(commandStrings);
-  const [broken, setBroken] = useState<string>();
+  const [isBroken, onError] = useBrokenImage(media?.proxy_url);
   if (!media || !URL.canParse(media.url)) return null;
-  const proxy = media.proxy_url === broken ? undefined : media.proxy_url;
+  const proxy = isBroken ? undefined : media.proxy_url;
   const name = nameIn(media.url);
-  const shared = { className: "component-picture", onError: () => setBroken(proxy) };
+  const shared = { className: "component-picture", onError };
   return (
     <Spoiler isOn={spoiler}>
       {proxy && kindOf({ ...media, filename: name }) === "video" ? (

@@ -5,6 +5,7 @@ import { serverNow } from "../../core/clock";
 import { language } from "../../core/i18n/strings";
 import { daysBetween, formatFullDate, formatTime } from "../../core/i18n/times";
 import { client } from "../../core/start";
+import { AnimatedImage } from "../../ui/animated-image";
 import { Button } from "../../ui/button";
 import { Icon } from "../../ui/icon";
 import { MenuButton } from "../../ui/menu";
@@ -56,7 +57,7 @@ export function EventBody({ event, children }: { event: GuildEvent; children?: R
   const end = () => confirm(t.end, t.endText, () => setStatus(event, Status.completed));
   return (
     <>
-      {event.image && <img className="event-cover" src={coverUrl(event)} alt="" />}
+      {event.image && <AnimatedImage className="event-cover" src={coverUrl(event)} alt="" />}
       <div className="event-fact event-time">
         <Icon name={icons.calendar} />
         <span>

@@ -1,7 +1,7 @@
 import { type SyntheticEvent, useState } from "react";
 import { fileStrings } from "strings/file";
 import type { Attachment } from "../../core/model/types";
-import { headOf } from "../../core/query/file-retry";
+import { headOf } from "../../core/query/file-retries";
 import { AnimatedImage } from "../../ui/animated-image";
 import { Boundary, lazy } from "../../ui/boundary";
 import { useBrokenImage } from "../../ui/broken-image";

@@ -1,7 +1,6 @@
 import { noticeStrings } from "strings/notice";
 import type { StickerItem } from "../../core/model/types";
 import { AnimatedImage } from "../../ui/animated-image";
-import { useBrokenImage } from "../../ui/broken-image";
 import { useStrings } from "../../ui/strings";
 
 const gifFormat = 4;
@@ -17,7 +16,6 @@ export function Stickers({ items }: { items: readonly StickerItem[] | undefined 
 /** A deleted sticker leaves its name, in a box of the same size. */
 function StickerPicture({ item }: { item: StickerItem }) {
   const name = useStrings(noticeStrings).sticker(item.name);
-  const [isBroken, onError] = useBrokenImage(stickerPath(item));
-  if (isBroken) return <span className="sticker missing">{name}</span>;
-  return <AnimatedImage className="sticker" src={stickerPath(item)} alt={name} title={item.name} onError={onError} />;
+  const fallback = <span className="sticker missing">{name}</span>;
+  return <AnimatedImage className="sticker" src={stickerPath(item)} alt={name} title={item.name} fallback={fallback} />;
 }

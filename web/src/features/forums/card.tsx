@@ -10,7 +10,6 @@ import { showOverlay } from "../../core/overlays";
 import { client } from "../../core/start";
 import { AnimatedImage } from "../../ui/animated-image";
 import { Badge } from "../../ui/badge";
-import { useBrokenImage } from "../../ui/broken-image";
 import { Icon } from "../../ui/icon";
 import { Link } from "../../ui/link";
 import { roomyScreen, useMediaQuery } from "../../ui/media";
@@ -128,17 +127,15 @@ function Excerpt({ message, guild, isHidden }: ExcerptProps) {
 function Picture({ message, isGallery }: { message: Message; isGallery: boolean }) {
   const file = message.attachments.find((one) => kindOf(one) === "picture" && !isCovered(one));
   const url = file?.url ?? message.embeds.find(({ image }) => image?.proxy_url)?.image?.proxy_url;
+  if (!url) return null;
   const side = isGallery ? 520 : 160;
-  const source = url ? sources(url, { width: side, height: side }) : undefined;
-  const [isBroken, onError] = useBrokenImage(source?.src);
-  if (!source || isBroken) return null;
   return (
     <AnimatedImage
       className="post-picture"
-      {...source}
+      {...sources(url, { width: side, height: side })}
       alt={file?.description ?? ""}
       decoding="async"
-      onError={onError}
+      fallback={null}
     />
   );
 }

@@ -2,7 +2,6 @@ import { messageStrings } from "strings/message";
 import { formatDateTime } from "../../core/i18n/times";
 import type { Embed } from "../../core/model/types";
 import { AnimatedImage } from "../../ui/animated-image";
-import { useBrokenImage } from "../../ui/broken-image";
 import { useStrings } from "../../ui/strings";
 import { hexColor } from "../../ui/tint";
 import { resized } from "../files/path";
@@ -61,24 +60,22 @@ function To({ url, children }: { url: string | undefined; children: string }) {
 
 /** A small picture beside the text. One that cannot be loaded is left out. */
 function SmallPicture({ proxy, className }: { proxy: string | undefined; className: string }) {
-  const source = proxy && resized(proxy, { width: 160, height: 160 });
-  const [isBroken, onError] = useBrokenImage(source);
-  if (!source || isBroken) return null;
-  return <AnimatedImage className={className} src={source} alt="" onError={onError} />;
+  if (!proxy) return null;
+  const source = resized(proxy, { width: 160, height: 160 });
+  return <AnimatedImage className={className} src={source} alt="" fallback={null} />;
 }
 
 /** Only `proxy_url` is loaded, because `url` would tell its owner who reads here. A picture that the server cannot get is a link. */
 function EmbedPicture({ url, proxy_url: proxy, width, height, description = "" }: NonNullable<Embed["image"]>) {
   const t = useStrings(messageStrings);
-  // One size, because a copy of a small picture is not enlarged, and `srcset` would show it at half its size.
-  const source = proxy && resized(proxy, { width: 800, height: 600 });
-  const [isBroken, onError] = useBrokenImage(source);
   if (!URL.canParse(url)) return null;
-  if (!source || isBroken)
-    return (
-      <p>
-        <To url={url}>{t.picture(new URL(url).host)}</To>
-      </p>
-    );
-  return <AnimatedImage src={source} alt={description} width={width} height={height} onError={onError} />;
+  const link = (
+    <p>
+      <To url={url}>{t.picture(new URL(url).host)}</To>
+    </p>
+  );
+  if (!proxy) return link;
+  // One size, because a copy of a small picture is not enlarged, and `srcset` would show it at half its size.
+  const source = resized(proxy, { width: 800, height: 600 });
+  return <AnimatedImage src={source} alt={description} width={width} height={height} fallback={link} />;
 }

@@ -1,4 +1,3 @@
-import { useState } from "react";
 import { previewStrings } from "strings/preview";
 import type { Attachment, Embed } from "../../core/model/types";
 import { AnimatedImage } from "../../ui/animated-image";
@@ -49,9 +48,7 @@ export function LinkPreview({ embed }: { embed: Embed }) {
 
 function Thumbnail({ url }: { url: string }) {
   const source = sources(url, thumbnailSize);
-  const [isBroken, onError] = useBrokenImage(source.src);
-  if (isBroken) return null;
-  return <AnimatedImage className="preview-thumbnail" loading="lazy" {...source} alt="" onError={onError} />;
+  return <AnimatedImage className="preview-thumbnail" loading="lazy" {...source} alt="" fallback={null} />;
 }
 
 /** Opens the video's page, because its player would tell that site who reads here. */
@@ -84,7 +81,7 @@ function Video({
   width?: number;
   height?: number;
 }) {
-  const [isBroken, setBroken] = useState(false);
+  const [isBroken, onError] = useBrokenImage(src);
   if (isBroken) return null;
   const size = fitWithin(width, height, maxSize);
   return (
@@ -96,7 +93,7 @@ function Video({
       src={pathOf(src)}
       style={{ width: size.width, aspectRatio: `${size.width} / ${size.height}` }}
       aria-label={pathOf(url).split("/").at(-1)}
-      onError={() => setBroken(true)}
+      onError={onError}
     />
   );
 }

@@ -1,4 +1,4 @@
-import { Fragment, useState } from "react";
+import { Fragment } from "react";
 import { railStrings } from "strings/rail";
 import { remoteStrings } from "strings/remote";
 import { hostOf } from "../../core/account/home-links";
@@ -123,14 +123,11 @@ export function RemoteLists() {
 
 /** Only the pictures in view load, because each costs a request to the remote. */
 function RemoteIcon({ guild }: { guild: RemoteGuild }) {
-  const [broken, setBroken] = useState<string>();
   const url = guild.icon_url;
   return (
     <span className="crest" aria-hidden="true">
       {initials(plainName(guild))}
-      {url && url !== broken && (
-        <AnimatedImage src={url} alt="" loading="lazy" draggable={false} onError={() => setBroken(url)} />
-      )}
+      {url && <AnimatedImage src={url} alt="" loading="lazy" draggable={false} fallback={null} />}
     </span>
   );
 }
