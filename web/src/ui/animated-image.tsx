@@ -7,7 +7,7 @@ import { useValue } from "./value";
 export const reducesMotion = new Cell(false);
 
 interface Props extends ImgHTMLAttributes<HTMLImageElement> {
-  /** What is shown from a failed download until a retry succeeds. The default is the `alt` text. */
+  /** What is shown from a failed download until a retry succeeds, by default the `alt` text. An `onError` replaces both. */
   fallback?: ReactNode;
 }
 

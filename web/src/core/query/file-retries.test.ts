@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import test, { type TestContext } from "node:test";
-import { FileRetries } from "./file-retries";
+import { emit } from "../event-bus";
+import { FileRetries, fileRetries } from "./file-retries";
 
 /** A server that answers with `status` (0 is a network error), and the seconds at which it was asked. */
-function setUp(t: TestContext, status: number) {
+function setUp(t: TestContext, status: number, url = "/sun.png") {
   const server = { status, type: "image/png", asked: [] as number[], loads: 0 };
   const timers = new Map<object, { at: number; run(): unknown }>();
   let now = 0;
@@ -25,7 +26,7 @@ function setUp(t: TestContext, status: number) {
     if (server.status) return new Response(null, { status: server.status, headers: { "Content-Type": server.type } });
     return undefined;
   });
-  const watch = () => retries.watch("/sun.png", () => server.loads++);
+  const watch = () => retries.watch(url, () => server.loads++);
   return { server, retries, pass, watch };
 }
 
@@ -44,15 +45,32 @@ test("after an outage of a day, a new connection brings the image at once", asyn
   const { server, retries, pass, watch } = setUp(t, 502);
   watch();
   await pass(86_400);
-  assert.equal(server.asked.length, 34);
+  assert.equal(server.asked.length, 295);
   server.status = 200;
   retries.restart();
   await pass(1);
   assert.equal(server.loads, 1);
 });
 
-test("a file that is not found is asked for rarely, also when it is shown again", async (t) => {
-  const { server, pass, watch } = setUp(t, 404);
+test("a new or resumed session restarts the pauses", (t) => {
+  let restarts = 0;
+  t.mock.method(fileRetries, "restart", () => restarts++);
+  emit("READY");
+  emit("RESUMED");
+  assert.equal(restarts, 2);
+});
+
+test("a deleted file is asked for once", async (t) => {
+  const { server, retries, pass, watch } = setUp(t, 404);
+  watch();
+  await pass(10);
+  retries.restart();
+  await pass(1000);
+  assert.deepEqual(server.asked, [1]);
+});
+
+test("a picture that the proxy cannot get is asked for rarely, also when it is shown again", async (t) => {
+  const { server, pass, watch } = setUp(t, 404, "/external/sun");
   const cancel = watch();
   await pass(10);
   cancel();

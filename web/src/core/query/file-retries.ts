@@ -2,21 +2,27 @@ import { jittered } from "../api/rate-limit";
 import { subscribe } from "../event-bus";
 
 const firstDelayMs = 1000;
-const maxDelayMs = 3_600_000;
-/** The proxy answers 404 for a minute after another site has failed. Any other 404 is unlikely to change. */
-const notFoundDelayMs = 60_000;
+const maxDelayMs = 300_000;
+/** The proxy answers 404 for a minute after another site has failed. Any other 404 is final. */
+const proxyDelayMs = 60_000;
 /** The proxy gives another site 15 seconds, and may then have to convert the picture. */
 const timeoutMs = 30_000;
 
 /** Asks the server about a file. Returns undefined if the network fails. */
-export function headOf(url: string): Promise<Response | undefined> {
+function headOf(url: string): Promise<Response | undefined> {
   return fetch(url, { method: "HEAD", cache: "no-store", signal: AbortSignal.timeout(timeoutMs) }).catch(
     () => undefined,
   );
 }
 
+/** A failed download gives a player the same error as an unknown format, so the server is asked. */
+export async function isUnplayable({ error, src }: HTMLMediaElement): Promise<boolean> {
+  return error?.code !== MediaError.MEDIA_ERR_NETWORK && (await headOf(src))?.ok === true;
+}
+
 interface Watch {
   readonly listeners: Set<() => void>;
+  isGone?: boolean;
   timer?: ReturnType<typeof setTimeout>;
 }
 
@@ -47,6 +53,7 @@ export class FileRetries {
 
   #schedule(url: string, watch: Watch): void {
     clearTimeout(watch.timer);
+    if (watch.isGone) return;
     const delay = this.#delays.get(url) ?? firstDelayMs;
     watch.timer = setTimeout(() => this.#ask(url, watch, delay), jittered(delay));
   }
@@ -54,8 +61,11 @@ export class FileRetries {
   async #ask(url: string, watch: Watch, delay: number): Promise<void> {
     this.#delays.set(url, Math.min(2 * delay, maxDelayMs));
     const response = await this.head(url);
-    if (response?.status === 404 && 2 * delay < notFoundDelayMs) this.#delays.set(url, notFoundDelayMs);
     if (watch.listeners.size === 0) return;
+    if (response?.status === 404) {
+      watch.isGone = !url.includes("/external/");
+      if (2 * delay < proxyDelayMs) this.#delays.set(url, proxyDelayMs);
+    }
     // A server that cannot convert a HEIC picture just now sends the original, which most browsers cannot show.
     if (!response?.ok || response.headers.get("Content-Type") === "image/heic") return this.#schedule(url, watch);
     const listeners = [...watch.listeners];

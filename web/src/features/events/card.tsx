@@ -57,7 +57,7 @@ export function EventBody({ event, children }: { event: GuildEvent; children?: R
   const end = () => confirm(t.end, t.endText, () => setStatus(event, Status.completed));
   return (
     <>
-      {event.image && <AnimatedImage className="event-cover" src={coverUrl(event)} alt="" />}
+      {event.image && <AnimatedImage className="event-cover" src={coverUrl(event)} alt="" fallback={null} />}
       <div className="event-fact event-time">
         <Icon name={icons.calendar} />
         <span>

@@ -1,7 +1,7 @@
 import { type SyntheticEvent, useState } from "react";
 import { fileStrings } from "strings/file";
 import type { Attachment } from "../../core/model/types";
-import { headOf } from "../../core/query/file-retries";
+import { isUnplayable } from "../../core/query/file-retries";
 import { AnimatedImage } from "../../ui/animated-image";
 import { Boundary, lazy } from "../../ui/boundary";
 import { useBrokenImage } from "../../ui/broken-image";
@@ -112,10 +112,8 @@ function Other({ file }: { file: Attachment }) {
   const isHidden = isCovered(file) && !isShown;
   const [plays, setPlays] = useState<"all" | "sound" | "nothing">("all");
   const kind = plays === "sound" ? "sound" : kindOf(file);
-  // A failed download gives the same error as an unknown format, so the server is asked.
-  const onError = async ({ currentTarget: { error } }: SyntheticEvent<HTMLMediaElement>) => {
-    if (error?.code === MediaError.MEDIA_ERR_NETWORK) return;
-    if ((await headOf(file.url))?.ok) setPlays("nothing");
+  const onError = async ({ currentTarget }: SyntheticEvent<HTMLMediaElement>) => {
+    if (await isUnplayable(currentTarget)) setPlays("nothing");
   };
   const { width, height } = fitWithin(file.width || 16, file.height || 9, maxSize);
   const size = file.width ? { width, aspectRatio: `${width} / ${height}` } : { aspectRatio: "16 / 9" };

@@ -18,7 +18,7 @@ export function Banner({
   const style = paint ? ({ "--c": hexColor(paint) } as CSSProperties) : undefined;
   return (
     <div className="banner" style={style}>
-      {picture && <AnimatedImage src={`/banners/${user.id}/${picture}.webp?size=1024`} alt="" />}
+      {picture && <AnimatedImage src={`/banners/${user.id}/${picture}.webp?size=1024`} alt="" fallback={null} />}
     </div>
   );
 }
