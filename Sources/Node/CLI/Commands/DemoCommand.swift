@@ -65,6 +65,9 @@ struct DemoCommand: AsyncParsableCommand {
         do {
             try await NodeFounding(configuration: configuration, isAnew: false, logger: logger).run {
                 if large {
+                    // It has no files, but a backup refuses a node without their directory.
+                    _ = try configuration.storage.open(
+                        dataDirectory: $1.path, group: .singletonMultiThreadedEventLoopGroup)
                     try await DemoFilling.fillLarge(
                         $0, isTenth: tenth, isYoung: young, seed: seed ?? 1, password: password, logger: logger,
                         plugins: BundledPlugins.provision)

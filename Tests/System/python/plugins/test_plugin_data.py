@@ -180,9 +180,10 @@ def test_a_restored_plugin_goes_on(cluster, club, keeper, tmp_path):
 
 @pytest.mark.long
 @pytest.mark.parametrize("flags, invite", [([], "larchhut"), (["--large", "--tenth", "--young"], "workshop")])
-def test_the_demo_has_three_plugins_at_work(flags, invite):
+def test_the_demo_has_three_plugins_at_work(flags, invite, tmp_path):
     with Machine() as machine:
         machine.configure().flux("demo", *flags, "--password", "correct horse")
+        machine.flux("backup", tmp_path / "before the first start")
         nia, visitor = log_in(machine.start().url, "nia", "correct horse"), Client(machine.url).register()
         guild = visitor.post(f"/invites/{invite}", {})["guild"]["id"]
         if not flags:
