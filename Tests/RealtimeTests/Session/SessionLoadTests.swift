@@ -141,6 +141,31 @@ import Testing
         }
     }
 
+    /// Other connections can take a session away and back while a RESUME is passed to its loop.
+    @Test func aSessionOnItsWayBackToALoopStaysResumable() async throws {
+        try await TestNode.run { node in
+            let owner = try await node.person("owner")
+            let first = try await node.connect(owner, loop: 0)
+            await first.drop()
+            let (key, last) = (try #require(SessionKey(first.sessionID)), first.lastSequence)
+            let identity = GatewayIdentity(userID: owner.userID, isBot: false, loginID: nil)
+            let moving = await withCheckedContinuation { continuation in
+                node.mesh.run(on: 0) { loop in
+                    let moving = loop.sessions.release(key, for: identity, after: last, to: 0)
+                    continuation.resume(returning: moving.map(LoopConfined.init))
+                }
+            }
+            let arriving = try #require(moving)
+            let client = TestClient(node: node, caller: owner, loop: 1)
+            await #expect(throws: SessionRefusal.invalidSession(resumable: true)) {
+                try await client.resume(first.sessionID, after: last)
+            }
+            node.mesh.run(on: 0) { $0.sessions.adopt(arriving.value) }
+            try await client.resume(first.sessionID, after: last)
+            await client.until { dispatches, _, _ in dispatches.contains { $0.kind == .resumed } }
+        }
+    }
+
     @Test(arguments: [0, 1])
     func theLaterConnectionWinsUnderLoad(onLoop loop: Int) async throws {
         try await TestNode.run { node in

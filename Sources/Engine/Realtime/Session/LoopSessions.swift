@@ -175,15 +175,15 @@ final class LoopSessions {
         let arriving = LoopConfined(client)
         let (services, target, identity, sequence) = (services, loop.index, client.identity, client.sequence)
         services.run(on: home) { source in
-            // Another connection may have taken it away in the meantime; then it is looked for anew.
-            let isGone = source.sessions[key] == nil && services.sessions.loop(of: key) != home
+            // Another connection may have taken it away, and a third may be bringing it back. It is looked for anew.
+            let isGone = source.sessions[key] == nil
             let isUnsettled = source.sessions[key].map { $0.claim != nil || !$0.uncheckedMarks.isEmpty } ?? false
             let moved = source.sessions.release(key, for: identity, after: sequence, to: target).map(LoopConfined.init)
             services.run(on: target) { target in
                 if let moved {
                     target.sessions.adopt(moved.value)
                 } else if !isGone || chases == 0 {
-                    return arriving.value.refuse(resumable: isUnsettled)
+                    return arriving.value.refuse(resumable: isGone || isUnsettled)
                 }
                 target.sessions.resume(key, for: arriving.value, chases: chases - 1)
                 if moved != nil { target.sessions.arrived(key) }
