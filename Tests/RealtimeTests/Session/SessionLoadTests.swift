@@ -166,6 +166,33 @@ import Testing
         }
     }
 
+    /// Two RESUMEs can fetch one session from another node to two loops. The copy that loses is dropped.
+    @Test(arguments: [false, true]) func aDroppedCopyDoesNotHideItsSession(copyComesFirst: Bool) async throws {
+        try await TestNode.run { node in
+            let owner = try await node.person("owner")
+            let first = try await node.connect(owner, loop: 1)
+            await first.drop()
+            let key = try #require(SessionKey(first.sessionID))
+            let found: Int? = await withCheckedContinuation { continuation in
+                node.mesh.run(on: 1) { home in
+                    guard let summary = home.sessions[key]?.summary else { return continuation.resume(returning: nil) }
+                    if copyComesFirst { home.directory.remove(key) }
+                    node.mesh.run(on: 0) { other in
+                        let copy = other.makeSession(key, summary)
+                        other.sessions.takeIn(copy)
+                        other.drop(copy)
+                        node.mesh.run(on: 1) { home in
+                            if copyComesFirst, let session = home.sessions[key] { home.moveCompleted(session) }
+                            continuation.resume(returning: home.directory.loop(of: key))
+                        }
+                    }
+                }
+            }
+            #expect(found == 1)
+            try await TestClient(node: node, caller: owner, loop: 0).resume(first.sessionID, after: first.lastSequence)
+        }
+    }
+
     @Test(arguments: [0, 1])
     func theLaterConnectionWinsUnderLoad(onLoop loop: Int) async throws {
         try await TestNode.run { node in

@@ -350,7 +350,7 @@ final class LoopSessions {
     /// Takes in a session that has come from another node and waits for its client.
     func takeIn(_ session: Session) {
         sessions[session.key] = session
-        services.sessions.set(session.key, loop: loop.index)
+        services.sessions.setIfAbsent(session.key, loop: loop.index)
         _ = host(session)
         waitForClient(session)
     }

@@ -20,6 +20,14 @@ package final class SessionDirectory: Sendable {
         }
     }
 
+    /// For a session whose move is not settled, because another loop may have the copy that will live on.
+    func setIfAbsent(_ key: SessionKey, loop: Int) {
+        state.withLockedValue { state in
+            if state.loops[key] == nil { state.loops[key] = loop }
+            state.departed.isBack(key)
+        }
+    }
+
     package func remove(_ key: SessionKey) { state.withLockedValue { $0.loops[key] = nil } }
 
     /// As above, if it is on this loop.

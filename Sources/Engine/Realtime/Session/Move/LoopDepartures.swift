@@ -78,8 +78,9 @@ package final class LoopDepartures<Host: SessionMoveHost> {
     /// The taker has everything.
     package func settle(_ key: SessionKey, _ ticket: UInt64, from peer: NodeID) {
         if let session = departing(key, ticket, to: peer), session.departure?.isFrozen == true {
-            host.drop(session)
+            // In this order, other loops always find it in the directory.
             host.directory.departed(key, to: peer, ticket: ticket, at: host.now)
+            host.drop(session)
         }
         // Asked again, the answer is the same.
         let isYours = host.directory.departure(of: key).map { $0.ticket == ticket && $0.node == peer } ?? false

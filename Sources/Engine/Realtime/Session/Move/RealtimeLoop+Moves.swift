@@ -85,6 +85,7 @@ extension RealtimeLoop: SessionMoveHost {
     }
 
     func moveCompleted(_ session: Session) {
+        directory.set(session.key, loop: index)
         session.isAnnounced = true
         users.sessionMoved(session)
     }
