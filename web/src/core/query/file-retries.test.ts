@@ -5,7 +5,7 @@ import { FileRetries, fileRetries } from "./file-retries";
 
 /** A server that answers with `status` (0 is a network error), and the seconds at which it was asked. */
 function setUp(t: TestContext, status: number, url = "/sun.png") {
-  const server = { status, type: "image/png", asked: [] as number[], loads: 0 };
+  const server = { status, type: status === 404 ? "application/json" : "image/png", asked: [] as number[], loads: 0 };
   const timers = new Map<object, { at: number; run(): unknown }>();
   let now = 0;
   t.mock.method(Math, "random", () => 0);
@@ -67,6 +67,14 @@ test("a deleted file is asked for once", async (t) => {
   retries.restart();
   await pass(1000);
   assert.deepEqual(server.asked, [1]);
+});
+
+test("a reverse proxy's 404 is not final", async (t) => {
+  const { server, pass, watch } = setUp(t, 404);
+  server.type = "text/plain";
+  watch();
+  await pass(4);
+  assert.deepEqual(server.asked, [1, 3]);
 });
 
 test("a picture that the proxy cannot get is asked for rarely, also when it is shown again", async (t) => {

@@ -3,7 +3,7 @@ import { subscribe } from "../event-bus";
 
 const firstDelayMs = 1000;
 const maxDelayMs = 300_000;
-/** The proxy answers 404 for a minute after another site has failed. Any other 404 is final. */
+/** The proxy answers 404 for a minute after another site has failed. Any other 404 of this server is final. */
 const proxyDelayMs = 60_000;
 /** The proxy gives another site 15 seconds, and may then have to convert the picture. */
 const timeoutMs = 30_000;
@@ -62,12 +62,14 @@ export class FileRetries {
     this.#delays.set(url, Math.min(2 * delay, maxDelayMs));
     const response = await this.head(url);
     if (watch.listeners.size === 0) return;
-    if (response?.status === 404) {
+    const type = response?.headers.get("Content-Type");
+    // Some reverse proxies answer 404 while the server is down, but not in JSON.
+    if (response?.status === 404 && type?.startsWith("application/json")) {
       watch.isGone = !url.includes("/external/");
       if (2 * delay < proxyDelayMs) this.#delays.set(url, proxyDelayMs);
     }
     // A server that cannot convert a HEIC picture just now sends the original, which most browsers cannot show.
-    if (!response?.ok || response.headers.get("Content-Type") === "image/heic") return this.#schedule(url, watch);
+    if (!response?.ok || type === "image/heic") return this.#schedule(url, watch);
     const listeners = [...watch.listeners];
     this.#end(url, watch);
     for (const listener of listeners) listener();
