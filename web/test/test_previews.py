@@ -74,7 +74,7 @@ def test_pictures_and_videos(server, people, site):
                                  site_name="Alpine News", title="The ridge path is open again", image=wide,
                                  description="After three weeks of work, the cables below the summit have been replaced."))
     send(ada, general, site.page("/watch", title="Crossing the glacier", site_name="Clips", image=wide, video="/player"))
-    send(ada, general, site.serve("/walk.mp4", bytes(64), "video/mp4"))
+    send(ada, general, site.serve("/walk.mp4", b"\0\0\0\x18ftypmp42" + bytes(52), "video/mp4"))
     send(ada, general, wide)
     page = ada.go(f"/channels/{guild}/{general}")
 
@@ -88,6 +88,13 @@ def test_pictures_and_videos(server, people, site):
     ada.until(lambda: page.locator(".preview-player").evaluate("one => one.getBoundingClientRect().right <= innerWidth"), True)
     pictures.last.click()
     assert has_loaded(page.get_by_role("dialog").locator("img"))
+    page.keyboard.press("Escape")
+
+    # The video's first failure may be the server's, so its player returns.
+    video = page.locator("video").element_handle()
+    video.evaluate("video => { video.play().catch(() => {}) }")
+    ada.until(lambda: video.evaluate("video => video.isConnected"), False)
+    expect(page.locator("video")).to_have_count(1)
 
 
 def test_invites_and_messages_are_drawn_with_the_readers_rights(server, people):
