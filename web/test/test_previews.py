@@ -84,6 +84,7 @@ def test_pictures_and_videos(server, people, site):
     expect(pictures).to_have_count(2)
     expect(page.get_by_role("link", name=wide)).to_have_count(0)
     ada.check_access("previews of pictures and videos")
+    expect(page.locator(".preview-player > img")).to_have_css("margin-top", "0px")
     page.set_viewport_size({"width": 360, "height": 900})
     ada.until(lambda: page.locator(".preview-player").evaluate("one => one.getBoundingClientRect().right <= innerWidth"), True)
     pictures.last.click()
