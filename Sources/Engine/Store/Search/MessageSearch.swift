@@ -2,13 +2,6 @@ import FluxCore
 
 /// Answers searches from the index. An exact total costs time in proportion to the hits.
 public struct MessageSearch: Sendable {
-    public struct Hits: Sendable {
-        public var total = 0
-        /// False if there may be more hits than `total`.
-        public var isCounted = true
-        public var page: [Mentions.Place] = []
-    }
-
     /// A query as the index understands it.
     struct Match {
         /// The `tsquery` of a hit; nil if every message is one.
@@ -23,6 +16,23 @@ public struct MessageSearch: Sendable {
     let database: Database
 
     public init(_ database: Database) { self.database = database }
+
+    /// Indexes what is waiting in these places as far as that is cheap, and searches them.
+    public func find(_ query: SearchQuery, in places: [SearchPlace]) async throws(StoreError) -> Hits {
+        var scope = ReadableChannels()
+        for place in places {
+            scope.ids += place.channels.ids
+            scope.parents += place.channels.parents
+            scope.moderated += place.channels.moderated
+            scope.reader = scope.reader ?? place.channels.reader
+        }
+        let coverage = try await SearchIndex(database).catchUp(scope)
+        var hits =
+            coverage == .building
+            ? Hits() : try await find(query, in: scope, of: places.count == 1 ? places[0].guild : nil)
+        hits.coverage = coverage
+        return hits
+    }
 
     /// Searches channels of one guild, or a direct conversation. The caller has checked who may read them.
     public func find(_ query: SearchQuery, in readable: ReadableChannels, of guild: GuildID?) async throws(StoreError)

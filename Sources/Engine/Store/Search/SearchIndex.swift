@@ -50,7 +50,7 @@ public struct SearchIndex: Sendable {
     }
 
     /// How complete the index is for a search.
-    package enum Coverage: Sendable {
+    public enum Coverage: Sendable {
         case complete
         /// Some changes or threads may be missing.
         case behind

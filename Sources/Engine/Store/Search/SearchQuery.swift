@@ -8,6 +8,8 @@ public struct SearchQuery: Sendable {
     public var content = ""
     public var authors: [UserID] = []
     public var mentions: [UserID] = []
+    public var excludedAuthors: [UserID] = []
+    public var excludedMentions: [UserID] = []
     /// A hit has one filter of each list.
     public var filters: [[SearchFilter]] = []
     /// A hit has none of these.
@@ -19,8 +21,10 @@ public struct SearchQuery: Sendable {
     public var order = Order.newest
     public var offset = 0
     public var limit = 25
-    /// Without it, the search may stop counting when its page is certain.
+    /// Without it, the search counts up to `countLimit` hits, or to the end of its page if that is further.
     public var needsTotal = true
+
+    public static let countLimit = 1_000
 
     /// Up to this many channels are looked up one by one. For more, their guild's tag is cheaper.
     private static let channelTagLimit = 8
@@ -35,6 +39,9 @@ public struct SearchQuery: Sendable {
         var wanted = words + [either(.author, authors), either(.mention, mentions)].compactMap(\.self)
         wanted += filters.filter { !$0.isEmpty }.map { "(" + $0.map(\.term).joined(separator: "|") + ")" }
         wanted += excluded.map { "!" + $0.term }
+        wanted += [either(.author, excludedAuthors), either(.mention, excludedMentions)].compactMap {
+            $0.map { "!" + $0 }
+        }
         let place =
             scope.parents.isEmpty && scope.ids.count <= Self.channelTagLimit
             ? either(.channel, scope.ids) : guild.map { SearchTerms.Tag.guild($0) }

@@ -1,0 +1,43 @@
+import FluxCore
+
+/// A guild, or some direct conversations, with the channels that the asker may read there.
+public struct SearchPlace: Sendable {
+    /// Nil for direct conversations, and for any channel that is searched by its id alone.
+    public var guild: GuildID?
+    public var channels: ReadableChannels
+
+    public init(guild: GuildID?, channels: ReadableChannels) {
+        self.guild = guild
+        self.channels = channels
+    }
+}
+
+extension MessageSearch {
+    public typealias Coverage = SearchIndex.Coverage
+
+    /// A word or a phrase of a query, as it was understood.
+    public struct Term: Sendable, Equatable {
+        /// As it was typed, without its quotes, its minus sign and its asterisk.
+        public var text: String
+        public var isExcluded = false
+        public var isQuoted = false
+        public var isPrefix = false
+    }
+
+    /// One page of a search, and what the search has learned about its query.
+    public struct Hits: Sendable {
+        public var total = 0
+        /// False if there may be more hits than `total`.
+        public var isCounted = true
+        public var page: [Mentions.Place] = []
+        public var coverage = Coverage.complete
+        public var terms: [Term] = []
+        /// The query with corrected spelling, if hits are few and that has more which the asker may read.
+        public var suggestion: String?
+        /// Whether the page includes hits that have only some of the words. Only in the order by relevance.
+        public var isPartial = false
+
+        /// The UTF-16 offsets of the words that match, or of their parts that do, in ascending order.
+        public func highlights(in text: String) -> [Range<Int>] { [] }
+    }
+}
