@@ -66,10 +66,12 @@ struct CommunityCommand: LoadSubcommand {
             roster, sessions: load.sessions, channels: channels, looking: looking, usesWatch: watch)
         var activity = Activity(among: roster.people, in: plan.channels)
         (activity.mentions, activity.switchSeconds, activity.showsMembers) = (mentions, switchSeconds, memberList)
+        activity.names = Dictionary(roster.people.map { ($0.id, $0.name) }) { first, _ in first }
         var settings = try load.settings()
         settings.activity = activity
         (settings.hasLazyMembers, settings.isBrowser) = (true, browser)
         // As the web client.
+        (settings.isBatched, settings.offersDeflate) = (true, true)
         (settings.openingSeconds, settings.returnsAtOnce) = (30, true)
         // Without `watch` the node falls behind, and requests wait with the deliveries.
         if !marks { settings.restSeconds = 120 }

@@ -16,7 +16,7 @@ final class BriefSession: GatewayConnection.Delegate {
     static func open(as person: Person, on loop: LoadLoop, _ completion: @escaping (Bool) -> Void) {
         let (session, target) = (BriefSession(person, completion), loop.nextTarget())
         let connection = GatewayConnection(
-            to: target, WireMode(isBatched: false), mask: UInt32(truncatingIfNeeded: loop.random.next()),
+            to: target, WireMode(offersDeflate: true), mask: UInt32(truncatingIfNeeded: loop.random.next()),
             delegate: session)
         session.connection = connection
         // The timer also keeps the session alive.

@@ -51,7 +51,7 @@ extension LoadSession {
         }
         switch kind {
         case "MEMBER_LIST_UPDATE" where isInParts: _ = browser?.memberList.take(hashes())
-        case "GUILD_MEMBERS_CHUNK": if isInParts { _ = browser?.authors.take(hashes()) }
+        case "GUILD_MEMBERS_CHUNK" where isInParts: _ = browser?.authors.take(hashes())
         case "READY", "GUILD_CREATE":
             let parts: JSON? = if isInParts { try? JSON.parse(bytes) } else { .none }
             let whole = parts.flatMap { browser?.ready.take($0, adding: kind != "READY") }

@@ -50,6 +50,8 @@ struct Violation: Sendable, Equatable, CustomStringConvertible {
         case falseUnread = "false-unread"
         /// A client got an event of a channel that it does not watch, and that does not concern the person.
         case unwatched = "unwatched-event"
+        /// The names that complete a mention lack the member who was meant.
+        case missingMember = "missing-member"
         /// A frame or payload breaks the protocol.
         case malformed
         /// A request was refused that had to be served.

@@ -16,12 +16,15 @@ struct RESTRequest: Sendable {
 /// An answer, whatever its status.
 struct RESTAnswer: Sendable {
     let status: Int
+    /// As it came. It is inflated only if somebody reads it, which would otherwise take the processor from the nodes.
     let body: [UInt8]
+    var isCompressed = false
 
+    private var plain: [UInt8] { isCompressed ? Inflation.gzipBody(body) ?? Array("damaged gzip".utf8) : body }
     /// The body; null when there is none.
-    var json: JSON { (try? JSON.parse(body)) ?? .null }
+    var json: JSON { (try? JSON.parse(plain)) ?? .null }
     /// The status and body, shortened for a report.
-    var summary: String { "\(status) \(String(decoding: body.prefix(200), as: UTF8.self))" }
+    var summary: String { "\(status) \(String(decoding: plain.prefix(200), as: UTF8.self))" }
 }
 
 /// Why there is no answer.

@@ -15,6 +15,7 @@ final class RESTConnection: ChannelInboundHandler {
     private var promise: EventLoopPromise<RESTAnswer>?
     private var status = 0
     private var body = ByteBuffer()
+    private var isCompressed = false
     private var isKept = true
     private var hasEnded = false
     private var timeout: Scheduled<Void>?
@@ -32,7 +33,9 @@ final class RESTConnection: ChannelInboundHandler {
         guard let context, isUsable else { return promise.fail(RESTFailure.unanswered) }
         self.promise = promise
         let body = request.body ?? []
-        var headers: HTTPHeaders = ["Host": target.authority, "Authorization": request.token]
+        var headers: HTTPHeaders = [
+            "Host": target.authority, "Authorization": request.token, "Accept-Encoding": "gzip",
+        ]
         if request.body != nil { headers.add(name: "Content-Type", value: "application/json") }
         if request.method != .GET { headers.add(name: "Content-Length", value: String(body.count)) }
         let head = HTTPRequestHead(version: .http1_1, method: request.method, uri: request.path, headers: headers)
@@ -52,6 +55,7 @@ final class RESTConnection: ChannelInboundHandler {
         switch unwrapInboundIn(data) {
         case .head(let head):
             status = Int(head.status.code)
+            isCompressed = head.headers.first(name: "Content-Encoding") == "gzip"
             isKept = head.isKeepAlive
             body.clear()
         case .body(var part):
@@ -61,7 +65,7 @@ final class RESTConnection: ChannelInboundHandler {
             guard status >= 200, let promise else { return }
             self.promise = nil
             timeout?.cancel()
-            let answer = RESTAnswer(status: status, body: Array(body.readableBytesView))
+            let answer = RESTAnswer(status: status, body: Array(body.readableBytesView), isCompressed: isCompressed)
             if !isKept { context.close(promise: nil) }
             promise.succeed(answer)
             if isKept { isFree(self, true) }

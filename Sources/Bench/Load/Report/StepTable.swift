@@ -52,6 +52,7 @@ enum StepTable {
             "lost_connections": JSON(counters.lostConnections), "resumptions": JSON(counters.resumptions),
             "lost_sessions": JSON(counters.lostSessions), "requests": JSON(counters.requests),
             "mention_updates": JSON(counters.recounts), "switches": JSON(counters.switches),
+            "completions": JSON(counters.completions),
             "bytes_after_mark": JSON(counters.bytesAfterMark),
         ]
     }

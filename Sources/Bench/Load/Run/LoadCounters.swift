@@ -18,6 +18,8 @@ struct LoadCounters: Sendable {
     /// WATCH_ACK and MENTIONS_UPDATE events.
     var switches = 0
     var recounts = 0
+    /// Answered requests for the names that complete a mention.
+    var completions = 0
     /// Bytes of the payloads that hidden tabs got.
     var hiddenBytes = 0
     /// Bytes on the sockets, without TLS, and in the bodies of the lists that browsers fetch, since the first mark.
@@ -38,7 +40,7 @@ struct LoadCounters: Sendable {
         var result = LoadCounters()
         let members: [WritableKeyPath<LoadCounters, Int>] = [
             \.sends, \.acknowledgements, \.requests, \.failures, \.repeats, \.repeatsAnswered, \.deliveries,
-            \.dispatches, \.switches, \.recounts, \.hiddenBytes, \.bytesAfterMark,
+            \.dispatches, \.switches, \.recounts, \.completions, \.hiddenBytes, \.bytesAfterMark,
             \.parsedBodies, \.lostConnections, \.resumptions, \.lostSessions,
         ]
         for member in members { result[keyPath: member] = operation(left[keyPath: member], right[keyPath: member]) }

@@ -17,6 +17,8 @@ struct LoadSettings: Sendable {
     var loops = 2
     /// Many payloads a frame (protocol 10.4).
     var isBatched = false
+    /// Sessions ask for compression as browsers do, which needs batches too.
+    var offersDeflate = false
     /// Each session asks for another of the four ways to be written to, by turns.
     var mixesModes = false
     var route = SendRoute.gateway

@@ -123,7 +123,7 @@ final class GatewayConnection: ChannelInboundHandler {
             }
         }
         while true {
-            switch FrameReader.read(bytes, from: position, allowsDeflate: mode.isBrowser) {
+            switch FrameReader.read(bytes, from: position, allowsDeflate: mode.offersDeflate) {
             case .needsMore: return position
             case .violation(let rule): return broken(rule, context)
             case .frame(let frame):

@@ -134,6 +134,7 @@ extension LoadSession {
         case "RESUMED": resumed()
         case "GUILD_CREATE": guildCame(body)
         case "CHANNEL_ROLLBACK": rolledBack(body)
+        case "GUILD_MEMBERS_CHUNK": checkCompletion(body)
         case "WATCH_ACK": watchAcknowledged(body)
         case "CHANNEL_UNREAD": channelUnread(body)
         case "MENTIONS_UPDATE": mentionsUpdated(body)

@@ -79,7 +79,9 @@ final class LoadSession {
         mode =
             loop.settings.mixesModes
             ? WireMode(number: number)
-            : WireMode(isBatched: loop.settings.isBatched, isBrowser: loop.settings.isBrowser)
+            : WireMode(
+                isBatched: loop.settings.isBatched, offersDeflate: loop.settings.offersDeflate,
+                isBrowser: loop.settings.isBrowser)
         browser = loop.settings.isBrowser ? BrowserState(seed: loop.random.next()) : nil
         self.loop = loop
         targetIndex = firstTarget

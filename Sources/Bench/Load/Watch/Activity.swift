@@ -9,6 +9,8 @@ struct Activity: Sendable {
 
     /// The people who may be mentioned, by channel.
     let members: [[UInt64]]
+    /// By id. Senders complete their mentions of these people.
+    var names: [UInt64: String] = [:]
     var typing = 0.5
     var reactions = 0.25
     var mentions = 0.1

@@ -7,11 +7,14 @@ extension LoadLoop {
     /// A follow-up comes at most so many nanoseconds after its message's acknowledgement.
     private static let followUpDelay: UInt64 = 500_000_000
 
-    /// Gives a new send its mentions, and may show its sender typing.
+    /// Gives a new send its mentions, which its sender completes, and may show them typing.
     func prepare(_ index: Int) {
         guard let activity = settings.activity else { return }
         let record = records[index]
         records[index].mentions = activity.mentions(in: record.channel, using: &random)
+        for person in records[index].mentions.users {
+            sessions[record.sender].completeMention(of: person, in: record.channel)
+        }
         if random.chance(activity.typing) { request(.POST, "typing", in: record.channel, by: sessions[record.sender]) }
     }
 

@@ -7,13 +7,22 @@ final class Inflation {
 
     /// Allocated here and freed in `deinit`, as zlib keeps its address.
     private let stream: UnsafeMutablePointer<z_stream>
+    private let header: Header
     private var plain = ByteBuffer()
 
+    /// The values are zlib's window bits.
+    enum Header: Int32 {
+        case absent = -15
+        case zlib = 15
+        case gzip = 31
+    }
+
     /// Nil when there is no memory for it.
-    init?(hasHeader: Bool = true) {
+    init?(header: Header = .zlib) {
+        self.header = header
         stream = .allocate(capacity: 1)
         stream.initialize(to: z_stream())
-        guard inflateInit2_(stream, hasHeader ? 15 : -15, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size)) == Z_OK
+        guard inflateInit2_(stream, header.rawValue, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size)) == Z_OK
         else {
             stream.deallocate()
             return nil
@@ -33,8 +42,14 @@ final class Inflation {
 
     /// A message of permessage-deflate (RFC 7692) without context takeover. Its sender has left out the end of the flush.
     static func message(_ bytes: UnsafeRawBufferPointer) -> ByteBuffer? {
-        let reading = (Array(bytes) + flushEnd).withUnsafeBytes { Inflation(hasHeader: false)?.read($0) }
+        let reading = (Array(bytes) + flushEnd).withUnsafeBytes { Inflation(header: .absent)?.read($0) }
         return if case .message(let whole) = reading { whole } else { nil }
+    }
+
+    /// A response's body with `Content-Encoding: gzip`. Nil if it is damaged or cut off.
+    static func gzipBody(_ bytes: [UInt8]) -> [UInt8]? {
+        let reading = bytes.withUnsafeBytes { Inflation(header: .gzip)?.read($0) }
+        return if case .message(let whole) = reading { Array(whole.readableBytesView) } else { nil }
     }
 
     /// Reads a frame's bytes on.
@@ -51,12 +66,17 @@ final class Inflation {
                 status = inflate(stream, Z_SYNC_FLUSH)
                 return room.count - Int(stream.pointee.avail_out)
             }
-            guard status == Z_OK || status == Z_BUF_ERROR else { return .violation("zlib status \(status)") }
+            let isComplete = status == Z_STREAM_END && header == .gzip
+            guard status == Z_OK || status == Z_BUF_ERROR || isComplete else {
+                return .violation("zlib status \(status)")
+            }
             guard plain.readableBytes <= FrameReader.maximumMessage else {
                 return .violation("a message of more than \(FrameReader.maximumMessage) bytes")
             }
         } while stream.pointee.avail_out == 0
-        guard bytes.suffix(4).elementsEqual(Self.flushEnd) else { return .needsMore }
+        guard header == .gzip ? status == Z_STREAM_END : bytes.suffix(4).elementsEqual(Self.flushEnd) else {
+            return .needsMore
+        }
         let message = plain
         plain = ByteBuffer()
         return .message(message)

@@ -14,8 +14,8 @@ enum Upgrade {
     }
 
     static func request(to target: Target, _ mode: WireMode) -> String {
-        let (path, offer) =
-            mode.isBrowser ? ("/gateway", "Sec-WebSocket-Extensions: permessage-deflate\r\n") : ("/", "")
+        let path = mode.isBrowser ? "/gateway" : "/"
+        let offer = mode.offersDeflate ? "Sec-WebSocket-Extensions: permessage-deflate\r\n" : ""
         return """
             GET \(path)?v=10&encoding=json&requests=1\(mode.query) HTTP/1.1\r
             Host: \(target.authority)\r

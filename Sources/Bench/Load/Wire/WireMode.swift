@@ -4,7 +4,9 @@ struct WireMode: Sendable, Equatable {
     var isBatched = false
     /// One zlib stream for the connection.
     var isCompressed = false
-    /// As the web client: batches, the server's facts in HELLO, and permessage-deflate.
+    /// Large messages are compressed one by one (permessage-deflate), as for a browser. The server grants that only with batches.
+    var offersDeflate = false
+    /// As the web client: permessage-deflate, and the server's facts in HELLO.
     var isBrowser = false
 
     /// One of the four, by turns.
@@ -13,9 +15,10 @@ struct WireMode: Sendable, Equatable {
         isCompressed = number & 2 != 0
     }
 
-    init(isBatched: Bool = false, isCompressed: Bool = false, isBrowser: Bool = false) {
+    init(isBatched: Bool = false, isCompressed: Bool = false, offersDeflate: Bool = false, isBrowser: Bool = false) {
         self.isBrowser = isBrowser
-        self.isBatched = isBatched || isBrowser
+        self.offersDeflate = offersDeflate || isBrowser
+        self.isBatched = isBatched || self.offersDeflate
         self.isCompressed = isCompressed
     }
 
