@@ -72,7 +72,7 @@ import Testing
     @Test(arguments: [(1 as Int64, 8 as Int64), (2, 8), (3, 10), (20, 28)])
     func theLoopRestsAsLongAsItWroteUpToAStep(writing: Int64, next: Int64) {
         var schedule = FlushSchedule<Connection>(pace: Pace(), now: Loop.time(0))
-        for _ in 0..<8 { _ = schedule.add(.normal, for: Connection(), at: Loop.time(0)) }
+        for _ in 0..<128 { _ = schedule.add(.normal, for: Connection(), at: Loop.time(0)) }
         _ = schedule.step(at: Loop.time(4))
         let deadline = schedule.nextStep(after: Loop.time(4 + writing))
         #expect(deadline == Loop.time(next))
@@ -95,18 +95,28 @@ import Testing
         isBatched: Bool, steps: Int
     ) {
         var loop = Loop()
-        let connections = (0..<120).map { _ in Connection(isBatched: isBatched) }
+        let connections = (0..<600).map { _ in Connection(isBatched: isBatched) }
         for time in stride(from: 0 as Int64, to: 500, by: 2) {
             loop.run(until: time)
             loop.deliver(.normal, to: connections)
         }
-        #expect(Set(loop.rounds) == [120 / steps])
+        #expect(Set(loop.rounds) == [600 / steps])
         for connection in connections {
             let paced = connection.writes.dropFirst()
             #expect(Set(zip(paced, paced.dropFirst()).map { $1 - $0 }) == [Int64(steps) * 4])
         }
         loop.run(until: 600)
         #expect(loop.lateEvents == 0 && connections.allSatisfy(\.deadlines.isEmpty) && loop.schedule.isEmpty)
+    }
+
+    @Test func fewBusyConnectionsShareAWakeUp() {
+        var loop = Loop()
+        let connections = (0..<30).map { _ in Connection(isBatched: true) }
+        for time in 0..<480 {
+            loop.run(until: Int64(time))
+            loop.deliver(.normal, to: connections[time % 30])
+        }
+        #expect(loop.rounds.count == 10 && loop.lateEvents == 0)
     }
 
     @Test func theBatchesOfABusyChannelSoonWaitForNoTick() {
@@ -150,7 +160,7 @@ import Testing
 
     @Test func aLateLoopDoesNotHurry() {
         var loop = Loop()
-        let connections = (0..<40).map { _ in Connection() }
+        let connections = (0..<128).map { _ in Connection() }
         for _ in 0..<2 { loop.deliver(.normal, to: connections) }
         loop.stall(for: 300)
         loop.deliver(.normal, to: connections)

@@ -26,7 +26,8 @@ struct FlushState {
 
 /// Decides when the connections of one loop are written to. It does no I/O and reads no clock.
 ///
-/// A busy connection is written to once in a tick. A tick has several steps, over which the connections are spread evenly. Ticks are
+/// A busy connection is written to once in a tick. A tick has several steps, over which many connections are spread evenly. Few share
+/// a step, and the loop sleeps through the empty ones. Ticks are
 /// counted in steps, and late steps are not made up for. The loop also rests after a step for as long as its writes took, up to the
 /// length of a step. So a loop with many busy connections makes fewer and larger writes, instead of filling its core with them.
 ///
@@ -36,6 +37,8 @@ struct FlushSchedule<Connection: PacedConnection> {
 
     /// The least time between a round of writes and the next step. NIO reads no socket while a task is ready.
     static var rest: TimeAmount { .microseconds(200) }
+    /// So many connections share a step before the next one is used. Their writes take far less than a step.
+    static var groupSize: Int { 32 }
 
     /// Whether the processor is needed for opening sessions. Busy connections then wait for `Pace.slowTick`.
     var isSlow = false
@@ -49,8 +52,8 @@ struct FlushSchedule<Connection: PacedConnection> {
     /// When the step began whose writes are not over yet.
     private var writingSince: NIODeadline?
     private var busyCount = 0
-    /// Counts the connections that became busy, to spread them.
-    private var arrivals: UInt = 0
+    /// Connections that become busy join the steps with this number, modulo their tick.
+    private var phase = 1
     private var low = Delayed()
     private var background = Delayed()
 
@@ -82,8 +85,7 @@ struct FlushSchedule<Connection: PacedConnection> {
         case .normal where state.tick == .quiet:
             state.tick = .written
             busyCount += 1
-            arrivals &+= 1
-            insert(connection, after: 1 + Int(arrivals % UInt(tick(of: connection))), at: now())
+            beginTicks(of: connection, at: now())
             return true
         case .normal:
             state.tick = .hasEvents
@@ -102,18 +104,21 @@ struct FlushSchedule<Connection: PacedConnection> {
         if let start = writingSince.take() { lastStep = max(lastStep, now + min(now - start, pace.step) - pace.step) }
         guard !isEmpty else { return nil }
         let earliest = max(lastStep + pace.step, now + Self.rest)
-        guard busyCount == 0 else { return earliest }
-        return max(earliest, min(low.first?.due ?? .distantFuture, background.first?.due ?? .distantFuture))
+        // Each step renews `isSlow`.
+        guard slow.isEmpty else { return earliest }
+        let tick = emptySteps.map { lastStep + pace.step * ($0 + 1) } ?? .distantFuture
+        return max(earliest, min(tick, low.first?.due ?? .distantFuture, background.first?.due ?? .distantFuture))
     }
 
     /// Takes one step. - Returns: the connections to write to. Some may have been written to meanwhile.
     mutating func step(at now: NIODeadline) -> [Connection] {
+        skipEmptySteps(until: now - pace.step)
         // A timer is always a little late, which must not add up.
         lastStep = now < lastStep + pace.step * 2 ? lastStep + pace.step : now
         writingSince = now
-        currentStep = (currentStep + 1) % steps.count
+        currentStep += 1
         var due: [Connection] = []
-        var ticking = exchange(&steps[currentStep], with: [])
+        var ticking = exchange(&steps[index(after: 0)], with: [])
         Self.take(.max, from: &slow, at: now) { ticking.append($0) }
         for connection in ticking {
             if connection.flushState.tick == .hasEvents {
@@ -140,10 +145,33 @@ struct FlushSchedule<Connection: PacedConnection> {
 
     private func tick(of connection: Connection) -> Int { connection.isBatched ? pace.batchTick : pace.tick }
 
+    private func index(after distance: Int) -> Int { (currentStep + distance) % steps.count }
+
+    /// How many of the next steps are empty; nil if all are.
+    private var emptySteps: Int? { steps.indices.first { !steps[index(after: $0 + 1)].isEmpty } }
+
+    private mutating func skipEmptySteps(until time: NIODeadline) {
+        guard time >= lastStep + pace.step else { return }
+        let count = min(Int((time - lastStep).nanoseconds / pace.step.nanoseconds), emptySteps ?? .max)
+        currentStep += count
+        lastStep = lastStep + pace.step * count
+    }
+
+    private mutating func beginTicks(of connection: Connection, at now: NIODeadline) {
+        skipEmptySteps(until: now)
+        let tick = tick(of: connection)
+        var distance = tick - (currentStep % tick + tick - phase % tick) % tick
+        if steps[index(after: distance)].count >= Self.groupSize {
+            phase += 1
+            distance = distance % tick + 1
+        }
+        insert(connection, after: distance, at: now)
+    }
+
     private mutating func insert(_ connection: Connection, after distance: Int, at now: @autoclosure () -> NIODeadline)
     {
         guard !isSlow else { return slow.append((now() + pace.slowTick, connection)) }
-        steps[(currentStep + distance) % steps.count].append(connection)
+        steps[index(after: distance)].append(connection)
     }
 
     private static func take(
