@@ -64,7 +64,8 @@ import Testing
             let (done, seen) = (NIOLockedValueBox(0), NIOLockedValueBox<Int?>(nil))
             mesh.post(to: 0) {
                 mesh.post(to: 0) {
-                    mesh.executors[0].inbox.append { seen.withLockedValue { $0 = done.withLockedValue { $0 } } }
+                    let inbox = mesh.executors[0].inbox
+                    if inbox.append({ seen.withLockedValue { $0 = done.withLockedValue { $0 } } }) { inbox.wake() }
                 }
                 for _ in 0..<1_000 { mesh.post(to: 0) { done.withLockedValue { $0 += 1 } } }
             }
@@ -91,6 +92,40 @@ import Testing
             }
             try await eventually("all has run") { seen.withLockedValue { $0.allSatisfy { $0.count == 1_000 } } }
             #expect(seen.withLockedValue { $0 } == Array(repeating: Array(0..<1_000), count: 4))
+        }
+    }
+
+    /// The last ones are deferrable, so only a poll can bring them.
+    @Test func deferrableWorkKeepsItsPlaceAndIsNeverForgotten() async throws {
+        try await withMesh { mesh in
+            let seen = NIOLockedValueBox<[Int]>([])
+            for value in 0..<499 {
+                let work: LoopWork = { seen.withLockedValue { $0.append(value) } }
+                await on(0, of: mesh) {
+                    if value % 50 == 49 { mesh.post(to: 1, work) } else { mesh.postDeferrable(to: 1, work) }
+                }
+            }
+            try await eventually("all has run") { seen.withLockedValue(\.count) == 499 }
+            #expect(seen.withLockedValue { $0 } == Array(0..<499))
+        }
+    }
+
+    @Test func aLinkIsWokenOnceForTheFramesOfATurn() async throws {
+        try await withMesh { mesh in
+            let wakeUps = NIOLockedValueBox(0)
+            let outbox = LinkOutbox(
+                bound: 1_000, frameLimit: 50, overflow: {}, wake: { wakeUps.withLockedValue { $0 += 1 } })
+            let duringTheTurn = await on(0, of: mesh) {
+                for _ in 0..<10 { _ = outbox.append([1]) }
+                return wakeUps.withLockedValue { $0 }
+            }
+            try await eventually("it is woken") { wakeUps.withLockedValue { $0 } > 0 }
+            #expect(duringTheTurn == 0 && outbox.take().count == 10)
+            // A frame that comes between the connection's write and its sleep.
+            _ = outbox.append([2])
+            #expect(wakeUps.withLockedValue { $0 } == 1)
+            outbox.sleep()
+            #expect(wakeUps.withLockedValue { $0 } == 2)
         }
     }
 

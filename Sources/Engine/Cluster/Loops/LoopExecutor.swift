@@ -32,8 +32,8 @@ public final class LoopExecutor: SerialExecutor, TaskExecutor {
         }
         if eventLoop.inEventLoop {
             turn.run(work)
-        } else {
-            inbox.append(work)
+        } else if inbox.append(work) {
+            inbox.wake()
         }
     }
 

@@ -25,14 +25,24 @@ public final class LoopMesh: Sendable {
     private let byteBound: Int
 
     private static let current = ThreadSpecificVariable<LoopExecutor>()
-    private static let frame = ThreadSpecificVariable<CarriedFrame>()
+    private static let intake = ThreadSpecificVariable<Intake>()
 
-    /// The size of the frame that a thread is taking in; else 0.
+    /// What a thread is taking in from other nodes.
     ///
-    /// `@unchecked Sendable` is safe: an instance is reached only through `frame`, which gives each thread its own, and only
-    /// in `carrying` and `post`. Both are synchronous and pass no reference on, so no other thread ever sees it.
-    private final class CarriedFrame: @unchecked Sendable {
+    /// `@unchecked Sendable` is safe: an instance is reached only through `intake`, which gives each thread its own, and only
+    /// in synchronous functions that pass no reference on, so no other thread ever sees it.
+    private final class Intake: @unchecked Sendable {
+        /// The size of the frame; 0 between frames.
         var byteCount = 0
+        /// The inboxes to wake at the end of `batchingPosts`; nil outside of it.
+        var filled: [LoopInbox]?
+
+        static var current: Intake {
+            if let existing = LoopMesh.intake.currentValue { return existing }
+            let new = Intake()
+            LoopMesh.intake.currentValue = new
+            return new
+        }
     }
 
     /// A mesh over all loops of the group. `bound`: how much may wait for one loop before `offer` refuses. `byteBound`:
@@ -74,9 +84,32 @@ public final class LoopMesh: Sendable {
     public func post(to index: Int, _ work: @escaping LoopWork) {
         let source = currentExecutor
         if let source, source.index == index { return source.turn.run(work) }
-        let byteCount = Self.frame.currentValue?.byteCount ?? 0
-        guard let source else { return executors[index].inbox.append(work, byteCount: byteCount) }
-        source.turn.post(work, to: index, byteCount: byteCount)
+        let intake = Self.intake.currentValue
+        let byteCount = intake?.byteCount ?? 0
+        if let source { return source.turn.post(work, to: index, byteCount: byteCount) }
+        let inbox = executors[index].inbox
+        guard inbox.append(work, byteCount: byteCount) else { return }
+        if intake?.filled != nil { intake?.filled?.append(inbox) } else { inbox.wake() }
+    }
+
+    /// Like `post`, but a loop that gets much such work takes it every 8 ms, or before the next other work (`WakeUpPacer`).
+    /// Two loops keep each other awake anyway, so there it would only add latency.
+    package func postDeferrable(to index: Int, _ work: @escaping LoopWork) {
+        guard count > 2, let source = currentExecutor, source.index != index else { return post(to: index, work) }
+        source.turn.post(work, to: index, isDeferrable: true)
+    }
+
+    /// Wakes the loops only when `work` has posted everything, because a woken loop would take the first piece alone.
+    static func batchingPosts(_ work: () -> Void) {
+        let intake = Intake.current
+        let outer = exchange(&intake.filled, with: [])
+        work()
+        for inbox in exchange(&intake.filled, with: outer) ?? [] { inbox.wake() }
+    }
+
+    /// Wakes a thread outside the mesh when the current loop's turn has made all its work for it; at once if the caller is on no loop.
+    static func wakeAfterTurn(_ wakeUp: @escaping () -> Void) {
+        if let executor = current.currentValue { executor.turn.atHandOver(wakeUp) } else { wakeUp() }
     }
 
     /// Like `post`, but false, without effect, when too much waits for that loop already.
@@ -104,11 +137,9 @@ public final class LoopMesh: Sendable {
     /// frame, or what was read from it, in memory. A frame that is spread over several loops counts in full for each of
     /// them. What the own loop has to do is not counted, as that loop reads little more before it has done it.
     func carrying<Failure: Error>(_ byteCount: Int, _ work: () throws(Failure) -> Void) throws(Failure) {
-        if Self.frame.currentValue == nil { Self.frame.currentValue = CarriedFrame() }
-        let frame = Self.frame.currentValue
-        let outer = frame?.byteCount ?? 0
-        frame?.byteCount = byteCount
-        defer { frame?.byteCount = outer }
+        let intake = Intake.current
+        let outer = exchange(&intake.byteCount, with: byteCount)
+        defer { intake.byteCount = outer }
         try work()
     }
 

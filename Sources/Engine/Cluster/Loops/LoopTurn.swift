@@ -8,7 +8,7 @@ public typealias LoopWork = @Sendable () -> Void
 ///
 /// The end of a turn is one `execute`, scheduled by the first thing that is collected; NIO runs it after the socket events
 /// and the tasks that were there before. Then, in this order: local work, in the order it came; the hooks of
-/// `TurnPhase.relay`; one batch to each other loop that something was posted to; the hooks of `TurnPhase.flush`. What these
+/// `TurnPhase.relay`; one batch to each other loop and link that has got something; the hooks of `TurnPhase.flush`. What these
 /// steps collect belongs to the next turn, except that local work is run until there is none, up to a bound. After a
 /// streak of turns, the next one waits until the loop has read its sockets.
 ///
@@ -39,10 +39,9 @@ final class LoopTurn: @unchecked Sendable {
     private var streakStart = NIODeadline.distantPast
     private var lastEnd = NIODeadline.distantPast
     private var local = Deque<LoopWork>()
-    private var outboxes: [[LoopWork]]
-    /// Bytes of frames that the work in each outbox keeps in memory.
-    private var outboxByteCounts: [Int]
+    private var outboxes: [LoopInbox.Batch]
     private var filledOutboxes: [Int] = []
+    private let wakeUps = DueList<() -> Void>()
     private let relays = DueList<() -> Void>()
     private let flushes = DueList<() -> Void>()
     /// The other loops' inboxes; set once, before any work runs.
@@ -50,13 +49,12 @@ final class LoopTurn: @unchecked Sendable {
 
     init(eventLoop: any EventLoop, targetCount: Int) {
         self.eventLoop = eventLoop
-        outboxes = Array(repeating: [], count: targetCount)
-        outboxByteCounts = Array(repeating: 0, count: targetCount)
+        outboxes = Array(repeating: LoopInbox.Batch(), count: targetCount)
     }
 
     var localCount: Int { local.count }
 
-    func outboxCount(to target: Int) -> Int { outboxes[target].count }
+    func outboxCount(to target: Int) -> Int { outboxes[target].work.count }
 
     /// Runs the work on this loop, after what it is doing now.
     func run(_ work: @escaping LoopWork) {
@@ -77,13 +75,21 @@ final class LoopTurn: @unchecked Sendable {
     }
 
     /// Hands the work to another loop when this turn ends. `byteCount`: of the frame that it keeps in memory.
-    func post(_ work: @escaping LoopWork, to target: Int, byteCount: Int) {
+    func post(_ work: @escaping LoopWork, to target: Int, byteCount: Int = 0, isDeferrable: Bool = false) {
         eventLoop.assertInEventLoop()
-        if outboxes[target].isEmpty {
+        if outboxes[target].work.isEmpty {
             filledOutboxes.append(target)
         }
-        outboxes[target].append(work)
-        outboxByteCounts[target] += byteCount
+        outboxes[target].work.append(work)
+        outboxes[target].byteCount += byteCount
+        if !isDeferrable { outboxes[target].isDeferrable = false }
+        schedule()
+    }
+
+    /// Wakes a thread outside the mesh when this turn hands its batches over.
+    func atHandOver(_ wakeUp: @escaping () -> Void) {
+        eventLoop.assertInEventLoop()
+        wakeUps.append(wakeUp)
         schedule()
     }
 
@@ -146,11 +152,9 @@ final class LoopTurn: @unchecked Sendable {
 
     private func handOver() {
         for target in filledOutboxes {
-            let batch = outboxes[target]
-            outboxes[target] = []
-            inboxes[target].append(batch: batch, byteCount: outboxByteCounts[target])
-            outboxByteCounts[target] = 0
+            inboxes[target].append(exchange(&outboxes[target], with: LoopInbox.Batch()))
         }
         filledOutboxes.removeAll(keepingCapacity: true)
+        wakeUps.takeAll { $0() }
     }
 }

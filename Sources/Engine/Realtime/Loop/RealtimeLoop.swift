@@ -90,8 +90,8 @@ final class RealtimeLoop: @unchecked Sendable {
         ways: RelayHub.Ways(
             // Before what is posted to other loops leaves, so that all of it crosses in one hop.
             atEndOfTurn: { [services] work in services.mesh.atEndOfTurn(.relay, work) },
-            handOver: { [services] loop, events in
-                services.run(on: loop) { $0.registry.deliver(events) }
+            handOver: { [mesh = services.mesh] loop, events in
+                mesh.postDeferrable(to: loop) { RealtimeLoop.current?.registry.deliver(events) }
             },
             breakOff: { [services] loop, key in services.run(on: loop) { $0.registry.breakStream(key) } },
             succeed: { [services] loop, key, succession in

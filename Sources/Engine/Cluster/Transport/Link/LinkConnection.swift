@@ -5,7 +5,8 @@ import NIOCore
 /// One connection to another node: performs what `LinkHandshake`, `LinkPulse` and the credits decide, and carries frames.
 ///
 /// Frames that were appended to its outbox leave in batches: all that gathered until the loop came to it is one buffer, as long
-/// as the peer's credit and the socket have room. What the outbox holds beyond that waits there, bounded.
+/// as the peer's credit and the socket have room. What the outbox holds beyond that waits there, bounded. A busy bulk connection
+/// polls its outbox (`WakeUpPacer`), because each write also wakes the peer's link thread and loops. Calls never wait for that.
 ///
 /// `@unchecked Sendable`: apart from constants, everything is touched only on `eventLoop`, where NIO calls the handler and where
 /// the entry points for other threads hop to.
@@ -32,6 +33,7 @@ final class LinkConnection: ChannelInboundHandler, @unchecked Sendable {
     private var lane = TransportLane.control
     private var outbox: LinkOutbox?
     private var pending = Deque<[UInt8]>()
+    private var pacer = WakeUpPacer()
     private var sendCredit = SendCredit(window: 0)
     private var receiveCredit: ReceiveCredit?
     private var pulse: LinkPulse?
@@ -79,7 +81,10 @@ final class LinkConnection: ChannelInboundHandler, @unchecked Sendable {
 
     /// Ends the connection after telling the peer why.
     func close(_ refusal: LinkRefusal) {
-        onLoop { $0.end(refusal) }
+        onLoop { connection in
+            connection.pump()
+            connection.end(refusal)
+        }
     }
 
     /// The dial came to nothing.
@@ -122,7 +127,7 @@ final class LinkConnection: ChannelInboundHandler, @unchecked Sendable {
         guard !isEnded else { return }
         pulse?.heard(at: .now())
         decoder.append(unwrapInboundIn(data))
-        process()
+        LoopMesh.batchingPosts(process)
     }
 
     func channelReadComplete(context: ChannelHandlerContext) {
@@ -209,7 +214,7 @@ final class LinkConnection: ChannelInboundHandler, @unchecked Sendable {
             bound: limits.queue(of: lane), frameLimit: limits.frameByteCount,
             refusals: core.metrics.lane(lane).refusedFrames,
             overflow: { [weak self] in self?.close(.congested) },
-            wake: { [weak self] in self?.onLoop { $0.pump() } })
+            wake: { [weak self] in self?.onLoop { $0.poll() } })
     }
 
     private func step(_ event: (inout LinkHandshake) -> LinkHandshake.Action) {
@@ -329,6 +334,17 @@ final class LinkConnection: ChannelInboundHandler, @unchecked Sendable {
         var buffer = context.channel.allocator.buffer(capacity: 64)
         frame.encode(into: &buffer, dialect: core.configuration.dialect)
         context.writeAndFlush(wrapOutboundOut(buffer), promise: nil)
+    }
+
+    private func poll() {
+        guard !isEnded, let outbox else { return }
+        let frames = outbox.take()
+        pending.append(contentsOf: frames)
+        pump()
+        let now = eventLoop.now
+        if lane == .bulk { pacer.add(frames.count, at: now) }
+        guard let next = pacer.nextPoll(after: now) else { return outbox.sleep() }
+        eventLoop.scheduleTask(deadline: next) { self.poll() }
     }
 
     /// Sends what waits, as far as the peer's credit and the socket allow.
