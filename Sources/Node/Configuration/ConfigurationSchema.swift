@@ -92,11 +92,12 @@ public enum ConfigurationSchema {
             "database.url_file", optional: .path, \.database.urlFile,
             "A file that contains the URL, instead of url."),
         ConfigurationKey(
-            "database.connections", .number(1...NodeConfiguration.Database.largest.connections), \.database.connections,
+            "database.connections", .number(1...NodeConfiguration.Database.maximumConnections), \.database.connections,
             "Connections for reads and for changes that are not messages."),
         ConfigurationKey(
-            "database.lanes", .number(1...NodeConfiguration.Database.largest.lanes), \.database.lanes,
-            "Write-behind lanes; each uses one more connection. Two are enough for most machines."),
+            "database.lanes", optional: .number(1...NodeConfiguration.Database.maximumLanes), \.database.lanes,
+            "Write-behind lanes; each uses one more connection. Default: 1 for up to two loops, otherwise one for every eight loops, from 2 to 8."
+        ),
         ConfigurationKey(
             "database.allow_fsync_off", .flag, \.database.allowsFsyncOff,
             "Accepts a server with fsync or full_page_writes off. Only for storage that makes commits durable by "

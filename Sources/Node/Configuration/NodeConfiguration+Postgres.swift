@@ -4,26 +4,39 @@ extension NodeConfiguration {
     /// The private Postgres of this node. Commands archive its WAL too, or the continuous backup would have a gap.
     package func privatePostgres(in directory: DataDirectory) -> PrivatePostgres.Configuration {
         var server = PrivatePostgres.Configuration(dataDirectory: directory.path, adoptsOrphans: true)
-        server.maximumConnections = database.serverConnections
+        server.maximumConnections = serverConnections
         if backup.target != nil, WALArchiving.isInstalled {
             server.archiving = WALArchiving(queueBytes: backup.queueBytes)
             server.segmentMegabytes = WALArchiving.segmentMegabytes
         }
         return server
     }
+
+    /// The lanes that the node writes through. Each further one makes the batches smaller, and a small batch costs more for each row.
+    package var laneCount: Int { database.lanes ?? (loopCount <= 2 ? 1 : min(max(2, loopCount / 8), 8)) }
+
+    /// All connections of a running node. One is for heartbeats, and one for its poll.
+    package var connectionCount: Int {
+        2 + Database.leaseConnections + 2 * Database.searchConnections + database.connections + laneCount
+    }
+
+    /// `max_connections` of a private server for this node, with room for backups, commands and further nodes.
+    package var serverConnections: Int { max(200, connectionCount + 100) }
+
+    /// A node with the largest pool and the most lanes.
+    package static var largest: Self {
+        var configuration = Self()
+        configuration.database.connections = Database.maximumConnections
+        configuration.database.lanes = Database.maximumLanes
+        return configuration
+    }
 }
 
 extension NodeConfiguration.Database {
-    /// The largest pool and the most lanes that a node may have.
-    package static let largest = Self(connections: 256, lanes: 64)
+    static let maximumConnections = 256
+    static let maximumLanes = 64
     /// Several slots are handed over at once, and a take-over may wait for locks meanwhile.
     package static let leaseConnections = 3
     /// For search, and as many again for public pages.
     package static let searchConnections = 2
-
-    /// All connections of a running node. One is for heartbeats, and one for its poll.
-    package var total: Int { 2 + Self.leaseConnections + 2 * Self.searchConnections + connections + lanes }
-
-    /// `max_connections` of a private server for this node, with room for backups, commands and further nodes.
-    package var serverConnections: Int { max(200, total + 100) }
 }

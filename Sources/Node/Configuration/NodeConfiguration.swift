@@ -88,8 +88,8 @@ extension NodeConfiguration {
         public var urlFile: String?
         /// Connections for reads and control writes.
         public var connections = 4
-        /// Write-behind lanes, each with a connection of its own.
-        public var lanes = 2
+        /// Write-behind lanes, each with a connection of its own; nil: by the number of loops.
+        public var lanes: Int?
         /// Whether a server without `fsync` or `full_page_writes` is accepted.
         public var allowsFsyncOff = false
     }

@@ -30,7 +30,7 @@ struct PostgresCommand: ParsableCommand {
         var port = 7432
 
         @Option(help: "The connections that it allows. The default has room for the largest node and seven usual ones.")
-        var maxConnections = NodeConfiguration.Database.largest.serverConnections
+        var maxConnections = NodeConfiguration.largest.serverConnections
 
         mutating func validate() throws {
             guard (1...65_535).contains(port) else { throw ValidationError("--port \(port): expected 1 to 65535") }

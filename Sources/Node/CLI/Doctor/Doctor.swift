@@ -173,7 +173,7 @@ struct Doctor {
         -> [Finding]
     {
         let limit = try await ConnectionLimit(database, node: node)
-        let needed = configuration.database.total
+        let needed = configuration.connectionCount
         var findings = [
             Finding(
                 "postgres", limit.free < needed + ConnectionLimit.spare ? .warning : .ok,

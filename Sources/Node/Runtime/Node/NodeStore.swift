@@ -53,7 +53,7 @@ struct NodeStore: Sendable {
             {
                 failure = .copied(opened.identity, runsAt: other)
             } else {
-                try await requireConnections(configuration.database.total, of: opened, logger: logger)
+                try await requireConnections(configuration.connectionCount, of: opened, logger: logger)
                 return try await register(opened, configuration, writtenKeys: writtenKeys, logger: logger)
             }
         } catch {
@@ -102,7 +102,7 @@ struct NodeStore: Sendable {
         _ opened: NodeDatabase, _ configuration: NodeConfiguration, writtenKeys: [String: Int], logger: Logger
     ) async throws(StoreError) -> NodeStore {
         let registration = try await LeaseStore(opened.control).register(
-            node: opened.identity.node.rawValue, name: opened.identity.name, lanes: configuration.database.lanes,
+            node: opened.identity.node.rawValue, name: opened.identity.name, lanes: configuration.laneCount,
             at: opened.control.clock.identifierTime)
         try await opened.history.begin(
             registration.identity, in: opened.control, requiresFsync: !configuration.database.allowsFsyncOff)

@@ -100,7 +100,9 @@ def test_too_few_connections_are_named(own_cluster):
     sql(cluster.database, "CREATE USER small PASSWORD 'small' CONNECTION LIMIT 13")
     sql(cluster.database, "CREATE DATABASE small OWNER small")
     url = re.sub(r"//.*@(.*)/flux", r"//small:small@\1/small", cluster.database)
-    assert re.search("needs 14 .* raise the CONNECTION LIMIT of user small", refusal(cluster, 78, database=url))
+    for settings, needed in ({"loops": 3}, 14), ({"loops": 32}, 16), ({"loops": 32, "database.lanes": 3}, 15):
+        said = refusal(cluster, 78, *options(settings | {"database.connections": 4}), database=url)
+        assert re.search(f"needs {needed} .* raise the CONNECTION LIMIT of user small", said)
     sql(cluster.database, "ALTER USER small CONNECTION LIMIT 0")
     assert "raise max_connections, or the CONNECTION LIMIT" in refusal(cluster, 69, database=url)
 
