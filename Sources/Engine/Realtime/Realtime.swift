@@ -224,6 +224,8 @@ public final class Realtime: SessionService, Sendable {
             throw error == .notCommitted && tries.isRepeat ? .serviceUnavailable : error
         } catch let error as CallError {
             throw APIError(error)
+        } catch is CancellationError {
+            throw .serviceUnavailable
         } catch {
             services.logger.error("a command failed: \(error)")
             throw .internalFailure

@@ -5,22 +5,6 @@ extension MessageSearch {
     /// Up to this many threads are named like channels.
     private static let namedThreadLimit = 100
 
-    /// Those of the channels that are age-restricted, or are threads of such a channel.
-    public func ageRestricted(among channels: [ChannelID]) async throws(StoreError) -> Set<ChannelID> {
-        Set(try await database.run(Statement(Self.ageRestricted, [.ids(channels)])).first?.ids(0) ?? [])
-    }
-
-    /// The readable ones of the channels that a search names. A forum stands for its posts.
-    public func narrow(_ readable: ReadableChannels, to asked: [ChannelID]) async throws(StoreError) -> ReadableChannels
-    {
-        var scope = ReadableChannels()
-        for row in try await run(Self.narrow, readable.parameters + [.ids(asked)]) {
-            scope.ids.append(try row.id(0))
-            if try row.bool(1) { scope.parents.append(try row.id(0)) }
-        }
-        return scope
-    }
-
     /// The same channels, without parents if their threads are few.
     func simplify(_ scope: ReadableChannels) async throws(StoreError) -> ReadableChannels {
         guard !scope.parents.isEmpty else { return scope }
@@ -40,18 +24,6 @@ extension MessageSearch {
     func pins(in scope: ReadableChannels) async throws(StoreError) -> [Mentions.Place] {
         try await run(Self.pins, scope.parameters).map(Mentions.Place.read)
     }
-
-    private static let ageRestricted = PreparedQuery(
-        "search.ageRestricted",
-        """
-        SELECT ARRAY(SELECT id FROM channels c WHERE id = ANY ($1)
-            AND (nsfw OR kind IN (10, 11, 12) AND (SELECT nsfw FROM channels WHERE id = c.parent_id)))
-        """, [.int8Array])
-
-    private static let narrow = PreparedQuery(
-        "search.narrow",
-        "SELECT id, kind IN (15, 16) FROM channels c WHERE id = ANY ($5) AND \(ReadableChannels.has("c.id"))",
-        ReadableChannels.types + [.int8Array])
 
     private static let threads = PreparedQuery(
         "search.threads",

@@ -21,6 +21,8 @@ public enum SearchFilter: Sendable, Equatable {
     case host(String)
     case filename(String)
     case fileExtension(String)
+    /// For leaving out a thread, which `ReadableChannels` cannot do.
+    case inChannel(ChannelID)
 
     /// Links of one message whose hosts are indexed.
     private static let linkLimit = 50
@@ -47,6 +49,7 @@ public enum SearchFilter: Sendable, Equatable {
         case .host(let host): tag("host", host.lowercased())
         case .filename(let name): tag("name", name.lowercased())
         case .fileExtension(let ending): tag("ending", ending.lowercased())
+        case .inChannel(let id): SearchTerms.Tag.channel(id)
         }
     }
 

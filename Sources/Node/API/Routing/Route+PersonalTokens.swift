@@ -10,7 +10,8 @@ extension Route {
         "/auth/logout", "/channels", "/gifs", "/guilds", "/interactions", "/invites", "/public-pages", "/read-states",
         "/soundboard-default-sounds", "/stage-instances", "/sticker-packs", "/stickers", "/users/{user}", "/voice",
         "/users/@me/channels", "/users/@me/connections", "/users/@me/guilds", "/users/@me/join-request-guilds",
-        "/users/@me/mentions", "/users/@me/notes", "/users/@me/relationships", "/users/@me/reminders",
+        "/users/@me/mentions", "/users/@me/messages", "/users/@me/notes", "/users/@me/relationships",
+        "/users/@me/reminders",
         "/users/@me/saved-messages", "/users/@me/settings", "/users/@me/uploads",
     ]
 

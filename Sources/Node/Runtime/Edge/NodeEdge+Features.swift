@@ -62,7 +62,9 @@ extension NodeEdge {
             RetentionFeature(services: services, database: database),
             NewMemberFeature(services: services, database: database),
             ReportFeature(services: services, database: database),
-            SearchFeature(services: services, database: store.search, node: node, lanes: engine.realtime.lanes),
+            SearchFeature(services: services, database: store.search, node: node, lanes: engine.realtime.lanes) {
+                [realtime = engine.realtime] in try await realtime.render($0, with: $1)
+            },
             ImportFeature(imports: imports, mover: mover, store: store, realtime: engine.realtime),
             TemplateFeature(imports: imports),
             WebhookFeature(services: services, database: database, outgoing: outgoing, publicOrigin: origin),

@@ -222,6 +222,8 @@ ENTRIES = [
         entry("GET /users/@me/guilds", VIEW),
         entry("GET /users/@me/channels", VIEW),
         entry("GET /users/@me/mentions", VIEW),
+        entry("GET /users/@me/messages/search", VIEW, query="content=old"),
+        entry("GET /users/@me/messages/authors", VIEW, query="query=p"),
         entry("GET /users/@me/relationships", VIEW),
         entry("GET /oauth2/authorize", VIEW, query="client_id={app}"),
         entry("GET /users/{user}/profile", VIEW, query="with_mutual_guilds=true&guild_id={guild}", user="owner", filters=True),

@@ -521,6 +521,7 @@ WITHOUT_BODY = {f"{method} {path}" for method, paths in {
         /oauth2/@me /oauth2/tokens /oauth2/remote/authorize /users/@me/remotes /users/@me/home /admin/homes
         /stage-instances/{channel} /sticker-packs /users/@me /users/@me/archive/{code} /users/@me/channels /users/@me/connections
         /users/@me/guilds /users/@me/guilds/{guild}/member /users/@me/mentions /users/@me/notes/{user} /users/@me/push
+        /users/@me/messages/search /users/@me/messages/authors
         /users/@me/relationships /users/@me/security /users/@me/server /users/@me/settings /users/{user} /users/{user}/profile
         /users/@me/saved-messages /users/@me/saved-messages/ids /users/@me/scheduled-messages /users/@me/reminders /users/@me/uploads/{upload}
         /voice/regions /webhooks/{webhook} /webhooks/{webhook}/{token} /webhooks/{webhook}/{token}/messages/{message}

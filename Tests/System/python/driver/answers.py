@@ -12,7 +12,8 @@ from world import CHANNELS, Draw, Nothing
 SAMPLES = 2
 # The routes that are asked for every channel or person, and not for a sample.
 WHOLE = {"/channels/{channel}", "/channels/{channel}/messages"}
-QUERIES = {"members": "?limit=100", "search": "?query=p&content=hello", "events": "?after_seq=0", "similar": "?name=n"}
+QUERIES = {"members": "?limit=100", "search": "?query=p&content=hello", "events": "?after_seq=0", "similar": "?name=n",
+           "authors": "?query=p"}
 # The kinds of things that a route is about, where the last parameter's name does not say it.
 KINDS = {"/invites/{code}": "invite", "/guilds/templates/": "template", "/polls/": "poll", "/thread-members": "thread post",
          "/threads/s": "forum", "/threads/": "text forum", "/receipts": "dm group", "/stage-instances": "live", "/reactions/": "reaction",

@@ -22,6 +22,26 @@ public struct ReadableChannels: Sendable {
         }
     }
 
+    /// The same as the condition `has`.
+    package func contains(_ channel: SearchChannels.Entry) -> Bool {
+        if ids.contains(channel.id) { return true }
+        guard let parent = channel.parent, parents.contains(parent) else { return false }
+        return channel.isOpen || moderated.contains(parent)
+    }
+
+    /// Those of `wanted` that are included, and the threads of those that are also in `kept`.
+    /// - Parameter threads: the parents of the threads in `ids`, at least where they are in `kept`.
+    package func narrowed(
+        to wanted: [SearchChannels.Entry], withThreadsOf kept: Set<ChannelID>, knowing threads: [ChannelID: ChannelID]
+    ) -> ReadableChannels {
+        let named = Set(wanted.filter(contains).map(\.id))
+        var narrowed = ReadableChannels(Array(named.union(ids.filter { threads[$0].map(kept.contains) == true })))
+        narrowed.parents = parents.filter(kept.contains)
+        narrowed.moderated = moderated.filter(kept.contains)
+        narrowed.reader = reader
+        return narrowed
+    }
+
     /// A query that uses the conditions below has these as $1 to $4.
     var parameters: [SQLValue] { [.ids(ids), .ids(parents), .ids(moderated), .id(reader)] }
     static let types: [SQLType] = [.int8Array, .int8Array, .int8Array, .int8]

@@ -37,6 +37,14 @@ public struct MessageReactions: Sendable {
         Statement(Queries.counts, [.ids(ids), .id(viewer), .id(channelID)] + MessageSpans.range(of: ids))
     }
 
+    /// The same for messages of several channels.
+    static func counting(at places: [Mentions.Place], viewer: UserID) -> Statement {
+        let ids = places.map(\.messageID)
+        return Statement(
+            Queries.countsAtPlaces,
+            [.ids(ids), .id(viewer), .ids(places.map(\.channelID))] + MessageSpans.range(of: ids))
+    }
+
     /// The same for the first messages of posts.
     package func counts(ofPosts ids: [ChannelID], viewer: UserID) async throws(StoreError) -> [MessageID:
         [ReactionCount]]
@@ -151,6 +159,14 @@ public struct MessageReactions: Sendable {
         static let counts = PreparedQuery.forEach(
             "reactions.counts", order: 6, [.int8, .int8, .int8, .int8],
             counts(in: "$3", within: "message_id BETWEEN $4 AND $5"))
+
+        static let countsAtPlaces = PreparedQuery(
+            "reactions.countsAtPlaces",
+            """
+            SELECT found.* FROM unnest($1, $3) AS wanted (id, channel) CROSS JOIN LATERAL (
+                \(counts(in: "wanted.channel", within: "message_id BETWEEN $4 AND $5"))) found
+            ORDER BY 1, 6
+            """, [.int8Array, .int8, .int8Array, .int8, .int8])
 
         static let countsOfPosts = PreparedQuery.forEach(
             "reactions.countsOfPosts", order: 6, [.int8], counts(in: "wanted.id", within: "true"))

@@ -9,12 +9,36 @@ extension Schema {
         "slop?": .range(0, 100), "include_nsfw?": .bool,
         "pinned?": .bool, "min_id?": .id, "max_id?": .id, "offset?": .range(0, 9975), "limit?": .range(1, 25),
         "sort_by?": .choice("timestamp", "relevance"), "sort_order?": .choice("desc", "asc"), "exact_total?": .bool,
+        "exclude_author_id?": .list(.id), "exclude_mentions?": .list(.id), "exclude_channel_id?": .list(.id),
+        "include_threads?": .bool,
     ]
+    static let searchEverywhereQuery = searchQuery.adding(["guild_id?": .list(.id), "dms?": .bool])
+    static let authorQuery: Schema = [
+        "query": .string(1, 100), "guild_id?": .list(.id), "dms?": .bool, "channel_id?": .list(.id),
+        "exclude_channel_id?": .list(.id), "include_threads?": .bool, "include_nsfw?": .bool,
+    ]
+    static let foundAuthors: Schema = [
+        "authors": .list(["name": .text, "user": .user]), "unavailable_guilds": .list(.id),
+    ]
+    private static let searchHit = all(
+        .message,
+        [
+            "hit": .bool, "guild_id?": .id, "thread_name?": .text,
+            "highlights": .list(["field": .text, "ranges": .list(.list(.integer, 2, 2))]),
+        ])
     static let searchResults = named(
         "SearchResults",
         [
-            "total_results": .integer, "exact_total": .bool, "messages": .list(.list(.message)),
+            "total_results": .integer, "exact_total": .bool, "messages": .list(.list(searchHit)),
             "doing_deep_historical_index": .bool, "threads": .list(.channel), "members": .list(.threadMember),
+            "terms": .list(["text": .text, "excluded": .bool, "quoted": .bool, "prefix": .bool]),
+            "suggestion": .nullable(.text), "partial": .bool, "unavailable_guilds": .list(.id),
         ])
     static let indexNotReady = named("IndexNotReady", ["message": .text, "code": .integer, "retry_after": .number])
+
+    /// An object with more optional keys. A query cannot be described with `all`, because each key becomes a parameter.
+    private func adding(_ optional: Schema) -> Schema {
+        let properties = (json["properties"] ?? .null).overlaid(with: optional.json["properties"] ?? .null)
+        return Schema(json: json.overlaid(with: ["properties": properties]), using: [self, optional])
+    }
 }

@@ -2,43 +2,44 @@ import FluxCommands
 import FluxCore
 import FluxStore
 
-/// Search in a guild or in one channel (protocol 5.11).
-public struct SearchFeature: Feature {
-    public let tag = "Search"
+/// Search in a guild, in one channel, or in all that a person may read (protocol 5.11).
+package struct SearchFeature: Feature {
+    /// Writes stored messages as their channels would.
+    package typealias Render = @Sendable ([Message], MessageDetails) async throws -> [[UInt8]]
+
+    private enum Reach { case channel, guild, everywhere }
+
+    package let tag = "Search"
     private let services: Services
-    private let index: SearchIndex
+    private let scopes: SearchScopes
     private let search: MessageSearch
+    private let reader: HitReader
+    private let authors: AuthorSearch
     private let sweep: SearchSweep
 
-    public init(services: Services, database: Database, node: UInt16, lanes: LanePool) {
+    package init(services: Services, database: Database, node: UInt16, lanes: LanePool, render: @escaping Render) {
         self.services = services
-        index = SearchIndex(database)
+        scopes = SearchScopes(services: services, channels: SearchChannels(database))
         search = MessageSearch(database)
-        sweep = SearchSweep(index: index, node: node, lanes: lanes)
+        reader = HitReader(services: services, database: database, render: render)
+        authors = AuthorSearch(names: AuthorNames(database), search: search, reader: reader)
+        sweep = SearchSweep(index: SearchIndex(database), node: node, lanes: lanes)
     }
 
-    public var jobs: [Job] {
+    package var jobs: [Job] {
         [
             Job("search.index", every: .seconds(1)) { try await sweep.round() }.deferrable
                 .onChange(in: sweep.database) { await sweep.nextDue() }
         ]
     }
 
-    public var routes: [Route] {
+    package var routes: [Route] {
         Route(
             .get, "/guilds/{guild}/messages/search", "Search a guild", access: .user, limit: .search,
             query: .searchQuery, responses: [200: .searchResults, 202: .indexNotReady]
         ) { request in
-            let (guild, parameters) = (try request.id("guild"), request.query)
-            let (query, asked) = (try SearchQuery(parameters), Set(try parameters.filterIDs("channel_id", limit: 500)))
-            var visible = try await services.access(of: request.caller.userID, in: guild, channels: .all).channels
-            if try !(parameters.flag("include_nsfw") ?? !request.caller.isBot) {
-                for id in try await search.ageRestricted(among: Array(visible.keys)) { visible[id] = nil }
-            }
-            var scope = ReadableChannels()
-            scope.add(visible, of: try request.caller.userID)
-            if !asked.isEmpty { scope = try await search.narrow(scope, to: Array(asked)) }
-            return try await respond(query, in: scope, of: guild, request)
+            let (guild, query) = (try request.id("guild"), try SearchQuery(request.query))
+            return try await respond(query, in: scopes.scope(of: guild, request), .guild, request)
         }
         Route(
             .get, "/channels/{channel}/messages/search", "Search a channel", access: .person, limit: .search,
@@ -47,46 +48,48 @@ public struct SearchFeature: Feature {
             let (channel, query) = (try request.id("channel"), try SearchQuery(request.query))
             // Whoever may read a page may search.
             _ = try await services.channelReply(.history(.newest, limit: 1), on: channel, request)
-            return try await respond(query, in: ReadableChannels([channel]), of: nil, request)
+            let scope = SearchScope(places: [SearchPlace(guild: nil, channels: ReadableChannels([channel]))])
+            return try await respond(query, in: scope, .channel, request)
+        }
+        Route(
+            .get, "/users/@me/messages/search", "Search everywhere", access: .person, limit: .search,
+            query: .searchEverywhereQuery, responses: [200: .searchResults, 202: .indexNotReady]
+        ) { request in
+            let query = try SearchQuery(request.query)
+            return try await respond(query, in: scopes.everywhere(request), .everywhere, request)
+        }
+        Route(
+            .get, "/users/@me/messages/authors", "Find authors by name", access: .person, limit: .search,
+            query: .authorQuery, response: .foundAuthors
+        ) { request in
+            guard let text = try request.query.filterTexts("query", length: 100).first else {
+                throw APIError.form(["query"], code: "BASE_TYPE_REQUIRED", message: "This field is required")
+            }
+            return .json(try await authors.find(text, in: scopes.everywhere(request), for: request.caller.userID))
         }
     }
 
-    private func respond(_ query: SearchQuery, in scope: ReadableChannels, of guild: GuildID?, _ request: APIRequest)
-        async throws
-        -> APIResponse
+    private func respond(_ query: SearchQuery, in scope: SearchScope, _ reach: Reach, _ request: APIRequest)
+        async throws -> APIResponse
     {
-        let coverage = try await index.catchUp(scope)
-        guard coverage != .building else {
+        var query = query
+        query.excluded += scope.excludedThreads.map(SearchFilter.inChannel)
+        let found = try await search.find(query, in: scope.places)
+        guard found.coverage != .building else {
             let notYet: JSON = [
                 "message": "Index not yet available. Try again later", "code": 110_000, "retry_after": 2,
             ]
             return .json(notYet, status: 202)
         }
-        let hits = try await search.find(query, in: scope, of: guild)
-        let messages = try await boundedMap(hits.page, concurrency: 16) { try await hit(at: $0, request) }.compactMap(
-            \.self)
-        let places = guild == nil ? [] : Set(messages.compactMap { $0["channel_id"]?.snowflakeValue }).sorted()
-        let threads = try await boundedMap(places, concurrency: 16) { try await thread($0, request) }.compactMap(\.self)
-        let body: JSON = [
-            "threads": .array(threads), "members": .array(threads.compactMap { $0["member"] }),
-            "total_results": JSON(hits.total - hits.page.count + messages.count),
-            "exact_total": .bool(hits.isCounted),
-            "messages": .array(messages.map { [$0] }), "doing_deep_historical_index": .bool(coverage != .complete),
-        ]
-        return .json(body)
+        let caller = try request.caller.userID
+        let (hits, unavailable) = try await reader.read(found.page, for: caller)
+        guard reach == .everywhere || unavailable.isEmpty else { throw APIError.serviceUnavailable }
+        let body = SearchResults(found: found, hits: hits, reader: caller, listsThreads: reach != .channel).json
+        return .json(body.overlaid(with: ["unavailable_guilds": .ids(scope.unavailableGuilds + unavailable)]))
     }
+}
 
-    /// Nil for another kind of channel, and for one that the caller has just lost.
-    private func thread(_ id: ChannelID, _ request: APIRequest) async throws -> JSON? {
-        let channel = try await unlessHidden { try JSON.parse(await services.channelReply(.get, on: id, request).body) }
-        return channel?["thread_metadata"] == nil ? .none : channel
-    }
-
-    /// Asks the channel, which knows how the message stands and whether the caller may still read it (I7).
-    private func hit(at place: Mentions.Place, _ request: APIRequest) async throws -> JSON? {
-        try await unlessHidden { () async throws -> JSON in
-            let reply = try await services.channelReply(.message(place.messageID), on: place.channelID, request)
-            return try MessageReply(reply).json.overlaid(with: ["hit": true])
-        }
-    }
+extension JSON {
+    /// The ids in ascending order.
+    static func ids(_ ids: some Sequence<Snowflake>) -> JSON { .array(ids.sorted().map { JSON($0) }) }
 }

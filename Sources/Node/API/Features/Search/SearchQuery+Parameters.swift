@@ -15,6 +15,8 @@ extension SearchQuery {
         }
         authors = try query.filterIDs("author_id")
         mentions = try query.filterIDs("mentions")
+        excludedAuthors = try query.filterIDs("exclude_author_id")
+        excludedMentions = try query.filterIDs("exclude_mentions")
         try readFilters(query)
         isPinned = try query.flag("pinned")
         needsTotal = try query.flag("exact_total") ?? true
