@@ -95,7 +95,7 @@ extension GuildState {
         let touched = changed.filter { channels[$0.id]?.overwrites != $0.overwrites }
         let former = touched.compactMap { channels[$0.id] }
         let retagged = changed.filter { channels[$0.id]?.forum?.tags != $0.forum?.tags }
-        return changingAccess(of: touched.isEmpty ? [] : memberIDs, listens: listens) { state in
+        return changingAccess(of: membersAffected(byOverwritesOf: touched), listens: listens) { state in
             for channel in changed { state.replace(channel) }
             for channel in former + touched { state.refreshAccess(in: channel) }
             if touched.count > 1 {

@@ -50,6 +50,15 @@ extension GuildState {
         return lists.count == 1 ? lists[0] : Set(lists.joined()).sorted()
     }
 
+    /// The members whom the new overwrites of these channels may give or deny something else than the present ones, by growing id.
+    func membersAffected(byOverwritesOf changed: [Channel]) -> [UserID] {
+        targets(
+            changed.flatMap { channel in
+                let (put, gone) = channel.overwrites.changes(from: channels[channel.id]?.overwrites ?? [])
+                return (put + gone).map(\.id)
+            })
+    }
+
     /// Those whom a role or an overwrite gives a part of `needed` that `@everyone` lacks. Every holder is among them.
     private func candidates(for needed: Permissions, under overwrites: [Overwrite]) -> [UserID] {
         let common = overwrites.first { $0.id == guild.id }

@@ -205,21 +205,12 @@ extension GuildState {
 
 extension GuildState {
     /// The members whose nick, global name or username begins so, whatever the case, by growing id. An empty query
-    /// finds everybody. Looks at each member once.
+    /// finds everybody.
     func search(_ query: String, limit: Int) -> [UserID] {
         guard limit > 0 else { return [] }
         if query.isEmpty { return Array(memberIDs.prefix(limit)) }
-        // No name is so long, even with its accents decomposed, and the query is compared with every one.
+        // No name is so long, even with its accents decomposed.
         guard query.unicodeScalars.count <= 2 * GuildLimits.nick.upperBound else { return [] }
-        let wanted = query.lowercased()
-        var found: [UserID] = []
-        for id in memberIDs {
-            guard let entry = members[id] else { continue }
-            let names = [entry.member.nick, entry.user.globalName, entry.user.username]
-            guard names.contains(where: { $0?.lowercased().hasPrefix(wanted) ?? false }) else { continue }
-            found.append(id)
-            if found.count == limit { break }
-        }
-        return found
+        return names?.search(query, limit: limit, in: members) ?? []
     }
 }

@@ -17,6 +17,8 @@ package struct GuildState {
     private(set) var members: [UserID: MemberEntry] = [:]
     /// The members' ids in growing order.
     private(set) var memberIDs: [UserID] = []
+    /// Nil only while the members are loaded.
+    private(set) var names: NameIndex?
     /// Who has each role, by growing id.
     private(set) var roleHolders: [RoleID: [UserID]] = [:]
     /// Deleted roles, with the members whose rows still name them.
@@ -85,6 +87,7 @@ package struct GuildState {
             }
             insert(member, entry.user)
         }
+        names = NameIndex(of: memberIDs, in: members)
         (self.invites, self.bans) = (GuildInvites(invites), GuildBans(bans))
         absentTimeOuts = loaded.absentTimeOuts
         absentMutes = loaded.absentMutes
@@ -98,6 +101,7 @@ package struct GuildState {
         roles[founding.everyone.id] = founding.everyone
         for role in founding.roles { roles[role.id] = role }
         for channel in founding.channels { insert(channel) }
+        names = NameIndex()
         insert(founding.owner, founding.user)
     }
 
@@ -208,9 +212,9 @@ extension GuildState {
     mutating func insert(_ member: Member, _ user: User) {
         let entry = MemberEntry(member: member, user: user, access: accessKey(of: member))
         memberIDs.insertSorted(member.userID)
-        index(
-            roles: member.roles, was: members.updateValue(entry, forKey: member.userID)?.member.roles, of: member.userID
-        )
+        let former = members.updateValue(entry, forKey: member.userID)
+        index(roles: member.roles, was: former?.member.roles, of: member.userID)
+        names?.replace(former, with: entry)
         absentTimeOuts[member.userID] = nil
         timeouts[member.userID] = member.timedOutUntil
         if user.isBot { botIDs.insert(user.id) }
@@ -218,19 +222,22 @@ extension GuildState {
     }
 
     mutating func replace(_ member: Member) {
-        guard let former = members[member.userID]?.member.roles else { return }
-        index(roles: member.roles, was: former, of: member.userID)
+        guard let former = members[member.userID] else { return }
+        index(roles: member.roles, was: former.member.roles, of: member.userID)
         let access = accessKey(of: member)
-        if member.timedOutUntil != members[member.userID]?.member.timedOutUntil {
+        if member.timedOutUntil != former.member.timedOutUntil {
             timeouts[member.userID] = member.timedOutUntil
         }
         members[member.userID]?.member = member
         members[member.userID]?.access = access
+        names?.replace(former, with: members[member.userID])
         memberOrder?.changed.insert(member.userID)
     }
 
     mutating func replaceUser(_ user: User) {
+        let former = members[user.id]
         members[user.id]?.user = user
+        names?.replace(former, with: members[user.id])
         memberOrder?.changed.insert(user.id)
     }
 
@@ -247,6 +254,7 @@ extension GuildState {
         timeouts[userID] = nil
         botIDs.remove(userID)
         memberIDs.removeSorted(userID)
+        names?.replace(entry, with: nil)
         index(roles: [], was: entry.member.roles, of: userID)
         setPresence(.offline(userID))
     }

@@ -12,14 +12,16 @@ extension GuildState {
             memberOrder.take().flatMap { isUsable($0) ? $0 : nil }
             ?? MemberOrder(of: memberIDs, hoisted: hoistedRoles, revision: seed)
         if exchange(&order.haveRolesChanged, with: false) { order.forgetViewers() }
-        for userID in Array(order.changed.prefix(limit)) {
+        let first = order.unplaced.prefix(limit)
+        order.unplaced = first.count < order.unplaced.count ? order.unplaced.dropFirst(limit) : []
+        for userID in Array(first) + order.changed.prefix(limit - first.count) {
             order.changed.remove(userID)
             order.remove(userID)
             if let member = members[userID] { order.insert(member, isOnline: presences[userID] != nil) }
         }
         if order.changed.isEmpty { order.changed = [] }
         memberOrder = order
-        return order.changed.isEmpty
+        return order.unplaced.isEmpty && order.changed.isEmpty
     }
 
     /// Returns a range, after `placeMembers` has finished; nil if there is no such channel.

@@ -50,8 +50,10 @@ struct MemberOrder {
 
     /// The hoisted roles, highest first. Each is a group; those who are online and those who are offline are the last two.
     let hoisted: [RoleID]
+    /// The members at the order's start who have no place yet. A set of them would take too long to make in one turn.
+    var unplaced: ArraySlice<UserID>
     /// The members who came, changed or left since they were placed. However often that was, they are placed once.
-    var changed: Set<UserID>
+    var changed: Set<UserID> = []
     /// Whether roles or the owner have changed, so that `hoisted` and the viewers may be outdated.
     var haveRolesChanged = false
     private(set) var classes: [AccessKey] = []
@@ -68,7 +70,7 @@ struct MemberOrder {
     init(of members: [UserID], hoisted: [RoleID], revision: UInt64) {
         self.hoisted = hoisted
         self.revision = revision
-        changed = Set(members)
+        unplaced = members[...]
         groupOfRole = Dictionary(uniqueKeysWithValues: zip(hoisted, 0...))
         groups = Array(repeating: [], count: hoisted.count + 2)
         placed.reserveCapacity(members.count)

@@ -96,21 +96,23 @@ extension GuildState {
     mutating func threadSights(before changes: [GuildChange], listens: (UserID) -> Bool) -> [UserID: ThreadSights] {
         guard !threads.active.isEmpty else { return [:] }
         var users: Set<UserID> = []
+        var changedChannels: [Channel] = []
         var concernsAll = false
         for change in changes {
             switch change {
             case .memberUpdated(let member): users.insert(member.userID)
             case .guildUpdated(let changed): users.formUnion([guild.ownerID, changed.ownerID])
-            case .channelUpdated(let channel) where channel.overwrites == channels[channel.id]?.overwrites: break
+            case .channelUpdated(let channel): changedChannels.append(channel)
             case .roleUpdated(let role) where !changesSight(role): break
-            case .channelUpdated, .roleUpdated, .roleDeleted, .subject(NewMemberChange.pendingCleared):
+            case .roleUpdated, .roleDeleted, .subject(NewMemberChange.pendingCleared):
                 concernsAll = true
             case .subject(let change):
                 if (change as? PluginRolesChange)?.changesStaff(self) == true { concernsAll = true }
             default: break
             }
         }
-        let listeners = (concernsAll ? memberIDs : Array(users)).filter(listens)
+        let concerned = concernsAll ? memberIDs : users + membersAffected(byOverwritesOf: changedChannels)
+        let listeners = concerned.filter(listens)
         guard !listeners.isEmpty else { return [:] }
         let parents = Set(threads.active.compactMap { threads[$0]?.parentID })
         var known: [AccessKey: [ChannelID: ThreadSight]] = [:]
