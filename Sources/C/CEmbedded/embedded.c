@@ -92,6 +92,7 @@ static const unsigned char migrations[] = {
 #embed "../../Engine/Store/Migrations/0084_plugin_roles.sql" suffix(, 0,)
 #embed "../../Engine/Store/Migrations/0085_alerts.sql" suffix(, 0,)
 #embed "../../Engine/Store/Migrations/0086_occupied_future.sql" suffix(, 0,)
+#embed "../../Engine/Store/Migrations/0087_dm_heads.sql" suffix(, 0,)
     0,
 };
 

@@ -91,6 +91,50 @@ struct DerivedTableTests {
         }
     }
 
+    @Test func theHeadsOfDMsAreRightAtEveryStep() async throws {
+        try await withDatabase { database in
+            let (directs, ids) = (DirectMessages(database), (700..<708).map(Fixture.id))
+            for (number, id) in ids.enumerated() {
+                _ = try await directs.channel(of: ada, and: Fixture.id(UInt64(10 + number)), proposed: id)
+                try await run("INSERT INTO dm_members VALUES (\(ada), \(id), false, \(Fixture.id(8)))", database)
+            }
+            func message(_ number: UInt64) -> Message {
+                Fixture.message(number, channelID: ids[Int(number % 7)], seq: Int64(number), epoch: Int64(number / 4))
+            }
+            var sent = (1...10).map(message)
+            try await database.insert(sent)
+            try await run("TRUNCATE dm_heads", database)
+            try await run("INSERT INTO backfills (name) VALUES ('dm_heads')", database)
+            for number: UInt64 in 4...12 {
+                try await Backfill.directHeads.step(in: database, rows: 2)
+                let new = message(number * 3)
+                sent.append(new)
+                try await database.insert([new])
+                if number % 2 == 0 {
+                    let deletion = MessageDeletion(channelID: new.channelID, messageID: new.id, seq: new.seq + 1)
+                    try await database.run(LaneStatements.deleteMessages([deletion]))
+                }
+                if number > 9 {
+                    _ = try await Maintenance(database).purgeTombstones(before: .now().adding(seconds: 60))
+                }
+                let listed = try await directs.list(of: ada, closed: true)
+                #expect(listed.map(\.channel.id) == ids)
+                for entry in listed {
+                    let (id, newest) = (entry.channel.id, sent.last { $0.channelID == entry.channel.id })
+                    #expect(try await entry.channel == Channels(database).find(id))
+                    #expect(entry.channel.lastMessageID == newest?.id)
+                    #expect(entry.isOpen == (newest?.seq ?? 0 > 8))
+                    #expect(try await directs.isOpen(id, for: ada) == entry.isOpen)
+                }
+                let unread = try await ReadStates(database).list(of: ada).map(\.state.channelID)
+                #expect(unread.sorted() == listed.filter(\.isOpen).map(\.channel.id))
+            }
+            #expect(try await Backfill.pending(in: database)[.directHeads] == nil)
+            _ = try await fill(database)
+            #expect(try await run("SELECT 1 FROM dm_heads", database).count == 7)
+        }
+    }
+
     @Test func readyKeepsActiveChannelsAndOmitsOldThreads() async throws {
         try await withDatabase { database in
             _ = try await fill(database)

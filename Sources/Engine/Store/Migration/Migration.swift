@@ -110,5 +110,6 @@ public struct Migration: Sendable {
         Migration(84, "plugin_roles", oldestReader: 11),
         Migration(85, "alerts", oldestReader: 11),
         Migration(86, "occupied_future", oldestReader: 11),
+        Migration(87, "dm_heads", oldestReader: 11),
     ]
 }

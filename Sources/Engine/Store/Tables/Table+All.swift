@@ -110,6 +110,7 @@ extension Table {
         Table("user_settings", guild: .keep("only the person edits them"), account: .purge("user_id"), export: .person),
         Table("relationships", account: .purge("user_id"), export: .person),
         Table("dm_members", account: .purge("user_id"), export: .person),
+        Table("dm_heads", guild: .cascade, export: .omitted),
         Table("dm_pairs", account: .shared, export: .omitted),
         Table("last_seen", account: .code("Statement.forgetRecentCopies"), export: .omitted),
         Table(

@@ -114,7 +114,12 @@ public struct DirectMessages: Sendable {
     }
 
     static let columns = Columns<DirectMessage> { row in
-        DirectMessage(channel: row.read(ChannelRow.columns), isOpen: row[Queries.isOpenByHead])
+        var channel = Channel(
+            id: row["c.id"], kind: row["c.kind"], name: row["c.name"], recipients: row["c.recipients"],
+            ownerID: row["c.owner_id"], icon: row["c.icon"], lastPinAt: row["c.last_pin_at"])
+        let head = row.read(LogHead.columns)
+        (channel.lastMessageID, channel.lastSeq, channel.epoch) = (head.lastMessageID, head.seq, head.epoch)
+        return DirectMessage(channel: channel, isOpen: row[Queries.isOpen])
     }
 
     /// How far the people of a DM let each other know that they have read. With a viewer, as that person sees it.
@@ -152,14 +157,16 @@ public struct DirectMessages: Sendable {
     }
 
     enum Queries {
-        /// Whether a person's list shows the conversation of `dm_members d`: it was never closed, or there is a later message.
-        static let isOpen = """
-            (d.is_open OR EXISTS (SELECT FROM messages WHERE channel_id = d.channel_id AND id > d.closed_after
-                AND \(MessageSpans.bound(in: "d.channel_id"))))
+        /// Joins `newest`, the last message that the conversation of `dm_members d` has had, even if that is gone.
+        static let newest = """
+            LEFT JOIN LATERAL (
+                SELECT id, seq, epoch FROM dm_heads WHERE channel_id = d.channel_id AND \(Backfill.directHeads.hasPassed("d.channel_id"))
+                UNION ALL SELECT * FROM newest_message(d.channel_id) WHERE d.channel_id >= \(Backfill.directHeads.position)
+                LIMIT 1) newest ON true
             """
 
-        /// The same where `ChannelRow.heads` is joined. Each scan of `messages` in a query has a price, even if it never runs.
-        fileprivate static let isOpenByHead = "(d.is_open OR newest.id > d.closed_after) IS TRUE"
+        /// Whether a person's list shows that conversation: it was never closed, or has had a message since.
+        static let isOpen = "(d.is_open OR newest.id > d.closed_after) IS TRUE"
 
         static let pair = PreparedQuery(
             "directMessages.pair",
@@ -221,7 +228,8 @@ public struct DirectMessages: Sendable {
 
         static let findOpen = PreparedQuery(
             "directMessages.findOpen",
-            "SELECT 1 FROM dm_members d WHERE d.user_id = $1 AND d.channel_id = $2 AND \(isOpen)", [.int8, .int8])
+            "SELECT 1 FROM dm_members d \(newest) WHERE d.user_id = $1 AND d.channel_id = $2 AND \(isOpen)",
+            [.int8, .int8])
 
         static let list = PreparedQuery.forEach(
             "directMessages.list", order: 1, [.bool, .int4],
@@ -236,8 +244,9 @@ public struct DirectMessages: Sendable {
             """
             SELECT \(columns) FROM (
                 SELECT * FROM dm_members d WHERE user_id = wanted.id AND \(condition) ORDER BY \(order) OFFSET 0) d
-            CROSS JOIN LATERAL (SELECT * FROM channels WHERE id = d.channel_id OFFSET 0) c \(ChannelRow.heads)
-            WHERE ($2 OR \(isOpenByHead)) AND c.deleted_at IS NULL
+            CROSS JOIN LATERAL (SELECT * FROM channels WHERE id = d.channel_id OFFSET 0) c
+            \(newest) \(ChannelRow.logHeads)
+            WHERE ($2 OR \(isOpen)) AND c.deleted_at IS NULL
                 AND (c.kind <> \(ChannelKind.groupDirectMessage.rawValue) OR wanted.id = ANY (c.recipients))
             ORDER BY \(order) LIMIT $3
             """

@@ -4,6 +4,7 @@ import FluxCore
 ///
 /// Each step commits with its position, so any node can continue. Readers use the source in the channels that it has not passed.
 package enum Backfill: String, Sendable, CaseIterable {
+    case directHeads = "dm_heads"
     case messageSpans = "message_spans"
     case mentions
     case reactionCounts = "reaction_counts"
@@ -33,6 +34,7 @@ package enum Backfill: String, Sendable, CaseIterable {
     package func step(in database: Database, rows: Int? = nil) async throws(StoreError) {
         let (query, usualRows) =
             switch self {
+            case .directHeads: (Queries.directHeads, 500)
             case .messageSpans: (Queries.spans, 50_000)
             case .mentions: (Queries.mentions, 2_000)
             case .reactionCounts: (Queries.reactionCounts, 4_000)
@@ -80,9 +82,10 @@ package enum Backfill: String, Sendable, CaseIterable {
             "backfill.pending",
             """
             SELECT name, rows_read, (
-                SELECT coalesce(sum(greatest(reltuples, 0)), 0)::bigint FROM pg_inherits JOIN pg_class ON oid = inhrelid
-                WHERE inhparent = to_regclass(
-                    CASE name WHEN 'mentions' THEN 'messages_mentioning' WHEN 'reaction_counts' THEN 'reactions' ELSE 'messages' END))
+                SELECT coalesce(sum(greatest(reltuples, 0)), 0)::bigint FROM pg_class LEFT JOIN pg_inherits ON oid = inhrelid
+                WHERE relkind IN ('r', 'i') AND coalesce(inhparent, oid) = to_regclass(CASE name
+                    WHEN 'mentions' THEN 'messages_mentioning' WHEN 'reaction_counts' THEN 'reactions' WHEN 'dm_heads' THEN 'channels'
+                    ELSE 'messages' END))
             FROM backfills
             """)
 
@@ -104,6 +107,18 @@ package enum Backfill: String, Sendable, CaseIterable {
                 emptied AS (DELETE FROM reaction_counts WHERE $1 = 'reaction_counts' AND count = 0)
             DELETE FROM backfills WHERE name = $1
             """, [.text])
+
+        // Reads $3 channels from $1 on. It returns the position after them, or nothing at the end.
+        static let directHeads = PreparedQuery(
+            "backfill.directHeads",
+            """
+            WITH page AS (SELECT id, guild_id FROM channels WHERE id >= $1 ORDER BY id LIMIT $3),
+            written AS (
+                INSERT INTO dm_heads AS h SELECT c.id, m.* FROM page c, newest_message(c.id) m WHERE c.guild_id IS NULL
+                ON CONFLICT (channel_id) DO UPDATE SET id = excluded.id, seq = excluded.seq, epoch = excluded.epoch
+                    WHERE h.id < excluded.id)
+            SELECT id + 1, $2 FROM page ORDER BY id DESC LIMIT 1
+            """, [.int8, .int8, .int4])
 
         // Each of these reads $3 rows after the message ($1, $2). It returns the last one, or nothing at the end.
 

@@ -139,18 +139,17 @@ public struct ReadStates: Sendable {
             "readStates.list", order: 1, [.int4],
             """
             WITH known AS (
-                SELECT channel_id, last_message_id, mention_count, version, true AS is_open, NULL::bigint AS closed_after
-                FROM read_states WHERE user_id = wanted.id
+                SELECT channel_id, last_message_id, mention_count, version FROM read_states WHERE user_id = wanted.id
                 UNION ALL
-                SELECT d.channel_id, 0, 0, 0, d.is_open, d.closed_after FROM dm_members d
-                WHERE d.user_id = wanted.id
+                SELECT d.channel_id, 0, 0, 0 FROM dm_members d \(DirectMessages.Queries.newest)
+                WHERE d.user_id = wanted.id AND \(DirectMessages.Queries.isOpen)
                     AND NOT EXISTS (SELECT FROM read_states r WHERE r.user_id = wanted.id AND r.channel_id = d.channel_id OFFSET 0)
             )
             SELECT \(columns)
             FROM known k CROSS JOIN LATERAL (SELECT * FROM channels c WHERE id = k.channel_id AND \(isListed) OFFSET 0) c
             \(ChannelRow.heads)
             LEFT JOIN LATERAL (SELECT * FROM members WHERE guild_id = c.guild_id AND user_id = wanted.id OFFSET 0) member ON true
-            WHERE (c.guild_id IS NULL OR member.user_id IS NOT NULL) AND (k.is_open OR newest.id > k.closed_after)
+            WHERE c.guild_id IS NULL OR member.user_id IS NOT NULL
             ORDER BY greatest(newest.id, f.last_message_id, c.id) DESC LIMIT $2
             """)
     }
