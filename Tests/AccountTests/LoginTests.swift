@@ -93,6 +93,19 @@ import Testing
         #expect(try await node.post("/auth/refresh", Self.refresh(session)).status == 200)
     }
 
+    @Test func aLoginUnderAClockThatIsBehindLastsAsLongAsAnyOther() async throws {
+        let node = try await AccountNode.start()
+        node.clock.advance(seconds: -30 * 86_400)
+        try await node.system.refresh()
+        let (first, second) = try await (node.register("ada"), node.register("bob"))
+        for (days, session, status) in [(59, first, 200), (2, second, 401)] {
+            node.clock.advance(seconds: Int64(days) * 86_400)
+            try await node.system.refresh()
+            try await node.system.logins.endExpired()
+            #expect(try await node.post("/auth/refresh", Self.refresh(session)).status == status)
+        }
+    }
+
     @Test func refreshByBodyGivesANewPairAndNoCookies() async throws {
         let node = try await AccountNode.start()
         let first = try await node.register("ada")

@@ -288,6 +288,21 @@ import Testing
         #expect(again["members"]?.arrayValue?.contains { $0["nick"] == "nicked" } == true)
     }
 
+    @Test func whoReturnsUnderAClockThatIsAheadKeepsTheirTimeOut() throws {
+        var world = GuildWorld()
+        let (start, end) = (world.now, world.now.adding(seconds: 3_600))
+        _ = try world.perform(.updateMember(GuildWorld.plain), ["communication_disabled_until": .string(end.iso8601)])
+        world.now = start.adding(seconds: 400 * 86_400)
+        _ = try world.perform(.kick(GuildWorld.plain))
+        let user = try #require(world.users[GuildWorld.plain])
+        for (cutoff, kept) in [(start, end), (end, nil)] {
+            var planning = GuildPlanning(now: world.now) { () throws(APIError) in Snowflake(1) }
+            planning.cutoff = cutoff
+            let command = GuildCommand(caller: Caller(userID: user.id, isBot: false), operation: .member(user.id))
+            #expect(world.state.newMember(user, roles: [], GuildRequest(command, planning)).timedOutUntil == kept)
+        }
+    }
+
     @Test func membersAreFoundAndComeInChunks() throws {
         var world = GuildWorld()
         _ = try world.perform(.updateOwnMember, by: GuildWorld.bot, ["nick": "Paulchen"])

@@ -132,6 +132,21 @@ struct GuildTests {
         }
     }
 
+    /// Postgres's clock may be ahead.
+    @Test func aLeaversTimeOutStaysUntilThePurgeCutoffPassesIt() async throws {
+        try await withDatabase { database in
+            try await make(database)
+            var member = Fixture.member(2, guildID: guildID)
+            let end = Timestamp(milliseconds: 1_600_000_000_000)
+            member.timedOutUntil = end
+            try await database.apply(.updateMember(member), .deleteMember(member.userID, guildID: guildID))
+            for (seconds, kept) in [(Int64(-1), [member.userID: end]), (1, [:])] {
+                _ = try await Maintenance(database).purgeTimeOuts(at: end.adding(seconds: seconds))
+                #expect(try await GuildLoading(database).load(guildID)?.absentTimeOuts == kept)
+            }
+        }
+    }
+
     @Test func aDeletedChannelIsGoneAndItsChildrenStay() async throws {
         try await withDatabase { database in
             try await make(database)

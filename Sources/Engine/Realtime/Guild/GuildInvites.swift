@@ -67,7 +67,7 @@ struct GuildInvites: GuildSubject {
         if invite.maxUses > 0, invite.uses + 1 >= invite.maxUses { use += Self.deletion(of: [code]) }
         guard state.newMembers.settings.screening.needsApproval else {
             return GuildPlan(
-                changes: state.arrival(of: user, at: request.now) + use,
+                changes: state.arrival(of: user, request) + use,
                 reply: try reply(with: invite, request, counts: false, state))
         }
         let shown = JSON.written { write(invite, to: &$0, users, counts: false, state) }

@@ -25,8 +25,8 @@ extension GuildState {
     }
 
     /// Returns the changes that admit somebody, with the mute and the running time-out that they left with.
-    func arrival(of user: User, roles: [RoleID] = [], at now: Timestamp) -> [GuildChange] {
-        arrival(of: user, as: newMember(user, roles: roles, at: now))
+    func arrival(of user: User, roles: [RoleID] = [], _ request: GuildRequest) -> [GuildChange] {
+        arrival(of: user, as: newMember(user, roles: roles, request))
     }
 
     func arrival(of user: User, as member: Member) -> [GuildChange] {
@@ -34,14 +34,14 @@ extension GuildState {
     }
 
     /// A member with the restrictions that they had when they left. A person has the guild's onboarding and rules before them.
-    func newMember(_ user: User, roles: [RoleID], at now: Timestamp) -> Member {
+    func newMember(_ user: User, roles: [RoleID], _ request: GuildRequest) -> Member {
         let (userID, kept) = (user.id, absentMutes[user.id])
         return Member(
-            userID: userID, guildID: guild.id, roles: roles, joinedAt: now,
+            userID: userID, guildID: guild.id, roles: roles, joinedAt: request.now,
             flags: newMembers.settings.onboarding.isEnabled && !user.isBot ? Member.startedOnboarding : 0,
             deaf: kept?.deaf ?? false,
             mute: kept?.mute ?? false, pending: newMembers.settings.screening.hasRules && !user.isBot,
-            timedOutUntil: absentTimeOuts[userID].flatMap { $0 > now ? $0 : nil })
+            timedOutUntil: absentTimeOuts[userID].flatMap { $0 > request.purgeCutoff ? $0 : nil })
     }
 
     private func reducedOverwrites(of userIDs: Set<UserID>, keepingDenialsOf kept: Set<UserID>) -> [GuildChange] {

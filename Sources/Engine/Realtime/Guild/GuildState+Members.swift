@@ -35,7 +35,7 @@ extension GuildState {
         try requireOpen(to: userID, request)
         guard let user = try request.planning.user(userID), !user.isBot, !user.isDeleted else { throw .unknownUser }
         var reader = request.reader
-        var member = newMember(user, roles: readRoles(&reader).value ?? [], at: request.now)
+        var member = newMember(user, roles: readRoles(&reader).value ?? [], request)
         member.nick = reader.optionalName("nick", GuildLimits.nick).value
         let bypass = (reader.integer("flags", in: 0...Int(Int32.max)).value ?? 0) & Member.bypassesVerification
         if bypass != 0 { (member.flags, member.pending) = (member.flags | bypass, false) }

@@ -11,7 +11,7 @@ extension GuildState {
         try requireOpen(to: id, request)
         guard let user = try request.planning.user(id) else { throw .unauthorized }
         // They have been through the rules and the onboarding on the other side.
-        var member = newMember(user, roles: [], at: request.now)
+        var member = newMember(user, roles: [], request)
         (member.pending, member.flags) = (false, Member.bypassesVerification)
         var plan = plan(giving: rights, to: member, at: request.now) { _ in true }
         plan.changes = arrival(of: user, as: member) + plan.changes

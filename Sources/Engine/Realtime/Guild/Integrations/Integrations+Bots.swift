@@ -67,7 +67,7 @@ extension Integrations {
             changes += state.insertion(of: role)
             held = [role.id]
         }
-        changes += state.arrival(of: bot, roles: held, at: request.now)
+        changes += state.arrival(of: bot, roles: held, request)
         let integration = try request.lookups.find(bots, botID) ?? BotIntegration(bot: bot)
         changes.append(.subject(IntegrationChange.botAdded(integration)))
         return GuildPlan(changes: changes, reply: reply)

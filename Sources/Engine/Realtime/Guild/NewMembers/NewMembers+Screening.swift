@@ -85,7 +85,7 @@ extension NewMembers {
         guard let user = try request.planning.user(request.callerID) else { throw .unauthorized }
         var approved = started
         approved.status = .approved
-        return GuildPlan(changes: state.arrival(of: user, at: request.now), reply: .ok { $0.json(approved.json) })
+        return GuildPlan(changes: state.arrival(of: user, request), reply: .ok { $0.json(approved.json) })
     }
 
     /// Otherwise a rejected person could return to the queue at once, and erase the rejection.
@@ -123,7 +123,7 @@ extension NewMembers {
             (reviewed.status, reviewed.rejectionReason) = (.rejected, reason)
         } else {
             reviewed.status = .approved
-            if !state.isMember(applicant.id) { joining = try admission(of: applicant, at: request.now, state) }
+            if !state.isMember(applicant.id) { joining = try admission(of: applicant, request, state) }
         }
         return GuildPlan(
             changes: joining + [.subject(NewMemberChange.requestChanged(reviewed, people: people))],
@@ -131,11 +131,11 @@ extension NewMembers {
     }
 
     private func admission(
-        of applicant: User, at now: Timestamp, _ state: GuildState
+        of applicant: User, _ request: GuildRequest, _ state: GuildState
     ) throws(APIError) -> [GuildChange] {
         guard state.bans[applicant.id] == nil else { throw .bannedFromGuild }
         try state.requireRoomForMember()
-        var member = state.newMember(applicant, roles: [], at: now)
+        var member = state.newMember(applicant, roles: [], request)
         // The application has accepted the rules.
         member.pending = false
         return state.arrival(of: applicant, as: member)

@@ -86,7 +86,7 @@ extension GuildPart {
 
     static let timeOuts = GuildPart(
         "timeOuts", limit: 100_000,
-        "SELECT user_id, ends_at FROM time_outs WHERE guild_id = wanted.id AND ends_at > now() ORDER BY user_id"
+        "SELECT user_id, ends_at FROM time_outs WHERE guild_id = wanted.id ORDER BY ends_at DESC"
     ) { rows, loaded throws(StoreError) in
         for row in rows { loaded.absentTimeOuts[try row.id(0)] = try row.timestamp(1) }
     }

@@ -12,7 +12,7 @@ extension Statement {
         Statement(Queries.updateMember, memberParameters(member))
     }
 
-    /// Somebody left the guild and its threads, or was removed. A time-out that is running is kept for their return.
+    /// Somebody left the guild and its threads, or was removed. Their time-out is kept for their return, until the purge cutoff passes it.
     public static func deleteMember(_ userID: UserID, guildID: GuildID) -> Statement {
         Statement(Queries.deleteMember, [.id(guildID), .id(userID)])
     }
@@ -98,7 +98,7 @@ extension Statement {
                 threads AS (DELETE FROM thread_members m
                     WHERE user_id = $2 AND (SELECT guild_id FROM channels WHERE id = m.thread_id) = $1)
             INSERT INTO time_outs (guild_id, user_id, ends_at)
-            SELECT $1, $2, timed_out_until FROM gone WHERE timed_out_until > now()
+            SELECT $1, $2, timed_out_until FROM gone WHERE timed_out_until IS NOT NULL
             ON CONFLICT (guild_id, user_id) DO UPDATE SET ends_at = excluded.ends_at
             """, [.int8, .int8])
 

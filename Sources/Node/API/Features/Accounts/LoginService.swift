@@ -79,7 +79,8 @@ public struct LoginService: Sendable {
     func begin(for user: User, by onlyFactor: FirstFactor?, _ request: APIRequest) async throws -> SessionGrant {
         let clientInfo = request.http.headers[.userAgent] ?? ""
         let loginID = try mintID()
-        let moment = now()
+        // Ids keep to the former time when the clock goes back. By that clock, the login would be old once it is corrected.
+        let moment = max(now(), loginID.timestamp.adding(seconds: -60))
         let refreshToken = RefreshToken.mint()
         let accessToken = try tokens.issue(userID: user.id, loginID: loginID)
         let hasBegun = try await logins.begin(
