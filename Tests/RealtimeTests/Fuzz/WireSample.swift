@@ -194,7 +194,10 @@ struct WireSample {
         }
         let peer = PeerNotice(senderID: a, half: RelationshipHalf(version: b, want: Snowflake(13), blocks: true))
         let lists: [[any WireCodable]] = [
-            [.everyone, .viewers(of: a), .users([a]), .threadReaders([a], parent: b), .nobody] as [Audience],
+            [
+                .everyone, .viewers(of: a), .onlyViewers(of: a, notOf: b), .users([a]), .threadReaders([a], parent: b),
+                .nobody,
+            ] as [Audience],
             [
                 .access([]), .memberRemoved(a), .streamEnded, .guildJoined(a), .guildLeft(a), .loginEnded(a),
                 .credentialsRevoked, .broken, .forgotten([a]),

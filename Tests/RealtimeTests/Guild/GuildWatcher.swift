@@ -53,7 +53,7 @@ struct GuildWatcher {
             let isFor =
                 switch event.audience {
                 case .everyone: true
-                case .viewers(let channel): visibility.contains(channel)
+                case .viewers, .onlyViewers: !event.audience.excludes(visibility)
                 case .users(let users), .threadReaders(let users, _): users.contains(userID)
                 case .nobody: false
                 }

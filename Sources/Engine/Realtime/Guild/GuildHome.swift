@@ -142,8 +142,12 @@ final class GuildHome: Conversation, @unchecked Sendable {
     }
 
     func publish(_ event: GuildEvent, _ mark: StreamMark? = nil, mentioned: Mentioned? = nil) {
+        var audience = event.audience
+        if case .onlyViewers(let shown, let hidden) = audience, loop.services.system.hasOwner(olderThan: .v18) {
+            audience = .users(state?.viewers(of: shown, butNot: hidden) ?? [])
+        }
         let next = publisher.next(
-            event.kind, body: event.body, audience: event.audience, intents: event.kind.guildIntent ?? [],
+            event.kind, body: event.body, audience: audience, intents: event.kind.guildIntent ?? [],
             subject: event.subject, control: event.control, mark: mark, mentioned: mentioned)
         loop.publish(next, of: publisher.key)
     }

@@ -34,12 +34,10 @@ struct RunReaders {
     mutating func access(with visibility: ChannelVisibility?) -> Access {
         if let last, last.visibility === visibility { return last.access }
         var access = Access.full
-        if let channel = audience.channel, let visibility {
-            if audience.users == nil, !visibility.contains(channel) {
-                access = .denied
-            } else if visibility.hidesHistory(of: channel) {
-                access = .withoutHistory
-            }
+        if audience.excludes(visibility) {
+            access = .denied
+        } else if let channel = audience.channel, visibility?.hidesHistory(of: channel) == true {
+            access = .withoutHistory
         }
         last = (visibility, access)
         return access

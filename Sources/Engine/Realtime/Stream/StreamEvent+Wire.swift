@@ -62,6 +62,12 @@ extension Audience: WireCodable {
         case .viewers(let channel):
             writer.byte(2)
             writer.value(channel)
+        case .onlyViewers(let channel, let other):
+            // The owner names users instead while it knows of an older node. One that has just come tells all viewers.
+            guard writer.version >= .v18 else { return writer.value(Audience.viewers(of: channel)) }
+            writer.byte(6)
+            writer.value(channel)
+            writer.value(other)
         case .threadReaders(let users, let parent):
             writer.byte(5)
             writer.list(users)
@@ -81,6 +87,7 @@ extension Audience: WireCodable {
         case 4: self = .nobody
         case 5:
             self = .threadReaders(try reader.list(), parent: try reader.value())
+        case 6: self = .onlyViewers(of: try reader.value(), notOf: try reader.value())
         case let other: throw .unknownCase(UInt64(other))
         }
     }

@@ -157,7 +157,7 @@ package final class SubscriptionRegistry {
     ) {
         var readers = RunReaders(run)
         switch run.events[0].audience {
-        case .everyone, .viewers:
+        case .everyone, .viewers, .onlyViewers:
             let isOfCrowd = run.events[0].isOfCrowd
             for group in stream.groups where group.filter.admits(topic, isOfCrowd: isOfCrowd) {
                 switch readers.access(with: group.visibility) {
@@ -311,7 +311,7 @@ package final class SubscriptionRegistry {
             case .everyone:
                 !event.isOfCrowd || subscriber.hearsCrowd(of: subscription.key)
                     || subscription.watched != nil && event.topic == .member
-            case .viewers(let channel): subscription.visibility?.contains(channel) ?? true
+            case .viewers, .onlyViewers: !event.audience.excludes(subscription.visibility)
             case .users(let users), .threadReaders(let users, _): users.contains(subscriber.userID)
             case .nobody: false
             }

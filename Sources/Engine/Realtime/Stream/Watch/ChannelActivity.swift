@@ -111,7 +111,7 @@ final class ChannelActivity {
         case .viewers(let channel): guild.mayView(channel)
         case .threadReaders(let users, let parent):
             guild.mayView(parent) && users.contains { $0 == guild.subscription?.subscriber.userID }
-        case .everyone, .users, .nobody: false
+        case .everyone, .onlyViewers, .users, .nobody: false
         }
     }
 }

@@ -21,15 +21,14 @@ struct GuildVoice: GuildSubject {
         state.voice.startTimes.move(from: state.voice.states[voice.userID]?.channelID, to: voice.channelID, at: now)
         state.voice.states[voice.userID] = voice.channelID == nil ? nil : voice
         guard let channelID = voice.channelID ?? voice.formerChannelID else { return [] }
-        var events = [event(voice, for: .viewers(of: channelID), &state)]
+        var events: [GuildEvent] = []
         if let former = voice.formerChannelID,
             state.channels[former]?.overwrites != state.channels[channelID]?.overwrites
         {
             // To those who cannot see the new channel, the user has left.
-            let behind = state.viewers(of: former, butNot: channelID)
-            if !behind.isEmpty { events.append(event(voice.ended, for: .users(behind), &state)) }
+            events.append(event(voice.ended, for: .onlyViewers(of: former, notOf: channelID), &state))
         }
-        return events
+        return events + [event(voice, for: .viewers(of: channelID), &state)]
     }
 
     /// Shows a member leaving voice before they leave the guild, because libraries need the member in the event.
