@@ -17,21 +17,15 @@ extension Timestamp: CustomStringConvertible {
         let (seconds, fraction) = Self.floorDivide(moment.microseconds, by: 1_000_000)
         let (days, secondOfDay) = Self.floorDivide(seconds, by: 86_400)
         let date = CivilDate(daysSince1970: days)
-        bytes.reserveCapacity(bytes.count + 32)
-        Self.append(date.year, digits: 4, to: &bytes)
-        bytes.append(UInt8(ascii: "-"))
-        Self.append(date.month, digits: 2, to: &bytes)
-        bytes.append(UInt8(ascii: "-"))
-        Self.append(date.day, digits: 2, to: &bytes)
-        bytes.append(UInt8(ascii: "T"))
-        Self.append(secondOfDay / 3600, digits: 2, to: &bytes)
-        bytes.append(UInt8(ascii: ":"))
-        Self.append(secondOfDay / 60 % 60, digits: 2, to: &bytes)
-        bytes.append(UInt8(ascii: ":"))
-        Self.append(secondOfDay % 60, digits: 2, to: &bytes)
-        bytes.append(UInt8(ascii: "."))
-        Self.append(fraction, digits: 6, to: &bytes)
-        bytes.append(contentsOf: [0x2B, 0x30, 0x30, 0x3A, 0x30, 0x30])
+        let start = bytes.count
+        bytes.append(contentsOf: Self.zeros)
+        Self.put(date.year, before: start + 4, in: &bytes)
+        Self.put(date.month, before: start + 7, in: &bytes)
+        Self.put(date.day, before: start + 10, in: &bytes)
+        Self.put(secondOfDay / 3600, before: start + 13, in: &bytes)
+        Self.put(secondOfDay / 60 % 60, before: start + 16, in: &bytes)
+        Self.put(secondOfDay % 60, before: start + 19, in: &bytes)
+        Self.put(fraction, before: start + 26, in: &bytes)
     }
 
     /// Reads an ISO 8601 date and time: `T` or a space between them, seconds and up to nine digits of fraction optional,
@@ -46,14 +40,15 @@ extension Timestamp: CustomStringConvertible {
     private static let earliestPrintable = Timestamp(microseconds: -62_167_219_200_000_000)
     private static let latestPrintable = Timestamp(microseconds: 253_402_300_799_999_999)
 
-    private static func append(_ value: Int64, digits: Int, to bytes: inout [UInt8]) {
-        var divisor: Int64 = 1
-        for _ in 1..<digits { divisor *= 10 }
-        var rest = value
-        while divisor > 0 {
-            bytes.append(UInt8(truncatingIfNeeded: 0x30 + rest / divisor))
-            rest %= divisor
-            divisor /= 10
+    private static let zeros = Array("0000-00-00T00:00:00.000000+00:00".utf8)
+
+    /// Overwrites the zeros before `end` with the digits of `value`.
+    private static func put(_ value: Int64, before end: Int, in bytes: inout [UInt8]) {
+        var (rest, index) = (value, end)
+        while rest > 0 {
+            index -= 1
+            bytes[index] = UInt8(truncatingIfNeeded: 0x30 + rest % 10)
+            rest /= 10
         }
     }
 }
