@@ -119,4 +119,37 @@ public final class Database: Sendable {
         }
         return try answer.withLockedValue { $0 }.get()
     }
+
+    /// Runs the steps of a read on one connection, whose thread also decodes the rows. Reads that wait share their round trips.
+    /// - Parameter completion: is called once, on any thread.
+    func read<Value>(_ first: ReadStep<Value>, completion: @escaping @Sendable (Result<Value, StoreError>) -> Void) {
+        calls.wrappingAdd(1, ordering: .relaxed)
+        let trace = RequestTrace.current
+        trace?.begin(.postgres)
+        let answer = NIOLockedValueBox<Result<Value, StoreError>>(.failure(.closed))
+        let read = first.keeping { value in answer.withLockedValue { $0 = .success(value) } }
+        @Sendable func finish(_ result: Result<Value, StoreError>) {
+            trace?.end(.postgres)
+            completion(result)
+        }
+        pool.submit(
+            PoolJob(
+                deadline: .now + pool.configuration.callTimeout, isRepeatable: true, reusesPlans: true, read: read,
+                run: { connection, deadline throws(StoreError) in try connection.read([read], until: deadline) },
+                succeed: { finish(answer.withLockedValue { $0 }) }, fail: { finish(.failure($0)) }))
+    }
+
+    /// Waits for a call that takes a completion handler. As in `perform`, the answer passes a lock.
+    nonisolated(nonsending) static func answer<Value: Sendable>(
+        of call: (@escaping @Sendable (Result<Value, StoreError>) -> Void) -> Void
+    ) async throws(StoreError) -> Value {
+        let answer = NIOLockedValueBox<Result<Value, StoreError>>(.failure(.closed))
+        await withCheckedContinuation { continuation in
+            call { result in
+                answer.withLockedValue { $0 = result }
+                continuation.resume()
+            }
+        }
+        return try answer.withLockedValue { $0 }.get()
+    }
 }

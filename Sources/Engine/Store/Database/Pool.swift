@@ -12,6 +12,9 @@ final class Pool: Sendable {
     private let timekeeper: Wakeup
     private let waits = Metrics.Timer(label: "flux_postgres_connection_wait_seconds")
 
+    /// The most reads that share their round trips.
+    private static let batchLimit = 8
+
     private struct Shared {
         var state: PoolState<PoolJob>
         var liveThreads: Int
@@ -82,12 +85,12 @@ final class Pool: Sendable {
 
     private func work(as worker: Int) {
         var connection: Connection?
-        var done: PoolJob?
+        var done: [PoolJob] = []
         let writer = configuration.history?.newWriter()
         loop: while true {
             let step = shared.withLock { $0.state.step(worker: worker, at: now) }
             // Only now, so that the caller's next call finds this worker idle.
-            done.take()?.succeed()
+            for job in exchange(&done, with: []) { job.succeed() }
             switch step {
             case .connect:
                 connection = connect(worker)
@@ -95,10 +98,14 @@ final class Pool: Sendable {
             case .run(let job):
                 guard let live = connection, live.checkIdle() else {
                     lose(&connection, worker: worker, reason: "the connection was closed while idle")
-                    handle(shared.withLock { $0.state.resubmit(job, deadline: job.deadline - origin) }, of: job)
+                    resubmit(job)
                     continue
                 }
-                if run(job, on: live) { done = job }
+                let others =
+                    job.read == nil
+                    ? [] : shared.withLock { $0.state.takeBatch(upTo: Self.batchLimit - 1) { $0.read != nil } }
+                let jobs = [job] + others
+                if others.isEmpty ? run(job, on: live) : run(batch: jobs, on: live) { done = jobs }
                 if !live.isUsable { lose(&connection, worker: worker, reason: "the connection broke under a call") }
             case .idle:
                 wakeups[worker].wait(orReadable: connection?.socket, for: nil)
@@ -161,12 +168,31 @@ final class Pool: Sendable {
         } catch {
             // A server that takes no writes has done nothing; the next connection leads to one that does.
             if error.isFromReadOnlyServer || error.isUnavailable && job.isRepeatable && !connection.isUsable {
-                handle(shared.withLock { $0.state.resubmit(job, deadline: job.deadline - origin) }, of: job)
+                resubmit(job)
             } else {
                 job.fail(error)
             }
             return false
         }
+    }
+
+    /// Returns whether all reads have their results. Otherwise each waits again and then runs alone, so that none gets another's error.
+    private func run(batch: [PoolJob], on connection: Connection) -> Bool {
+        let begun = ContinuousClock.now
+        let deadline = batch.map(\.deadline).min() ?? begun
+        if deadline > begun, (try? connection.read(batch.compactMap(\.read), until: deadline)) != nil {
+            for job in batch { waits.record(duration: begun - job.submitted) }
+            return true
+        }
+        for var job in batch.reversed() {
+            job.read = nil
+            resubmit(job)
+        }
+        return false
+    }
+
+    private func resubmit(_ job: PoolJob) {
+        handle(shared.withLock { $0.state.resubmit(job, deadline: job.deadline - origin) }, of: job)
     }
 
     private func keepTime() {

@@ -7,6 +7,8 @@ struct PoolJob: Sendable {
     var isRepeatable: Bool
     /// Whether its plans are dear to make, so that it should meet the connection that has them.
     var reusesPlans: Bool
+    /// The work of `run`, if other reads that wait may share its round trips.
+    var read: ReadStep<Void>?
     /// Does the work on the connection's thread, and keeps the result.
     var run: @Sendable (Connection, ContinuousClock.Instant) throws(StoreError) -> Void
     /// Hands the result to the caller.

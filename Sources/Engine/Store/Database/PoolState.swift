@@ -83,7 +83,7 @@ struct PoolState<Job> {
     }
 
     /// A call whose connection died under it waits again, before all others. Not bounded: it has been accepted before,
-    /// and there are at most as many as workers.
+    /// and there are at most a batch for each worker.
     mutating func resubmit(_ job: Job, deadline: Duration) -> Submission {
         if isClosed { return .refused(.closed) }
         waiting.prepend(Waiting(job: job, deadline: deadline))
@@ -115,6 +115,15 @@ struct PoolState<Job> {
             workers[worker] = .idle
             return .idle
         }
+    }
+
+    /// Takes the next calls in the queue, as long as they can run together with one that a worker has just been given. It leaves one
+    /// for each worker that has been woken, so only calls that would have waited anyway can be delayed by a slow one.
+    mutating func takeBatch(upTo limit: Int, while canJoin: (Job) -> Bool) -> [Job] {
+        let spare = waiting.count - workers.count { $0 == .called }
+        let batch = waiting.prefix(max(0, min(limit, spare))).map(\.job).prefix(while: canJoin)
+        waiting.removeFirst(batch.count)
+        return Array(batch)
     }
 
     /// `worker` has a connection.
