@@ -6,7 +6,7 @@ import Testing
 @testable import FluxRealtime
 @testable import FluxStore
 
-/// The round trips that a page of history takes, and what it shows.
+/// The calls to the pool that a page of history takes, and what it shows.
 @Suite(.timeLimit(.minutes(5))) struct PageCostTests {
     private struct Scene {
         let node: TestNode
@@ -63,7 +63,7 @@ import Testing
         }
     }
 
-    @Test func aStoredPageIsOneTripAndACachedOneNone() async throws {
+    @Test func aStoredPageIsOneCallAndACachedOneNone() async throws {
         try await TestNode.run { node in
             let scene = try await Scene(node)
             var expected: [JSON] = []
@@ -75,7 +75,8 @@ import Testing
             #expect(expected[2].elements("reactions").map { $0["me"]?.boolValue } == [false, true])
             #expect(expected[2]["referenced_message"]?.elements("mentions").first?["username"]?.stringValue == "named")
             for page: ChannelOperation.Page in [.before(.maximum), .after(scene.ids[0]), .around(scene.ids[2])] {
-                #expect(try await scene.trips(page, limit: 3, isCold: true) == 1, "\(page)")
+                #expect(try await scene.trips(page, limit: 3, isCold: true) == 2, "\(page) and its users")
+                #expect(try await scene.trips(page, limit: 3, isCold: false) == 1, "\(page)")
                 #expect(try await scene.read(page, limit: 3) == expected, "\(page)")
             }
 
@@ -100,12 +101,11 @@ import Testing
             let size = both.map(Messages.size).reduce(0, +)
             for bytes in [0, size - 1, size] {
                 let page = try await messages.page(
-                    .before(scene.ids[2]), in: scene.channel, guildID: nil, limit: 1, viewer: UserID(0), bytes: bytes
-                ) { _ in false }
+                    .before(scene.ids[2]), in: scene.channel, guildID: nil, limit: 1, viewer: UserID(0), bytes: bytes)
                 #expect(page.ids == [scene.ids[1]] && page.messages.isEmpty == (bytes < size))
-                for details in [page.details, try await messages.details(of: [both[0]], bytes: bytes) { _ in false }] {
-                    #expect(details.fits == (bytes == size) && details.quotes.isEmpty == (bytes < size))
-                }
+                #expect(page.fits == (bytes == size) && page.quotes.isEmpty == (bytes < size))
+                let details = try await messages.details(of: [both[0]], bytes: bytes) { _ in false }
+                #expect(details.fits == (bytes == size) && details.quotes.isEmpty == (bytes < size))
             }
         }
     }

@@ -25,9 +25,9 @@ struct HistoryTests {
                     let read = try await messages.history(page, in: channelID, guildID: nil, limit: limit)
                     #expect(read.map(\.id) == expected(page, of: ids, limit: limit), "\(page) limit \(limit)")
                     let whole = try await messages.page(
-                        page, in: channelID, guildID: nil, limit: limit, viewer: UserID(0), bytes: .max
-                    ) { _ in false }
-                    #expect(whole.messages == read && whole.ids == read.map(\.id), "\(page) limit \(limit)")
+                        page, in: channelID, guildID: nil, limit: limit, viewer: UserID(0), bytes: .max)
+                    #expect(whole.messages.map { $0.message(guildID: nil) } == read, "\(page) limit \(limit)")
+                    #expect(whole.ids == read.map(\.id), "\(page) limit \(limit)")
                 }
             }
             let first = channels[0]

@@ -43,7 +43,10 @@ struct PlanTests {
     @Test func aPageOfHistoryComesInTheOrderOfTheIndex() async throws {
         try await withDatabase { database in
             try await fill(database)
-            for query in [Messages.Queries.before, Messages.Queries.from, Channels.Queries.tail] {
+            let pages = [true, false].flatMap { isAscending in
+                [86, nil].map { PageQueries.scan(isAscending: isAscending, in: $0) }
+            }
+            for query in [Messages.Queries.before, Messages.Queries.from, Channels.Queries.tail] + pages {
                 let plan = try await plan(of: query, in: database, asLookUp: true)
                 #expect(!plan.contains { $0.contains("Sort") }, "\(query.name):\n\(plan.joined(separator: "\n"))")
             }

@@ -45,21 +45,18 @@ extension ChannelActor {
         }
         services.measurements.historyRead(.miss)
         let stored = try await storedPage(Messages.Page(page), limit: limit, bytes: command.replyBytes, for: reader)
-        let body = try await services.renderer.renderArray(stored.messages, with: stored.details)
+        let body = try await services.renderer.render(stored)
         try checkMayStillRead(command.caller)
-        guard stored.details.fits else { return MessageOutline(stored.ids).reply }
+        guard stored.fits else { return MessageOutline(stored.ids).reply }
         return CommandReply(status: 200, body: body)
     }
 
-    /// Reads a page and checks the lease, in one statement.
+    /// Reads a page and checks the lease, in one snapshot.
     func storedPage(_ page: Messages.Page, limit: Int, bytes: Int, for reader: UserID) async throws -> HistoryPage {
         let stored = try? await services.messages.page(
-            page, in: channelID, guildID: state.guildID, limit: limit, viewer: reader, bytes: bytes,
-            cachedUsers: services.users.cachedIDs(among: reads.authors), isCached: services.users.contains)
+            page, in: channelID, guildID: state.guildID, limit: limit, viewer: reader, bytes: bytes)
         guard let stored else { throw APIError.notCommitted }
         guard stored.leaseEpoch == state.epoch else { throw SlotLoss.notBegun }
-        if reads.authors.count > 128 { reads.authors = [] }
-        reads.authors.formUnion(stored.messages.map(\.authorID))
         return stored
     }
 

@@ -24,32 +24,26 @@ struct MessageRenderer: Sendable {
         guard let people = try? await people(in: page, details) else { throw .notCommitted }
         return page.map { message in
             var writer = JSONWriter(capacity: 700 + message.content.utf8.count)
-            write(message, to: &writer, details, people)
+            write(
+                message, to: &writer, people, reactions: details.reactions[message.id] ?? [],
+                tally: details.tallies[message.id], referenced: quote(of: message, details, people))
             return writer.bytes
         }
     }
 
-    /// The same as one JSON array, without a buffer for each message.
-    func renderArray(_ page: [Message], with details: MessageDetails) async throws(APIError) -> [UInt8] {
-        guard let people = try? await people(in: page, details) else { throw .notCommitted }
-        var writer = JSONWriter(capacity: 1_024 * page.count)
-        writer.list(of: page) { write($0, to: &$1, details, people) }
-        return writer.bytes
-    }
-
-    private func write(
-        _ message: Message, to writer: inout JSONWriter, _ details: MessageDetails, _ people: [UserID: User]
+    func write(
+        _ message: Message, to writer: inout JSONWriter, _ people: [UserID: User], reactions: [ReactionCount],
+        tally: PollTally?, referenced: Message.Referenced
     ) {
         var message = message.renewingUsers(from: people)
         // An imported poll has final results and no votes.
-        if let poll = Poll(message.poll), let tally = details.tallies[message.id] ?? (poll.isClosed ? nil : PollTally())
-        {
+        if let poll = Poll(message.poll), let tally = tally ?? (poll.isClosed ? nil : PollTally()) {
             message.poll = poll.showing(tally)
         }
         message.write(
             to: &writer, author: people[message.authorID] ?? .deleted(message.authorID),
-            mentions: message.mentions.compactMap { people[$0] }, reactions: details.reactions[message.id] ?? [],
-            referenced: quote(of: message, details, people), mediaBase: mediaBase)
+            mentions: message.mentions.compactMap { people[$0] }, reactions: reactions, referenced: referenced,
+            mediaBase: mediaBase)
     }
 
     /// The messages as the cache keeps them for all readers. Nil if they exceed one reply.

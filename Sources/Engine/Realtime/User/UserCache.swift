@@ -14,6 +14,8 @@ final class UserCache: Sendable {
     private struct Entry {
         let user: User
         let readAt: ContinuousClock.Instant
+        /// The user object, once a page of history has shown it.
+        var encoded: [UInt8]?
     }
 
     private let entries = NIOLockedValueBox<OrderedDictionary<UserID, Entry>>([:])
@@ -40,12 +42,20 @@ final class UserCache: Sendable {
 
     func contains(_ id: UserID) -> Bool { cached(id) != nil }
 
-    /// Those of the ids that are cached.
-    func cachedIDs(among ids: Set<UserID>) -> [UserID] {
+    /// Those of the users that are cached. Each is encoded only once.
+    func encoded(_ ids: Set<UserID>) -> EncodedUsers {
+        var found = EncodedUsers(capacity: ids.count)
         let oldest = ContinuousClock.now - Self.lifetime
-        return entries.withLockedValue { entries in
-            ids.filter { id in entries.index(forKey: id).map { entries.values[$0].readAt > oldest } ?? false }
+        entries.withLockedValue { entries in
+            for id in ids {
+                guard let index = entries.index(forKey: id) else { continue }
+                let entry = entries.values[index]
+                guard entry.readAt > oldest else { continue }
+                let encoded = found.add(entry.user, encoded: entry.encoded)
+                if entry.encoded == nil { entries.values[index].encoded = encoded }
+            }
         }
+        return found
     }
 
     /// Those of the users that exist.

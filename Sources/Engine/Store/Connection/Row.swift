@@ -12,6 +12,9 @@ public struct Row: Sendable {
         return try storage.withValue(row: index, column: position) { bytes throws(StoreError) in bytes == nil }
     }
 
+    /// The length of a text or of bytes; 0 for NULL.
+    func byteCount(_ column: Column) throws(StoreError) -> Int { try decode(column) { $1.count } ?? 0 }
+
     /// An integer of any width.
     public func int(_ column: Column) throws(StoreError) -> Int64 { try required(column, optionalInt(column)) }
     /// An integer of any width, or nil for NULL.

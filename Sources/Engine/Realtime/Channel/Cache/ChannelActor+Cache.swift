@@ -23,8 +23,6 @@ struct SharedReads {
     var queries: [Key: Task<LogReply, any Error>] = [:]
     /// The `UserCache.version` of the names in the cache.
     var names: UInt64 = 0
-    /// Of the last pages from Postgres. The next one probably has the same.
-    var authors: Set<UserID> = []
 }
 
 /// The shell around `ReadCache`. Its callers check access and the lease.
@@ -131,7 +129,7 @@ extension ChannelActor {
         var newest = state.finalTail.newest(limit)
         if newest == nil {
             let stored = try await storedPage(.newest, limit: limit, bytes: Messages.pageBytes, for: UserID(0))
-            if stored.details.fits { newest = stored.messages }
+            if stored.fits { newest = stored.messages.map { $0.message(guildID: state.guildID) } }
         }
         guard let page = newest else { return }
         let missing = page.filter { cache.message($0.id) == nil }

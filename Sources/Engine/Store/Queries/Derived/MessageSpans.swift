@@ -15,6 +15,8 @@ enum MessageSpans {
     /// Ids of one period, which lasts 50 days, lie in one partition.
     static func period(of id: MessageID) -> UInt64 { id.rawValue >> 54 }
 
+    static func start(of period: UInt64) -> MessageID { MessageID(period << 54) }
+
     /// The first and the last id of a period, as SQL for BETWEEN.
     static func bounds(of period: UInt64) -> String {
         let first = Int64(bitPattern: period << 54)

@@ -1,70 +1,69 @@
 import FluxCore
 
-/// A page of history with everything that it shows.
+/// A page of history with everything that it shows besides users, all from one snapshot of the database.
 package struct HistoryPage: Sendable {
     /// Newest first.
     package var ids: [MessageID] = []
-    /// The messages of `ids`, if `details.fits`.
-    package var messages: [Message] = []
-    package var details = MessageDetails()
-    /// The epoch of the channel's slot when the last row was read.
+    /// False if the messages and their quotes exceed the budget of bytes. The page then has only `ids` and `leaseEpoch`.
+    package var fits = true
+    /// The messages of `ids`.
+    package var messages: [PageMessage] = []
+    /// The messages that are replied to, without deleted ones.
+    package var quotes: [MessageID: PageMessage] = [:]
+    package var reactions: [MessageID: [ReactionCount]] = [:]
+    package var tallies: [MessageID: PollTally] = [:]
+    /// The epoch of the channel's slot.
     package var leaseEpoch: Epoch?
-    /// False if the query has missed a quote, or the backfill of the reaction counts has not passed the channel.
-    fileprivate var hasAllDetails = true
 
-    /// Appends older messages, in the layout of `PageQueries.pageParts`.
-    fileprivate mutating func append(_ rows: Rows, guildID: GuildID?, isCached: (UserID) -> Bool) throws(StoreError) {
-        let parts = try UnionRows(rows, of: PageQueries.pageParts)
-        guard let row = parts[2].rows.first else { throw .corrupt("a page has no summary") }
-        let summary = try PageQueries.summary.read(row, from: parts[2].start)
-        ids += summary.ids.sorted(by: >)
-        leaseEpoch = summary.epoch
-        details.fits = details.fits && summary.fits
-        hasAllDetails = hasAllDetails && summary.hasCounts
-        messages.reserveCapacity(ids.count)
-        for row in try details.add(parts, guildID: guildID, isCached: isCached).sorted(byColumn: parts[0].start)
-            .reversed()
-        {
-            let message = try MessageColumns.read(row, from: parts[0].start, guildID: guildID).message
-            if let id = message.quotedID, !summary.targets.contains(id) { hasAllDetails = false }
-            messages.append(message)
+    /// The accounts that the messages and their quotes show.
+    package var accounts: Set<UserID> {
+        var ids = Set<UserID>(minimumCapacity: messages.count)
+        for message in messages { message.addAccounts(to: &ids) }
+        for quote in quotes.values { quote.addAccounts(to: &ids) }
+        return ids
+    }
+}
+
+/// A message of a page, in the cheapest form that can hold it.
+package enum PageMessage: Sendable {
+    case text(TextMessage)
+    indirect case other(Message)
+
+    package func message(guildID: GuildID?) -> Message {
+        switch self {
+        case .text(let text): Message(text, guildID: guildID)
+        case .other(let message): message
         }
-        let counts = try parts[3].rows.sorted(byColumn: parts[3].start)
-        details.reactions.merge(try MessageReactions.counts(counts, from: parts[3].start + 1)) { $1 }
-        details.tallies.merge(try Polls.tallies(parts[4].rows, from: parts[4].start)) { $1 }
+    }
+
+    fileprivate func addAccounts(to ids: inout Set<UserID>) {
+        switch self {
+        case .text(let text):
+            ids.insert(text.authorID)
+            for id in text.mentions { ids.insert(id) }
+        case .other(let message): message.addAccounts(to: &ids)
+        }
     }
 }
 
 extension Messages {
-    /// As `history`, with the details and the lease in the same round trip. Of a page that exceeds `bytes`, only the ids are read.
-    /// - Parameter cachedUsers: Postgres leaves them out.
+    /// As `history`, with the details and the lease. Of a page that exceeds `bytes`, only the ids are read.
+    /// - Parameter completion: is called once, on any thread.
     package func page(
         _ page: Page, in channelID: ChannelID, guildID: GuildID?, limit: Int, viewer: UserID, bytes: Int,
-        cachedUsers: [UserID] = [], isCached: @escaping @Sendable (UserID) -> Bool
+        completion: @escaping @Sendable (Result<HistoryPage, StoreError>) -> Void
+    ) {
+        let read = PageRead(
+            scans: page.scans(limit: limit), channelID: channelID, guildID: guildID, viewer: viewer, budget: bytes)
+        database.read(read.start, completion: completion)
+    }
+
+    /// The same for a task.
+    package nonisolated(nonsending) func page(
+        _ page: Page, in channelID: ChannelID, guildID: GuildID?, limit: Int, viewer: UserID, bytes: Int
     ) async throws(StoreError) -> HistoryPage {
-        var result = HistoryPage()
-        let (scans, slot) = (page.scans(limit: limit), Slot(of: guildID ?? channelID))
-        let cached = SQLValue.ids(cachedUsers)
-        let statements = scans.map { scan in
-            Statement(
-                scan.isAscending ? PageQueries.from : PageQueries.before,
-                [
-                    .id(channelID), .id(scan.cursor), .int(scan.limit), .int(bytes / scans.count), .id(viewer),
-                    .int(slot.rawValue), cached,
-                ])
+        try await Database.answer {
+            self.page(page, in: channelID, guildID: guildID, limit: limit, viewer: viewer, bytes: bytes, completion: $0)
         }
-        for rows in try await database.lookUp(statements) {
-            result = try await rows.decoded { [result] rows throws(StoreError) in
-                var result = result
-                try result.append(rows, guildID: guildID, isCached: isCached)
-                return result
-            }
-        }
-        if result.details.fits, !result.hasAllDetails {
-            result.details = try await details(
-                of: result.messages, reacted: result.ids, viewer: viewer, bytes: bytes, isCached: isCached)
-        }
-        if !result.details.fits { result.messages = [] }
-        return result
     }
 }

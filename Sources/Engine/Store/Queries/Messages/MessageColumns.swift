@@ -12,8 +12,8 @@ enum MessageColumns {
                 id: row["m.id"], channelID: row["m.channel_id"], guildID: nil, authorID: row["m.author_id"],
                 kind: MessageKind(rawValue: row["m.kind"]) ?? .plain, content: row["m.content"],
                 editedAt: row["m.edited_at"], tts: row["m.tts"], pinned: row["m.pinned_at IS NOT NULL"],
-                mentionEveryone: row["m.mention_everyone"], mentions: row["coalesce(m.mentions, '{}')"],
-                mentionRoles: row["coalesce(m.mention_roles, '{}')"], flags: row["m.flags"], nonce: row["m.nonce"],
+                mentionEveryone: row["m.mention_everyone"], mentions: row["m.mentions"] as [UserID]? ?? [],
+                mentionRoles: row["m.mention_roles"] as [RoleID]? ?? [], flags: row["m.flags"], nonce: row["m.nonce"],
                 seq: max(0, row["m.seq"]), epoch: row["m.epoch"])
             if let extras = row[extras] as [UInt8]? {
                 do throws(StoreError) { try MessageExtras.decode(extras, into: &message) } catch { row.fail(error) }

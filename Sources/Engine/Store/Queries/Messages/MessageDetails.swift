@@ -20,24 +20,36 @@ package struct MessageDetails: Sendable {
 
     package init() {}
 
-    /// Takes the quotes and users from the first two parts, and returns the rows of the other messages.
-    @discardableResult
-    mutating func add(_ parts: UnionRows, guildID: GuildID?, isCached: (UserID) -> Bool) throws(StoreError) -> [Row] {
-        var others: [Row] = []
+    /// Takes in the rows of `query`.
+    fileprivate mutating func add(_ rows: Rows, guildID: GuildID?, isCached: (UserID) -> Bool) throws(StoreError) {
+        let parts = try UnionRows(rows, of: Self.parts)
         for row in parts[0].rows {
-            if try row.bool(.position(parts[1].start - 1)) {
-                let quote = try MessageColumns.read(row, from: parts[0].start, guildID: guildID).message
-                quotes[quote.id] = quote
-            } else {
-                others.append(row)
-            }
+            let quote = try MessageColumns.read(row, from: parts[0].start, guildID: guildID).message
+            quotes[quote.id] = quote
         }
         let (rows, start) = parts[1]
         for row in rows where !isCached(try row.id(.position(start))) {
             users.append(try User.columns.read(row, from: start))
         }
-        return others
+        fits = try parts[2].rows.first?.bool(.position(parts[2].start)) == true
     }
+
+    /// The messages $2 of channel $1 if they fit into $4 bytes, their users, and the users $3.
+    fileprivate static let query = PreparedQuery(
+        "messages.quotes",
+        """
+        WITH quotes AS (SELECT * FROM messages_by_id($1, nullif($2, '{}'))),
+        summary AS (SELECT coalesce(sum(octet_length(content) + coalesce(octet_length(extras), 0)), 0) <= $4 AS fits FROM quotes)
+        \(UnionRows.sql(parts, typedBy: "quotes m, users u, summary s"))
+        """, [.int8, .int8Array, .int8Array, .int8])
+
+    private static let parts: [UnionRows.Part] = [
+        .init(columns: MessageColumns.columns.names, source: "FROM quotes m WHERE (SELECT fits FROM summary)"),
+        .init(
+            columns: User.columns.names,
+            source: "FROM users u WHERE u.id = ANY (ARRAY(SELECT unnest(author_id || mentions) FROM quotes) || $3)"),
+        .init(columns: ["s.fits"], source: "FROM summary s"),
+    ]
 }
 
 extension Messages {
@@ -67,11 +79,9 @@ extension Messages {
             reads.append((statement, add))
         }
         if targets.count + missing.count > 0 {
-            read(Statement(PageQueries.quotes, [channel, .ids(targets), .ids(missing), .int(room)])) {
+            read(Statement(MessageDetails.query, [channel, .ids(targets), .ids(missing), .int(room)])) {
                 rows, details throws(StoreError) in
-                let parts = try UnionRows(rows, of: PageQueries.quoteParts)
-                try details.add(parts, guildID: guildID, isCached: isCached)
-                details.fits = try parts[2].rows.first?.bool(.position(parts[2].start)) == true
+                try details.add(rows, guildID: guildID, isCached: isCached)
             }
         }
         if !reacted.isEmpty {
@@ -107,17 +117,20 @@ extension Messages {
 extension Message {
     /// The message that a reply shows.
     package var quotedID: MessageID? { kind == .reply ? reference?.messageID : nil }
+
+    /// Adds the accounts that it shows. A webhook has none.
+    func addAccounts(to ids: inout Set<UserID>) {
+        if face == nil { ids.insert(authorID) }
+        for id in mentions { ids.insert(id) }
+        for id in copiedUsers { ids.insert(id) }
+    }
 }
 
 extension [Message] {
-    /// The accounts that the messages show. A webhook has none.
+    /// The accounts that the messages show.
     package var accounts: Set<UserID> {
         var ids = Set<UserID>(minimumCapacity: count)
-        for message in self {
-            if message.face == nil { ids.insert(message.authorID) }
-            for id in message.mentions { ids.insert(id) }
-            for id in message.copiedUsers { ids.insert(id) }
-        }
+        for message in self { message.addAccounts(to: &ids) }
         return ids
     }
 }

@@ -14,7 +14,7 @@ public struct Messages: Sendable {
         case around(MessageID)
 
         /// The index scans that make up the page, the newer one first. Only an ascending one includes its cursor.
-        func scans(limit: Int) -> [(isAscending: Bool, cursor: MessageID, limit: Int)] {
+        func scans(limit: Int) -> [Scan] {
             let limit = max(0, min(limit, Messages.pageLimit))
             switch self {
             case .newest: return [(false, .maximum, limit)]
@@ -25,6 +25,8 @@ public struct Messages: Sendable {
             }
         }
     }
+
+    typealias Scan = (isAscending: Bool, cursor: MessageID, limit: Int)
 
     /// The most messages that one call returns.
     public static let pageLimit = 100
@@ -114,9 +116,9 @@ public struct Messages: Sendable {
             "messages.from", "SELECT \(MessageColumns.columns) \(scan(isAscending: true))", [.int8, .int8, .int4])
 
         /// The $3 messages of channel $1 next to the cursor $2.
-        static func scan(isAscending: Bool) -> String {
+        static func scan(isAscending: Bool, within range: String = MessageSpans.bound(in: "$1")) -> String {
             """
-            FROM messages m WHERE channel_id = $1 AND id \(isAscending ? ">=" : "<") $2 AND \(MessageSpans.bound(in: "$1"))
+            FROM messages m WHERE channel_id = $1 AND id \(isAscending ? ">=" : "<") $2 AND \(range)
                 AND deleted_seq IS NULL ORDER BY id \(isAscending ? "ASC" : "DESC") LIMIT $3
             """
         }
