@@ -92,8 +92,10 @@ public enum ConfigurationSchema {
             "database.url_file", optional: .path, \.database.urlFile,
             "A file that contains the URL, instead of url."),
         ConfigurationKey(
-            "database.connections", .number(1...NodeConfiguration.Database.maximumConnections), \.database.connections,
-            "Connections for reads and for changes that are not messages."),
+            "database.connections", optional: .number(1...NodeConfiguration.Database.maximumConnections),
+            \.database.connections,
+            "Connections for reads and for changes that are not messages. Default: one for each loop, from 4 to 32, and fewer if Postgres has little room."
+        ),
         ConfigurationKey(
             "database.lanes", optional: .number(1...NodeConfiguration.Database.maximumLanes), \.database.lanes,
             "Write-behind lanes; each uses one more connection. Default: 1 for up to two loops, otherwise one for every eight loops, from 2 to 8."

@@ -86,8 +86,8 @@ extension NodeConfiguration {
         public var url: Secret?
         /// A file whose content is the URL.
         public var urlFile: String?
-        /// Connections for reads and control writes.
-        public var connections = 4
+        /// Connections for reads and control writes; nil: by the number of loops.
+        public var connections: Int?
         /// Write-behind lanes, each with a connection of its own; nil: by the number of loops.
         public var lanes: Int?
         /// Whether a server without `fsync` or `full_page_writes` is accepted.

@@ -173,11 +173,12 @@ struct Doctor {
         -> [Finding]
     {
         let limit = try await ConnectionLimit(database, node: node)
-        let needed = configuration.connectionCount
+        let (needed, most) = (configuration.connectionCount, configuration.largestConnectionCount)
         var findings = [
             Finding(
                 "postgres", limit.free < needed + ConnectionLimit.spare ? .warning : .ok,
-                "version \(survey.serverVersion), schema \(survey.schema), \(limit.free) connections for this node",
+                "version \(survey.serverVersion), schema \(survey.schema), \(limit.free) connections for this node"
+                    + (most > needed ? ", which uses \(needed) to \(most)" : ""),
                 remedy: "Raise \(limit.name): the node needs \(needed), and backups \(ConnectionLimit.spare) more.")
         ]
         if !survey.hasAutovacuum {

@@ -53,8 +53,8 @@ struct NodeStore: Sendable {
             {
                 failure = .copied(opened.identity, runsAt: other)
             } else {
-                try await requireConnections(configuration.connectionCount, of: opened, logger: logger)
-                return try await register(opened, configuration, writtenKeys: writtenKeys, logger: logger)
+                let limit = try await requireConnections(configuration.connectionCount, of: opened, logger: logger)
+                return try await register(opened, configuration, limit: limit, writtenKeys: writtenKeys, logger: logger)
             }
         } catch {
             failure = error == .fenced ? .removed(opened.identity) : CommandFailure(error)
@@ -81,7 +81,7 @@ struct NodeStore: Sendable {
 
     /// With too few, the pools would take the connections that the lanes need, and the node would be ready but unable to write.
     private static func requireConnections(_ needed: Int, of opened: NodeDatabase, logger: Logger)
-        async throws(StoreError)
+        async throws(StoreError) -> ConnectionLimit
     {
         let node = opened.identity.node.rawValue
         var limit = try await ConnectionLimit(opened.control, node: node)
@@ -90,17 +90,26 @@ struct NodeStore: Sendable {
             try? await Task.sleep(for: .milliseconds(100))
             limit = try await ConnectionLimit(opened.control, node: node)
         }
-        guard limit.free < needed + ConnectionLimit.spare else { return }
+        guard limit.free < needed + ConnectionLimit.spare else { return limit }
         let text =
             "the node needs \(needed) connections to Postgres, and backups \(ConnectionLimit.spare) more, but \(limit.free) of "
             + "\(limit.allowed) are free; raise \(limit.name), or lower database.connections or database.lanes"
-        guard limit.free < needed else { return logger.warning("\(text)") }
-        throw limit.allowed < needed ? .unusable(text) : .unavailable(text)
+        guard limit.free >= needed else { throw limit.allowed < needed ? .unusable(text) : .unavailable(text) }
+        logger.warning("\(text)")
+        return limit
     }
 
     private static func register(
-        _ opened: NodeDatabase, _ configuration: NodeConfiguration, writtenKeys: [String: Int], logger: Logger
+        _ opened: NodeDatabase, _ configuration: NodeConfiguration, limit: ConnectionLimit, writtenKeys: [String: Int],
+        logger: Logger
     ) async throws(StoreError) -> NodeStore {
+        let members = try await ClusterStore(opened.control).members().count
+        let poolSize = configuration.poolSize(allowed: limit.allowed, free: limit.free, members: members)
+        if poolSize < configuration.poolSizes.upperBound {
+            logger.notice(
+                "the pool has \(poolSize) connections to Postgres; for \(configuration.poolSizes.upperBound), raise \(limit.name) or set database.connections"
+            )
+        }
         let registration = try await LeaseStore(opened.control).register(
             node: opened.identity.node.rawValue, name: opened.identity.name, lanes: configuration.laneCount,
             at: opened.control.clock.identifierTime)
@@ -110,7 +119,7 @@ struct NodeStore: Sendable {
         try await SealingStore(opened.control).announce(registration.identity)
         var settings = DatabaseConfiguration(
             url: opened.url, applicationName: registration.identity.applicationName("query"),
-            connections: configuration.database.connections)
+            connections: poolSize)
         settings.sealer = opened.control.sealer
         settings.changes = opened.control.changes
         settings.history = opened.control.history

@@ -18,7 +18,7 @@ enum OpenFileLimit {
         let mediaLoops = configuration.voice.isEnabled ? min(loops, MediaServer.threadLimit) : 0
         // Three for each event loop, two for each connection to Postgres, and some for ports and logs.
         let needed =
-            3 * (loops + NodeEngine.linkLoops(for: loops) + mediaLoops) + 2 * configuration.connectionCount + 16
+            3 * (loops + NodeEngine.linkLoops(for: loops) + mediaLoops) + 2 * configuration.largestConnectionCount + 16
         guard limit.rlim_cur < needed else { return }
         throw CommandFailure(
             .configuration,
