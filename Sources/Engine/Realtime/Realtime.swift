@@ -143,28 +143,6 @@ public final class Realtime: SessionService, Sendable {
         try await carryOut { try await self.services.user(command.caller.userID).perform(command) }
     }
 
-    /// Takes one use of a channel's limit for a request over REST; nil where nothing is limited, or the channel cannot say.
-    public func takeBudget(_ bucket: ChannelBucket, of userID: UserID, in channel: ChannelID) async -> RateWindow
-        .Decision?
-    {
-        guard services.settings.rules().channelLimits[bucket] != nil,
-            let location = try? await services.channels.locate(channel)
-        else { return nil }
-        let request = BudgetRequest(bucket: bucket, userID: userID)
-        return try? await services.system.invoke(
-            ChannelCalls.budget, on: location.address(of: channel), request
-        ).decision
-    }
-
-    /// Takes one use of a person's limit, which all nodes share: this one asks for a portion at a time. When the owner of the
-    /// user's slot cannot be reached the node lends itself a quarter of the limit.
-    /// - Parameter place: the guild or channel that the limit is counted for apart from others; 0 where there is none.
-    public func takeBudget(
-        _ bucket: UserBucket, of userID: UserID, in place: UInt64 = 0, rule: RateWindow.Rule
-    ) async -> RateWindow.Decision {
-        await services.budgets.take(UserBudget(of: userID, bucket, in: place), rule)
-    }
-
     /// The guild of a channel; nil for a DM.
     /// - Throws: `APIError.unknownChannel`.
     public func guild(of channel: ChannelID) async throws(APIError) -> GuildID? {
@@ -209,7 +187,7 @@ public final class Realtime: SessionService, Sendable {
 
     /// Longer than a lane holds a change that it cannot commit, so that a caller always learns what became of it. A command that
     /// reaches no owner is answered earlier (`CallLimits.stallTime`).
-    private static let commandDeadline: TimeAmount = .seconds(60)
+    static let commandDeadline: TimeAmount = .seconds(60)
 
     private func carryOut<Value: Sendable>(
         _ tries: CommandRetries = CommandRetries(), isIdempotent: Bool = false,
@@ -220,8 +198,7 @@ public final class Realtime: SessionService, Sendable {
                 deadline: Self.commandDeadline, isIdempotent: isIdempotent, onRepeat: tries.repeated)
             return try await CallOptions.$current.withValue(options) { try await command() }
         } catch let error as APIError {
-            // That the last try stored nothing says nothing of the ones before.
-            throw error == .notCommitted && tries.isRepeat ? .serviceUnavailable : error
+            throw tries.refusal(for: error)
         } catch let error as CallError {
             throw APIError(error)
         } catch is CancellationError {

@@ -18,6 +18,8 @@ public struct RealtimeSettings: Sendable {
     public var media: (any MediaHost)?
     /// Takes the messages whose links get previews; nil where previews are off.
     public var previews: PreviewQueue?
+    /// Compresses a page for the read cache. It returns nil where that is not worth it.
+    package var gzip: @Sendable ([UInt8]) -> [UInt8]? = { _ in nil }
 
     public init(mediaBase: MediaBase, gatewayURL: String, rules: @escaping @Sendable () -> ChatRules = { ChatRules() })
     {

@@ -36,8 +36,13 @@ public struct GatewayConfiguration: Sendable {
     /// HELLO's `server` (protocol 10.11). Called on the loops.
     package var serverInfo: @Sendable () -> JSON = { .null }
     package var slowRequests = SlowRequestObserver.none
-    /// Answers a request over the socket (protocol 10.9). It throws `APIError`, and runs on the connection's loop.
-    package var respond: @Sendable (JSON, Caller) async throws -> CommandReply = { _, _ in throw APIError.notFound }
+    /// Answers a request over the socket (protocol 10.9). It is called on the connection's loop, and completes there.
+    package var respond:
+        @Sendable (
+            JSON, Caller, RequestTrace, any EventLoop, @escaping @Sendable (Result<CommandReply, APIError>) -> Void
+        ) -> Void = {
+            _, _, _, _, completion in completion(.failure(.notFound))
+        }
 
     public init(publicOrigin: String) {
         self.publicOrigin = PublicOrigin(url: publicOrigin)

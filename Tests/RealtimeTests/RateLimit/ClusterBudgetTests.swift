@@ -17,7 +17,13 @@ import Testing
         await withTaskGroup(of: Bool.self) { group in
             for number in 0..<count {
                 let node = nodes[number % nodes.count]
-                group.addTask { await node.realtime.takeBudget(bucket, of: user, rule: Self.rule).isAllowed }
+                group.addTask {
+                    await withCheckedContinuation { continuation in
+                        node.realtime.takeBudget(bucket, of: user, rule: Self.rule) {
+                            continuation.resume(returning: $0.isAllowed)
+                        }
+                    }
+                }
             }
             return await group.reduce(into: 0) { $0 += $1 ? 1 : 0 }
         }

@@ -19,13 +19,13 @@ extension ClusterActorSystem {
     package func invoke<Target, Arguments, Reply>(
         _ call: ActorCall<Target, Arguments, Reply>, on address: ActorAddress, _ arguments: Arguments,
         for trace: RequestTrace?, replyOn index: Int? = nil, deadline: TimeAmount,
-        completion: @escaping @Sendable (Result<Reply, CallError>) -> Void
+        onRepeat: (@Sendable () -> Void)? = nil, completion: @escaping @Sendable (Result<Reply, CallError>) -> Void
     ) {
         let current = mesh.currentIndex
         let home = loops[index ?? current ?? 0]
         let outstanding = HotCall(
             call, address: address, arguments: arguments, deadline: .now() + deadline, home: home, trace: trace,
-            completion: completion)
+            onRepeat: onRepeat, completion: completion)
         if current == home.executor.index {
             home.begin(outstanding)
         } else {

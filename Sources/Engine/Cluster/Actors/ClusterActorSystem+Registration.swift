@@ -29,7 +29,8 @@ extension ClusterActorSystem {
         }
     }
 
-    /// Gives a distributed func the number by which nodes call it, one that no `ActorCall` has. Before `start`.
+    /// Gives a distributed func the number by which nodes call it, one that no other call has. Before `start`.
+    /// An `ActorCall` with a `FuncArgument` may share it, and then takes the func's calls from other nodes.
     /// - Parameters:
     ///   - name: the func's name without its labels; the actor has no second distributed func of that name.
     ///   - firstName: its name in wire version 1.

@@ -10,14 +10,17 @@ final class HotCall<Target: KeyedActor, Arguments: WireCodable, Reply: WireCodab
     private let call: ActorCall<Target, Arguments, Reply>
     private let arguments: Arguments
     private let completion: @Sendable (Result<Reply, CallError>) -> Void
+    private let repeated: (@Sendable () -> Void)?
 
     init(
         _ call: ActorCall<Target, Arguments, Reply>, address: ActorAddress, arguments: Arguments, deadline: NIODeadline,
-        home: ActorLoop, trace: RequestTrace?, completion: @escaping @Sendable (Result<Reply, CallError>) -> Void
+        home: ActorLoop, trace: RequestTrace?, onRepeat: (@Sendable () -> Void)? = nil,
+        completion: @escaping @Sendable (Result<Reply, CallError>) -> Void
     ) {
         self.call = call
         self.arguments = arguments
         self.completion = completion
+        repeated = onRepeat
         super.init(
             address: address, deadline: deadline, isRepeatable: call.isRepeatable(with: arguments),
             keepsOrder: call.keepsOrder, home: home, trace: trace)
@@ -26,6 +29,8 @@ final class HotCall<Target: KeyedActor, Arguments: WireCodable, Reply: WireCodab
     override func method(in version: WireVersion) -> ClusterFrame.Method { .number(call.number) }
 
     override var since: WireVersion { call.since }
+
+    override var onRepeat: (@Sendable () -> Void)? { repeated }
 
     override func wakes(in loop: ActorLoop) -> Bool { call.wakes }
 

@@ -21,11 +21,31 @@ extension ChannelActor {
         try require(.sendMessages, of: command.caller)
         try requireMessages()
         try await requireAdmission(of: command.caller.userID)
+        return try showTyping(command)
+    }
+
+    /// In a DM, the author's admission has to be checked first.
+    func showTyping(_ command: ChannelCommand) throws -> CommandReply {
+        try require(.sendMessages, of: command.caller)
+        try requireMessages()
+        try home?.checkMaySend(command.caller.userID)
         let payload = body.typing(
             command.caller.userID, atSeconds: Timestamp.now().seconds,
             member: conversation.memberWithUser(command.caller.userID))
         conversation.publish(.typingStart, body: payload, in: channelID, nil)
         return .nothing
+    }
+
+    /// What `history` would answer, if it would wait for nothing.
+    func newestPageAtHand(limit: Int, _ command: ChannelCommand) throws -> CommandReply? {
+        guard !writer.hasCorrections, !state.hasUnsettled else { return nil }
+        try requireHistory(of: command.caller)
+        forgetChangedNames()
+        guard let reply = sharedPage(limit: limit, for: command.caller.userID, takesGzip: command.takesGzip) else {
+            return nil
+        }
+        services.measurements.historyRead(.hit)
+        return reply
     }
 
     func history(
@@ -38,9 +58,9 @@ extension ChannelActor {
         let reader = command.caller.userID
         if case .newest = page {
             forgetChangedNames()
-            if let cached = try await cachedPage(limit: limit, for: reader) {
+            if let cached = try await cachedPage(limit: limit, for: reader, takesGzip: command.takesGzip) {
                 try checkMayStillRead(command.caller)
-                return CommandReply(status: 200, body: cached.body)
+                return cached.reply
             }
         }
         services.measurements.historyRead(.miss)
@@ -99,7 +119,7 @@ extension ChannelActor {
             after < state.cache.head - 2 * Int64(count),
             let page = try await cachedPage(limit: count, for: command.caller.userID)
         {
-            reply = LogReply(events: [], lastSequence: page.head, hasMore: true, messages: page.body)
+            reply = LogReply(events: [], lastSequence: page.head, hasMore: true, messages: page.reply.body)
         } else if let epoch, let (events, head) = try await cachedEvents(after: after, seenIn: epoch, limit: limit) {
             reply = LogReply(events: events, lastSequence: head, hasMore: events.last?.seq ?? head < head)
         } else {
@@ -170,7 +190,9 @@ extension ChannelActor {
 
 extension ChannelCommand {
     /// The most bytes of messages in its reply. Only a caller that accepts an outline can do without them.
-    var replyBytes: Int { body == MessageOutline.accepted ? Messages.pageBytes : .max }
+    var replyBytes: Int { body == MessageOutline.accepted || takesGzip ? Messages.pageBytes : .max }
+
+    var takesGzip: Bool { body == CompressedPage.accepted }
 }
 
 extension Messages.Page {

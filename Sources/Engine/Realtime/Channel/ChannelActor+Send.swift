@@ -39,6 +39,19 @@ struct PendingSend: Sendable {
     var emojiUserID: UserID { admitted?.sender.applicationID ?? caller.userID }
 }
 
+extension PendingSend {
+    /// A send over REST.
+    init(
+        _ command: ChannelCommand, attachments: [Attachment], as admitted: AdmittedSender? = nil,
+        answer: @escaping @Sendable (Result<Message, any Error>) -> Void
+    ) {
+        self.init(
+            caller: command.caller, body: command.body, attachments: attachments,
+            idempotencyKey: command.idempotencyKey == 0 ? nil : command.idempotencyKey, enforcesNonce: false,
+            countsAgainstLimit: admitted?.sender.face != nil, admitted: admitted, answer: answer)
+    }
+}
+
 extension ChannelActor {
     /// REST: sends and answers with the message once it is durable.
     func send(_ command: ChannelCommand, attachments: [Attachment], as admitted: AdmittedSender? = nil) async throws
@@ -46,12 +59,7 @@ extension ChannelActor {
     {
         let message = try await withCheckedThrowingContinuation {
             (continuation: CheckedContinuation<Message, any Error>) in
-            enqueue(
-                PendingSend(
-                    caller: command.caller, body: command.body, attachments: attachments,
-                    idempotencyKey: command.idempotencyKey == 0 ? nil : command.idempotencyKey, enforcesNonce: false,
-                    countsAgainstLimit: admitted?.sender.face != nil, admitted: admitted,
-                    answer: { continuation.resume(with: $0) }))
+            enqueue(PendingSend(command, attachments: attachments, as: admitted) { continuation.resume(with: $0) })
         }
         return CommandReply(status: 200, body: try await render(message, for: command.caller.userID))
     }

@@ -6,6 +6,8 @@ import FluxCore
 enum ChannelCalls {
     /// Sends a message; answered when it is durable. Who sends several without waiting sees them in that order.
     static let send = ActorCall<ChannelActor, SendRequest, Sent>(number: 1, keepsOrder: true)
+    /// `ChannelActor.perform` for callers on a loop.
+    static let perform = ActorCall<ChannelActor, FuncArgument<ChannelCommand>, CommandReply>(number: 45)
     /// Takes one use of a limit that a request over REST falls under.
     static let budget = ActorCall<ChannelActor, BudgetRequest, BudgetReply>(number: 3)
     /// Two recipients of a DM may have blocked one another. It is answered once a block has ended their call.
@@ -35,6 +37,7 @@ enum ChannelCalls {
                         }
                     }))
         }
+        system.register(perform) { channel, command, respond in channel.receive(command.value, respond) }
         system.register(budget) { channel, request, respond in
             respond(BudgetReply(channel.takeBudget(request)))
         }
@@ -46,7 +49,7 @@ enum ChannelCalls {
         }
         system.register(admissionsChanged) { _, _, respond in respond(Nothing()) }
         system.register(missed) { channel, question, respond in channel.missed(question, respond) }
-        system.register("perform", number: 45) { (channel: ChannelActor, arguments) in
+        system.register("perform", number: perform.number) { (channel: ChannelActor, arguments) in
             try await channel.perform(arguments.next())
         }
         system.register(void: "purgeAuthors", number: 48) { (channel: ChannelActor, arguments) in

@@ -17,7 +17,7 @@ final class BudgetClient: Sendable {
     private struct Shard {
         var budgets = BoundedTable<UserBudget, BorrowedBudget>(
             sweepAt: BudgetClient.sweepAt, capacity: BudgetClient.capacity)
-        var waiters: [UserBudget: [CheckedContinuation<Void, Never>]] = [:]
+        var waiters: [UserBudget: [@Sendable () -> Void]] = [:]
     }
 
     private let system: ClusterActorSystem
@@ -40,16 +40,23 @@ final class BudgetClient: Sendable {
     /// How often it did not answer.
     var ownLoanCount: Int { unanswered.load(ordering: .relaxed) }
 
-    /// Takes one use of a budget, as soon as it is known whether there is one.
-    func take(_ budget: UserBudget, _ rule: RateWindow.Rule) async -> RateWindow.Decision {
+    /// Takes one use of a budget, as soon as it is known whether there is one. `completion` may run at once, or on any loop.
+    func take(
+        _ budget: UserBudget, _ rule: RateWindow.Rule, for trace: RequestTrace?,
+        then completion: @escaping @Sendable (RateWindow.Decision) -> Void
+    ) {
         let shard = shards[Int(UInt(bitPattern: budget.hashValue) % UInt(Self.shardCount))]
-        while true {
-            let now = clock.milliseconds
-            switch shard.withLockedValue({ Self.take(budget, rule, in: &$0, at: now) }) {
-            case .decided(let decision): return decision
-            case .wait: await wait(for: budget, in: shard)
-            case .ask: await borrow(budget, rule, in: shard)
-            }
+        let now = clock.milliseconds
+        let step = shard.withLockedValue { shard in
+            let step = Self.take(budget, rule, in: &shard, at: now)
+            if case .decided = step { return step }
+            shard.waiters[budget, default: []].append { self.take(budget, rule, for: trace, then: completion) }
+            return step
+        }
+        switch step {
+        case .decided(let decision): completion(decision)
+        case .wait: break
+        case .ask: borrow(budget, rule, in: shard, for: trace)
         }
     }
 
@@ -63,37 +70,29 @@ final class BudgetClient: Sendable {
         return shard.budgets.entries[budget, default: BorrowedBudget()].take(rule, at: now)
     }
 
-    private func wait(for budget: UserBudget, in shard: NIOLockedValueBox<Shard>) async {
-        await withCheckedContinuation { continuation in
-            let isAsking = shard.withLockedValue { shard in
-                guard shard.budgets.entries[budget]?.isAsking == true else { return false }
-                shard.waiters[budget, default: []].append(continuation)
-                return true
-            }
-            if !isAsking { continuation.resume() }
-        }
-    }
-
+    /// Asks the lender for a portion. Then all who wait try again.
     private func borrow(
-        _ budget: UserBudget, _ rule: RateWindow.Rule, in shard: NIOLockedValueBox<Shard>
-    ) async {
+        _ budget: UserBudget, _ rule: RateWindow.Rule, in shard: NIOLockedValueBox<Shard>, for trace: RequestTrace?
+    ) {
         asked.wrappingAdd(1, ordering: .relaxed)
         let wanted = shard.withLockedValue { $0.budgets.entries[budget]?.wanted ?? 1 }
         let request = BudgetLoanRequest(
             bucket: budget.bucket, place: budget.place, rule: rule, wanted: wanted, borrower: system.identity.id)
         let askedAt = clock.milliseconds
-        let loan = try? await system.invoke(
-            BudgetCalls.lend, on: .budget(of: budget.userID), request, deadline: timeout)
-        if loan == nil { unanswered.wrappingAdd(1, ordering: .relaxed) }
-        let now = clock.milliseconds
-        let waiters = shard.withLockedValue { shard in
-            if let loan {
-                shard.budgets.entries[budget]?.answered(loan, to: rule, askedAt: askedAt, at: now)
-            } else {
-                shard.budgets.entries[budget]?.unreachable(rule, at: now)
+        system.invoke(BudgetCalls.lend, on: .budget(of: budget.userID), request, for: trace, deadline: timeout) {
+            [self] result in
+            let loan = try? result.get()
+            if loan == nil { unanswered.wrappingAdd(1, ordering: .relaxed) }
+            let now = clock.milliseconds
+            let waiters = shard.withLockedValue { shard in
+                if let loan {
+                    shard.budgets.entries[budget]?.answered(loan, to: rule, askedAt: askedAt, at: now)
+                } else {
+                    shard.budgets.entries[budget]?.unreachable(rule, at: now)
+                }
+                return shard.waiters.removeValue(forKey: budget) ?? []
             }
-            return shard.waiters.removeValue(forKey: budget) ?? []
+            for tryAgain in waiters { tryAgain() }
         }
-        for waiter in waiters { waiter.resume() }
     }
 }

@@ -1,8 +1,11 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// The calls to users by number; see `ChannelCalls`.
 enum UserCalls {
+    /// `UserActor.perform` for callers on a loop.
+    static let perform = ActorCall<UserActor, FuncArgument<UserCommand>, CommandReply>(number: 50)
     /// Where does one of the user's sessions live?
     static let whereabouts = ActorCall<UserActor, SessionRequest, SessionLocation>(number: 28, isIdempotent: true)
     /// Reports a change in the state of one of the user's sessions.
@@ -74,7 +77,12 @@ enum UserCalls {
             respond(Nothing())
         }
         system.register(sent) { user, mark, respond in user.sent(mark, respond) }
-        system.register("perform", number: 50) { (user: UserActor, arguments) in
+        system.register(perform) { user, command, respond in
+            Task(executorPreference: user.loop.executor) {
+                do { respond(try await user.perform(command.value)) } catch { respond.fail(error) }
+            }
+        }
+        system.register("perform", number: perform.number) { (user: UserActor, arguments) in
             try await user.perform(arguments.next())
         }
         system.register("open", number: 51) { (user: UserActor, arguments) in

@@ -29,7 +29,10 @@ public final class LocalRateLimiter: RateLimiter {
         self.milliseconds = milliseconds
     }
 
-    public func take(_ key: RateLimitKey, rule: RateLimitConfiguration.Rule) async -> RateLimitDecision {
+    public func take(
+        _ key: RateLimitKey, rule: RateLimitConfiguration.Rule,
+        then completion: @escaping @Sendable (RateLimitDecision) -> Void
+    ) {
         let now = milliseconds()
         let rule = RateWindow.Rule(tokens: rule.tokens, seconds: rule.seconds)
         let index = Int(UInt(bitPattern: key.hashValue) % UInt(Self.shardCount))
@@ -45,7 +48,7 @@ public final class LocalRateLimiter: RateLimiter {
             }
             return shard.windows[key, default: RateWindow()].take(rule, at: now)
         }
-        return RateLimitDecision(decision)
+        completion(RateLimitDecision(decision))
     }
 
     /// How many windows are remembered.

@@ -15,7 +15,7 @@ public struct RateLimitGate: Sendable {
         self.limiter = limiter
     }
 
-    /// The rate limit data that an admitted call must put on its answer.
+    /// What the limits say about a call: the decision of its bucket, or the refusal of the limit over all routes.
     struct Admission: Sendable {
         let bucket: RateLimitBucket?
         let decision: RateLimitDecision?
@@ -23,14 +23,34 @@ public struct RateLimitGate: Sendable {
         /// A call that nothing limits.
         static let unlimited = Admission(bucket: nil, decision: nil)
 
-        /// Puts the headers of the bucket on an answer, whether it succeeded or not.
-        func mark(_ headers: inout HTTPFields, at seconds: Double) {
-            guard let bucket, let decision else { return }
-            headers[.rateLimitLimit] = String(decision.limit)
-            headers[.rateLimitRemaining] = String(decision.remaining)
-            headers[.rateLimitReset] = RateLimitGate.decimal(seconds + decision.resetAfter)
-            headers[.rateLimitResetAfter] = RateLimitGate.decimal(decision.resetAfter)
-            headers[.rateLimitBucket] = bucket.rawValue
+        /// Nil if the call may go on.
+        var refusal: APIError? {
+            guard let decision, !decision.isAllowed else { return nil }
+            return .rateLimited(retryAfter: decision.resetAfter, isGlobal: bucket == nil)
+        }
+
+        /// The headers of the bucket, for an answer that has succeeded or not. The seconds are Unix time.
+        func headers(at seconds: Double) -> [(name: HTTPField.Name, value: String)] {
+            guard let bucket, let decision else { return [] }
+            return [
+                (.rateLimitLimit, String(decision.limit)), (.rateLimitRemaining, String(decision.remaining)),
+                (.rateLimitReset, RateLimitGate.decimal(seconds + decision.resetAfter)),
+                (.rateLimitResetAfter, RateLimitGate.decimal(decision.resetAfter)), (.rateLimitBucket, bucket.rawValue),
+            ]
+        }
+
+        func mark(_ fields: inout HTTPFields, at seconds: Double) {
+            for (name, value) in headers(at: seconds) { fields[name] = value }
+        }
+
+        /// A 429 with everything that the libraries look at: hikari repeats at once without Bucket and Reset-After.
+        func refusalResponse(at seconds: Double) -> APIResponse? {
+            guard let refusal else { return nil }
+            var response = APIResponse.refusal(refusal)
+            mark(&response.headers, at: seconds)
+            response.headers[.rateLimitScope] = bucket == nil ? "global" : "user"
+            if bucket == nil { response.headers[.rateLimitGlobal] = "true" }
+            return response
         }
     }
 
@@ -44,35 +64,35 @@ public struct RateLimitGate: Sendable {
     func admit(
         bucket: RateLimitBucket?, credential: Credential?, address: ClientAddress, major: UInt64, at seconds: Double
     ) async -> Verdict {
-        let configuration = configuration()
-        guard configuration.isOn else { return .admitted(.unlimited) }
-        if let credential {
-            let key = RateLimitKey(bucket: nil, subject: credential.subject)
-            let decision = await limiter.take(key, rule: configuration.global)
-            if !decision.isAllowed { return .refused(Self.refusal(decision, bucket: nil, at: seconds)) }
+        let admission = await withCheckedContinuation { continuation in
+            admit(bucket: bucket, credential: credential, address: address, major: major) {
+                continuation.resume(returning: $0)
+            }
         }
-        guard let bucket, let rule = configuration.rules[bucket] else { return .admitted(.unlimited) }
-        let subject: RateLimitKey.Subject
-        if bucket.countsByAddress {
-            if address.isLoopback { return .admitted(.unlimited) }
-            subject = .address(address.limitingPrefix)
-        } else {
-            subject = credential?.subject ?? .address(address.limitingPrefix)
-        }
-        let decision = await limiter.take(RateLimitKey(bucket: bucket, subject: subject, major: major), rule: rule)
-        if !decision.isAllowed { return .refused(Self.refusal(decision, bucket: bucket, at: seconds)) }
-        return .admitted(Admission(bucket: bucket, decision: decision))
+        return admission.refusalResponse(at: seconds).map(Verdict.refused) ?? .admitted(admission)
     }
 
-    /// Counts a person's request over the gateway under the same keys. Throws 429.
-    func admit(_ user: UserID, bucket: RateLimitBucket?, major: UInt64) async throws(APIError) {
+    /// The same without a task. `completion` runs once: at once, or later on any thread.
+    func admit(
+        bucket: RateLimitBucket?, credential: Credential?, address: ClientAddress, major: UInt64,
+        then completion: @escaping @Sendable (Admission) -> Void
+    ) {
         let configuration = configuration()
-        guard configuration.isOn else { return }
-        let global = await limiter.take(RateLimitKey(bucket: nil, subject: .user(user)), rule: configuration.global)
-        guard global.isAllowed else { throw .rateLimited(retryAfter: global.resetAfter, isGlobal: true) }
-        guard let bucket, let rule = configuration.rules[bucket] else { return }
-        let own = await limiter.take(RateLimitKey(bucket: bucket, subject: .user(user), major: major), rule: rule)
-        guard own.isAllowed else { throw .rateLimited(retryAfter: own.resetAfter) }
+        guard configuration.isOn else { return completion(.unlimited) }
+        @Sendable func countAtBucket() {
+            guard let bucket, let rule = configuration.rules[bucket], !bucket.countsByAddress || !address.isLoopback
+            else { return completion(.unlimited) }
+            let subject = (bucket.countsByAddress ? nil : credential?.subject) ?? .address(address.limitingPrefix)
+            limiter.take(RateLimitKey(bucket: bucket, subject: subject, major: major), rule: rule) {
+                completion(Admission(bucket: bucket, decision: $0))
+            }
+        }
+        guard let credential else { return countAtBucket() }
+        let trace = RequestTrace.current
+        limiter.take(RateLimitKey(bucket: nil, subject: credential.subject), rule: configuration.global) { decision in
+            guard decision.isAllowed else { return completion(Admission(bucket: nil, decision: decision)) }
+            RequestTrace.with(trace, countAtBucket)
+        }
     }
 
     /// Counts something at a bucket of addresses beside the call's own. - Returns: when it may be tried again, if not now, in seconds.
@@ -82,17 +102,6 @@ public struct RateLimitGate: Sendable {
         let key = RateLimitKey(bucket: bucket, subject: .address(address.limitingPrefix))
         let decision = await limiter.take(key, rule: rule)
         return decision.isAllowed ? nil : decision.resetAfter
-    }
-
-    /// A 429 with everything that the libraries look at: hikari repeats at once without Bucket and Reset-After.
-    private static func refusal(_ decision: RateLimitDecision, bucket: RateLimitBucket?, at seconds: Double)
-        -> APIResponse
-    {
-        var response = APIResponse.refusal(.rateLimited(retryAfter: decision.resetAfter, isGlobal: bucket == nil))
-        Admission(bucket: bucket, decision: decision).mark(&response.headers, at: seconds)
-        response.headers[.rateLimitScope] = bucket == nil ? "global" : "user"
-        if bucket == nil { response.headers[.rateLimitGlobal] = "true" }
-        return response
     }
 
     /// Seconds with three decimals, never rounded down: a client that comes back exactly then must be welcome.

@@ -42,6 +42,15 @@ public struct RateLimitDecision: Hashable, Sendable {
 /// Counts calls. Where the counts are kept (in this process, in the channel's actor, with the user's actor) is the
 /// limiter's business.
 public protocol RateLimiter: Sendable {
+    /// Counts one call and says whether it may go on. `completion` runs once: at once, or later on any thread.
+    func take(
+        _ key: RateLimitKey, rule: RateLimitConfiguration.Rule,
+        then completion: @escaping @Sendable (RateLimitDecision) -> Void)
+}
+
+extension RateLimiter {
     /// Counts one call and says whether it may go on.
-    func take(_ key: RateLimitKey, rule: RateLimitConfiguration.Rule) async -> RateLimitDecision
+    public func take(_ key: RateLimitKey, rule: RateLimitConfiguration.Rule) async -> RateLimitDecision {
+        await withCheckedContinuation { continuation in take(key, rule: rule) { continuation.resume(returning: $0) } }
+    }
 }

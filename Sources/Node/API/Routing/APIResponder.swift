@@ -5,7 +5,6 @@ import HTTPTypes
 import Hummingbird
 import HummingbirdCore
 import Logging
-import Metrics
 import NIOCore
 import NIOHTTP1
 
@@ -121,7 +120,8 @@ public struct APIResponder: Sendable {
                 response = try await routes.respond(to: Request(head: head, body: request.body), context: context)
                 route = context.endpointPath ?? "none"
             }
-            Self.measure(context, route: route, head.method, response.status.code)
+            RequestMetrics(route: route, method: Self.name(of: head.method), status: response.status.code)
+                .record(since: context.start)
         }
         if let version = path.version { response.downgrade(to: version, for: head) }
         if isUpload { Tus.mark(&response.headers) }
@@ -151,17 +151,6 @@ public struct APIResponder: Sendable {
     /// An unknown method is a client's free text, which must become neither a label nor a log line.
     private static func name(of method: HTTPRequest.Method) -> String {
         methods.contains(method.rawValue) ? method.rawValue : "other"
-    }
-
-    /// Counts the answer by route, method and class of status.
-    private static func measure(
-        _ context: FluxRequestContext, route: String, _ method: HTTPRequest.Method, _ status: Int
-    ) {
-        Metrics.Counter(label: "flux_http_requests_total", dimensions: [("status", "\(status / 100)xx")]).increment()
-        Metrics.Timer(
-            label: "flux_http_request_seconds",
-            dimensions: [("route", route), ("method", name(of: method)), ("status", "\(status / 100)xx")]
-        ).recordNanoseconds((NIODeadline.now() - context.start).nanoseconds)
     }
 }
 

@@ -14,24 +14,35 @@ extension Route {
 }
 
 extension APIResponse {
-    /// A smaller body fits into one packet as it is.
-    private static let minimumCompressedBytes = 1_024
-
-    /// Compresses a large JSON body with gzip, if the client accepts that. A `secret` response stays as it is, and so does one that
-    /// another site has made a browser ask for.
+    /// Compresses a large JSON body with gzip, if the client accepts that. A `secret` response stays as it is.
     mutating func compress(for request: HTTPFields) {
-        guard let json = jsonBody, json.readableBytes >= Self.minimumCompressedBytes,
-            headers[.cacheControl] != "no-store"
+        guard let json = jsonBody, json.readableBytes >= Gzip.minimumBytes, headers[.cacheControl] != "no-store"
         else { return }
         headers.append(HTTPField(name: .vary, value: "Accept-Encoding"))
-        guard request.accepts(coding: "gzip"), request[.secFetchSite]?.hasSuffix("-site") != true,
-            let compressed = Self.gzip(json)
+        guard Gzip.isAccepted(encodings: request[.acceptEncoding], fetchSite: request[.secFetchSite]),
+            let compressed = Gzip.compress(json)
         else { return }
         headers[.contentEncoding] = "gzip"
         body = ResponseBody(byteBuffer: compressed)
     }
+}
 
-    private static func gzip(_ text: ByteBuffer) -> ByteBuffer? {
+/// The compression of responses.
+package enum Gzip {
+    /// A smaller body fits into one packet as it is.
+    static let minimumBytes = 1_024
+
+    /// Whether a request's `Accept-Encoding` takes it, and no other site has made a browser send that request.
+    static func isAccepted(encodings: String?, fetchSite: String?) -> Bool {
+        guard let encodings, fetchSite?.hasSuffix("-site") != true else { return false }
+        // Nearly all clients begin so.
+        return encodings == "gzip" || encodings.hasPrefix("gzip,")
+            || HTTPFields.accepts(coding: "gzip", in: [encodings])
+    }
+
+    /// Nil if the text is too small, or would not get smaller.
+    package static func compress(_ text: ByteBuffer) -> ByteBuffer? {
+        guard text.readableBytes >= minimumBytes else { return nil }
         // zlib remembers the stream's address.
         let stream = UnsafeMutablePointer<z_stream>.allocate(capacity: 1)
         stream.initialize(to: z_stream())

@@ -45,6 +45,14 @@ public struct APIResponse: Sendable {
         return response
     }
 
+    /// The answer to a refusal by a route's handler.
+    static func handlerRefusal(_ error: APIError) -> APIResponse {
+        var response = APIResponse.refusal(error)
+        // A limit of the channel or the user, not of this route's bucket: `shared` sends hikari to retry_after.
+        if error.status == 429 { response.headers[.rateLimitScope] = error.isGlobal ? "global" : "shared" }
+        return response
+    }
+
     /// The response to send. A 204 says nothing about a body, nor does a 304, whose length would be taken for that of the
     /// copy that the client has (RFC 9110 8.6).
     func response() -> Response {

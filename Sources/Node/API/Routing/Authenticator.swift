@@ -2,6 +2,7 @@ import FluxCore
 import FluxSecurity
 import FluxStore
 import HTTPTypes
+import NIOHTTP1
 
 /// Decides who sent a request (protocol 3.4), and whether a cookie may speak for them (10.1).
 public protocol Authenticator: Sendable {
@@ -10,6 +11,9 @@ public protocol Authenticator: Sendable {
     /// Throws `APIError` 401/0 for a wrong, expired or ended credential and 403/40333 for a write that a foreign origin
     /// sent with our cookies. An `Authorization` header wins over cookies.
     func authenticate(_ head: HTTPRequest, from address: ClientAddress) async throws -> Credential?
+
+    /// The credential that `authenticate` would give without a look-up or a wait. Nil in every other case, also if it would refuse.
+    func remembered(_ head: HTTPRequestHead) -> Credential?
 
     /// The credential of a request that carries an application's OAuth2 token, nil for any other request. Throws 401/0 for a wrong one.
     ///
@@ -22,6 +26,8 @@ public protocol Authenticator: Sendable {
 }
 
 extension Authenticator {
+    public func remembered(_ head: HTTPRequestHead) -> Credential? { nil }
+
     public func authenticateBearer(_ head: HTTPRequest) async throws -> Credential? { nil }
 }
 

@@ -1,4 +1,5 @@
 import HTTPTypes
+import NIOHTTP1
 
 /// Header fields that the API reads or writes and HTTPTypes has no name for.
 ///
@@ -33,4 +34,12 @@ extension HTTPField.Name {
     static let requestID = known("X-Request-Id")
     static let traceparent = known("traceparent")
     static let via = known("Via")
+}
+
+extension HTTPHeaders {
+    /// A field's values as one, as `HTTPFields` gives them.
+    func joined(_ name: String) -> String? {
+        let values = self[name]
+        return values.count > 1 ? values.joined(separator: ", ") : values.first
+    }
 }

@@ -5,10 +5,18 @@ import NIOCore
 
 /// The shell of `AdmissionQueue`: lets a node's reads wait for their turn, and refuses those that are shed with 503.
 package final class ReadAdmission: Sendable {
-    private typealias Queue = AdmissionQueue<Waiter>
+    typealias Queue = AdmissionQueue<Waiter>
 
-    private struct Waiter: Sendable {
-        let continuation: CheckedContinuation<Queue.Ticket?, Never>
+    final class Waiter: Sendable {
+        /// The ticket is nil if the read is shed. If it has waited, this runs within another read's call, on any thread.
+        typealias Start = @Sendable (_ ticket: Queue.Ticket?, _ hasWaited: Bool) -> Void
+
+        fileprivate let priority: ReadPriority
+        fileprivate let start: Start
+
+        fileprivate init(priority: ReadPriority, start: @escaping Start) {
+            (self.priority, self.start) = (priority, start)
+        }
     }
 
     private let state: NIOLockedValueBox<(queue: Queue, isShedDue: Bool)>
@@ -63,26 +71,35 @@ package final class ReadAdmission: Sendable {
         _ priority: ReadPriority, guild: GuildID? = nil, channel: ChannelID?, caller: UserID,
         _ read: () async throws -> Value
     ) async throws -> Value {
-        let line = guild ?? channel.flatMap(guildOfChannel) ?? caller
-        let ticket = await withCheckedContinuation { (continuation: CheckedContinuation<Queue.Ticket?, Never>) in
-            let waiter = Waiter(continuation: continuation)
-            advance { queue, now in queue.add(waiter, of: line, priority, at: now) ? [] : [waiter] }
-        }
-        guard let ticket else {
-            shedCounts[priority.rawValue].increment()
-            throw APIError.overloaded
-        }
-        defer {
-            advance { queue, _ in
-                queue.finish(ticket)
-                return []
+        let ticket = await withCheckedContinuation { continuation in
+            enter(priority, guild: guild, channel: channel, caller: caller) { ticket, _ in
+                continuation.resume(returning: ticket)
             }
         }
+        guard let ticket else { throw APIError.overloaded }
+        defer { leave(ticket) }
         return try await read()
     }
 
+    /// The same without a task. A read that gets a ticket has to `leave` with it.
+    func enter(
+        _ priority: ReadPriority, guild: GuildID? = nil, channel: ChannelID?, caller: UserID,
+        _ start: @escaping Waiter.Start
+    ) {
+        let line = guild ?? channel.flatMap(guildOfChannel) ?? caller
+        let waiter = Waiter(priority: priority, start: start)
+        advance(adding: waiter) { queue, now in queue.add(waiter, of: line, priority, at: now) ? [] : [waiter] }
+    }
+
+    func leave(_ ticket: Queue.Ticket) {
+        advance { queue, _ in
+            queue.finish(ticket)
+            return []
+        }
+    }
+
     /// Changes the queue, refuses what `change` returns, and starts what has a place now.
-    private func advance(_ change: (inout Queue, _ now: UInt64) -> [Waiter]) {
+    private func advance(adding new: Waiter? = nil, _ change: (inout Queue, _ now: UInt64) -> [Waiter]) {
         var answers: [(waiter: Waiter, ticket: Queue.Ticket?)] = []
         let yields = mustYield()
         let needsTimer = state.withLockedValue { state in
@@ -92,7 +109,10 @@ package final class ReadAdmission: Sendable {
             while let next = state.queue.next(at: now) { answers.append((next.work, next.ticket)) }
             return state.queue.waitingCount > 0 && !exchange(&state.isShedDue, with: true)
         }
-        for (waiter, ticket) in answers { waiter.continuation.resume(returning: ticket) }
+        for (waiter, ticket) in answers {
+            if ticket == nil { shedCounts[waiter.priority.rawValue].increment() }
+            waiter.start(ticket, waiter !== new)
+        }
         guard needsTimer else { return }
         Task {
             try? await Task.sleep(for: .milliseconds(Queue.period))

@@ -32,6 +32,8 @@ public struct Route: Sendable {
     /// Nil for a route at the root.
     var description: Description?
     var handler: Handler
+    /// The handler of a route that may be answered on the connection's loop. `handler` then calls it.
+    var loopHandler: LoopHandler?
 
     /// A route below `/api`, with or without a version. Without `response` and `responses` it answers 204.
     /// - Parameters:
@@ -70,6 +72,19 @@ public struct Route: Sendable {
     static let formType = "application/x-www-form-urlencoded"
 
     var takesBearer: Bool { scope != nil || access == .bearer }
+
+    /// Throws if the route is not for this kind of caller, or this token.
+    /// - Parameter user: the segment `{user}` of the request's path.
+    func check(_ credential: Credential, user: Substring?) throws {
+        switch access {
+        case .person where credential.isBot: throw APIError.onlyPeople
+        case .bot where !credential.isBot: throw APIError.onlyBots
+        default: break
+        }
+        guard credential.isPersonalToken else { return }
+        guard let needed = tokenAccess(user: user) else { throw APIError.notForPersonalTokens }
+        try credential.tokenLimits.require(needed)
+    }
 
     /// The route, which sends a browser to a page with the same query, signed in or not.
     func leadingBrowsers(to page: String) -> Route {

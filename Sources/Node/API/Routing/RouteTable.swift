@@ -146,17 +146,7 @@ public final class RouteTable {
         else {
             throw APIError.unauthorized
         }
-        switch route.access {
-        case .person where credential.isBot: throw APIError.onlyPeople
-        case .bot where !credential.isBot: throw APIError.onlyBots
-        default: break
-        }
-        if credential.isPersonalToken {
-            guard let needed = route.tokenAccess(user: context.parameters["user" as Substring]) else {
-                throw APIError.notForPersonalTokens
-            }
-            try credential.tokenLimits.require(needed)
-        }
+        try route.check(credential, user: context.parameters["user" as Substring])
         return credential
     }
 
@@ -169,11 +159,7 @@ public final class RouteTable {
             // The request itself is broken; the server says so and closes.
             throw error
         } catch {
-            let refusal = Failure.refusal(for: error, logger: request.context.logger)
-            var response = APIResponse.refusal(refusal)
-            // A limit of the channel or the user, not of this route's bucket: `shared` sends hikari to retry_after.
-            if refusal.status == 429 { response.headers[.rateLimitScope] = refusal.isGlobal ? "global" : "shared" }
-            return response
+            return .handlerRefusal(Failure.refusal(for: error, logger: request.context.logger))
         }
     }
 

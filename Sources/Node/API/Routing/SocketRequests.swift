@@ -1,6 +1,6 @@
 import FluxCommands
 import FluxCore
-import Logging
+import NIOCore
 
 /// Answers the requests that a change of channels makes over the gateway (protocol 10.9), because HTTP costs more than their work.
 /// Each meets the rate limits of its route, and becomes the same command.
@@ -8,40 +8,37 @@ import Logging
 /// Its reads have a queue of their own, which does not shrink when sends or openings are late. Most come from memory or share a query,
 /// so a refusal and the client's retries would cost more than the answer.
 package final class SocketRequests: Sendable {
-    private let services: Services
-    private let limits: RateLimitGate
-    private let admission: ReadAdmission
-    private let logger: Logger
+    private let commands: LoopCommands
 
-    package init(services: Services, limits: RateLimitGate, admission: ReadAdmission, logger: Logger) {
-        (self.services, self.limits, self.admission, self.logger) = (services, limits, admission, logger)
-    }
+    package init(commands: LoopCommands) { self.commands = commands }
 
-    /// - Throws: `APIError`.
-    package func respond(to request: JSON, from caller: Caller) async throws -> CommandReply {
-        do {
-            guard !caller.isBot else { throw APIError.onlyPeople }
-            let (channel, kind) = try Self.parse(request)
-            switch kind {
-            case .ack(let message):
-                try await limits.admit(caller.userID, bucket: .acknowledge, major: channel.rawValue)
-                return try await services.owners.perform(
-                    UserCommand(
-                        caller: caller, idempotencyKey: .random(in: 1 ... .max),
-                        operation: .acknowledge(channel, message)))
-            case .read(let operation, let options):
-                try await limits.admit(caller.userID, bucket: nil, major: channel.rawValue)
-                let command = ChannelCommand(
-                    caller: caller, idempotencyKey: .random(in: 1 ... .max), operation: operation, body: options)
-                let reply = try await admission.run(.history, channel: channel, caller: caller.userID) {
-                    try await services.owners.perform(command, on: channel)
+    /// `completion` runs once, on `loop`, and perhaps before this returns.
+    package func respond(
+        to request: JSON, from caller: Caller, for trace: RequestTrace, on loop: any EventLoop,
+        then completion: @escaping LoopOwners.Completion
+    ) {
+        guard !caller.isBot else { return completion(.failure(.onlyPeople)) }
+        let credential = Credential(userID: caller.userID, isBot: false)
+        let command: LoopCommands.Request
+        do throws(APIError) {
+            command =
+                switch try Self.parse(request) {
+                case (let channel, .ack(let message)):
+                    .init(
+                        target: .user(.acknowledge(channel, message)), body: .null, credential: credential,
+                        bucket: .acknowledge, channel: channel, priority: nil)
+                case (let channel, .read(let operation, let options)):
+                    .init(
+                        target: .channel(operation, channel), body: options, credential: credential, bucket: nil,
+                        channel: channel, priority: .history)
                 }
-                // Only HTTP can stream a page that is too large for one reply.
-                guard reply.status != MessageOutline.status else { throw APIError.requestTooLarge }
-                return reply
-            }
         } catch {
-            throw Failure.refusal(for: error, logger: logger)
+            return completion(.failure(error))
+        }
+        commands.run(command, for: trace, on: loop) { result, _ in
+            // Only HTTP can stream a page that is too large for one reply.
+            completion(
+                result.flatMap { $0.status == MessageOutline.status ? .failure(.requestTooLarge) : .success($0) })
         }
     }
 

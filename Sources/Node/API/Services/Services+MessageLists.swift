@@ -23,22 +23,32 @@ extension Services {
     func list(_ operation: ChannelOperation, on channel: ChannelID, _ request: APIRequest) async throws -> APIResponse {
         let reply = try await channelReply(operation, on: channel, request, body: MessageOutline.accepted)
         guard reply.status == MessageOutline.status else { return APIResponse(reply) }
+        return try stream(outline: reply, of: channel, for: Caller(request.credential))
+    }
+
+    /// Answers with the messages that a `MessageOutline` names.
+    func stream(outline reply: CommandReply, of channel: ChannelID, for caller: Caller) throws -> APIResponse {
         let outline = try MessageOutline(reply)
         let messages = outline.ids.enumerated().map { index, id in
             ListedMessage(
                 channel: channel, id: id, beside: outline.pinnedAt.map { ("pinned_at", .string($0[index].iso8601)) })
         }
-        guard outline.pinnedAt != nil else { return stream(messages, request) }
-        return stream(messages, opening: #"{"items":["#, closing: #"],"has_more":\#(outline.hasMore)}"#, request)
+        guard outline.pinnedAt != nil else { return stream(messages, for: caller) }
+        return stream(messages, opening: #"{"items":["#, closing: #"],"has_more":\#(outline.hasMore)}"#, for: caller)
     }
 
     /// A message as the caller sees it; nil if it is gone, or hidden from them.
     func visibleMessage(_ id: MessageID, in channel: ChannelID, _ request: APIRequest) async throws -> [UInt8]? {
-        try await unlessHidden { try await channelReply(.message(id), on: channel, request).body }
+        try await visibleMessage(id, in: channel, for: Caller(request.credential))
+    }
+
+    private func visibleMessage(_ id: MessageID, in channel: ChannelID, for caller: Caller) async throws -> [UInt8]? {
+        let command = ChannelCommand(caller: caller, idempotencyKey: .newIdempotencyKey(), operation: .message(id))
+        return try await unlessHidden { try await owners.perform(command, on: channel).body }
     }
 
     /// A failure after the head was sent breaks the response off, so that no client takes a part for the whole.
-    func stream(_ messages: [ListedMessage], opening: String = "[", closing: String = "]", _ request: APIRequest)
+    func stream(_ messages: [ListedMessage], opening: String = "[", closing: String = "]", for caller: Caller)
         -> APIResponse
     {
         let body = ResponseBody { output in
@@ -46,7 +56,7 @@ extension Services {
             var separator = ""
             for message in messages {
                 var fetched = message.body
-                if fetched == nil { fetched = try await visibleMessage(message.id, in: message.channel, request) }
+                if fetched == nil { fetched = try await visibleMessage(message.id, in: message.channel, for: caller) }
                 guard let fetched else { continue }
                 var buffer = ByteBuffer(string: separator)
                 if let (key, value) = message.beside {

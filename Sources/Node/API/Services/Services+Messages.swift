@@ -3,6 +3,20 @@ import FluxCore
 import FluxStore
 
 extension Services {
+    /// Creates or edits a message. Who cannot even see the channel is refused before a file is read.
+    func writeMessage(
+        in channel: ChannelID, _ request: APIRequest, _ operation: @Sendable ([Attachment]) -> ChannelOperation
+    ) async throws -> APIResponse {
+        func visibleChannel(_: JSON) async throws -> ChannelID {
+            _ = try await channelReply(.get, on: channel, request, body: ChannelCommand.precheck)
+            return channel
+        }
+        if request.contentType == "multipart/form-data" { _ = try await visibleChannel(.null) }
+        return try await withMessageBody(of: request, channel: visibleChannel) { body, files in
+            try await perform(operation(files), on: channel, request, body: body)
+        }
+    }
+
     /// Reads the body of a message, JSON or a form with files, and passes it to `write`. Check the caller's access first.
     ///
     /// The files are kept before the message is written, because the message names them. If it is refused, they are forgotten.

@@ -111,13 +111,22 @@ public struct Services: Sendable {
     }
 }
 
+extension Caller {
+    init(_ credential: Credential?) { self = credential.map { Caller(userID: $0.userID, isBot: $0.isBot) } ?? .nobody }
+}
+
+extension UInt64 {
+    /// It has to be unique, not secret, and the system's random numbers cost a system call.
+    static func newIdempotencyKey() -> UInt64 { Swift.max(1, RequestID().low) }
+}
+
 extension APIRequest {
     /// The request as a command to an owner. Each draws its own idempotency key, so that repeats between nodes are one change.
     fileprivate func command<Operation>(_ operation: Operation, body: JSON) -> Command<Operation> {
         Command(
-            caller: credential.map { Caller(userID: $0.userID, isBot: $0.isBot) } ?? .nobody,
+            caller: Caller(credential),
             reason: auditLogReason(or: body),
-            idempotencyKey: .random(in: 1 ... .max), operation: operation, body: body)
+            idempotencyKey: .newIdempotencyKey(), operation: operation, body: body)
     }
 }
 

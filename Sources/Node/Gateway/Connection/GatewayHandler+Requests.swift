@@ -19,24 +19,17 @@ extension GatewayHandler {
         let caller = Caller(userID: identity.userID, isBot: identity.isBot)
         let (handler, gateway) = (NIOLoopBound(self, eventLoop: loop.eventLoop), gateway)
         let trace = RequestTrace()
-        Task(executorPreference: loop.executor) {
-            let result: Result<CommandReply, APIError>
-            let status: Int
-            do {
-                let reply = try await RequestTrace.with(trace) { try await gateway.configuration.respond(body, caller) }
-                (result, status) = (.success(reply), Int(reply.status))
-            } catch {
-                let refusal = error as? APIError ?? .internalFailure
-                (result, status) = (.failure(refusal), refusal.status)
-            }
+        gateway.configuration.respond(body, caller, trace, loop.eventLoop) { result in
+            let status =
+                switch result {
+                case .success(let reply): reply.status
+                case .failure(let error): error.status
+                }
             let isSlow = gateway.configuration.slowRequests.check(trace, trace.finish()) {
                 ["route": "gateway request", "status": String(status)]
             }
-            let finish: @Sendable () -> Void = {
-                handler.value.openRequests -= 1
-                handler.value.respond(to: nonce, with: result, request: isSlow || status >= 500 ? trace.id : nil)
-            }
-            if handler.eventLoop.inEventLoop { finish() } else { handler.eventLoop.execute(finish) }
+            handler.value.openRequests -= 1
+            handler.value.respond(to: nonce, with: result, request: isSlow || status >= 500 ? trace.id : nil)
         }
         return true
     }

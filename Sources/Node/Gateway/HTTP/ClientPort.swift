@@ -21,6 +21,8 @@ public struct ClientPortConfiguration: Sendable {
     public var headerFieldCount = 100
     /// Whether a GET of this path gets 503 without reaching the router. Called on the connection's loop.
     package var shedsRead: @Sendable (String) -> Bool = { _ in false }
+    /// Finds the requests that need no task. Called on the connection's loop.
+    package var loopRequest: LoopRequest.Recognizer = { _, _, _ in nil }
 
     /// The protocols for `tls` to offer, the preferred one first.
     public static let applicationProtocols = ["h2", "http/1.1"]
@@ -41,7 +43,7 @@ extension HTTPServerBuilder {
 }
 
 /// How hummingbird's server serves the client port: a connection has a task only while it speaks HTTP/1.1.
-/// A WebSocket leaves hummingbird's hands, and over HTTP/2 each request has a task of its own.
+/// A WebSocket leaves hummingbird's hands, and over HTTP/2 each request for the router has a task of its own.
 struct ClientPort: HTTPChannelHandler {
     typealias RouterChannel = NIOAsyncChannel<HTTPRequestPart, HTTPResponsePart>
 
@@ -100,7 +102,8 @@ struct ClientPort: HTTPChannelHandler {
     func makeGuard(router: EventLoopPromise<RouterChannel?>) -> HTTPConnectionHandler {
         HTTPConnectionHandler(
             gateway: gateway, trustedProxies: configuration.trustedProxies, limits: configuration.limits,
-            isSecure: configuration.tls != nil, shedsRead: configuration.shedsRead, router: router)
+            isSecure: configuration.tls != nil, shedsRead: configuration.shedsRead,
+            loopRequest: configuration.loopRequest, router: router)
     }
 
     func handle(value: Value, logger: Logger) async {

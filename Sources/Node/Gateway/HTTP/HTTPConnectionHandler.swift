@@ -1,6 +1,7 @@
 import DequeModule
 import FluxCore
 import FluxSecurity
+import HummingbirdCore
 import NIOCore
 import NIOHTTP1
 import NIOHTTPTypes
@@ -11,6 +12,7 @@ import NIOHTTPTypesHTTP1
 /// - One exchange at a time; pipelined requests wait here, a stated number of them, and the socket is not read meanwhile.
 /// - Malformed heads are answered 400, oversize ones 431, slow ones 408; then the connection closes after lingering.
 /// - A read that an overloaded node sheds is answered 503 here, and the connection stays open.
+/// - A ``LoopRequest`` is collected here and answered without the router.
 /// - The router sees exactly one `X-Forwarded-For`: the client's address as ``TrustedProxies`` found it.
 /// - It also sees exactly one valid `traceparent`, so that a refusal made here has the same request id as the router's log lines.
 /// - A request that is cut off ends in an error, so that half a body is never taken for a whole one.
@@ -45,6 +47,7 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
     private let limits: HTTPConnectionState.Limits
     private let isSecure: Bool
     private let shedsRead: (String) -> Bool
+    private let loopRequest: LoopRequest.Recognizer
     private let gateway: Gateway
     private let router: EventLoopPromise<RouterChannel?>
 
@@ -55,6 +58,10 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
     private var handshake: (head: HTTPRequestHead, key: String)?
     /// Whether the request that is being received is shed at its end.
     private var isShed = false
+    private var held: HeldRequest?
+    /// Whether a ``LoopRequest`` is at work. The router, which is idle then, must not close the connection.
+    private var isAnsweringOnLoop = false
+    private var isRemoved = false
     /// The id of the request that is being received or answered.
     private var requestID: RequestID?
     private var waiting: Deque<HTTPServerRequestPart> = []
@@ -69,12 +76,15 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
     private var timerDeadline: NIODeadline?
 
     /// - Parameters:
-    ///   - router: is given the router's channel at the first ordinary request, nil if there never is one.
+    ///   - router: is given the router's channel at the first ordinary request, nil if there never is one. That is said
+    ///     only when no request is at work any more.
     ///   - isSecure: TLS stands in front, which cannot close one direction alone.
     init(
         gateway: Gateway, trustedProxies: TrustedProxies, limits: HTTPConnectionState.Limits, isSecure: Bool,
-        shedsRead: @escaping (String) -> Bool, router: EventLoopPromise<RouterChannel?>
+        shedsRead: @escaping (String) -> Bool, loopRequest: @escaping LoopRequest.Recognizer,
+        router: EventLoopPromise<RouterChannel?>
     ) {
+        self.loopRequest = loopRequest
         self.shedsRead = shedsRead
         self.gateway = gateway
         self.trustedProxies = trustedProxies
@@ -92,7 +102,8 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
 
     func handlerRemoved(context: ChannelHandlerContext) {
         timer.take()?.cancel()
-        if !hasRouter { router.succeed(nil) }
+        isRemoved = true
+        if !hasRouter, !isAnsweringOnLoop { router.succeed(nil) }
     }
 
     func channelInactive(context: ChannelHandlerContext) {
@@ -112,7 +123,7 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
                 close(context)
             } else if waiting.isEmpty, state.finishAfterExchange() {
                 finish(context)
-            } else {
+            } else if !isAnsweringOnLoop {
                 context.fireUserInboundEventTriggered(event)
             }
         case is ChannelShouldQuiesceEvent:
@@ -203,6 +214,7 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
             }
         case .body(let bytes):
             state.body(bytes: bytes.readableBytes)
+            if held != nil { return hold(context, bytes) }
             if handshake == nil, !isShed { context.fireChannelRead(wrapInboundOut(part)) }
         case .end:
             if let handshake {
@@ -211,6 +223,7 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
             }
             let isOver = state.requestEnd(at: .now())
             if exchange(&isShed, with: false) { return answerOverloaded(context) }
+            if let held = held.take(), answerOnLoop(context, held) || !passOn(context, held.head, held.body) { return }
             context.fireChannelRead(wrapInboundOut(part))
             if isOver { processWaiting(context) }
         }
@@ -218,21 +231,36 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
 
     private func begin(_ context: ChannelHandlerContext, _ head: HTTPRequestHead) {
         // For a peer that reads no responses, the router waits. They would pile up here (I8).
-        isShed = head.method == .GET && context.channel.isWritable && shedsRead(head.uri)
-        guard isShed || prepareRouter(context) else {
-            close(context)
-            return
-        }
+        let isWritable = context.channel.isWritable
+        isShed = head.method == .GET && isWritable && shedsRead(head.uri)
         // After an upgrade that is none of ours (`Upgrade: h2c`) the decoder reads no further request.
         let asksForUpgrade = head.headers.contains(name: "upgrade")
-        state.head(isLast: !head.isKeepAlive || head.version != .http1_1 || asksForUpgrade, at: .now())
+        state.head(isLast: head.version != .http1_1 || asksForUpgrade || !head.isKeepAlive, at: .now())
         guard !isShed else { return }
+        let length = head.headers.first(name: "content-length").flatMap { Int($0) } ?? 0
+        if isWritable, length <= HeldRequest.bodyLimit, let requestID,
+            let request = loopRequest(head, clientAddress(context, head), requestID)
+        {
+            held = HeldRequest(request: request, head: head)
+        } else {
+            passOn(context, head, nil)
+        }
+    }
 
+    /// Gives the router a request's head, and what has arrived of its body. - Returns: false if the connection is closed instead.
+    @discardableResult
+    private func passOn(_ context: ChannelHandlerContext, _ head: HTTPRequestHead, _ body: ByteBuffer?) -> Bool {
+        guard prepareRouter(context) else {
+            close(context)
+            return false
+        }
         var head = head
         // Whether a body is asked for by `100 Continue` is said by the router, which knows how long it may be.
         head.headers.replaceOrAdd(name: "x-forwarded-for", value: clientAddress(context, head).description)
         if let requestID { head.headers.replaceOrAdd(name: "traceparent", value: requestID.traceparent) }
         context.fireChannelRead(wrapInboundOut(.head(head)))
+        if let body { context.fireChannelRead(wrapInboundOut(.body(body))) }
+        return true
     }
 
     private func clientAddress(_ context: ChannelHandlerContext, _ head: HTTPRequestHead) -> ClientAddress {
@@ -253,6 +281,7 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
         if waiting.isEmpty, !state.isBusy, !state.isFinished, !isUpgraded, let status = waitingRefusal {
             refuse(context, status)
         }
+        if waiting.isEmpty, isInputClosed, !isUpgraded, state.finishAfterExchange() { finish(context) }
         if waiting.isEmpty, isReadHeldBack {
             isReadHeldBack = false
             read(context: context)
@@ -274,6 +303,56 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
         } catch {
             return false
         }
+    }
+
+    // MARK: Requests on the loop
+
+    private func hold(_ context: ChannelHandlerContext, _ bytes: ByteBuffer) {
+        held?.body.setOrWriteImmutableBuffer(bytes)
+        // Over HTTP/2 a body need not announce its length.
+        if held?.body?.readableBytes ?? 0 > HeldRequest.bodyLimit, let held = held.take() {
+            passOn(context, held.head, held.body)
+        }
+    }
+
+    /// - Returns: false if the request is the router's after all.
+    private func answerOnLoop(_ context: ChannelHandlerContext, _ held: HeldRequest) -> Bool {
+        let loopBound = NIOLoopBound((self, context), eventLoop: context.eventLoop)
+        isAnsweringOnLoop = true
+        let isTaken = held.request.answer(body: held.body, on: context.eventLoop) { head, whole, streamed in
+            let (handler, context) = loopBound.value
+            handler.write(context: context, data: handler.wrapOutboundOut(.head(head)), promise: nil)
+            if let whole {
+                handler.write(context: context, data: handler.wrapOutboundOut(.body(.byteBuffer(whole))), promise: nil)
+            }
+            if let streamed { handler.stream(context, streamed) } else { handler.endAnswer(context) }
+        }
+        if !isTaken { isAnsweringOnLoop = false }
+        return isTaken
+    }
+
+    private func stream(_ context: ChannelHandlerContext, _ body: ResponseBody) {
+        let loopBound = NIOLoopBound((self, context), eventLoop: context.eventLoop)
+        let writer = LoopBodyWriter(loop: context.eventLoop) { piece in
+            let (handler, context) = loopBound.value
+            let written = loopBound.eventLoop.makePromise(of: Void.self)
+            handler.write(context: context, data: handler.wrapOutboundOut(.body(.byteBuffer(piece))), promise: written)
+            guard !handler.state.isFinished else { return written.futureResult }
+            context.flush()
+            // Only a connection that is not writable has a deadline for its peer.
+            return context.channel.isWritable ? loopBound.eventLoop.makeSucceededVoidFuture() : written.futureResult
+        }
+        context.eventLoop.makeFutureWithTask { try await body.write(writer) }.assumeIsolated().whenComplete { result in
+            // No client must take a part for the whole.
+            if case .failure = result, !self.state.isFinished { self.close(context) }
+            self.endAnswer(context)
+        }
+    }
+
+    private func endAnswer(_ context: ChannelHandlerContext) {
+        isAnsweringOnLoop = false
+        if isRemoved, !hasRouter { router.succeed(nil) }
+        write(context: context, data: wrapOutboundOut(.end(nil)), promise: nil)
     }
 
     // MARK: Responses
@@ -358,7 +437,9 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
         guard !isUpgraded, mode != .input else { return }
         // The last response is whole, and may still be on its way to a slow reader.
         guard !isClosingWhenWritten else { return }
-        if state.isResponseStarted, state.isBusy || state.isReceiving {
+        if isAnsweringOnLoop {
+            _ = state.finishAfterExchange()
+        } else if state.isResponseStarted, state.isBusy || state.isReceiving {
             close(context)
         } else {
             finish(context)

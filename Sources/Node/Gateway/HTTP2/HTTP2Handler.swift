@@ -145,9 +145,14 @@ final class HTTP2Handler: ChannelInboundHandler {
             stream.pipeline.fireChannelRead(HTTPServerRequestPart.head(head))
             stream.pipeline.fireChannelReadComplete()
             requests += 1
-            context.eventLoop.makeFutureWithTask { [port, logger] in
-                await port.handle(value: ClientPort.Value(channel: stream, router: router.futureResult), logger: logger)
-            }.assumeIsolated().whenComplete { _ in self.requests -= 1 }
+            router.futureResult.assumeIsolated().whenSuccess { [port, logger] channel in
+                guard let channel else {
+                    self.requests -= 1
+                    return
+                }
+                stream.eventLoop.makeFutureWithTask { await port.handleHTTP(asyncChannel: channel, logger: logger) }
+                    .assumeIsolated().whenComplete { _ in self.requests -= 1 }
+            }
         }
     }
 

@@ -32,6 +32,7 @@ package struct NodeEdge: Sendable {
     /// Answers the administrators' API on the admin port.
     let operatorResponder: APIResponder
     private let responder: APIResponder
+    private let loopRoutes: LoopRoutes
     private let tls: TLSContext?
     private let listen: Endpoint
     private let trustedProxies: TrustedProxies
@@ -156,6 +157,10 @@ package struct NodeEdge: Sendable {
         webClient.invites = InviteTags(services: services, publicOrigin: address.origin)
         answers.webClient = webClient
         responder = routes.makeResponder(configuration: answers)
+        loopRoutes = LoopRoutes(
+            tagged.flatMap(\.routes), services: services,
+            commands: LoopCommands(owners: realtime, limits: limits, reads: admission),
+            authenticator: accounts.authenticator, configuration: answers)
         jobs = features.flatMap(\.jobs) + management.jobs + plugins.jobs + [webClient.job]
 
         var settings = GatewayConfiguration(publicOrigin: address.origin)
@@ -167,7 +172,7 @@ package struct NodeEdge: Sendable {
         settings.hasEnded = accounts.ended.contains
         settings.isOpeningMany = { realtime.isOpeningMany }
         settings.respond =
-            SocketRequests(services: services, limits: limits, admission: socketReads, logger: logger).respond
+            SocketRequests(commands: LoopCommands(owners: realtime, limits: limits, reads: socketReads)).respond
         gateway = Gateway(
             configuration: settings, mesh: engine.system.mesh, sessions: realtime,
             authenticator: accounts.authenticator)
@@ -178,6 +183,7 @@ package struct NodeEdge: Sendable {
         var port = ClientPortConfiguration()
         port.tls = tls
         port.shedsRead = { [admission] in admission.sheds(path: $0) }
+        port.loopRequest = { [loopRoutes] in loopRoutes.exchange($0, from: $1, id: $2) }
         port.trustedProxies = trustedProxies
         port.limits.idle = TimeAmount(idle)
         return try HTTPServerBuilder.clientPort(gateway: gateway, configuration: port).buildServer(

@@ -10,18 +10,22 @@ struct RealtimeRateLimiter: RateLimiter {
     let realtime: Realtime
     let local = LocalRateLimiter()
 
-    func take(_ key: RateLimitKey, rule: RateLimitConfiguration.Rule) async -> RateLimitDecision {
-        guard case .user(let userID) = key.subject else { return await local.take(key, rule: rule) }
-        if let bucket = key.bucket?.channelBucket,
-            let decision = await realtime.takeBudget(bucket, of: userID, in: ChannelID(key.major))
-        {
-            return RateLimitDecision(decision)
+    func take(
+        _ key: RateLimitKey, rule: RateLimitConfiguration.Rule,
+        then completion: @escaping @Sendable (RateLimitDecision) -> Void
+    ) {
+        guard case .user(let userID) = key.subject else { return local.take(key, rule: rule, then: completion) }
+        if let bucket = key.bucket?.channelBucket {
+            realtime.takeBudget(bucket, of: userID, in: ChannelID(key.major)) { decision in
+                guard let decision else { return local.take(key, rule: rule, then: completion) }
+                completion(RateLimitDecision(decision))
+            }
+        } else if let bucket = UserBucket(key.bucket) {
+            let window = RateWindow.Rule(tokens: rule.tokens, seconds: rule.seconds)
+            realtime.takeBudget(bucket, of: userID, in: key.major, rule: window) { completion(RateLimitDecision($0)) }
+        } else {
+            local.take(key, rule: rule, then: completion)
         }
-        guard let bucket = UserBucket(key.bucket) else { return await local.take(key, rule: rule) }
-        return RateLimitDecision(
-            await realtime.takeBudget(
-                bucket, of: userID, in: key.major,
-                rule: RateWindow.Rule(tokens: rule.tokens, seconds: rule.seconds)))
     }
 }
 

@@ -62,6 +62,7 @@ struct NodeEngine: Sendable {
             mediaBase: MediaBase(address.origin, signer: signer), gatewayURL: address.gatewayURL,
             rules: { [shared = store.settings] in shared.current(\.chat) })
         settings.media = media
+        settings.gzip = { Gzip.compress(ByteBuffer(bytes: $0)).map { Array(buffer: $0) } }
         if configuration.previews.isEnabled { settings.previews = PreviewQueue() }
         let realtime = try Realtime(
             on: Realtime.Foundations(

@@ -65,9 +65,10 @@ package final class CachedMessage: Sendable {
         }
     }
 
+    func hasReaction(of reader: UserID) -> Bool { reactions.contains { $0.users.contains(reader) } }
+
     func write(to writer: inout JSONWriter, for reader: UserID) {
-        writer.raw(
-            reactions.contains { $0.users.contains(reader) } ? Self.encode(body, reactions, for: reader) : common)
+        writer.raw(hasReaction(of: reader) ? Self.encode(body, reactions, for: reader) : common)
     }
 
     private static func encode(_ body: [UInt8], _ reactions: [Reaction], for reader: UserID?) -> [UInt8] {
@@ -85,4 +86,34 @@ package final class CachedMessage: Sendable {
         writer.endObject()
         return writer.bytes
     }
+}
+
+extension [CachedMessage] {
+    /// The messages as a JSON array. - Parameter personal: the bodies of those that were rendered for this reader.
+    func encoded(for reader: UserID, personal: [[UInt8]] = []) -> [UInt8] {
+        var rendered = personal[...]
+        var json = JSONWriter(capacity: reduce(2) { $0 + $1.body.count + 16 + 200 * $1.reactions.count })
+        json.list(of: self) { message, json in
+            if !message.personal.isEmpty, let body = rendered.popFirst() {
+                json.raw(body)
+            } else {
+                message.write(to: &json, for: reader)
+            }
+        }
+        return json.bytes
+    }
+}
+
+/// The newest page in gzip, as everybody sees it who has no reaction on it.
+final class CachedPage: Sendable {
+    let limit: Int
+    let body: [UInt8]
+    let reactors: Set<UserID>
+
+    init(_ page: [CachedMessage], limit: Int, compressed: [UInt8]) {
+        (self.limit, body) = (limit, compressed)
+        reactors = Set(page.lazy.flatMap(\.reactions).flatMap(\.users))
+    }
+
+    var bytes: Int { body.capacity + 16 * reactors.count + 256 }
 }

@@ -40,25 +40,33 @@ extension ChannelActor {
     }
 
     /// The newest page as a JSON array, and a seq up to which it reflects every event. Nil if it is too large for one reply.
-    func cachedPage(limit: Int, for reader: UserID) async throws -> (body: [UInt8], head: SequenceNumber)? {
+    func cachedPage(
+        limit: Int, for reader: UserID, takesGzip: Bool = false
+    ) async throws -> (reply: CommandReply, head: SequenceNumber)? {
         let found = try await cached(
             .newest, want: { $0.longestWanted = max($0.longestWanted, limit) },
             read: { cache in
                 cache.newest(limit).map { ($0, cache.head) }
             })
         guard let (page, head) = found else { return nil }
+        if let reply = sharedPage(limit: limit, for: reader, takesGzip: takesGzip) { return (reply, state.cache.head) }
         let own = page.flatMap(\.personal)
         let bodies = own.isEmpty ? nil : try await services.renderer.render(own, for: reader, reacted: own.map(\.id))
-        var rendered = (bodies ?? [])[...]
-        var json = JSONWriter(capacity: page.reduce(2) { $0 + $1.body.count + 16 + 200 * $1.reactions.count })
-        json.list(of: page) { message, json in
-            if !message.personal.isEmpty, let body = rendered.popFirst() {
-                json.raw(body)
-            } else {
-                message.write(to: &json, for: reader)
-            }
+        return (CommandReply(status: 200, body: page.encoded(for: reader, personal: bodies ?? [])), head)
+    }
+
+    /// The newest page, if the cache has all that this reader needs. It is compressed once for all who see the same.
+    func sharedPage(limit: Int, for reader: UserID, takesGzip: Bool) -> CommandReply? {
+        if takesGzip, let kept = state.cache.compressed(limit), !kept.reactors.contains(reader) {
+            return CommandReply(status: CompressedPage.status, body: kept.body)
         }
-        return (json.bytes, head)
+        guard let page = state.cache.newest(limit), page.allSatisfy(\.personal.isEmpty) else { return nil }
+        let json = page.encoded(for: reader)
+        guard takesGzip, !page.contains(where: { $0.hasReaction(of: reader) }), let body = services.settings.gzip(json)
+        else { return CommandReply(status: 200, body: json) }
+        state.cache.keep(CachedPage(page, limit: limit, compressed: body))
+        chargeCache()
+        return CommandReply(status: CompressedPage.status, body: body)
     }
 
     func forgetChangedNames() {
@@ -87,13 +95,15 @@ extension ChannelActor {
         return value
     }
 
+    private func chargeCache() {
+        let clear: () -> Void = { [weak writer = self.writer] in writer?.state.cache.clear() }
+        for clear in loop.readCaches.charge(clear, of: channelID, bytes: state.cache.bytes, at: loop.now) { clear() }
+    }
+
     private func fill(_ part: SharedReads.Part) async throws -> ReadCache {
         defer {
             reads.fills[part] = nil
-            let clear: () -> Void = { [weak writer = self.writer] in writer?.state.cache.clear() }
-            for clear in loop.readCaches.charge(clear, of: channelID, bytes: state.cache.bytes, at: loop.now) {
-                clear()
-            }
+            chargeCache()
         }
         var copy = state.cache.beginFill()
         var fill = ReadCache.Fill(for: copy)

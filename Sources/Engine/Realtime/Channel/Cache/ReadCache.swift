@@ -12,6 +12,8 @@ package struct ReadCache: Sendable {
     /// The bytes of live events that it takes between two fills.
     static let liveBytes = 16 << 10
     private static let changeLimit = 1_024
+    /// For how many lengths the newest page is kept compressed.
+    private static let pageLengths = 3
 
     /// A guild member as encoded now; nil for anybody else.
     package typealias Members = (UserID) -> [UInt8]?
@@ -30,7 +32,8 @@ package struct ReadCache: Sendable {
     /// The last final seq.
     package private(set) var head: SequenceNumber
     /// Grows whenever a read may get another answer.
-    package private(set) var version: UInt64 = 0
+    package private(set) var version: UInt64 = 0 { didSet { pages = [] } }
+    private var pages: [CachedPage] = []
     private var events: [SequenceNumber: CachedEvent] = [:]
     private var messages: [MessageID: CachedMessage] = [:]
     private var newest: (ids: [MessageID], limit: Int)?
@@ -44,6 +47,7 @@ package struct ReadCache: Sendable {
     /// The most memory that it takes before its next fill, roughly.
     var bytes: Int {
         events.values.reduce(liveRoom) { $0 + $1.bytes } + messages.values.reduce(0) { $0 + $1.bytes }
+            + pages.reduce(0) { $0 + $1.bytes }
     }
 
     // MARK: Reading
@@ -86,7 +90,12 @@ package struct ReadCache: Sendable {
         return page.count == min(limit, newest.ids.count) ? page : nil
     }
 
+    func compressed(_ limit: Int) -> CachedPage? { pages.first { $0.limit == limit } }
+
     // MARK: Filling
+
+    /// Keeps a page that was made from `newest`, until the version changes.
+    mutating func keep(_ page: CachedPage) { pages = [page] + pages.prefix(Self.pageLengths - 1) }
 
     /// Returns the copy for a fill that begins now.
     package mutating func beginFill() -> ReadCache {

@@ -73,6 +73,13 @@ public final class AccessTokens: Sendable {
         }
     }
 
+    /// The claims of a good token that `verify` has checked before.
+    func remembered(_ text: String) -> AccessClaims? {
+        guard text.utf8.count <= JSONWebToken.byteLimit else { return nil }
+        let digest = Digest.sha256(text.utf8)
+        return state.withLockedValue { $0.checked.find(digest) }.flatMap { $0.isInDate(at: now()) ? $0 : nil }
+    }
+
     private func check(_ text: String, _ digest: [UInt8], at moment: Timestamp) throws(JSONWebToken.Failure)
         -> AccessClaims
     {

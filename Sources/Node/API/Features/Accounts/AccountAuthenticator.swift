@@ -3,6 +3,7 @@ import FluxCore
 import FluxSecurity
 import FluxStore
 import HTTPTypes
+import NIOHTTP1
 
 /// Finds out who sends a request or opens a gateway session: a bot by its token, a person by an access token or a
 /// personal token.
@@ -21,10 +22,19 @@ public struct AccountAuthenticator: Authenticator {
             return credential
         }
         guard let cookie = SessionCookies.accessToken(in: fields) else { return nil }
-        guard let credential = try await person(cookie) else { throw APIError.unauthorized }
+        guard let credential = try await self.credential(Token(person: cookie)) else { throw APIError.unauthorized }
         let isWrite = head.method != .get && head.method != .head
         if isWrite, !origin.allowsWrite(head) { throw APIError.crossOrigin }
         return credential
+    }
+
+    public func remembered(_ head: HTTPRequestHead) -> Credential? {
+        guard ended.isCurrent else { return nil }
+        if let header = head.headers.joined("authorization") { return Token(header: header).flatMap(remembered) }
+        guard let cookie = SessionCookies.accessToken(in: head.headers["cookie"]),
+            head.method == .GET || origin.allowsWrite(head)
+        else { return nil }
+        return remembered(Token(person: cookie))
     }
 
     public func authenticateBearer(_ head: HTTPRequest) async throws -> Credential? {
@@ -46,49 +56,58 @@ public struct AccountAuthenticator: Authenticator {
     ///
     /// The cookie of an upgrade request comes here as its value, after the gateway has looked at the origin.
     public func identity(forToken token: String) async throws -> GatewayIdentity? {
-        let credential: Credential?
-        if let prefixed = Self.split(token) {
-            credential = try await self.credential(prefixed.scheme, prefixed.token)
-        } else if let bot = BotToken(parsing: token) {
-            credential = try await self.bot(bot)
-        } else {
-            credential = try await person(token)
-        }
-        guard let credential else { return nil }
+        let bare = Self.split(token) == nil ? BotToken(parsing: token).map(Token.bot) : nil
+        guard let token = bare ?? Token(header: token), let credential = try await credential(token) else { return nil }
         var identity = GatewayIdentity(userID: credential.userID, isBot: credential.isBot, loginID: credential.loginID)
         identity.tokenLimits = credential.tokenLimits
         return identity
     }
 
+    /// A token as it was sent, before any check.
+    private enum Token {
+        case bot(BotToken)
+        case personal(PersonalToken)
+        case access(String)
+
+        init(person text: String) { self = PersonalToken(text).map(Token.personal) ?? .access(text) }
+
+        init?(header: String) {
+            let (scheme, text) = AccountAuthenticator.split(header) ?? ("bearer", header)
+            if scheme == "bearer" {
+                self.init(person: text)
+            } else if scheme == "bot", let bot = BotToken(parsing: text) {
+                self = .bot(bot)
+            } else {
+                return nil
+            }
+        }
+    }
+
     private func credential(ofHeader header: String) async throws -> Credential? {
-        guard let (scheme, token) = Self.split(header) else { return try await person(header) }
-        return try await credential(scheme, token)
+        guard let token = Token(header: header) else { return nil }
+        return try await credential(token)
     }
 
-    private func credential(_ scheme: String, _ token: String) async throws -> Credential? {
-        switch scheme {
-        case "bot":
-            guard let parsed = BotToken(parsing: token) else { return nil }
-            return try await bot(parsed)
-        case "bearer": return try await person(token)
-        default: return nil
+    private func credential(_ token: Token) async throws -> Credential? {
+        try await ended.waitUntilCurrent()
+        return switch token {
+        case .bot(let bot): try await bots.isValid(bot) ? Credential(userID: bot.botID, isBot: true) : nil
+        case .personal(let personal): unlessEnded(try await personalTokens.credential(of: personal))
+        case .access(let text): unlessEnded(try await tokens.verify(text).map(Credential.init))
         }
     }
 
-    private func bot(_ token: BotToken) async throws -> Credential? {
-        try await ended.waitUntilCurrent()
-        return try await bots.isValid(token) ? Credential(userID: token.botID, isBot: true) : nil
+    private func remembered(_ token: Token) -> Credential? {
+        switch token {
+        case .bot(let bot): bots.remembers(bot) ? Credential(userID: bot.botID, isBot: true) : nil
+        case .personal(let personal): unlessEnded(personalTokens.remembered(personal))
+        case .access(let text): unlessEnded(tokens.remembered(text).map(Credential.init))
+        }
     }
 
-    private func person(_ token: String) async throws -> Credential? {
-        try await ended.waitUntilCurrent()
-        if let personal = PersonalToken(token) {
-            guard let credential = try await personalTokens.credential(of: personal), let loginID = credential.loginID
-            else { return nil }
-            return ended.contains(loginID) ? nil : credential
-        }
-        guard let claims = try await tokens.verify(token), !ended.contains(claims.loginID) else { return nil }
-        return Credential(userID: claims.userID, isBot: false, loginID: claims.loginID)
+    private func unlessEnded(_ credential: Credential?) -> Credential? {
+        guard let loginID = credential?.loginID, !ended.contains(loginID) else { return nil }
+        return credential
     }
 
     /// Nil for a person's own token, which may have the same scheme.
@@ -105,4 +124,8 @@ public struct AccountAuthenticator: Authenticator {
         let token = text[space...].drop { $0 == " " }
         return (text[..<space].lowercased(), String(token))
     }
+}
+
+extension Credential {
+    fileprivate init(_ claims: AccessClaims) { self.init(userID: claims.userID, isBot: false, loginID: claims.loginID) }
 }

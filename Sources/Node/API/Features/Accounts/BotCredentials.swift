@@ -38,6 +38,15 @@ public final class BotCredentials: Sendable {
         return ConstantTime.equal(hash, token.hash)
     }
 
+    /// Whether the token is valid by an answer of the store that is still in use.
+    func remembers(_ token: BotToken) -> Bool {
+        guard let entry = state.withLockedValue({ $0.entries.find(token.botID) }), let hash = entry.hash else {
+            return false
+        }
+        return now().isWithin(seconds: Self.lifetimeSeconds, after: entry.readAt)
+            && ConstantTime.equal(hash, token.hash)
+    }
+
     /// Forgets what is known of a bot, because its token has just changed.
     public func forget(_ botID: UserID) {
         state.withLockedValue { state in

@@ -75,10 +75,13 @@ public final class EndedLogins: Sendable {
         state.withLockedValue { $0.onEnd = handler }
     }
 
+    /// Whether the list can be trusted now.
+    var isCurrent: Bool { .now - state.withLockedValue { $0.readAt } <= Self.lease || !hasPeers }
+
     /// Returns when the list is recent. Throws 503 if another node would serve the request better, or after 30 s.
     func waitUntilCurrent() async throws {
         let begun = ContinuousClock.now
-        while .now - state.withLockedValue({ $0.readAt }) > Self.lease, let circumstances, circumstances.hasPeers {
+        while !isCurrent, let circumstances {
             catchUp()
             try await Task.sleep(for: .milliseconds(100))
             if state.withLockedValue({ $0.readAt }) >= begun { return }

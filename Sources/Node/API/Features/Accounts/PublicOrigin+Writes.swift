@@ -1,12 +1,23 @@
 import FluxSecurity
 import HTTPTypes
+import NIOHTTP1
 
 extension PublicOrigin {
     /// Whether a write may be authenticated by cookie: its `Origin` is ours, or it has none and the browser does not call it
     /// cross-site.
     func allowsWrite(_ head: HTTPRequest) -> Bool {
-        if let origin = head.headerFields[.origin] { return isOurs(origin, host: head.authority) }
-        return head.headerFields[.secFetchSite]?.lowercased() != "cross-site"
+        allowsWrite(origin: head.headerFields[.origin], host: head.authority, site: head.headerFields[.secFetchSite])
+    }
+
+    func allowsWrite(_ head: HTTPRequestHead) -> Bool {
+        allowsWrite(
+            origin: head.headers.joined("origin"), host: head.headers.first(name: "host"),
+            site: head.headers.joined("sec-fetch-site"))
+    }
+
+    private func allowsWrite(origin: String?, host: String?, site: String?) -> Bool {
+        if let origin { return isOurs(origin, host: host) }
+        return site?.lowercased() != "cross-site"
     }
 }
 

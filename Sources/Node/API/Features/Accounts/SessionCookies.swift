@@ -28,6 +28,9 @@ public struct SessionCookies: Sendable {
     /// The access token that a request carries; nil without the cookie, or with an empty one.
     static func accessToken(in fields: HTTPFields) -> String? { value(of: accessName, in: fields) }
 
+    /// The same among the values of `Cookie`.
+    static func accessToken(in cookies: [String]) -> String? { value(of: accessName, in: cookies) }
+
     /// The refresh token that a request carries.
     static func refreshToken(in fields: HTTPFields) -> String? { value(of: refreshName, in: fields) }
 
@@ -65,12 +68,16 @@ public struct SessionCookies: Sendable {
 
     /// The first cookie of that name (RFC 6265, 5.4), of all `Cookie` fields.
     private static func value(of name: String, in fields: HTTPFields) -> String? {
-        for field in fields[values: .cookie] {
-            for pair in field.split(separator: ";") {
-                let pair = pair.drop { $0 == " " || $0 == "\t" }
-                guard pair.hasPrefix(name), pair.dropFirst(name.count).first == "=" else { continue }
-                let value = pair.dropFirst(name.count + 1)
-                return value.isEmpty ? nil : String(value)
+        value(of: name, in: fields[values: .cookie])
+    }
+
+    private static func value(of name: String, in cookies: [String]) -> String? {
+        for field in cookies {
+            for pair in field.utf8.split(separator: UInt8(ascii: ";")) {
+                let pair = pair.drop { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\t") }
+                let rest = pair.dropFirst(name.utf8.count)
+                guard pair.starts(with: name.utf8), rest.first == UInt8(ascii: "=") else { continue }
+                return rest.count == 1 ? nil : String(rest.dropFirst())
             }
         }
         return nil

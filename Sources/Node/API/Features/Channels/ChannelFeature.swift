@@ -74,8 +74,8 @@ public struct ChannelFeature: Feature {
             return try await services.performInGuild(
                 of: channel, request, .deleteOverwrite(channel, target: request.id("overwrite")))
         }
-        Route(.post, "/channels/{channel}/typing", "Show typing", access: .user, limit: .typing) { request in
-            try await services.perform(.typing, on: request.id("channel"), request)
+        Route(.post, "/channels/{channel}/typing", "Show typing", access: .user, limit: .typing, calling: services) {
+            try .channel(.typing, on: $0.id("channel"))
         }
         ChannelEventRoutes(services: services).routes
         DirectMessageRoutes(services: services).routes

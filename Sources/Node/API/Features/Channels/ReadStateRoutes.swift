@@ -9,11 +9,8 @@ struct ReadStateRoutes {
         Route(
             .post, "/channels/{channel}/messages/{message}/ack", "Mark a channel as read", access: .person,
             limit: .acknowledge, body: ["manual?": .bool, "mention_count?": .range(0, 1_000_000)],
-            response: ["token": .null]
-        ) { request in
-            try await services.perform(
-                .acknowledge(request.id("channel"), request.id("message")), request, body: request.json())
-        }
+            response: ["token": .null], calling: services
+        ) { try .user(.acknowledge($0.id("channel"), $0.id("message"))) }
         Route(
             .post, "/read-states/ack-bulk", "Mark channels as read", access: .person, limit: .acknowledge,
             body: ["read_states": .list(["channel_id": .id, "message_id": .id], 1, 100)]

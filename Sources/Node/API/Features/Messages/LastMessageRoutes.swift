@@ -18,7 +18,7 @@ struct LastMessageRoutes {
         let messages = try await boundedMap(channels, concurrency: 16) {
             try await lastMessage(in: $0, budget: budget, request)
         }.compactMap(\.self)
-        guard !budget.isSpent else { return services.stream(messages, request) }
+        guard !budget.isSpent else { return services.stream(messages, for: Caller(request.credential)) }
         return APIResponse.writing { $0.list(of: messages.compactMap(\.body)) { $1.raw($0) } }
     }
 

@@ -11,28 +11,29 @@ public struct MessageFeature: Feature {
     public var routes: [Route] {
         Route(
             .get, "/channels/{channel}/messages", "List messages", access: .user,
-            query: ["before?": .id, "after?": .id, "around?": .id, "limit?": .range(1, 100)], response: .list(.message)
+            query: ["before?": .id, "after?": .id, "around?": .id, "limit?": .range(1, 100)], response: .list(.message),
+            calling: services
         ) { request in
             let limit = try request.query.integer("limit", in: 1...100) ?? 50
-            return try await services.list(
-                .history(page(of: request), limit: limit), on: request.id("channel"), request)
+            return try .history(page(of: request), limit: limit, in: request.id("channel"))
         }
         Route(.get, "/channels/{channel}/messages/{message}", "Get a message", access: .user, response: .message) {
             try await services.perform(.message($0.id("message")), on: $0.id("channel"), $0)
         }
         Route(
             .post, "/channels/{channel}/messages", "Send a message", access: .user, limit: .messageCreate,
-            body: .all(.newMessage, ["message_reference?": .messageReference]), takesFiles: true, response: .message
-        ) { request in
-            try await write(request) { .send(attachments: $0) }
-        }
+            body: .all(.newMessage, ["message_reference?": .messageReference]), takesFiles: true, response: .message,
+            calling: services
+        ) { try .send(in: $0.id("channel")) }
         Route(
             .patch, "/channels/{channel}/messages/{message}", "Edit a message", access: .user, limit: .messageChange,
             body: .messageEdit, takesFiles: true, response: .message
         ) { request in
             let message = try request.id("message")
             try await services.requireAuthorOrModeratingToken(request)
-            return try await write(request) { .edit(message, attachments: $0) }
+            return try await services.writeMessage(in: request.id("channel"), request) {
+                .edit(message, attachments: $0)
+            }
         }
         Route(
             .delete, "/channels/{channel}/messages/{message}", "Delete a message", access: .user, limit: .messageChange
@@ -51,7 +52,7 @@ public struct MessageFeature: Feature {
         ReactionRoutes(services: services).routes
     }
 
-    private func page(of request: APIRequest) throws(APIError) -> ChannelOperation.Page {
+    private func page(of request: any RouteParameters) throws(APIError) -> ChannelOperation.Page {
         let before = try request.query.snowflake("before")
         let after = try request.query.snowflake("after")
         let around = try request.query.snowflake("around")
@@ -62,21 +63,6 @@ public struct MessageFeature: Feature {
         case (nil, nil, let around?): return .around(around)
         default:
             throw .form(["before"], code: "BASE_TYPE_CHOICES", message: "Give at most one of before, after and around.")
-        }
-    }
-
-    /// Creates or edits a message. Who cannot even see the channel is refused before a file is read.
-    private func write(
-        _ request: APIRequest, _ operation: @Sendable ([Attachment]) -> ChannelOperation
-    ) async throws -> APIResponse {
-        let channel = try request.id("channel")
-        func visibleChannel(_: JSON) async throws -> ChannelID {
-            _ = try await services.channelReply(.get, on: channel, request, body: ChannelCommand.precheck)
-            return channel
-        }
-        if request.contentType == "multipart/form-data" { _ = try await visibleChannel(.null) }
-        return try await services.withMessageBody(of: request, channel: visibleChannel) { body, files in
-            try await services.perform(operation(files), on: channel, request, body: body)
         }
     }
 }

@@ -43,7 +43,9 @@ struct MentionRoutes {
                 try await checkGuild(of: channel, for: caller, in: &filter)
             }
         }
-        guard !budget.isSpent else { return services.stream(Array(messages.prefix(limit)), request) }
+        guard !budget.isSpent else {
+            return services.stream(Array(messages.prefix(limit)), for: Caller(request.credential))
+        }
         return APIResponse.writing { $0.list(of: messages.prefix(limit).compactMap(\.body)) { $1.raw($0) } }
     }
 

@@ -64,7 +64,7 @@ struct SavedMessageRoutes {
         }
         return services.stream(
             Array(messages.prefix(limit)), opening: #"{"results":["#,
-            closing: #"],"has_more":\#(messages.count > limit)}"#, request)
+            closing: #"],"has_more":\#(messages.count > limit)}"#, for: Caller(request.credential))
     }
 
     private func save(_ request: APIRequest) async throws -> APIResponse {

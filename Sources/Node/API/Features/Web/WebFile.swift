@@ -80,8 +80,10 @@ extension HTTPFields {
     var acceptsHTML: Bool { self[values: .accept].contains { $0.lowercased().contains("text/html") } }
 
     /// Whether the client takes a content coding (RFC 9110 12.5.3); only what it names counts.
-    func accepts(coding: String) -> Bool {
-        for item in self[values: .acceptEncoding].flatMap({ $0.lowercased().split(separator: ",") }) {
+    func accepts(coding: String) -> Bool { Self.accepts(coding: coding, in: self[values: .acceptEncoding]) }
+
+    static func accepts(coding: String, in values: [String]) -> Bool {
+        for item in values.flatMap({ $0.lowercased().split(separator: ",") }) {
             let parts = item.filter { $0 != " " && $0 != "\t" }.split(separator: ";")
             guard let name = parts.first, name == coding else { continue }
             return !parts.dropFirst().contains { $0.hasPrefix("q=") && Double($0.dropFirst(2)) == 0 }

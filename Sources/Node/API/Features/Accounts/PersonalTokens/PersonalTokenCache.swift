@@ -30,13 +30,21 @@ final class PersonalTokenCache: Sendable {
 
     func hasExpired(_ credential: Credential) -> Bool { credential.tokenLimits.hasExpired(at: now()) }
 
+    /// The same from memory alone.
+    func remembered(_ token: PersonalToken) -> Credential? {
+        entry(of: token.hash, at: now())?.credential.flatMap { hasExpired($0) ? nil : $0 }
+    }
+
+    private func entry(of hash: [UInt8], at moment: Timestamp) -> Entry? {
+        guard let entry = entries.withLockedValue({ $0.find(hash) }),
+            moment.isWithin(seconds: entry.credential == nil ? 2 : Self.lifetimeSeconds, after: entry.readAt)
+        else { return nil }
+        return entry
+    }
+
     private func lookUp(_ token: PersonalToken) async throws -> Credential? {
         let (hash, moment) = (token.hash, now())
-        if let entry = entries.withLockedValue({ $0.find(hash) }),
-            moment.isWithin(seconds: entry.credential == nil ? 2 : Self.lifetimeSeconds, after: entry.readAt)
-        {
-            return entry.credential
-        }
+        if let entry = entry(of: hash, at: moment) { return entry.credential }
         let credential = try await logins.useToken(hash: hash, at: moment).map { login in
             var credential = Credential(userID: login.userID, isBot: false, loginID: login.id, isPersonalToken: true)
             credential.tokenLimits = login.limits

@@ -1,0 +1,60 @@
+import Distributed
+import FluxCluster
+import FluxCommands
+import FluxCore
+
+/// The entrance for commands that come as an `ActorCall`. The frequent ones get a task only if they have to wait for a query.
+extension ChannelActor {
+    func receive(_ command: ChannelCommand, _ respond: Responder<CommandReply>) {
+        if case .send(let attachments) = command.operation { return receive(send: command, attachments, respond) }
+        // A refusal is left to `perform`, which comes to the same one.
+        if !isOver, services.isAlone, let reply = try? replyAtHand(to: command) { return respond(reply) }
+        answer(respond) { try await $0.perform(command) }
+    }
+
+    private func replyAtHand(to command: ChannelCommand) throws -> CommandReply? {
+        switch command.operation {
+        case .history(.newest, let limit): try newestPageAtHand(limit: limit, command)
+        case .typing where !isDirect: try showTyping(command)
+        default: nil
+        }
+    }
+
+    private func receive(send command: ChannelCommand, _ files: [Attachment], _ respond: Responder<CommandReply>) {
+        let (lease, reader, mesh, home) = (lease, command.caller.userID, services.mesh, loop.index)
+        enqueue(
+            PendingSend(command, attachments: files) { result in
+                switch result {
+                case .failure(let error): lease.fail(respond, with: error)
+                // The writer may be in the middle of a change.
+                case .success(let message):
+                    mesh.post(to: home) { self.assumeIsolated { $0.answer(respond, with: message, for: reader) } }
+                }
+            })
+    }
+
+    private func answer(_ respond: Responder<CommandReply>, with message: Message, for reader: UserID) {
+        if let body = renderedAtHand(message) { return respond(CommandReply(status: 200, body: body)) }
+        answer(respond) { CommandReply(status: 200, body: try await $0.render(message, for: reader)) }
+    }
+
+    /// A message that looks the same to everybody, if all its people are in memory.
+    private func renderedAtHand(_ message: Message) -> [UInt8]? {
+        guard message.reference == nil, message.poll == nil, reacted([message]).isEmpty else { return nil }
+        var people: [UserID: User] = [:]
+        for id in [message].accounts {
+            guard let user = services.users.cached(id) else { return nil }
+            people[id] = user
+        }
+        return message.encoded(with: people, mediaBase: services.settings.mediaBase)
+    }
+
+    private func answer(
+        _ respond: Responder<CommandReply>,
+        _ work: @escaping @Sendable (isolated ChannelActor) async throws -> CommandReply
+    ) {
+        Task(executorPreference: loop.executor) {
+            do { respond(try await work(self)) } catch { respond.fail(error) }
+        }
+    }
+}
