@@ -7,14 +7,14 @@ public struct GIFFeature: Feature {
     public let tag = "GIFs"
     private let services: Services
     private let uploads: UploadedGIFs
-    private let search: MessageSearch
+    private let search: SearchChannels
     private let provider: KlipyClient?
 
     /// - Parameter provider: nil if the operator has given no key.
     public init(services: Services, database: Database, provider: KlipyClient?) {
         self.services = services
         uploads = UploadedGIFs(database)
-        search = MessageSearch(database)
+        search = SearchChannels(database)
         self.provider = provider
     }
 

@@ -31,7 +31,7 @@ struct PushReader: Sendable {
         if !isRestricted, !message.json.elements("message_snapshots").isEmpty,
             let source = message.json["message_reference"]?["channel_id"]?.snowflakeValue
         {
-            isRestricted = try await !MessageSearch(database).ageRestricted(among: [source]).isEmpty
+            isRestricted = try await !SearchChannels(database).ageRestricted(among: [source]).isEmpty
         }
         let summary = isRestricted ? PushSummary.phrase(.ageRestricted) : PushSummary(message.json)
         let guild = channel.json["guild_id"]?.snowflakeValue

@@ -136,7 +136,7 @@ public struct ReminderFeature: Feature {
     private func pushText(of reminder: Reminder, _ shown: JSONObject, for user: UserID) async throws -> PushText {
         var summary = PushSummary(text: shown["text"]?.stringValue ?? "")
         if reminder.kind == .message,
-            try await !MessageSearch(database).ageRestricted(among: [reminder.scopeID]).isEmpty
+            try await !SearchChannels(database).ageRestricted(among: [reminder.scopeID]).isEmpty
         {
             summary = .phrase(.ageRestricted)
         }
