@@ -57,7 +57,7 @@ struct GuildTests {
             #expect(loaded.members[1].member == Fixture.member(2, guildID: guildID, roles: [Fixture.id(601)]))
             #expect(loaded.members[1].user.username == "person2")
             #expect(loaded.inviteCount == 1 && loaded.banCount == 1)
-            #expect(try await GuildLoading(database).preview(guildID)?.memberCount == 3)
+            #expect(try await GuildLoading(database).find(guildID) == loaded.guild)
         }
     }
 

@@ -36,10 +36,9 @@ public struct GuildLoading: Sendable {
         return loaded
     }
 
-    /// Returns the preview that an invite shows, if the guild exists: the guild's row and the number of its members.
-    public func preview(_ id: GuildID) async throws(StoreError) -> (guild: Guild, memberCount: Int)? {
-        guard let row = try await database.run(Statement(Self.preview, [.id(id)])).first else { return nil }
-        return (try Guild.columns.read(row), try row.integer("members"))
+    /// The guild's own row, if it exists.
+    package func find(_ id: GuildID) async throws(StoreError) -> Guild? {
+        try await database.run(Statement(Self.row, [.id(id)])).first.map(Guild.columns.read)
     }
 
     /// The guild's roles and one channel's overwrites.
@@ -65,12 +64,8 @@ public struct GuildLoading: Sendable {
         WHERE m.guild_id = $1 LIMIT \(Guild.maximumMembers)
         """, [.int8])
 
-    private static let preview = PreparedQuery(
-        "guildLoading.preview",
-        """
-        SELECT \(Guild.columns), (SELECT count(*) FROM members WHERE guild_id = $1) AS members
-        FROM guilds g WHERE g.id = $1 AND g.deleted_at IS NULL
-        """, [.int8])
+    private static let row = PreparedQuery(
+        "guildLoading.row", "SELECT \(Guild.columns) FROM guilds g WHERE g.id = $1 AND g.deleted_at IS NULL", [.int8])
 
     /// Returns the rows of these guilds, at most `limit` for each part.
     private func rows(of ids: [GuildID], limit: Int) async throws(StoreError) -> [GuildID: RowsByPart] {

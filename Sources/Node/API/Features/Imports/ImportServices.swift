@@ -45,7 +45,7 @@ package struct ImportServices: Sendable {
     }
 
     func requireOwner(of guild: GuildID, _ request: APIRequest) async throws {
-        guard try await GuildLoading(database).preview(guild)?.guild.ownerID == request.caller.userID else {
+        guard try await GuildLoading(database).find(guild)?.ownerID == request.caller.userID else {
             throw APIError(
                 status: 403, code: 50013, message: "This guild is here already, and only its owner can add to it.")
         }

@@ -16,7 +16,7 @@ struct MoveRoutes: Sendable {
             var found = JSON.null
             if let guild = preview.guild {
                 let counts = JSONObject(preview.counts.map { .init(key: $0, value: JSON($1)) })
-                let exists = try await GuildLoading(imports.database).preview(guild.id) != nil
+                let exists = try await GuildLoading(imports.database).find(guild.id) != nil
                 found = [
                     "id": JSON(guild.id), "name": .string(guild.name), "exists": .bool(exists),
                     "counts": .object(counts),
@@ -69,7 +69,7 @@ struct MoveRoutes: Sendable {
                 ["guild_id"], code: "GUILD_INVALID", message: "The bot is not in this guild. Invite it first.")
         }
         var earlier: [JSON] = []
-        if try await GuildLoading(imports.database).preview(guild.id) != nil {
+        if try await GuildLoading(imports.database).find(guild.id) != nil {
             try await imports.requireOwner(of: guild.id, request)
             try await renewBridge(of: guild.id, token: token)
             earlier = try await moves.find(guild.id)?.progress.elements("problems") ?? []
@@ -87,7 +87,7 @@ struct MoveRoutes: Sendable {
     private func check(_ request: APIRequest) async throws -> APIResponse {
         try await imports.requireServerAdministrator(request)
         let (id, user) = (try request.id("guild"), try request.caller.userID)
-        guard let guild = try await GuildLoading(imports.database).preview(id)?.guild, guild.ownerID == user else {
+        guard let guild = try await GuildLoading(imports.database).find(id), guild.ownerID == user else {
             throw APIError.unknownGuild
         }
         let isStarted = try await moves.startCheck(of: id, named: guild.name, by: user)

@@ -98,7 +98,7 @@ struct ProofRoutes: Sendable {
     }
 
     private func face(of id: GuildID) async throws -> JSON {
-        guard let guild = try await GuildLoading(imports.database).preview(id)?.guild else {
+        guard let guild = try await GuildLoading(imports.database).find(id) else {
             throw APIError.unknownGuild
         }
         return ["id": JSON(id), "name": .string(guild.name), "icon": guild.icon.map(JSON.string) ?? .null]
