@@ -65,16 +65,59 @@ extension ChannelActor {
         }
         services.measurements.historyRead(.miss)
         let stored = try await storedPage(Messages.Page(page), limit: limit, bytes: command.replyBytes, for: reader)
-        let body = try await services.renderer.render(stored)
+        return try reply(with: stored, body: await services.renderer.render(stored), to: command)
+    }
+
+    /// Does the same as `history` for an older page, without a task. False if it would have to wait for writes, or refuse.
+    func beginOlderPage(
+        _ page: ChannelOperation.Page, limit: Int, _ command: ChannelCommand, _ respond: Responder<CommandReply>
+    ) -> Bool {
+        guard !isOver, !writer.hasCorrections, !state.hasUnsettled, (try? requireHistory(of: command.caller)) != nil
+        else { return false }
+        services.measurements.historyRead(.miss)
+        let (mesh, home, trace) = (services.mesh, loop.index, RequestTrace.current)
+        services.messages.page(
+            Messages.Page(page), in: channelID, guildID: state.guildID, limit: limit, viewer: command.caller.userID,
+            bytes: command.replyBytes
+        ) { result in
+            mesh.post(to: home) {
+                RequestTrace.with(trace) {
+                    self.assumeIsolated { $0.finishOlderPage(try? result.get(), command, respond) }
+                }
+            }
+        }
+        return true
+    }
+
+    private func finishOlderPage(_ found: HistoryPage?, _ command: ChannelCommand, _ respond: Responder<CommandReply>) {
+        do {
+            let stored = try checkingLease(of: found)
+            if let body = services.renderer.renderFromCache(stored) {
+                return respond(try reply(with: stored, body: body, to: command))
+            }
+            answer(respond) { channel in
+                let body = try await channel.services.renderer.render(stored)
+                return try await channel.lease.run(isFenced: true) {
+                    try channel.reply(with: stored, body: body, to: command)
+                }
+            }
+        } catch { lease.fail(respond, with: error) }
+    }
+
+    private func reply(with stored: HistoryPage, body: [UInt8], to command: ChannelCommand) throws -> CommandReply {
         try checkMayStillRead(command.caller)
-        guard stored.fits else { return MessageOutline(stored.ids).reply }
-        return CommandReply(status: 200, body: body)
+        return stored.fits ? CommandReply(status: 200, body: body) : MessageOutline(stored.ids).reply
     }
 
     /// Reads a page and checks the lease, in one snapshot.
     func storedPage(_ page: Messages.Page, limit: Int, bytes: Int, for reader: UserID) async throws -> HistoryPage {
-        let stored = try? await services.messages.page(
-            page, in: channelID, guildID: state.guildID, limit: limit, viewer: reader, bytes: bytes)
+        try checkingLease(
+            of: try? await services.messages.page(
+                page, in: channelID, guildID: state.guildID, limit: limit, viewer: reader, bytes: bytes))
+    }
+
+    /// - Parameter stored: nil if the read has failed.
+    private func checkingLease(of stored: HistoryPage?) throws -> HistoryPage {
         guard let stored else { throw APIError.notCommitted }
         guard stored.leaseEpoch == state.epoch else { throw SlotLoss.notBegun }
         return stored

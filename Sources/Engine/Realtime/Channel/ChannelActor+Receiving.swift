@@ -3,10 +3,15 @@ import FluxCluster
 import FluxCommands
 import FluxCore
 
-/// The entrance for commands that come as an `ActorCall`. The frequent ones get a task only if they have to wait for a query.
+/// The entrance for commands that come as an `ActorCall`. The frequent ones get a task only if they have to wait for something unusual.
 extension ChannelActor {
     func receive(_ command: ChannelCommand, _ respond: Responder<CommandReply>) {
         if case .send(let attachments) = command.operation { return receive(send: command, attachments, respond) }
+        if case .history(let page, let limit) = command.operation, page != .newest,
+            beginOlderPage(page, limit: limit, command, respond)
+        {
+            return
+        }
         // A refusal is left to `perform`, which comes to the same one.
         if !isOver, services.isAlone, let reply = try? replyAtHand(to: command) { return respond(reply) }
         answer(respond) { try await $0.perform(command) }
@@ -49,7 +54,7 @@ extension ChannelActor {
         return message.encoded(with: people, mediaBase: services.settings.mediaBase)
     }
 
-    private func answer(
+    func answer(
         _ respond: Responder<CommandReply>,
         _ work: @escaping @Sendable (isolated ChannelActor) async throws -> CommandReply
     ) {
