@@ -52,6 +52,23 @@ import Testing
         #expect(copy.bytes == 0)
     }
 
+    @Test func aCompressedPageCountsAndEndsWithItsVersion() {
+        let changes: [(inout ReadCache) -> Void] = [
+            { $0.settled(4, isDurable: true, head: 4) }, { $0.forget([Snowflake(1)]) },
+            { $0.forgetReactions(of: Snowflake(1)) }, { $0.clear() },
+        ]
+        for change in changes {
+            var cache = ReadCache(head: 3)
+            for limit in 1...100 {
+                cache.keep(CachedPage([], limit: limit, compressed: .init(repeating: 0, count: 9_000)))
+            }
+            #expect(
+                cache.compressed(100) != nil && cache.compressed(1) == nil && (27_000..<36_000).contains(cache.bytes))
+            change(&cache)
+            #expect(cache.compressed(100) == nil && cache.bytes == 0)
+        }
+    }
+
     @Test func theFinalTailHasNoOpenChange() {
         let stored = [message(1), message(2)]
         var state = ChannelState(

@@ -48,7 +48,7 @@ extension ChannelActor {
         guard message.reference == nil, message.poll == nil, reacted([message]).isEmpty else { return nil }
         var people: [UserID: User] = [:]
         for id in [message].accounts {
-            guard let user = services.users.cached(id) else { return nil }
+            guard let user = services.users.cached(id) ?? conversation.participant(id)?.user else { return nil }
             people[id] = user
         }
         return message.encoded(with: people, mediaBase: services.settings.mediaBase)

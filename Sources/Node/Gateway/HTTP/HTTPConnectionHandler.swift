@@ -97,7 +97,8 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
     // MARK: The channel's life
 
     func handlerAdded(context: ChannelHandlerContext) {
-        schedule(context)
+        // A stream begins with its head.
+        if !(context.channel is HTTP2Stream) { schedule(context) }
     }
 
     func handlerRemoved(context: ChannelHandlerContext) {

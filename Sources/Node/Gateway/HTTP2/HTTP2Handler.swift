@@ -29,6 +29,7 @@ final class HTTP2Handler: ChannelInboundHandler {
     private var isAdvancing = false
     private var isLeaving = false
     private var lastWrite: EventLoopFuture<Void>?
+    private var lastStreamEnd = NIODeadline.distantPast
     private var idleTimer: Scheduled<Void>?
 
     init?(port: ClientPort, logger: Logger) {
@@ -142,8 +143,8 @@ final class HTTP2Handler: ChannelInboundHandler {
             guard requests < Self.requestLimit else { return session.refuse(id) }
             let router = context.eventLoop.makePromise(of: ClientPort.RouterChannel?.self)
             let stream = add(id, with: port.makeGuard(router: router), context)
-            stream.pipeline.fireChannelRead(HTTPServerRequestPart.head(head))
-            stream.pipeline.fireChannelReadComplete()
+            stream.receive(head)
+            due.append(id)
             requests += 1
             router.futureResult.assumeIsolated().whenSuccess { [port, logger] channel in
                 guard let channel else {
@@ -162,17 +163,25 @@ final class HTTP2Handler: ChannelInboundHandler {
     {
         let stream = HTTP2Stream(id, of: self, on: context.channel, isTunnel: tunnels.contains(id))
         streams[id] = stream
-        idleTimer.take()?.cancel()
         // Adding fails only where a pipeline has been taken down, and this one is new.
         try? stream.pipeline.syncOperations.addHandler(handler)
         return stream
     }
 
     private func waitForStream() {
-        idleTimer.take()?.cancel()
-        let limits = port.configuration.limits
-        idleTimer = context?.eventLoop.assumeIsolated().scheduleTask(in: limits.idle) {
-            self.leave()
+        lastStreamEnd = .now()
+        if idleTimer == nil { checkIdleness() }
+    }
+
+    /// A timer is left running when a stream opens, because cancelling one searches all timers of the loop.
+    private func checkIdleness() {
+        idleTimer = nil
+        guard streams.isEmpty, let context else { return }
+        let deadline = lastStreamEnd + port.configuration.limits.idle
+        if deadline > .now() {
+            idleTimer = context.eventLoop.assumeIsolated().scheduleTask(deadline: deadline) { self.checkIdleness() }
+        } else {
+            leave()
             self.context?.close(promise: nil)
         }
     }

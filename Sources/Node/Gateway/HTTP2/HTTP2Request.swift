@@ -37,7 +37,11 @@ enum HTTP2Request: Equatable {
 extension HTTPResponseHead {
     /// The fields as HTTP/2 wants them: in lower case, and without those about the connection (RFC 9113, 8.2).
     var http2Fields: HTTP2Session.Fields {
-        headers.map { (name: $0.name.lowercased(), value: $0.value) }
-            .filter { !["connection", "keep-alive", "transfer-encoding", "upgrade"].contains($0.name) }
+        headers.compactMap { name, value in
+            switch name.lowercased() {
+            case "connection", "keep-alive", "transfer-encoding", "upgrade": nil
+            case let name: (name, value)
+            }
+        }
     }
 }

@@ -130,7 +130,12 @@ final class HTTP2Session {
     /// Sends a response's head. A body follows a final one.
     func respond(to stream: StreamID, status: UInt, fields: Fields = []) {
         let all = [(name: ":status", value: String(status))] + fields
-        var text = all.flatMap { Array($0.name.utf8) + $0.value.utf8 }
+        var text: [UInt8] = []
+        text.reserveCapacity(512)
+        for (name, value) in all {
+            text += name.utf8
+            text += value.utf8
+        }
         // The pairs point into `text`, and the library copies them before it returns.
         text.withUnsafeMutableBufferPointer { text in
             guard var next = text.baseAddress else { return }

@@ -24,6 +24,8 @@ final class HTTP2Stream: Channel, ChannelCore, @unchecked Sendable {
     /// At most the stream's window.
     private var unread: ByteBuffer?
     private var isEndUnread = false
+    /// The pipeline has a head, and has not heard yet that reading is complete.
+    private var hasNewHead = false
     private var wantsRead = true
     private var unfinishedWrites: [EventLoopPromise<Void>] = []
 
@@ -42,14 +44,20 @@ final class HTTP2Stream: Channel, ChannelCore, @unchecked Sendable {
 
     // MARK: From the connection
 
+    /// `deliver` has to follow. If the rest of the request is here by then, nobody sets a timer for it.
+    func receive(_ head: HTTPRequestHead) {
+        hasNewHead = true
+        pipeline.fireChannelRead(HTTPServerRequestPart.head(head))
+    }
+
     func receive(_ bytes: ByteBuffer) { unread.setOrWriteImmutableBuffer(bytes) }
 
     func receiveEnd() { isEndUnread = true }
 
     /// Passes on the input that waits, if the pipeline has asked for it.
     func deliver() {
-        guard wantsRead, unread != nil || isEndUnread, isActive else { return }
-        wantsRead = false
+        guard wantsRead, hasNewHead || unread != nil || isEndUnread, isActive else { return }
+        (wantsRead, hasNewHead) = (false, false)
         if let bytes = unread.take() {
             session.consumed(bytes.readableBytes, of: id)
             if isTunnel {
