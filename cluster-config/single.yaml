@@ -40,11 +40,12 @@ database:
   url:
   # A file that contains the URL, instead of url. Allowed: a path, or unset.
   url_file:
-  # Connections for reads and for changes that are not messages. Allowed: a whole number from 1 to 256.
-  connections: 4
-  # Write-behind lanes; each uses one more connection. Two are enough for most machines. Allowed: a whole number
-  # from 1 to 64.
-  lanes: 2
+  # Connections for reads and for changes that are not messages. Default: one for each loop, from 4 to 32, and
+  # fewer if Postgres has little room. Allowed: a whole number from 1 to 256, or unset.
+  connections:
+  # Write-behind lanes; each uses one more connection. Default: 1 for up to two loops, otherwise one for every
+  # eight loops, from 2 to 8. Allowed: a whole number from 1 to 64, or unset.
+  lanes:
   # Accepts a server with fsync or full_page_writes off. Only for storage that makes commits durable by itself,
   # such as Neon's. Elsewhere a power failure can then destroy the database. Allowed: on or off.
   allow_fsync_off: off
