@@ -2,7 +2,7 @@ import FluxCommands
 import FluxCore
 import NIOCore
 
-/// Answers the requests that a change of channels makes over the gateway (protocol 10.9), because HTTP costs more than their work.
+/// Answers the requests that a change of channels makes over the gateway (protocol 10.9).
 /// Each meets the rate limits of its route, and becomes the same command.
 ///
 /// Its reads have a queue of their own, which does not shrink when sends or openings are late. Most come from memory or share a query,

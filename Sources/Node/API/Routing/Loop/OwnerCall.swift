@@ -27,7 +27,8 @@ extension Route {
     /// Reads a request. It must have no effect, because it runs again if the request needs a task.
     typealias LoopHandler = @Sendable (any RouteParameters) throws -> OwnerCall
 
-    /// A route that `LoopRoutes` answers without a task. All its captured segments are ids, and its responses hold no secrets.
+    /// A route that `LoopRoutes` answers without a task. Its captured segments are ids, one of them `{channel}`, and its
+    /// responses hold no secrets.
     init(
         _ method: HTTPRequest.Method, _ path: String, _ summary: String, access: Access, limit: RateLimitBucket? = nil,
         query: Schema? = nil, body: Schema? = nil, takesFiles: Bool = false, response: Schema? = nil,
