@@ -93,6 +93,7 @@ static const unsigned char migrations[] = {
 #embed "../../Engine/Store/Migrations/0085_alerts.sql" suffix(, 0,)
 #embed "../../Engine/Store/Migrations/0086_occupied_future.sql" suffix(, 0,)
 #embed "../../Engine/Store/Migrations/0087_dm_heads.sql" suffix(, 0,)
+#embed "../../Engine/Store/Migrations/0088_search_words.sql" suffix(, 0,)
     0,
 };
 

@@ -111,5 +111,6 @@ public struct Migration: Sendable {
         Migration(85, "alerts", oldestReader: 11),
         Migration(86, "occupied_future", oldestReader: 11),
         Migration(87, "dm_heads", oldestReader: 11),
+        Migration(88, "search_words", oldestReader: 11),
     ]
 }

@@ -36,8 +36,24 @@ extension MessageSearch {
         public var suggestion: String?
         /// Whether the page includes hits that have only some of the words. Only in the order by relevance.
         public var isPartial = false
+        /// What the hits were found by.
+        var patterns: [SearchPattern] = []
 
         /// The UTF-16 offsets of the words that match, or of their parts that do, in ascending order.
-        public func highlights(in text: String) -> [Range<Int>] { [] }
+        public func highlights(in text: String) -> [Range<Int>] {
+            guard !patterns.isEmpty else { return [] }
+            let words = SearchWords.split(text)
+            let encoded = SearchWords.encodedWords(in: text)
+            var ranges = patterns.flatMap { $0.ranges(in: words) }
+            // A whole link is marked only if no word of it is.
+            for link in Set(encoded.map(\.range)) where !ranges.contains(where: link.overlaps) {
+                let hidden = encoded.filter { $0.range == link }
+                if patterns.contains(where: { !$0.ranges(in: hidden).isEmpty }) { ranges.append(link) }
+            }
+            return ranges.sorted { $0.lowerBound < $1.lowerBound }.reduce(into: []) { merged, range in
+                guard let last = merged.last, last.upperBound >= range.lowerBound else { return merged.append(range) }
+                merged[merged.count - 1] = last.lowerBound..<max(last.upperBound, range.upperBound)
+            }
+        }
     }
 }

@@ -1,28 +1,47 @@
 import FluxCore
 
-/// Decides which channels a search reads.
+/// Decides which entries a search reads.
 extension MessageSearch {
-    /// Up to this many threads are named like channels.
-    private static let namedThreadLimit = 100
-
-    /// The same channels, without parents if their threads are few.
-    func simplify(_ scope: ReadableChannels) async throws(StoreError) -> ReadableChannels {
-        guard !scope.parents.isEmpty else { return scope }
-        let threads = try await run(Self.threads, scope.parameters).first?.ids(0) ?? []
-        return threads.count > Self.namedThreadLimit ? scope : ReadableChannels(scope.ids + threads)
+    /// The entries of a search, apart from its words and filters.
+    struct Scope {
+        var channels = ReadableChannels()
+        /// A `tsquery` that all entries of the channels match, and few others.
+        var tags = ""
+        /// The least id of its guilds and channels. Hardly a message is older.
+        var start = MessageID(0)
+        /// Only if the search asks for pinned messages, or against them.
+        var pins: [Mentions.Place] = []
+        /// Entries up to this id may lack the tags for their time.
+        var untagged = MessageID(0)
     }
 
-    /// The threads beyond `scope.ids` that may have entries in a range of ids.
-    func threads(of scope: ReadableChannels, from first: MessageID, to last: MessageID, limit: Int)
-        async throws(StoreError)
-        -> [ChannelID]
-    {
-        try await run(Self.threadsInRange, scope.parameters + [.id(first), .id(last), .int(limit)]).first?.ids(0) ?? []
-    }
+    /// A guild of which no more channels are read is searched by their tags, and so are up to `namedThreadLimit` threads.
+    private static let channelTagLimit = 8
+    private static let namedThreadLimit = 24
 
-    /// Pins are not indexed: a pin's row is written after its log entry, so the index could miss it.
-    func pins(in scope: ReadableChannels) async throws(StoreError) -> [Mentions.Place] {
-        try await run(Self.pins, scope.parameters).map(Mentions.Place.read)
+    func scope(of places: [SearchPlace], for query: SearchQuery) async throws(StoreError) -> Scope {
+        var (scope, tags) = (Scope(), [String]())
+        for place in places where !place.channels.ids.isEmpty {
+            var channels = place.channels
+            // A few quiet channels of a busy guild are worth a query. Among several places, it would cost more than it saves.
+            if places.count == 1, !channels.parents.isEmpty, channels.ids.count <= Self.channelTagLimit {
+                let threads = try await run(Self.threads, channels.parameters).first?.ids(0) ?? []
+                if threads.count <= Self.namedThreadLimit { channels = ReadableChannels(channels.ids + threads) }
+            }
+            if let guild = place.guild, !channels.parents.isEmpty || place.channels.ids.count > Self.channelTagLimit {
+                tags.append(SearchTerms.Tag.guild(guild))
+            } else {
+                tags += channels.ids.map { SearchTerms.Tag.channel($0) }
+            }
+            scope.channels.formUnion(channels)
+        }
+        scope.tags = tags.joined(separator: "|")
+        scope.start = scope.channels.ids.min() ?? MessageID(0)
+        // Pins are not indexed: a pin's row is written after its log entry, so the index could miss it.
+        if query.isPinned != nil {
+            scope.pins = try await run(Self.pins, scope.channels.parameters).map(Mentions.Place.read)
+        }
+        return scope
     }
 
     private static let threads = PreparedQuery(
@@ -30,17 +49,6 @@ extension MessageSearch {
         """
         SELECT ARRAY(SELECT id FROM channels thread WHERE \(ReadableChannels.hasThread) AND id <> ALL ($1) LIMIT \(namedThreadLimit + 1))
         """, ReadableChannels.types)
-
-    // A thread's messages are no older than its id.
-    private static let threadsInRange = PreparedQuery(
-        "search.threadsInRange",
-        """
-        SELECT ARRAY(
-            SELECT thread.id FROM search_cursors s JOIN channels thread ON thread.id = s.channel_id
-            WHERE s.title IS NOT NULL AND s.message_id >= $5 AND thread.id <= $6 AND \(ReadableChannels.hasThread)
-                AND thread.id <> ALL ($1)
-            LIMIT $7)
-        """, ReadableChannels.types + [.int8, .int8, .int4])
 
     // OFFSET 0 keeps the planner from planning the access check for each partition.
     private static let pins = PreparedQuery(
@@ -51,4 +59,21 @@ extension MessageSearch {
             WHERE pinned_at IS NOT NULL AND ($2 <> '{}' OR channel_id = ANY (\(PreparedQuery.unsized("$1")))) OFFSET 0) m
         WHERE \(ReadableChannels.has("m.channel_id"))
         """, ReadableChannels.types)
+}
+
+extension ReadableChannels {
+    fileprivate mutating func formUnion(_ other: ReadableChannels) {
+        ids += other.ids
+        parents += other.parents
+        moderated += other.moderated
+        reader = reader ?? other.reader
+    }
+
+    /// As `has`, for a generic plan that tests many rows: it hashes the ids, and reads a thread by its primary key.
+    static func hasEach(_ id: String) -> String {
+        """
+        (\(id) IN (SELECT unnest($1)) OR $2 <> '{}' AND EXISTS (
+            SELECT FROM (SELECT id, kind, parent_id, deleted_at FROM channels WHERE id = \(id) OFFSET 0) thread WHERE \(hasThread)))
+        """
+    }
 }

@@ -1,126 +1,173 @@
 import FluxCore
 
-/// Answers searches from the index. An exact total costs time in proportion to the hits.
+/// Answers searches from the index. A page costs time in proportion to the hits that are counted, and not to the history.
 public struct MessageSearch: Sendable {
-    /// A query as the index understands it.
-    struct Match {
-        /// The `tsquery` of a hit; nil if every message is one.
-        var terms: String?
-        /// Messages that are hits only with the title of the thread that they begin.
-        var titled: [Mentions.Place] = []
-    }
+    /// The hits that one pass over the index has found.
+    struct Scan {
+        struct Hit {
+            let place: Mentions.Place
+            let rank: Double
+        }
 
-    /// The most hits by a thread's title. The newest count.
-    private static let titledLimit = 1_000
+        /// The first ones, in the order of time.
+        var hits: [Hit] = []
+        var count = 0
+        /// Whether `count` is that of all hits.
+        var isComplete = true
+    }
 
     let database: Database
 
     public init(_ database: Database) { self.database = database }
 
-    /// Indexes what is waiting in these places as far as that is cheap, and searches them.
+    /// Indexes what is waiting in these places as far as that is cheap, and searches them. The caller has checked who may read them.
     public func find(_ query: SearchQuery, in places: [SearchPlace]) async throws(StoreError) -> Hits {
-        var scope = ReadableChannels()
-        for place in places {
-            scope.ids += place.channels.ids
-            scope.parents += place.channels.parents
-            scope.moderated += place.channels.moderated
-            scope.reader = scope.reader ?? place.channels.reader
+        let expression = SearchExpression(query.content)
+        var hits = Hits(terms: expression.phrases.map(\.term))
+        // Signs are not indexed, so they alone find nothing.
+        guard !expression.isEmpty || query.content.allSatisfy(\.isWhitespace),
+            places.contains(where: { !$0.channels.ids.isEmpty })
+        else { return hits }
+        var scope = try await scope(of: places, for: query)
+        let progress = try await SearchIndex(database).progress(after: scope.channels)
+        let isSearchable = places.contains { !$0.channels.ids.contains(where: progress.unbuilt.contains) }
+        hits.coverage = progress.coverage == .building && isSearchable && places.count > 1 ? .behind : progress.coverage
+        guard hits.coverage != .building else { return hits }
+        scope.untagged = progress.untagged
+
+        let vocabulary = try await SearchVocabulary(of: expression.expanded, in: database)
+        let patterns = expression.phrases.map { SearchPattern($0, in: vocabulary) }
+        hits.patterns = patterns.filter { !$0.term.isExcluded }
+        let end = query.offset + query.limit
+        var found: Scan
+        if query.order == .relevance, !hits.patterns.isEmpty {
+            found = try await rank(patterns, query, in: scope)
+        } else {
+            // One more hit shows that there is a next page.
+            let limit = query.needsTotal ? nil : max(SearchQuery.countLimit, end) + 1
+            found = try await scan(patterns.conditions, query, in: scope, listing: end, counting: limit)
         }
-        let coverage = try await SearchIndex(database).catchUp(scope)
-        var hits =
-            coverage == .building
-            ? Hits() : try await find(query, in: scope, of: places.count == 1 ? places[0].guild : nil)
-        hits.coverage = coverage
+        if found.count < Self.fewHits {
+            hits.suggestion = try await suggestion(for: query, patterns, in: scope, beating: found.count)
+        }
+        if query.order == .relevance, found.count < Self.fewFullHits,
+            let partial = try await partialHits(beside: found, expression, vocabulary, query, in: scope)
+        {
+            hits.isPartial = min(end, partial.scan.count) > max(found.count, query.offset)
+            hits.patterns += partial.keywords
+            found = partial.scan
+        }
+        hits.page = found.hits.dropFirst(query.offset).prefix(query.limit).map(\.place)
+        (hits.total, hits.isCounted) = (found.count, found.isComplete)
+        if !found.isComplete, found.count > SearchQuery.countLimit, end < SearchQuery.countLimit {
+            hits.total = SearchQuery.countLimit
+        }
         return hits
     }
 
-    /// Searches channels of one guild, or a direct conversation. The caller has checked who may read them.
-    public func find(_ query: SearchQuery, in readable: ReadableChannels, of guild: GuildID?) async throws(StoreError)
-        -> Hits
-    {
-        let expression = SearchExpression(query.content)
-        // Signs are not indexed, so they alone find nothing.
-        guard !expression.isEmpty || query.content.allSatisfy(\.isWhitespace), !readable.ids.isEmpty else {
-            return Hits()
+    /// Reads the index period by period, until it has counted `limit` hits or all. It lists the first `listed` of them.
+    ///
+    /// - Parameters:
+    ///   - conditions: `tsquery` conditions beside the query's filters.
+    ///   - ranked: a `tsquery` to rank by. Without a limit, the best hits are then listed instead of the first.
+    func scan(
+        _ conditions: [String], _ query: SearchQuery, in scope: Scope, listing listed: Int, counting limit: Int?,
+        ranked: String? = nil
+    ) async throws(StoreError) -> Scan {
+        let terms = (conditions + query.conditions).joined(separator: "&")
+        let now = MessageID.lowest(atMilliseconds: Timestamp.now().milliseconds)
+        let isAscending = query.order == .oldest
+        var periods = SearchPeriods(
+            after: query.after, before: query.before, isAscending: isAscending, start: isAscending ? scope.start : now,
+            now: now,
+            untagged: scope.untagged)
+        var scan = Scan()
+        while scan.count < limit ?? .max,
+            let round = periods.next(found: scan.count, of: query.isPinned == true ? nil : limit)
+        {
+            // Counting alone is not worth reading all entries that an older version wrote.
+            if round.tags == nil, limit != nil, scope.untagged > MessageID(0), scan.count > listed {
+                return Scan(hits: scan.hits, count: scan.count, isComplete: false)
+            }
+            // Once the page is certain, any hits will do for the count.
+            let rest = scan.count < listed ? nil : limit.map { $0 - scan.count }
+            let statement = Statement(
+                Self.round(
+                    hasTerms: !terms.isEmpty, hasWords: !conditions.isEmpty, hasPeriods: round.tags != nil,
+                    isPinned: query.isPinned),
+                scope.channels.parameters + [
+                    .text(terms), .text(scope.tags), .text(round.tags), .id(MessageID(round.ids.lowerBound)),
+                    .id(MessageID(round.ids.upperBound)), .ids(scope.pins.map(\.channelID)),
+                    .ids(scope.pins.map(\.messageID)),
+                    rest.map { .int($0) } ?? .null, .int(max(0, listed - scan.count)), .int(isAscending ? 1 : -1),
+                    .text(ranked),
+                    .bool(limit == nil),
+                ])
+            let rows = try await database.transaction([Statement(Self.genericPlans), statement])[1]
+            scan.count += try rows.first?.integer(0) ?? 0
+            for row in rows {
+                guard let channel = try row.optionalID(1) else { continue }
+                scan.hits.append(
+                    Scan.Hit(
+                        place: Mentions.Place(channelID: channel, messageID: try row.id(2)), rank: try row.double(3)))
+            }
         }
-        let (wanted, excluded) = expression.queries(with: try await SearchStems(of: expression.stemmed, in: database))
-        var scope = try await simplify(readable)
-        let pins = query.isPinned == nil ? [] : try await pins(in: scope)
-        var match = Match(terms: query.terms(with: wanted + excluded.map { "!" + $0 }, in: scope, of: guild))
-        if !wanted.isEmpty {
-            let words: [SQLValue] = [.text(match.terms), .text(wanted.joined(separator: "|")), .int(Self.titledLimit)]
-            match.titled = try await run(Self.titled, scope.parameters + words).map(Mentions.Place.read)
-        }
-        if !query.needsTotal, let hits = try await walk(query, match, in: scope) { return hits }
-        if query.isPinned == true { scope = ReadableChannels(Array(Set(pins.map(\.channelID)))) }
-        let ranked = query.order == .relevance && !wanted.isEmpty ? wanted.joined(separator: "&") : nil
-        let conditions: [SQLValue] = [
-            .text(match.terms), .id(query.after), .id(query.before), query.isPinned.map(SQLValue.bool) ?? .null,
-            .ids(pins.map(\.messageID)), .text(ranked), .bool(query.order == .oldest), .int(query.offset),
-            .int(query.limit),
-            .ids(match.titled.map(\.channelID)), .ids(match.titled.map(\.messageID)),
-        ]
-        var hits = Hits()
-        for row in try await run(Self.find, scope.parameters + conditions) {
-            hits.total = try row.integer(0)
-            guard let channel = try row.optionalID(1) else { continue }
-            hits.page.append(Mentions.Place(channelID: channel, messageID: try row.id(2)))
-        }
-        return hits
+        if let limit, scan.count >= limit { (scan.count, scan.isComplete) = (limit, false) }
+        return scan
     }
 
     func run(_ query: PreparedQuery, _ parameters: [SQLValue]) async throws(StoreError) -> Rows {
         try await database.transaction([Statement(Self.settings), Statement(query, parameters)])[1]
     }
 
-    // A title counts for the message that its thread was started from, or else for the thread's first. That is looked up here and
-    // not stored, because deletions change it.
-    private static let titled = PreparedQuery(
-        "search.titled",
-        """
-        WITH threads AS MATERIALIZED (
-            SELECT channel_id AS id, title_terms, (SELECT parent_id FROM channels WHERE id = s.channel_id) AS parent_id
-            FROM search_cursors s WHERE \(ReadableChannels.has("s.channel_id")) AND title_terms @@ $6::tsquery
-            ORDER BY channel_id + 0 DESC LIMIT 5 * $7)
-        SELECT e.channel_id, e.message_id FROM threads t CROSS JOIN LATERAL (
-            SELECT * FROM search_entries WHERE channel_id = t.parent_id AND message_id = t.id AND t.parent_id = ANY ($1)
-            UNION ALL (SELECT * FROM search_entries WHERE channel_id = t.id ORDER BY message_id LIMIT 1)
-            ORDER BY message_id LIMIT 1) e
-        WHERE (e.terms || t.title_terms) @@ (SELECT $5::tsquery) AND NOT e.terms @@ (SELECT $5::tsquery)
-        ORDER BY e.message_id DESC LIMIT $7
-        """, ReadableChannels.types + [.text, .text, .int4])
+    /// For statements whose best plan depends on their parameters and on the size of the tables.
+    static let settings = settings("search.settings", plans: "force_custom_plan")
+    /// For statements that leave the planner one way.
+    static let genericPlans = settings("search.genericPlans", plans: "force_generic_plan")
 
-    // The best plan depends on the words and on the size of the tables. A bitmap that outgrows work_mem checks whole pages.
-    static let settings = PreparedQuery(
-        "search.settings",
-        """
-        SELECT set_config('plan_cache_mode', 'force_custom_plan', true), set_config('work_mem', '64MB', true),
-            set_config('jit', 'off', true), set_config('enable_seqscan', 'off', true)
-        """)
-
-    /// Hides the primary key from the planner unless it narrows the search. With stale statistics the planner would read whole channels.
-    private static func key(_ column: String) -> String {
-        "CASE WHEN $2 = '{}' AND ($5 IS NULL OR $8 OR $6 > 0) THEN \(column) ELSE \(column) + 0 END"
+    // A bitmap that outgrows work_mem checks whole pages.
+    private static func settings(_ name: String, plans: String) -> PreparedQuery {
+        PreparedQuery(
+            name,
+            """
+            SELECT set_config('plan_cache_mode', '\(plans)', true), set_config('work_mem', '64MB', true), set_config('jit', 'off', true),
+                set_config('enable_seqscan', 'off', true), set_config('max_parallel_workers_per_gather', '0', true)
+            """)
     }
 
-    private static let find = PreparedQuery(
-        "search.find",
-        """
-        WITH hits AS MATERIALIZED (
-            SELECT * FROM (
-                SELECT channel_id, message_id, CASE WHEN $10 IS NOT NULL THEN ts_rank(terms, (SELECT $10::tsquery), 1) END AS rank
-                FROM search_entries e
-                WHERE \(ReadableChannels.has(key("e.channel_id"))) AND ($5 IS NULL OR terms @@ $5::tsquery)
-                UNION ALL SELECT *, CASE WHEN $10 IS NOT NULL THEN 1::real END FROM unnest($14, $15)) found
-            WHERE \(key("message_id")) > $6 AND \(key("message_id")) < $7
-                AND ($8 IS NOT TRUE OR message_id = ANY ($9)) AND ($8 IS NOT FALSE OR message_id NOT IN (SELECT unnest($9)))
-        )
-        SELECT total, channel_id, message_id FROM (SELECT count(*) AS total FROM hits) counted LEFT JOIN (
-            SELECT *, CASE WHEN $11 THEN message_id ELSE -message_id END AS place FROM hits
-            ORDER BY rank DESC, place OFFSET $12 LIMIT $13) page ON true
-        ORDER BY rank DESC, place
-        """,
-        ReadableChannels.types + [
-            .text, .int8, .int8, .bool, .int8Array, .text, .bool, .int4, .int4, .int8Array, .int8Array,
-        ])
+    /// Words, places and periods are separate conditions, so that the GIN index skips in each what another rules out. `+ 0` keeps the
+    /// planner from the primary key. A thread's title counts for its first message only if the message that started it is out of reach.
+    private static func round(hasTerms: Bool, hasWords: Bool, hasPeriods: Bool, isPinned: Bool?) -> PreparedQuery {
+        let pinned =
+            "unnest($10, $11) AS p (c, m), LATERAL (SELECT * FROM search_entries WHERE channel_id = c AND message_id = m OFFSET 0)"
+        let conditions = """
+            \(hasTerms ? "terms @@ (SELECT $5::tsquery) AND" : "") terms @@ (SELECT $6::tsquery)
+            \(hasPeriods ? "AND terms @@ (SELECT $7::tsquery)" : "") AND message_id + 0 BETWEEN $8 AND $9
+            \(isPinned.map { "AND message_id + 0 \($0 ? "" : "NOT") IN (SELECT unnest($11))" } ?? "")
+            """
+        let titled = """
+            UNION ALL SELECT channel_id, message_id, CASE WHEN $15 IS NULL THEN 0 ELSE 1 END
+            FROM (SELECT thread_id, channel_id, message_id FROM search_titles WHERE \(conditions) OFFSET 0) t
+            WHERE \(ReadableChannels.hasEach("t.thread_id"))
+                AND channel_id = coalesce((SELECT channel_id FROM search_titles
+                    WHERE thread_id = t.thread_id AND channel_id <> thread_id AND channel_id + 0 = ANY ($1) LIMIT 1), thread_id)
+                AND (SELECT NOT terms @@ (SELECT $5::tsquery) FROM search_entries WHERE channel_id = t.channel_id AND message_id = t.message_id)
+            """
+        return PreparedQuery(
+            "search.round.\(hasTerms).\(hasWords).\(hasPeriods).\(isPinned.map { "\($0)" } ?? "any")",
+            """
+            WITH hits AS MATERIALIZED (
+                SELECT channel_id, message_id, coalesce(ts_rank('{0.1,0.05,0.1,0.1}', terms, (SELECT $15::tsquery), 1), 0)::float8 AS rank
+                FROM (SELECT channel_id, message_id, terms FROM \(isPinned == true ? pinned : "search_entries") s WHERE \(conditions) OFFSET 0) e
+                WHERE \(ReadableChannels.hasEach("e.channel_id"))
+                \(hasWords ? titled : "")
+                LIMIT $12)
+            SELECT total, channel_id, message_id, rank FROM (SELECT count(*) AS total FROM hits) counted LEFT JOIN (
+                SELECT *, CASE WHEN $16 THEN -rank END AS best, message_id * $14 AS place FROM hits ORDER BY best, place LIMIT $13) page ON true
+            ORDER BY best, place
+            """,
+            ReadableChannels.types + [
+                .text, .text, .text, .int8, .int8, .int8Array, .int8Array, .int4, .int4, .int4, .text, .bool,
+            ])
+    }
 }

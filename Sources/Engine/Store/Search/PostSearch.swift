@@ -62,9 +62,9 @@ package struct PostSearch: Sendable {
             let expression = SearchExpression(query.words)
             // Signs are not indexed, so they alone find nothing.
             guard !expression.isEmpty else { return Hits() }
-            let (wanted, excluded) = expression.queries(
-                with: try await SearchStems(of: expression.stemmed, in: database))
-            terms = (wanted + excluded.map { "!" + $0 } + [Self.term(of: query.forum)]).joined(separator: "&")
+            let vocabulary = try await SearchVocabulary(of: expression.expanded, in: database)
+            let patterns = expression.phrases.map { SearchPattern($0, in: vocabulary) }
+            terms = (patterns.conditions + [Self.term(of: query.forum)]).joined(separator: "&")
         }
         let tags: SQLValue = query.tags.isEmpty ? .null : .ids(query.tags)
         let statement = Statement(
@@ -89,11 +89,10 @@ package struct PostSearch: Sendable {
         let words = SearchWords.split(title)
         let stems = try await SearchStems(of: words, in: database)
         var seen: Set<String> = []
-        let keywords = stems.withoutStopWords(words).filter { seen.insert($0.pair ?? $0.text).inserted }
-            .prefix(Self.keywordLimit).map { word in
-                let forms = ([word.pair ?? word.text] + stems.terms(ofSearched: word)).map { "'\($0)'" }
-                return "(\(forms.joined(separator: "|")))&\(Self.term(of: forum))"
-            }
+        let chosen = Array(
+            stems.withoutStopWords(words).filter { seen.insert($0.pair ?? $0.text).inserted }.prefix(Self.keywordLimit))
+        let vocabulary = try await SearchVocabulary(of: chosen, in: database)
+        let keywords = chosen.map { SearchPattern($0, in: vocabulary).query + "&" + Self.term(of: forum) }
         guard !keywords.isEmpty else { return Hits() }
         let statement = Statement(Self.similar, [.textArray(keywords), .text(keywords.joined(separator: "&"))])
         let ids = try await database.transaction([Statement(MessageSearch.settings), statement])[1].first?.ids(0) ?? []

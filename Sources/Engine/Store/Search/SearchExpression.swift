@@ -1,20 +1,20 @@
 /// What a person typed into a search: words, `"phrases"`, `prefixes*`, and any of them `-excluded`.
 struct SearchExpression {
-    /// Each stemmed word is a dozen lookups in the index. Later words match only as they are written.
-    private static let stemmedLimit = 16
+    /// Later words match only as they are written.
+    private static let expandedLimit = 16
     /// A prefix reads the entries of all words that begin with it. Shorter and later ones match as whole words.
     private static let shortestPrefix = 2
     private static let prefixLimit = 4
 
     /// Words that must follow each other.
-    private struct Phrase {
+    struct Phrase {
+        var term: MessageSearch.Term
+        /// Its place in the query.
+        let typed: Substring
         let words: [SearchWords.Word]
-        let isQuoted: Bool
-        let isExcluded: Bool
-        var endsInPrefix = false
     }
 
-    private var phrases: [Phrase] = []
+    private(set) var phrases: [Phrase] = []
 
     init(_ content: String) {
         // Phones and input methods write their own quotation marks.
@@ -24,8 +24,8 @@ struct SearchExpression {
                 for token in part.split(whereSeparator: \.isWhitespace) { append(token) }
             } else {
                 let before = parts[index - 1].split(omittingEmptySubsequences: false, whereSeparator: \.isWhitespace)
-                phrases.append(
-                    Phrase(words: SearchWords.split(String(part)), isQuoted: true, isExcluded: before.last == "-"))
+                let term = MessageSearch.Term(text: String(part), isExcluded: before.last == "-", isQuoted: true)
+                phrases.append(Phrase(term: term, typed: part, words: SearchWords.split(term.text)))
             }
         }
         phrases.removeAll(where: \.words.isEmpty)
@@ -34,32 +34,20 @@ struct SearchExpression {
     private mutating func append(_ token: Substring) {
         // "-5" and "--force" are things that people look for.
         let isExcluded = token.first == "-" && token.dropFirst().first.map { $0 != "-" && !$0.isNumber } == true
-        var phrase = Phrase(words: SearchWords.split(String(token)), isQuoted: false, isExcluded: isExcluded)
-        phrase.endsInPrefix =
-            token.last == "*" && phrase.words.last?.text.count ?? 0 >= Self.shortestPrefix
-            && phrases.count(where: \.endsInPrefix) < Self.prefixLimit
-        phrases.append(phrase)
+        let words = SearchWords.split(String(token))
+        let isPrefix =
+            token.last == "*" && words.last?.text.count ?? 0 >= Self.shortestPrefix
+            && phrases.count(where: \.term.isPrefix) < Self.prefixLimit
+        let text = String(token.dropFirst(isExcluded ? 1 : 0).dropLast(isPrefix ? 1 : 0))
+        let term = MessageSearch.Term(text: text, isExcluded: isExcluded, isPrefix: isPrefix)
+        phrases.append(Phrase(term: term, typed: token, words: words))
     }
 
     var isEmpty: Bool { phrases.isEmpty }
 
-    /// The words whose stems the queries need.
-    var stemmed: [SearchWords.Word] {
-        Array(phrases.filter { !$0.isQuoted }.flatMap(\.words).filter { $0.spelling != nil }.prefix(Self.stemmedLimit))
-    }
-
-    /// A `tsquery` for each phrase that a hit must have, and for each that it must not have.
-    func queries(with stems: SearchStems) -> (wanted: [String], excluded: [String]) {
-        var room = Self.stemmedLimit
-        func query(of phrase: Phrase) -> String {
-            let words = phrase.words.enumerated().map { index, word in
-                if phrase.endsInPrefix, index == phrase.words.count - 1 { return "'\(word.text)':*" }
-                let forms = phrase.isQuoted || room == 0 ? [] : stems.terms(ofSearched: word)
-                if !forms.isEmpty { room -= 1 }
-                return "(" + ([word.pair ?? word.text] + forms).map { "'\($0)'" }.joined(separator: "|") + ")"
-            }
-            return "(" + words.joined(separator: "<->") + ")"
-        }
-        return (phrases.filter { !$0.isExcluded }.map(query), phrases.filter(\.isExcluded).map(query))
+    /// The words that also match in their other forms.
+    var expanded: [SearchWords.Word] {
+        let words = phrases.filter { !$0.term.isQuoted }.flatMap { $0.words.dropLast($0.term.isPrefix ? 1 : 0) }
+        return Array(words.filter { $0.spelling != nil }.prefix(Self.expandedLimit))
     }
 }

@@ -17,7 +17,7 @@ public struct SearchIndex: Sendable {
         var message: MessageID
         var logSeq: SequenceNumber
         var version: Int64
-        /// Entries up to this message were written by an older build and lack word forms; 0 if none was.
+        /// Entries up to this message have the form of an older version; 0 if none has.
         var outdated: MessageID
         /// A thread's name.
         let title: String?
@@ -29,10 +29,14 @@ public struct SearchIndex: Sendable {
 
     public init(_ database: Database) { self.database = database }
 
-    /// The cursors of those channels that have changes to index. Those that only have outdated entries come last.
-    public func behind(among channels: [ChannelID]) async throws(StoreError) -> [Cursor] {
+    /// The cursors of those channels that have changes to index, and if asked for, of those that have outdated entries.
+    public func behind(among channels: [ChannelID], orOutdated: Bool = false) async throws(StoreError) -> [Cursor] {
+        try await cursors(in: database.lookUp(Statement(Queries.behind, [.ids(channels), .bool(orOutdated)])))
+    }
+
+    func cursors(in rows: Rows) async throws(StoreError) -> [Cursor] {
         var cursors: [Cursor] = []
-        for row in try await database.lookUp(Statement(Queries.behind, [.ids(channels)])) {
+        for row in rows {
             var (cursor, purgedHead) = try Self.columns.read(row)
             // The log was purged before it was applied, so any entry may be stale.
             if let head = purgedHead {
@@ -49,28 +53,10 @@ public struct SearchIndex: Sendable {
         return cursors
     }
 
-    /// How complete the index is for a search.
-    public enum Coverage: Sendable {
-        case complete
-        /// Some changes or threads may be missing.
-        case behind
-        /// A channel's history is being indexed for the first time.
-        case building
-    }
-
-    /// Indexes a few pieces, so that a search finds what was written just before. Threads that are not named change only by the queue.
-    package func catchUp(_ scope: ReadableChannels) async throws(StoreError) -> Coverage {
-        let queued =
-            scope.parents.isEmpty
-            ? [] : try await MessageSearch(database).run(Queries.queued, scope.parameters).first?.ids(0) ?? []
-        var waiting = try await behind(among: scope.ids + queued)
-        for _ in 0..<3 { waiting = try await step(waiting) }
-        guard waiting.allSatisfy(\.isBuilt) else { return .building }
-        return waiting.isEmpty && queued.count < Self.pageSize ? .complete : .behind
-    }
-
     /// Indexes one bounded piece and returns the cursors that are still behind.
-    public func step(_ waiting: [Cursor]) async throws(StoreError) -> [Cursor] {
+    ///
+    /// - Parameter renews: whether the piece includes outdated entries.
+    public func step(_ waiting: [Cursor], renews: Bool = false) async throws(StoreError) -> [Cursor] {
         let taken = Array(waiting.prefix(Self.stepChannels))
         guard !taken.isEmpty else { return [] }
         let channels = taken.map(\.channel)
@@ -79,12 +65,13 @@ public struct SearchIndex: Sendable {
         let answers = try await database.lookUp([
             Statement(Queries.log, [.ids(channels), .intArray(taken.map(\.logSeq)), .int(piece.share)]),
             Statement(Queries.new, [.ids(channels), .ids(taken.map(\.message)), .int(piece.share)]),
-            Statement(Queries.outdated, [.ids(channels), .ids(taken.map(\.outdated)), .int(piece.share)]),
+            Statement(Queries.outdated, [.ids(channels), .ids(taken.map(\.outdated)), .int(renews ? piece.share : 0)]),
             Statement(Queries.stale, [.ids(channels), .int(piece.share)]),
+            Statement(Queries.olderNodes),
         ])
         let changed = try piece.apply(log: answers[0])
         try piece.apply(new: answers[1])
-        try piece.apply(outdated: answers[2])
+        if renews { try piece.apply(outdated: answers[2]) }
         try piece.apply(stale: answers[3])
         if !changed.isEmpty {
             let rows = try await database.lookUp(
@@ -99,20 +86,41 @@ public struct SearchIndex: Sendable {
             try piece.apply(origins: await database.lookUp(Statement(Queries.origins, columns)))
         }
         let moved = piece.movedCursors
-        let stems = try await SearchStems(of: piece.stemmed, in: database)
-        var lost = Set(channels)
-        let written = try await database.transaction(
-            [
-                Statement(MessageSearch.settings), Self.write(moved, piece, stems), PostSearch.index(channels),
-            ], timeout: .seconds(120))
-        for row in written[1] { lost.remove(try row.id(0)) }
+        let won = try await write(moved, piece, hasAllStems: answers[4].first?.bool(0) == true)
         var rest = Array(waiting.dropFirst(taken.count))
-        rest += moved.filter { !lost.contains($0.channel) && (piece.isFull($0.channel) || $0.outdated > MessageID(0)) }
-        if !lost.isEmpty { rest += try await behind(among: Array(lost)) }
+        rest += moved.filter { won.contains($0.channel) && piece.isFull($0.channel) }
+        if won.count < channels.count { rest += try await behind(among: channels.filter { !won.contains($0) }) }
         return rest
     }
 
-    private static func write(_ cursors: [Cursor], _ piece: SearchStep, _ stems: SearchStems)
+    /// Whoever changes the vocabulary or the titles holds this until the commit, so that each sees the entries of all before it. It is
+    /// taken last, and its holder waits for no other lock.
+    static let lock = Statement(
+        PreparedQuery("search.lock", "SELECT pg_advisory_xact_lock(hashtext('search_words'), 0) IS NULL"))
+
+    static func indexTitles(of ids: [ChannelID]) -> Statement { Statement(Queries.titles, [.ids(ids)]) }
+
+    /// Returns the channels in which no other step came first.
+    private func write(_ cursors: [Cursor], _ piece: SearchStep, hasAllStems: Bool) async throws(StoreError) -> Set<
+        ChannelID
+    > {
+        let texts = piece.texts
+        let stems = try await SearchStems(of: texts.lazy.flatMap(\.terms.stemmed), in: database)
+        let entries = Self.entries(cursors, piece, stems, hasAllStems)
+        let words = SearchVocabulary.add(texts.map { ($0.key.message, $0.terms) }, stems: stems)
+        return try await database.transaction(timeout: .seconds(120)) { transaction throws(StoreError) in
+            let written = try transaction.run([Statement(MessageSearch.settings), entries])[1]
+            let won = Set(try written.map { row throws(StoreError) in try row.id(0) })
+            let kept = texts.filter { won.contains($0.key.channel) }.map { ($0.key.message, $0.terms) }
+            try transaction.run([
+                PostSearch.index(Array(won)), Self.lock, Self.indexTitles(of: won + piece.entries.keys.map(\.message)),
+                kept.count == texts.count ? words : SearchVocabulary.add(kept, stems: stems),
+            ])
+            return won
+        }
+    }
+
+    private static func entries(_ cursors: [Cursor], _ piece: SearchStep, _ stems: SearchStems, _ hasAllStems: Bool)
         -> Statement
     {
         // In key order, so that a channel's entries lie together on disk.
@@ -122,10 +130,11 @@ public struct SearchIndex: Sendable {
             [
                 .ids(cursors.map(\.channel)), .ids(cursors.map(\.message)), .intArray(cursors.map(\.logSeq)),
                 .intArray(cursors.map(\.version)), .boolArray(cursors.map(\.isBuilt)), .ids(entries.map(\.key.channel)),
-                .ids(entries.map(\.key.message)), .textArray(entries.map { $0.value?.vector(with: stems) }),
+                .ids(entries.map(\.key.message)),
+                .textArray(entries.map { $0.value?.vector(with: stems, hasAllStems: hasAllStems) }),
                 .ids(cursors.map(\.outdated)), .textArray(cursors.map(\.title)),
-                .textArray(cursors.map { $0.titleTerms?.vector(with: stems) }),
-                .ids(cursors.map { piece.renewedUpTo[$0.channel] ?? .maximum }),
+                .textArray(cursors.map { $0.titleTerms?.vector(with: stems, hasAllStems: hasAllStems) }),
+                .ids(cursors.map { piece.renewedUpTo[$0.channel] ?? .maximum }), .bool(hasAllStems),
             ])
     }
 
@@ -134,17 +143,20 @@ public struct SearchIndex: Sendable {
             channel: row["c.id"], isBuilt: row["coalesce(s.is_built, newest.id IS NULL)"], guild: row["c.guild_id"],
             message: row["coalesce(s.message_id, 0)"],
             logSeq: row["coalesce(s.log_seq, greatest(logged.seq, f.seq, 0))"], version: row["coalesce(s.version, 0)"],
-            outdated: row["own.outdated"], title: row["own.title"])
+            outdated: row["coalesce(s.renew_up_to, 0)"], title: row["own.title"])
         return (cursor, row["CASE WHEN f.seq > s.log_seq THEN greatest(logged.seq, f.seq) END"])
     }
 
     enum Queries {
-        static let queued = PreparedQuery(
-            "search.queuedThreads",
+        /// Whether a node is running that searches by stored stems.
+        static let hasOlderNodes = """
+            EXISTS (SELECT FROM nodes WHERE state IN ('active', 'draining') AND vocabulary_incarnation <> incarnation
+                AND heartbeat_at > now() - interval '1 minute')
             """
-            SELECT ARRAY(SELECT channel_id FROM search_queue q
-                WHERE parent_id = ANY ($2) AND \(ReadableChannels.has("q.channel_id")) LIMIT \(pageSize))
-            """, ReadableChannels.types)
+        static let olderNodes = PreparedQuery("search.olderNodes", "SELECT \(hasOlderNodes)")
+
+        static let titles = PreparedQuery(
+            "search.titles", "SELECT index_titles($1) IS NULL", [.int8Array], repeatable: false)
 
         // A channel without a cursor starts at the head of its log: its messages are read as they stand.
         // Every search runs this for each channel, so it reads a span only for an old cursor, and stale entries only if there are any.
@@ -161,23 +173,20 @@ public struct SearchIndex: Sendable {
                     AND (id >= (SELECT l.complete_below FROM message_span_limit l WHERE l.id) OR id BETWEEN span.first_id AND span.last_id)
                 ORDER BY id DESC LIMIT 1) newest ON true
             \(ChannelRow.logHeads)
-            CROSS JOIN LATERAL (SELECT CASE WHEN c.kind IN (10, 11, 12) THEN c.name END AS title,
-                coalesce(CASE WHEN s.forms_version = s.version AND s.tags_version = s.version
-                    THEN s.outdated_up_to ELSE s.message_id END, 0) AS outdated) own
+            CROSS JOIN LATERAL (SELECT CASE WHEN c.kind IN (10, 11, 12) THEN c.name END AS title) own
             CROSS JOIN LATERAL (SELECT (newest.id IS NOT NULL OR greatest(logged.seq, f.seq) > s.log_seq
                 OR own.title IS DISTINCT FROM s.title
                 OR (SELECT min(channel_id) FROM search_stale) IS NOT NULL AND EXISTS (SELECT FROM search_stale WHERE channel_id = c.id OFFSET 0))
                 IS TRUE AS is_changed) news
-            WHERE c.id = ANY ($1) AND c.deleted_at IS NULL AND (news.is_changed OR own.outdated > 0)
-            ORDER BY news.is_changed DESC
-            """, [.int8Array])
+            WHERE c.id = ANY ($1) AND c.deleted_at IS NULL AND (news.is_changed OR $2 AND s.renew_up_to > 0)
+            """, [.int8Array, .bool])
 
         static let restart = PreparedQuery(
             "search.restart",
             """
             WITH won AS (
                 UPDATE search_cursors SET message_id = 0, log_seq = $3, version = $2 + 1, is_built = false,
-                    outdated_up_to = 0, forms_version = $2 + 1, tags_version = $2 + 1
+                    renew_up_to = 0, outdated_up_to = 0, forms_version = 0
                 WHERE channel_id = $1 AND version = $2 RETURNING 1)
             DELETE FROM search_entries WHERE channel_id = $1 AND EXISTS (SELECT FROM won)
             """, [.int8, .int8, .int8])
@@ -238,19 +247,20 @@ public struct SearchIndex: Sendable {
             """, [.int8Array, .int8Array, .int8Array, .int8Array])
 
         // Cursors are locked in the order of their ids, so two steps cannot deadlock. The last condition on them drops a step
-        // that began before the index was emptied.
+        // that began before the index was emptied. `forms_version` tells older nodes whether all entries still have their stems.
         static let write = PreparedQuery(
             "search.write",
             """
             WITH won AS (
                 INSERT INTO search_cursors AS s
-                    (channel_id, message_id, log_seq, version, is_built, outdated_up_to, forms_version, tags_version, title, title_terms)
-                SELECT id, message, seq, version, is_built, outdated, version, version, title, terms::tsvector
+                    (channel_id, message_id, log_seq, version, is_built, renew_up_to, forms_version, tags_version, title, title_terms)
+                SELECT id, message, seq, version, is_built, outdated, CASE WHEN $13 THEN version ELSE 0 END, version, title, terms::tsvector
                 FROM unnest($1, $2, $3, $4, $5, $9, $10, $11) AS c (id, message, seq, version, is_built, outdated, title, terms)
                 WHERE c.version = 1 OR (SELECT true FROM search_cursors WHERE channel_id = c.id) ORDER BY 1
                 ON CONFLICT (channel_id) DO UPDATE SET message_id = excluded.message_id, log_seq = excluded.log_seq,
-                    version = excluded.version, is_built = excluded.is_built, outdated_up_to = excluded.outdated_up_to,
-                    forms_version = excluded.version, tags_version = excluded.version,
+                    version = excluded.version, is_built = excluded.is_built, renew_up_to = excluded.renew_up_to,
+                    forms_version = CASE WHEN s.forms_version = s.version AND s.tags_version = s.version THEN excluded.forms_version ELSE 0 END,
+                    tags_version = excluded.version,
                     title = excluded.title, title_terms = excluded.title_terms
                 WHERE s.version = excluded.version - 1
                 RETURNING channel_id
@@ -274,7 +284,7 @@ public struct SearchIndex: Sendable {
             """,
             [
                 .int8Array, .int8Array, .int8Array, .int8Array, .boolArray, .int8Array, .int8Array, .textArray,
-                .int8Array, .textArray, .textArray, .int8Array,
+                .int8Array, .textArray, .textArray, .int8Array, .bool,
             ])
     }
 }

@@ -26,26 +26,15 @@ public struct SearchQuery: Sendable {
 
     public static let countLimit = 1_000
 
-    /// Up to this many channels are looked up one by one. For more, their guild's tag is cheaper.
-    private static let channelTagLimit = 8
-
     public init() {}
 
-    /// The whole `tsquery`, given those of the content; nil where the primary key answers the search.
-    func terms(with words: [String], in scope: ReadableChannels, of guild: GuildID?) -> String? {
-        func either(_ tag: SearchTerms.Tag, _ ids: [Snowflake]) -> String? {
-            ids.isEmpty ? nil : "(" + ids.map { tag($0) }.joined(separator: "|") + ")"
+    /// The `tsquery` conditions of its filters.
+    var conditions: [String] {
+        func either(_ tag: SearchTerms.Tag, _ ids: [Snowflake]) -> [String] {
+            ids.isEmpty ? [] : ["(" + ids.map { tag($0) }.joined(separator: "|") + ")"]
         }
-        var wanted = words + [either(.author, authors), either(.mention, mentions)].compactMap(\.self)
-        wanted += filters.filter { !$0.isEmpty }.map { "(" + $0.map(\.term).joined(separator: "|") + ")" }
-        wanted += excluded.map { "!" + $0.term }
-        wanted += [either(.author, excludedAuthors), either(.mention, excludedMentions)].compactMap {
-            $0.map { "!" + $0 }
-        }
-        let place =
-            scope.parents.isEmpty && scope.ids.count <= Self.channelTagLimit
-            ? either(.channel, scope.ids) : guild.map { SearchTerms.Tag.guild($0) }
-        return wanted.isEmpty && scope.parents.isEmpty
-            ? nil : (wanted + [place].compactMap(\.self)).joined(separator: "&")
+        let wanted = filters.filter { !$0.isEmpty }.map { "(" + $0.map(\.term).joined(separator: "|") + ")" }
+        let unwanted = excluded.map(\.term) + either(.author, excludedAuthors) + either(.mention, excludedMentions)
+        return either(.author, authors) + either(.mention, mentions) + wanted + unwanted.map { "!" + $0 }
     }
 }

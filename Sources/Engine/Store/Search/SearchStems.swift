@@ -1,6 +1,6 @@
-/// The stems of some words by Postgres's Snowball stemmers, and the terms that follow from them.
+/// The stems of some words by Postgres's Snowball stemmers.
 ///
-/// A stem's term names its language. Otherwise `hate`, whose German stem is `hat`, would find every English hat.
+/// A stem counts only in a text that may be in its language. Otherwise `hate`, whose German stem is `hat`, would find every English hat.
 struct SearchStems {
     /// The raw values are in stored entries.
     enum Language: String, CaseIterable {
@@ -23,6 +23,36 @@ struct SearchStems {
         case arabic = "ar"
         case hindi = "hi"
         case tamil = "ta"
+
+        /// An entry has this if its text seems to be in the language.
+        var tag: String { "~" + rawValue }
+    }
+
+    /// The tags that say what else is known of a text's language.
+    enum Hint: String {
+        /// No language has two stop words in it.
+        case uncertain = "~"
+        /// It has accented Latin letters, or the stop words of another language than English.
+        case foreign = "~~"
+    }
+
+    struct Stem: Equatable {
+        let language: Language
+        /// With its accents.
+        let text: String
+
+        var plain: String { SearchFolding.plain(SearchFolding.withoutAccents(text)) }
+
+        /// How an entry holds it.
+        var term: String { language.tag + SearchFolding.withoutAccents(text) }
+
+        /// It counts in texts with one of these tags, or in all if there is none. English turns up everywhere. The likely languages'
+        /// long stems seldom collide, and their shorter ones count if the stop words say little.
+        var tags: [String] {
+            guard language != .english, latin.contains(language) else { return [] }
+            guard likely.contains(language), text.utf8.count >= 4 else { return [language.tag] }
+            return text.utf8.count >= 8 ? [] : [language.tag, Hint.uncertain.rawValue]
+        }
     }
 
     private struct Script {
@@ -61,10 +91,17 @@ struct SearchStems {
     /// By spelling.
     private var stems: [String: Stems] = [:]
 
+    /// Stems the words as they are spelled, and in their plain form.
     init(of words: some Sequence<SearchWords.Word>, in database: Database) async throws(StoreError) {
-        let spellings = Set(words.compactMap(\.spelling))
+        var spellings: Set<String> = []
+        for word in words { if let spelling = word.spelling { spellings.formUnion([spelling, word.plain]) } }
+        try await add(spellings, in: database)
+    }
+
+    mutating func add(_ spellings: Set<String>, in database: Database) async throws(StoreError) {
+        let missing = spellings.filter { stems[$0] == nil }
         for script in Self.scripts {
-            let wanted = spellings.filter { script.letters.contains($0.unicodeScalars.first?.value ?? 0) }.map(
+            let wanted = missing.filter { script.letters.contains($0.unicodeScalars.first?.value ?? 0) }.map(
                 Optional.init)
             let languages = script.languages.compactMap { Self.languages.firstIndex(of: $0) }
             for start in stride(from: 0, to: wanted.count, by: Self.batchSize) {
@@ -76,23 +113,37 @@ struct SearchStems {
         }
     }
 
-    /// The terms that a searched word may match. A search is too short to tell its language, so these are of all languages.
-    func terms(ofSearched word: SearchWords.Word) -> [String] { terms(of: self[word]) { _ in 1 } }
+    /// A spelling's stem in each language of its script in which it is no stop word.
+    func stems(of spelling: String) -> [Stem] {
+        (stems[spelling] ?? []).filter { !$0.stem.isEmpty }.map {
+            Stem(language: Self.languages[$0.language], text: $0.stem)
+        }
+    }
 
-    /// The terms under which each word of one text is stored.
-    ///
-    /// They are those of English, which turns up everywhere, and of the language with the most stop words in the text. The likely
-    /// languages add their long stems, which seldom collide, and shorter ones if the stop words say little.
-    func terms(ofText words: [SearchWords.Word]) -> [[String]] {
+    func isEnglishStopWord(_ word: SearchWords.Word) -> Bool {
+        self[word].contains { $0.stem.isEmpty && Self.languages[$0.language] == .english }
+    }
+
+    /// The tags for the language of one text: those with the most stop words in it, and the hints.
+    func tags(ofText words: [SearchWords.Word]) -> [String] {
         let stems = words.map { self[$0] }
+        guard stems.contains(where: { $0.count > 1 }) else { return [] }
         let votes = stopWordCounts(stems)
         let most = votes.max() ?? 0
-        let isEnglish = zip(Self.languages, votes).contains { $0 == .english && $1 == most }
-        let shortest = zip(Self.languages, votes).map { language, count -> Int in
-            if language == .english || !Self.latin.contains(language) || count == most && !isEnglish { return 1 }
-            return Self.likely.contains(language) ? (most < 2 ? 4 : 8) : .max
+        let leading = zip(Self.languages, votes).filter { $1 == most }.map(\.0)
+        let hasAccents = zip(words, stems).contains {
+            $1.count > 1 && $0.spelling?.utf8.contains { $0 >= 0x80 } == true
         }
-        return stems.map { terms(of: $0) { language in shortest[language] } }
+        var tags = most < 2 ? [Hint.uncertain.rawValue] : []
+        if !leading.contains(.english) { return tags + leading.map(\.tag) + [Hint.foreign.rawValue] }
+        // English shares its shortest stop words with languages that Postgres has no list for: "to", "i" and "on" are Polish too.
+        let hasLongStopWord = words.contains { $0.text.utf8.count > 2 && isEnglishStopWord($0) }
+        if hasAccents ? hasLongStopWord && most >= 2 : hasLongStopWord || most >= 2 {
+            tags.append(Language.english.tag)
+        } else if hasAccents {
+            tags.append(Hint.foreign.rawValue)
+        }
+        return tags
     }
 
     /// Leaves out the stop words of English, and those of the text's language if it has two of them.
@@ -115,13 +166,4 @@ struct SearchStems {
     }
 
     private subscript(word: SearchWords.Word) -> Stems { word.spelling.flatMap { stems[$0] } ?? [] }
-
-    /// - Parameter shortest: how many bytes a stem of a language must have.
-    private func terms(of stems: Stems, shortest: (Int) -> Int) -> [String] {
-        var terms: [String] = []
-        for (language, stem) in stems where stem.utf8.count >= shortest(language) {
-            terms.append("~" + Self.languages[language].rawValue + SearchWords.fold(stem))
-        }
-        return terms
-    }
 }

@@ -40,9 +40,12 @@ struct SearchStep {
         }
     }
 
-    /// The words whose stems the entries and titles need.
-    var stemmed: [SearchWords.Word] {
-        (Array(entries.values) + cursors.values.map(\.titleTerms)).flatMap { $0?.stemmed ?? [] }
+    /// The entries and the titles that it writes. A title has its thread's id for that of a message.
+    var texts: [(key: Key, terms: SearchTerms)] {
+        entries.compactMap { key, terms in terms.map { (key, $0) } }
+            + cursors.values.compactMap { cursor in
+                cursor.titleTerms.map { (Key(channel: cursor.channel, message: cursor.channel), $0) }
+            }
     }
 
     /// Returns the indexed messages that have to be read again.

@@ -1,13 +1,23 @@
 import FluxCore
 
-/// The terms under which a message or a title is found: its words, their stems, and a tag for each filter.
+/// The terms under which a message or a title is found: its words, and tags for its place, time, language and filters.
 ///
 /// Tags and stems begin with a sign that no word begins with.
 struct SearchTerms {
     /// Positions in a `tsvector` end at 16,383.
     private static let positionLimit = 16_000
-    /// Later words of a message match only as they are written.
+    /// The first words of a text decide its language, and only they may have stems in its entry.
     private static let stemmedLimit = 1_000
+
+    /// What a term is to its text. It is stored as the weight of its position.
+    enum Role: String {
+        /// A word as it was written, but for case and accents.
+        case whole = "D"
+        /// A word's plain form, where that differs.
+        case plain = "B"
+        /// A piece of an identifier or of an encoded link.
+        case piece = "C"
+    }
 
     enum Tag: String {
         case guild = "$"
@@ -22,6 +32,7 @@ struct SearchTerms {
     /// A word's parts follow it, at its position.
     private var words: [SearchWords.Word] = []
     private var positions: [Int] = []
+    private var pieces: [(word: SearchWords.Word, position: Int)] = []
 
     /// Nil for a system message.
     init?(_ message: Message) {
@@ -32,7 +43,7 @@ struct SearchTerms {
             Self.collectTexts(of: json, into: &texts)
         }
         self.init(texts: texts)
-        tags = [Tag.channel(message.channelID), Tag.author(message.authorID)]
+        tags = [Tag.channel(message.channelID), Tag.author(message.authorID)] + SearchPeriods.tags(of: message.id)
         if let guild = message.guildID { tags.append(Tag.guild(guild)) }
         tags += message.mentions.map { Tag.mention($0) }
         tags += SearchFilter.all(of: message).map(\.term)
@@ -50,36 +61,55 @@ struct SearchTerms {
                 words.append(word)
                 if !word.parts.isEmpty { words += word.parts }
                 positions += repeatElement(position, count: 1 + word.parts.count)
+                if !word.runs.isEmpty { pieces += word.pieces.map { ($0, position) } }
+            }
+            for word in SearchWords.encodedWords(in: text) where position < Self.positionLimit {
+                position += 1
+                pieces += ([word] + word.parts + word.pieces).map { ($0, position) }
             }
         }
+        pieces = Array(pieces.prefix(Self.positionLimit / 4))
     }
 
-    var count: Int { tags.count + words.count }
+    var count: Int { tags.count + words.count + pieces.count }
 
-    /// The words whose stems `vector` needs.
-    var stemmed: [SearchWords.Word] { Array(words.prefix(Self.stemmedLimit)) }
+    /// Its words that have forms. The vocabulary lists them, and `vector` needs their stems.
+    var stemmed: [SearchWords.Word] { (words + pieces.map(\.word)).filter { $0.spelling != nil } }
 
     /// The text form of the `tsvector`.
-    func vector(with stems: SearchStems) -> String {
-        var vector = Array(tags.joined(separator: " ").utf8)
-        let stemTerms = stems.terms(ofText: stemmed)
-        for (index, word) in words.enumerated() {
-            let position = String(positions[index])
-            Self.append(word.text, at: position, to: &vector)
-            if let pair = word.pair { Self.append(pair, at: position, to: &vector) }
-            guard index < stemTerms.count else { continue }
-            for term in stemTerms[index] { Self.append(term, at: position, to: &vector) }
+    ///
+    /// - Parameter hasAllStems: for older nodes, which know no vocabulary. Otherwise it has only the stems that depend on accents.
+    func vector(with stems: SearchStems, hasAllStems: Bool = false) -> String {
+        let languages = stems.tags(ofText: Array(words.prefix(Self.stemmedLimit)))
+        var vector = Array((tags + languages).joined(separator: " ").utf8)
+        func append(_ term: String, at position: Int, as role: Role = .whole) {
+            vector += " '".utf8
+            vector += term.utf8
+            vector += "':".utf8
+            vector += String(position).utf8
+            vector += role.rawValue.utf8
+        }
+        func counted(_ spelling: String) -> [SearchStems.Stem] {
+            stems.stems(of: spelling).filter { $0.tags.isEmpty || $0.tags.contains(where: languages.contains) }
+        }
+        for (index, (word, position)) in zip(words, positions).enumerated() {
+            append(word.text, at: position)
+            if word.plain != word.text { append(word.plain, at: position, as: .plain) }
+            if let pair = word.pair { append(pair, at: position) }
+            guard index < Self.stemmedLimit, let spelling = word.spelling, hasAllStems || spelling != word.plain else {
+                continue
+            }
+            let derived = hasAllStems ? [] : counted(word.plain)
+            for stem in counted(spelling)
+            where !derived.contains(where: { $0.language == stem.language && $0.plain == stem.plain }) {
+                append(stem.term, at: position)
+            }
+        }
+        for (word, position) in pieces {
+            append(word.plain, at: position, as: .piece)
+            if let pair = word.pair { append(pair, at: position, as: .piece) }
         }
         return String(decoding: vector, as: UTF8.self)
-    }
-
-    private static func append(_ term: String, at position: String, to vector: inout [UInt8]) {
-        vector.append(UInt8(ascii: " "))
-        vector.append(UInt8(ascii: "'"))
-        vector += term.utf8
-        vector.append(UInt8(ascii: "'"))
-        vector.append(UInt8(ascii: ":"))
-        vector += position.utf8
     }
 
     private static let shownKeys: Set = ["title", "description", "name", "value", "text", "content", "filename"]

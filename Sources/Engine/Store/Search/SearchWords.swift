@@ -5,100 +5,185 @@ enum SearchWords {
     /// Bytes after which the rest of a word is ignored.
     static let wordLimit = 64
 
-    struct Word: Equatable {
+    struct Word: Equatable, Sendable {
         /// Holds no ASCII but letters, digits, `+` and `#`, so it needs no escaping in a quoted `tsvector` or `tsquery`.
         var text: String
+        /// `text` without the differences that `SearchFolding.plain` removes.
+        var plain: String
+        /// Its UTF-16 offsets in the text.
+        var range: Range<Int>
         /// In scripts without spaces each character is a word. This is that character with the next, which is far rarer.
         var pair: String?
         /// In lower case, with the accents and apostrophes that stemmers go by. Nil for what has no forms, such as numbers.
         var spelling: String?
         /// The pieces between its apostrophes: `eau` finds `l'eau`.
         var parts: [Word] = []
+        /// Its runs of letters and of digits, each cut at its changes of case: `iPhone15` has `[[i, phone], [15]]`. Empty for one piece.
+        var runs: [[Word]] = []
+
+        /// The words inside an identifier: each piece, each two pieces that follow each other, and each run.
+        var pieces: [Word] {
+            runs.flatMap { run in
+                let pairs = run.count > 2 ? zip(run, run.dropFirst()).map { Word(joining: [$0, $1]) } : []
+                return run + pairs + (run.count > 1 && runs.count > 1 ? [Word(joining: run)] : [])
+            }
+        }
     }
 
     private enum Kind { case letter, apostrophe, unspaced, emoji, ignored, separator }
-    private typealias Scalars = ArraySlice<(scalar: Unicode.Scalar, kind: Kind)>
+
+    private struct Letter {
+        let scalar: Unicode.Scalar
+        let kind: Kind
+        let wasCapital: Bool
+        let range: Range<Int>
+
+        var isDigit: Bool {
+            scalar.isASCII ? scalar <= "9" && scalar >= "0" : scalar.properties.numericType == .decimal
+        }
+    }
 
     static func split(_ text: String) -> [Word] {
-        var scalars: [Scalars.Element] = []
-        scalars.reserveCapacity(text.utf8.count)
-        for scalar in lowercased(text).unicodeScalars {
-            let kind = Self.kind(of: scalar)
-            if kind != .ignored { scalars.append((scalar, kind)) }
-        }
-        var rest = scalars[...]
+        var rest = letters(of: text)[...]
         var words: [Word] = []
-        var buffer: [UInt8] = []
-        while let (scalar, kind) = rest.first {
-            if kind == .letter {
-                let word = takeWord(from: &rest, buffer: &buffer)
+        while let first = rest.first {
+            if first.kind == .letter {
+                let word = takeWord(from: &rest)
                 if !word.text.isEmpty { words.append(word) }
                 continue
             }
             rest = rest.dropFirst()
-            guard kind == .unspaced || kind == .emoji else { continue }
-            words.append(Word(text: String(scalar)))
-            if kind == .unspaced, let next = rest.first, next.kind == .unspaced {
-                words[words.count - 1].pair = String(scalar) + String(next.scalar)
+            guard first.kind == .unspaced || first.kind == .emoji else { continue }
+            var word = Word(text: String(first.scalar), plain: String(first.scalar), range: first.range)
+            if first.kind == .unspaced, let next = rest.first, next.kind == .unspaced {
+                word.pair = word.text + String(next.scalar)
             }
+            words.append(word)
         }
         return words
     }
 
-    private static func takeWord(from rest: inout Scalars, buffer bytes: inout [UInt8]) -> Word {
-        bytes.removeAll(keepingCapacity: true)
-        while let (scalar, kind) = rest.first,
-            kind == .letter || kind == .apostrophe && rest.dropFirst().first?.kind == .letter
-        {
-            // Accents take room that folding gives back.
-            if bytes.count < 4 * wordLimit { UTF8.encode(kind == .letter ? scalar : "'") { bytes.append($0) } }
-            rest = rest.dropFirst()
-        }
-        let spelling = String(decoding: bytes, as: UTF8.self)
-        // C, C++ and C# are three words. Longer ones stay whole without their signs, as in "Notepad++" or "issue#7".
-        if spelling.utf8.count == 1, spelling.first?.isLetter == true {
-            for signs in ["++", "#"] where rest.lazy.map(\.scalar).starts(with: signs.unicodeScalars) {
-                return Word(text: spelling + signs)
+    /// The words that percent signs hide in links. Each has the range of its whole link.
+    static func encodedWords(in text: String) -> [Word] {
+        guard text.utf8.contains(UInt8(ascii: "%")) else { return [] }
+        var offset = 0
+        return text.split(omittingEmptySubsequences: false, whereSeparator: \.isWhitespace).flatMap { link -> [Word] in
+            let range = offset..<offset + link.utf16.count
+            offset =
+                text.utf16.distance(
+                    from: link.endIndex,
+                    to: link.endIndex < text.endIndex ? text.index(after: link.endIndex) : link.endIndex)
+                + range.upperBound
+            guard link.contains("%"), link.contains("/"), let decoded = link.removingPercentEncoding else { return [] }
+            let visible = Set(split(String(link)).map(\.text))
+            return split(decoded).filter { $0.spelling == nil || !visible.contains($0.text) }.map { word in
+                var word = word
+                word.range = range
+                return word
             }
         }
-        var whole = word(spelled: spelling)
-        if bytes.contains(UInt8(ascii: "'")) {
-            whole.parts = spelling.unicodeScalars.split(separator: "'").map { word(spelled: String($0)) }
-                .filter { !$0.text.isEmpty }
-        }
-        return whole
-    }
-
-    private static func word(spelled spelling: String) -> Word {
-        let hasForms = spelling.utf8.count <= wordLimit && !spelling.utf8.contains { $0 >= 0x30 && $0 <= 0x39 }
-        return Word(text: fold(spelling), spelling: hasForms ? spelling : nil)
     }
 
     /// Removes differences of case and width.
-    private static func lowercased(_ text: String) -> String {
-        guard text.utf8.allSatisfy({ $0 < 0x80 }) else {
-            return text.decomposedStringWithCompatibilityMapping.lowercased().precomposedStringWithCanonicalMapping
-        }
-        return String(decoding: text.utf8.map { $0 >= 0x41 && $0 <= 0x5A ? $0 | 0x20 : $0 }, as: UTF8.self)
-    }
-
-    /// Removes the accents and apostrophes of a spelling or a stem.
-    static func fold(_ spelling: String) -> String {
-        if spelling.utf8.allSatisfy({ $0 < 0x80 }) {
-            if spelling.utf8.count <= wordLimit, !spelling.utf8.contains(UInt8(ascii: "'")) { return spelling }
-            return String(decoding: spelling.utf8.filter { $0 != UInt8(ascii: "'") }.prefix(wordLimit), as: UTF8.self)
-        }
-        var folded = ""
-        for scalar in spelling.decomposedStringWithCanonicalMapping.unicodeScalars where folded.utf8.count < wordLimit {
-            switch scalar {
-            case "\u{300}"..."\u{36F}", "'": break
-            case "ß": folded += "ss"
-            case "ς": folded += "σ"
-            case "ı": folded += "i"
-            default: folded.unicodeScalars.append(scalar)
+    private static func letters(of text: String) -> [Letter] {
+        var letters: [Letter] = []
+        letters.reserveCapacity(text.utf8.count)
+        var range = 0..<0
+        func append(_ scalar: Unicode.Scalar, wasCapital: Bool) {
+            let kind = kind(of: scalar)
+            if kind != .ignored {
+                letters.append(Letter(scalar: scalar, kind: kind, wasCapital: wasCapital, range: range))
             }
         }
-        return folded.precomposedStringWithCanonicalMapping
+        func append(ascii byte: UInt8) {
+            let isCapital = byte >= 0x41 && byte <= 0x5A
+            append(Unicode.Scalar(isCapital ? byte | 0x20 : byte), wasCapital: isCapital)
+        }
+        if text.utf8.allSatisfy({ $0 < 0x80 }) {
+            for byte in text.utf8 {
+                range = range.upperBound..<range.upperBound + 1
+                append(ascii: byte)
+            }
+            return letters
+        }
+        for character in text {
+            range = range.upperBound..<range.upperBound + character.utf16.count
+            let scalars = character.unicodeScalars
+            if let byte = character.asciiValue {
+                append(ascii: byte)
+            } else if scalars.count == 1, let scalar = scalars.first, !scalar.properties.changesWhenNFKCCaseFolded {
+                append(scalar, wasCapital: false)
+            } else {
+                let lower = String(character).decomposedStringWithCompatibilityMapping.lowercased()
+                for (index, scalar) in lower.precomposedStringWithCanonicalMapping.unicodeScalars.enumerated() {
+                    append(scalar, wasCapital: index == 0 && character.isUppercase)
+                }
+            }
+        }
+        return letters
+    }
+
+    private static func takeWord(from rest: inout ArraySlice<Letter>) -> Word {
+        var end = rest.startIndex
+        while end < rest.endIndex,
+            rest[end].kind == .letter || rest[end].kind == .apostrophe && rest[(end + 1)...].first?.kind == .letter
+        { end += 1 }
+        let letters = rest[..<end]
+        rest = rest[end...]
+        var whole = word(of: letters)
+        // C, C++ and C# are three words. Longer ones stay whole without their signs, as in "Notepad++" or "issue#7".
+        if letters.count == 1, whole.spelling?.utf8.count == 1 {
+            for signs in ["++", "#"] where rest.lazy.map(\.scalar).starts(with: signs.unicodeScalars) {
+                let range = whole.range.lowerBound..<rest[end + signs.count - 1].range.upperBound
+                return Word(text: whole.text + signs, plain: whole.text + signs, range: range)
+            }
+        }
+        // Accents take room that folding gives back.
+        let kept = letters.prefix(4 * wordLimit)
+        if kept.contains(where: { $0.kind == .apostrophe }) {
+            whole.parts = kept.split { $0.kind == .apostrophe }.map(word).filter { !$0.text.isEmpty }
+        }
+        whole.runs = runs(of: kept)
+        return whole
+    }
+
+    /// Empty for hashes and keys, whose many short pieces mean nothing.
+    private static func runs(of letters: ArraySlice<Letter>) -> [[Word]] {
+        var runs: [[Word]] = []
+        var run: [Word] = []
+        var start = letters.startIndex
+        for index in letters.indices.dropFirst() {
+            let (before, letter) = (letters[index - 1], letters[index])
+            let endsRun = before.isDigit != letter.isDigit
+            // "XMLParser" is cut before its P, but "URLs" is not cut.
+            let beginsWord =
+                letter.wasCapital
+                && (!before.wasCapital
+                    || letters[(index + 1)...].prefix(2).count(where: {
+                        !$0.wasCapital && !$0.isDigit && $0.kind == .letter
+                    }) == 2)
+            guard endsRun || beginsWord && before.kind == .letter else { continue }
+            run.append(word(of: letters[start..<index]))
+            start = index
+            if endsRun { (runs, run) = (runs + [run], []) }
+        }
+        guard start > letters.startIndex else { return [] }
+        runs.append(run + [word(of: letters[start...])])
+        let pieces = runs.joined()
+        let isReadable = pieces.count <= 4 || pieces.count * 3 <= letters.count
+        return isReadable && !pieces.contains(where: \.text.isEmpty) ? runs : []
+    }
+
+    private static func word(of letters: ArraySlice<Letter>) -> Word {
+        var bytes: [UInt8] = []
+        for letter in letters where bytes.count < 4 * wordLimit {
+            UTF8.encode(letter.kind == .letter ? letter.scalar : "'") { bytes.append($0) }
+        }
+        let spelling = String(decoding: bytes, as: UTF8.self)
+        let text = SearchFolding.withoutAccents(spelling)
+        let hasForms = bytes.count <= wordLimit && !letters.contains(where: \.isDigit)
+        let range = (letters.first?.range.lowerBound ?? 0)..<(letters.last?.range.upperBound ?? 0)
+        return Word(text: text, plain: SearchFolding.plain(text), range: range, spelling: hasForms ? spelling : nil)
     }
 
     private static func kind(of scalar: Unicode.Scalar) -> Kind {
@@ -117,5 +202,17 @@ enum SearchWords {
             return .unspaced
         default: return properties.isIdeographic ? .unspaced : .letter
         }
+    }
+}
+
+extension SearchWords.Word {
+    /// The word that these make when they are written together.
+    init(joining words: [Self]) {
+        let text = SearchFolding.withoutAccents(words.map(\.text).joined())
+        let hasForms = words.allSatisfy { $0.spelling != nil } && text.utf8.count < SearchWords.wordLimit
+        self.init(
+            text: text, plain: SearchFolding.plain(text),
+            range: (words.first?.range.lowerBound ?? 0)..<(words.last?.range.upperBound ?? 0),
+            spelling: hasForms ? words.compactMap(\.spelling).joined() : nil)
     }
 }

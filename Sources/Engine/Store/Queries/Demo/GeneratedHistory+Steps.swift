@@ -198,7 +198,7 @@ extension GeneratedHistory {
         ORDER BY entry.id;
         """
 
-    /// The tags are those of `SearchTerms`. Building the index afterwards is several times as fast as keeping it up.
+    /// The tags are those of `SearchTerms` and `SearchPeriods`. Building the index afterwards is several times as fast as keeping it up.
     private static let search = """
         DO $$
         DECLARE
@@ -210,14 +210,24 @@ extension GeneratedHistory {
                 CASE WHEN target_id IS NULL THEN ' ' || named_id || ':1'
                     ELSE ' +to=' || named.tag || ' +reply=' || pg_temp.base36(target_id) END,
                 ' ' || role_id || ':1 +role=' || pg_temp.base36(role_id),
-                CASE WHEN names_everyone THEN ' everyone:1 ~eneveryon:1 +everyone' END)::tsvector)
+                CASE WHEN names_everyone THEN ' everyone:1 +everyone' END,
+                ' %' || left(period, 2), ' %' || left(period, 3), ' %' || period)::tsvector)
             FROM demo_messages m JOIN demo_texts t ON NOT t.is_title AND t.n = m.text_n JOIN demo_heads c ON c.id = m.channel_id
-            JOIN demo_people author ON author.id = m.author_id LEFT JOIN demo_people named ON named.id = m.named_id
+            JOIN demo_people author ON author.id = m.author_id LEFT JOIN demo_people named ON named.id = m.named_id,
+                lpad(to_hex(m.id >> 47), 4, '0') period
             ORDER BY m.id;
             EXECUTE definition;
         END $$;
         INSERT INTO search_cursors (channel_id, message_id, log_seq, version, forms_version, tags_version, is_built, title, title_terms)
-        SELECT id, last_id, 0, 1, 1, 1, true, title, title_terms FROM demo_heads;
+        SELECT id, last_id, 0, 1, 0, 1, true, title, title_terms FROM demo_heads;
+        WITH used AS (
+            SELECT word, max(id) AS id FROM (
+                SELECT max(m.id) AS id, t.terms FROM demo_messages m JOIN demo_texts t ON NOT t.is_title AND t.n = m.text_n GROUP BY t.n, t.terms
+                UNION ALL SELECT id, title_terms FROM demo_heads
+                UNION ALL SELECT max(id), 'everyone' FROM demo_messages WHERE names_everyone
+            ) texts, unnest(tsvector_to_array(terms)) word WHERE id IS NOT NULL GROUP BY 1)
+        UPDATE search_words w SET message_id = used.id FROM used WHERE w.word = used.word COLLATE "C" AND w.message_id = 0;
+        DELETE FROM search_words WHERE message_id = 0;
         DELETE FROM search_queue WHERE channel_id IN (SELECT id FROM demo_heads);
         """
 }

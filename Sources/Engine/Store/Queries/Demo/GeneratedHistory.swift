@@ -53,9 +53,11 @@ package struct GeneratedHistory: Sendable {
 
     /// Writes everything in one transaction, and then gathers the planner's statistics.
     package func write(to database: Database, progress: @escaping @Sendable (String) -> Void) async throws(StoreError) {
+        let sources = (texts + titles + ["everyone"]).map { (id: MessageID(0), terms: SearchTerms(texts: [$0])) }
+        let stems = try await SearchStems(of: sources.lazy.flatMap(\.terms.stemmed), in: database)
         let phrases = [
-            try await Self.insert(texts, areTitles: false, database),
-            try await Self.insert(titles, areTitles: true, database),
+            Self.insert(texts, areTitles: false, stems), Self.insert(titles, areTitles: true, stems),
+            SearchVocabulary.add(sources, stems: stems),
         ]
         let outline =
             [.approveAccounts, Provision.insert(users[...])] + statements + [Provision.insert(members[...])] + phrases
@@ -69,6 +71,7 @@ package struct GeneratedHistory: Sendable {
                 try transaction.runScript(Array(step.sql.utf8))
             }
             try transaction.run(PostSearch.index(conversations.map(\.channelID)))
+            try transaction.run(SearchIndex.indexTitles(of: conversations.map(\.channelID)))
             try transaction.run(finalStatements)
         }
         progress("statistics")
@@ -94,13 +97,9 @@ package struct GeneratedHistory: Sendable {
     }
 
     /// Each text is split and stemmed once, however many messages have it.
-    private static func insert(_ texts: [String], areTitles: Bool, _ database: Database) async throws(StoreError)
-        -> Statement
-    {
-        let terms = texts.map { SearchTerms(texts: [$0]) }
-        let stems = try await SearchStems(of: terms.lazy.flatMap(\.stemmed), in: database)
-        return Statement(
-            Queries.texts, [.bool(areTitles), .textArray(texts), .textArray(terms.map { $0.vector(with: stems) })])
+    private static func insert(_ texts: [String], areTitles: Bool, _ stems: SearchStems) -> Statement {
+        let vectors = texts.map { SearchTerms(texts: [$0]).vector(with: stems) }
+        return Statement(Queries.texts, [.bool(areTitles), .textArray(texts), .textArray(vectors)])
     }
 
     private enum Queries {

@@ -5,6 +5,7 @@ import Metrics
 /// Indexes the channels that this node's lanes have written to. It rests between steps while people write.
 ///
 /// The owner of slot 0 also takes the channels of `search_queue`, and slowly checks all others for what a stopped node left behind.
+/// It drops the words of deleted messages from the vocabulary, and renews the entries of older versions.
 actor SearchSweep {
     /// Steps for one page of channels before the next has its turn.
     private static let stepLimit = 50
@@ -66,8 +67,12 @@ actor SearchSweep {
         for first in stride(from: 0, to: channels.count, by: SearchIndex.pageSize) {
             changed.subtract(try await catchUp(Set(channels[first...].prefix(SearchIndex.pageSize))))
         }
-        let isQueueDone = isLeading ? try await takeQueue() : true
-        hasLeftWork = !isQueueDone || !changed.isEmpty
+        var isDone = true
+        if isLeading {
+            let results = [try await takeQueue(), try await work(index.forgetRemoved), try await work(index.renew)]
+            isDone = !results.contains(false)
+        }
+        hasLeftWork = !isDone || !changed.isEmpty
         owesCheck = isLeading && (checked.upTo != ChannelID(0) || checkedCount != count)
         if !hasLeftWork { indexedUntil = start }
     }
@@ -84,6 +89,16 @@ actor SearchSweep {
             page = page.count < SearchIndex.pageSize ? [] : try await index.queued(after: last.id)
         }
         return isDone
+    }
+
+    /// Repeats a step while it says that there is more to do. Returns whether nothing is left behind.
+    private func work(_ step: () async throws -> Bool) async throws -> Bool {
+        for _ in 0..<Self.stepLimit {
+            let start = ContinuousClock.now
+            guard try await step() else { return true }
+            try await rest(since: start)
+        }
+        return false
     }
 
     /// Returns the channels that are up to date afterwards.

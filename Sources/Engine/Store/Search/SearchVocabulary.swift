@@ -1,0 +1,178 @@
+import FluxCore
+
+/// The words that occur in the index, in their plain form. A search asks it which forms of a word are worth looking for.
+///
+/// It only saves work: whether a message matches depends on that message and the query alone. So it reveals nothing of other messages.
+struct SearchVocabulary {
+    /// A word that a searched one also finds.
+    struct Form {
+        let word: String
+        /// The `tsquery` that the entry's language tags must match; nil if any language will do.
+        let condition: String?
+    }
+
+    /// The most words of each kind for one searched word: by stem, by suffix and as a compound. Those that were written first stay, so
+    /// nobody can push a form out by inventing others.
+    private static let formLimit = 200
+    /// The removed entries that one call of `forget` takes.
+    static let removalLimit = 500
+
+    private(set) var stems: SearchStems
+    /// By spelling.
+    private var byStem: [String: [Form]] = [:]
+    private var byAffix: [String: [Form]] = [:]
+
+    /// Looks up the forms of these words.
+    init(of words: [SearchWords.Word], in database: Database) async throws(StoreError) {
+        stems = try await SearchStems(of: words, in: database)
+        var seen: Set<String> = []
+        let words = words.filter { $0.spelling.map { seen.insert($0).inserted } ?? false }
+        guard !words.isEmpty else { return }
+        let answers = try await database.transaction([Statement(MessageSearch.genericPlans)] + words.map(lookUp))
+            .dropFirst()
+        var found: [[[String]]] = []
+        for case let row? in answers.map(\.first) {
+            found.append([try row.texts(0), try row.texts(1), try row.texts(2)])
+        }
+        try await stems.add(Set(found.flatMap { $0[0] }), in: database)
+        for (word, found) in zip(words, found) {
+            guard let spelling = word.spelling else { continue }
+            let own = stems(of: word).map { ($0.language, $0.plain) }
+            byStem[spelling] = found[0].compactMap { other in
+                let shared = stems.stems(of: other).filter { stem in
+                    own.contains { $0 == stem.language && $1 == stem.plain }
+                }
+                let tags = Set(shared.flatMap(\.tags)).sorted().joined(separator: "|")
+                return shared.isEmpty
+                    ? nil : Form(word: other, condition: shared.contains(where: \.tags.isEmpty) ? nil : tags)
+            }
+            byAffix[spelling] =
+                found[1].map { Self.inflection($0, of: word) } + found[2].map { Self.compound($0, of: word) }
+        }
+    }
+
+    /// A search is too short to tell its language, so these are of all languages.
+    func stems(of word: SearchWords.Word) -> [SearchStems.Stem] {
+        guard let spelling = word.spelling else { return [] }
+        return stems.stems(of: spelling) + (spelling == word.plain ? [] : stems.stems(of: word.plain))
+    }
+
+    func forms(of word: SearchWords.Word, byAffixToo: Bool) -> [Form] {
+        guard let spelling = word.spelling else { return [] }
+        let forms = byStem[spelling] ?? []
+        let free = Set(forms.filter { $0.condition == nil }.map(\.word) + [word.plain])
+        return forms.filter { $0.word != word.plain }
+            + (byAffixToo ? byAffix[spelling] ?? [] : []).filter { !free.contains($0.word) }
+    }
+
+    private static let notEnglish = "!" + SearchStems.Language.english.tag
+
+    /// Many short English words differ by what is an ending elsewhere, so a short form needs a sign of another language.
+    private static func inflection(_ form: String, of word: SearchWords.Word) -> Form {
+        guard form.utf8.first ?? 0 < 0x80 else { return Form(word: form, condition: nil) }
+        let isDistinct = word.spelling != word.plain || min(form.utf8.count, word.plain.utf8.count) >= 5
+        return Form(word: form, condition: isDistinct ? notEnglish : SearchStems.Hint.foreign.rawValue)
+    }
+
+    /// `port` must not find `support`, so a short ending needs a language that writes its compounds as one word.
+    private static func compound(_ form: String, of word: SearchWords.Word) -> Form {
+        let languages: [SearchStems.Language] = [.german, .dutch, .swedish, .danish, .norwegian, .finnish, .hungarian]
+        let isDistinct = word.spelling != word.plain || word.plain.utf8.count >= 5
+        let uncertain = isDistinct ? ["\(SearchStems.Hint.uncertain.rawValue)&\(notEnglish)"] : []
+        return Form(word: form, condition: (languages.map(\.tag) + uncertain).joined(separator: "|"))
+    }
+
+    private func lookUp(_ word: SearchWords.Word) -> Statement {
+        let own = stems(of: word)
+        let keys = Set(own.map(\.plain)).filter { !$0.isEmpty }
+        let affixes = stems.isEnglishStopWord(word) ? nil : SearchAffixes(word, stems: own)
+        let lists = [keys, affixes?.forms ?? [], affixes?.bases ?? [], affixes?.heads ?? []].map {
+            SQLValue.textArray(Array($0))
+        }
+        return Statement(
+            Self.formsQuery,
+            lists + [.text(keys.map { "'\($0)'" }.joined(separator: "|")), .text(affixes?.suffixes ?? "")])
+    }
+
+    /// Those of these words that occur anywhere. The caller must not show one before it has found it in a place that the asker can read.
+    static func known(among words: Set<String>, in database: Database) async throws(StoreError) -> [String] {
+        try await database.lookUp(Statement(knownQuery, [.textArray(Array(words))])).first?.texts(0) ?? []
+    }
+
+    /// Adds the words of these entries, each with the first id at which it occurs. The transaction must hold `SearchIndex.lock`.
+    static func add(_ entries: [(id: MessageID, terms: SearchTerms)], stems: SearchStems) -> Statement {
+        var first: [String: MessageID] = [:]
+        for (id, terms) in entries {
+            for word in terms.stemmed where first[word.plain] == nil { first[word.plain] = id }
+        }
+        let keys = first.keys.map { word in
+            Set(Set(stems.stems(of: word).map(\.text)).map { SearchFolding.plain(SearchFolding.withoutAccents($0)) })
+                .subtracting([word, ""]).map { "'\($0)'" }.joined(separator: " ")
+        }
+        return Statement(addQuery, [.textArray(Array(first.keys)), .textArray(keys), .ids(Array(first.values))])
+    }
+
+    /// Drops the words and titles whose last entry has gone. Returns whether more removed entries may be waiting.
+    static func forget(in database: Database) async throws(StoreError) -> Bool {
+        guard try await !database.run(Statement(removedQuery)).isEmpty else { return false }
+        let recent = SearchPeriods.tags(of: .lowest(atMilliseconds: Timestamp.now().milliseconds))[1]
+        let statements = [
+            Statement(MessageSearch.genericPlans), SearchIndex.lock, Statement(forgetQuery, [.text(recent)]),
+        ]
+        return try await database.transaction(statements, timeout: .seconds(120))[2].first?.integer(0) == removalLimit
+    }
+
+    // A compound has at least three letters before its ending, and seven in all.
+    private static let formsQuery = PreparedQuery(
+        "search.forms",
+        """
+        SELECT ARRAY(SELECT word FROM search_words WHERE word = ANY ($1)) || ARRAY(
+                SELECT word FROM search_words WHERE $5 <> '' AND stems @@ $5::tsquery ORDER BY added, word LIMIT \(formLimit)),
+            ARRAY(SELECT word FROM search_words WHERE word = ANY ($2)) || ARRAY(
+                SELECT word FROM unnest($3) base CROSS JOIN LATERAL (
+                    SELECT word, added FROM search_words WHERE word > base AND word < base || chr(1114111) OFFSET 0) w
+                WHERE substr(word, length(base) + 1) ~ $6 ORDER BY added, word LIMIT \(formLimit)),
+            ARRAY(
+                SELECT word FROM unnest($4) head CROSS JOIN LATERAL (
+                    SELECT word, added FROM search_words
+                    WHERE reverse(word) > reverse(head) AND reverse(word) < reverse(head) || chr(1114111) AND length(word) >= 7 AND word < '{'
+                    OFFSET 0) w
+                WHERE length(word) >= length(head) + 3 ORDER BY added, word LIMIT \(formLimit))
+        """, [.textArray, .textArray, .textArray, .textArray, .text, .text])
+
+    private static let knownQuery = PreparedQuery(
+        "search.known", "SELECT ARRAY(SELECT word FROM search_words WHERE word = ANY ($1))", [.textArray])
+
+    private static let addQuery = PreparedQuery(
+        "search.addWords",
+        """
+        INSERT INTO search_words (word, stems, message_id)
+        SELECT word, stems::tsvector, id FROM unnest($1, $2, $3) AS w (word, stems, id) ON CONFLICT DO NOTHING
+        """, [.textArray, .textArray, .int8Array])
+
+    private static let removedQuery = PreparedQuery("search.removed", "SELECT true FROM search_removed LIMIT 1")
+
+    // Only a word that has lost the entry which it names is looked for. A recent entry is cheap to find, and retention takes it last.
+    private static let forgetQuery = PreparedQuery(
+        "search.forget",
+        """
+        WITH removed AS (
+            DELETE FROM search_removed WHERE id = ANY (ARRAY(SELECT id FROM search_removed ORDER BY id LIMIT \(removalLimit))) RETURNING *
+        ), orphans AS MATERIALIZED (
+            SELECT word, coalesce(
+                (SELECT message_id FROM search_entries WHERE terms @@ query AND terms @@ $1::tsquery LIMIT 1),
+                (SELECT message_id FROM search_entries WHERE terms @@ query LIMIT 1),
+                (SELECT channel_id FROM search_cursors WHERE title_terms @@ query LIMIT 1)) AS message_id
+            FROM (
+                SELECT DISTINCT lost AS word FROM removed r, unnest(r.words) lost
+                WHERE (SELECT message_id FROM search_words WHERE word = lost) = r.message_id) lost,
+                CAST(quote_literal(word) AS tsquery) query
+        ), moved AS (
+            UPDATE search_words w SET message_id = (SELECT message_id FROM orphans WHERE word = w.word)
+            WHERE word = ANY (ARRAY(SELECT word FROM orphans WHERE message_id IS NOT NULL))
+        ), gone AS (
+            DELETE FROM search_words WHERE word = ANY (ARRAY(SELECT word FROM orphans WHERE message_id IS NULL))
+        )
+        SELECT count(*), index_titles(array_agg(channel_id) || array_agg(message_id)) IS NULL FROM removed
+        """, [.text])
+}
