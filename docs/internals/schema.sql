@@ -464,6 +464,17 @@ CREATE TABLE dismissed_mentions (
     CONSTRAINT dismissed_mentions_pkey PRIMARY KEY (user_id, message_id)
 );
 
+-- guild deletion: cascade
+-- export: omitted
+CREATE TABLE dm_heads (
+    channel_id bigint NOT NULL,
+    id bigint NOT NULL,
+    seq bigint NOT NULL,
+    epoch bigint NOT NULL,
+    CONSTRAINT dm_heads_channel_id_fkey FOREIGN KEY (channel_id) REFERENCES channels(id) ON DELETE CASCADE,
+    CONSTRAINT dm_heads_pkey PRIMARY KEY (channel_id)
+) WITH (fillfactor=70);
+
 -- account deletion: purge("user_id")
 -- export: person
 CREATE TABLE dm_members (
@@ -1132,6 +1143,7 @@ CREATE TRIGGER copied_users BEFORE INSERT OR UPDATE OF extras ON messages FOR EA
 CREATE TRIGGER crosspost_copy AFTER INSERT ON messages FOR EACH ROW WHEN ((new.flags & 2) <> 0) EXECUTE FUNCTION note_crosspost_copy();
 CREATE TRIGGER crosspost_of_changed AFTER UPDATE OF flags, content, extras ON messages FOR EACH ROW WHEN (((old.flags | new.flags) & 1) <> 0) EXECUTE FUNCTION mark_crosspost();
 CREATE TRIGGER crosspost_of_removed AFTER DELETE ON messages FOR EACH ROW WHEN ((old.flags & 1) <> 0 AND old.deleted_seq IS NULL) EXECUTE FUNCTION mark_crosspost();
+CREATE TRIGGER dm_heads AFTER INSERT ON messages REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION raise_dm_heads();
 CREATE TRIGGER files_of_changed AFTER UPDATE OF extras ON messages FOR EACH ROW WHEN (old.extras IS DISTINCT FROM new.extras AND (POSITION(('\x226174746163686d656e7473223a'::bytea) IN (old.extras)) > 0 OR POSITION(('\x226174746163686d656e7473223a'::bytea) IN (new.extras)) > 0)) EXECUTE FUNCTION follow_message_files();
 CREATE TRIGGER files_of_new AFTER INSERT ON messages FOR EACH ROW WHEN (POSITION(('\x226174746163686d656e7473223a'::bytea) IN (new.extras)) > 0) EXECUTE FUNCTION follow_message_files();
 CREATE TRIGGER files_of_removed AFTER DELETE ON messages FOR EACH ROW WHEN (POSITION(('\x226174746163686d656e7473223a'::bytea) IN (old.extras)) > 0) EXECUTE FUNCTION follow_message_files();
@@ -3446,6 +3458,16 @@ BEGIN
     WHERE guild_id = guild AND plugin_id = plugin AND author IN (user_id, former_user) AND user_id <> receiver;
 END $function$;
 
+CREATE OR REPLACE FUNCTION newest_message(channel bigint)
+ RETURNS TABLE(id bigint, seq bigint, epoch bigint)
+ LANGUAGE plpgsql
+ STABLE ROWS 1
+ SET plan_cache_mode TO 'force_generic_plan'
+AS $function$
+BEGIN
+    RETURN QUERY SELECT m.id, m.seq, m.epoch FROM messages m WHERE m.channel_id = channel ORDER BY m.id DESC LIMIT 1;
+END $function$;
+
 CREATE OR REPLACE FUNCTION note_bridged_message()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -3818,6 +3840,21 @@ BEGIN
         audience = least(excluded.audience, CASE WHEN p.due IS NOT NULL THEN p.audience END);
     GET DIAGNOSTICS devices = ROW_COUNT;
     RETURN devices;
+END $function$;
+
+CREATE OR REPLACE FUNCTION raise_dm_heads()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+AS $function$
+BEGIN
+    IF EXISTS (SELECT FROM added m WHERE (SELECT guild_id IS NULL FROM channels WHERE id = m.channel_id)) THEN
+        INSERT INTO dm_heads AS h
+        SELECT DISTINCT ON (channel_id) channel_id, id, seq, epoch FROM added m
+        WHERE (SELECT guild_id IS NULL FROM channels WHERE id = m.channel_id) ORDER BY channel_id, id DESC
+        ON CONFLICT (channel_id) DO UPDATE SET id = excluded.id, seq = excluded.seq, epoch = excluded.epoch WHERE h.id < excluded.id;
+    END IF;
+    RETURN NULL;
 END $function$;
 
 CREATE OR REPLACE FUNCTION reactions_between(channel bigint, lowest bigint, highest bigint, viewer bigint)

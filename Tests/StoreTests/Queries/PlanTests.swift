@@ -152,6 +152,7 @@ struct PlanTests {
             FROM generate_series(1, 50000) n
             """,
             "INSERT INTO dm_members SELECT n % 1000 + 1, n, n % 2 = 0, 1 FROM generate_series(1, 20000) n",
+            "INSERT INTO dm_heads SELECT n, n, 1, 1 FROM generate_series(1, 20000) n",
             "INSERT INTO bans SELECT n % 100, n, 1, now() FROM generate_series(1, 20000) n",
             """
             INSERT INTO invites (code, guild_id, channel_id, max_age, max_uses, created_at)
