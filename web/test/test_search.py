@@ -1,11 +1,28 @@
-"""Two people search a guild that was imported, and one claims their messages."""
+"""The search panel, and claiming the messages of an import."""
 
 import subprocess
 
 import pytest
 from mocks.discord_export import author, channel, message, snowflake, write
 from playwright.sync_api import expect
+from support import scenes
+from support.chat import say
 from support.themes import check_still_themes
+
+scene = scenes.scene
+HIGHLIGHTS = "[...CSS.highlights.get('search') ?? []].map((r) => r.startContainer.data.slice(r.startOffset, r.endOffset))"
+
+
+def open_panel(page):
+    page.keyboard.press("Control+f")
+    panel = page.get_by_role("complementary", name="Search messages")
+    field = panel.get_by_role("searchbox")
+
+    def search(text):
+        field.fill(text)
+        field.press("Enter")
+
+    return panel, field, panel.locator(".search-hit"), search
 
 
 @pytest.mark.gate
@@ -38,7 +55,7 @@ def test_searching_and_claiming(server, people, tmp_path):
     field.press("Enter")
     expect(panel.get_by_role("alert")).to_contain_text("Write a date as")
     field.fill("before:2022 from:rob")
-    panel.get_by_role("button", name="Robert (robert)").click()
+    panel.get_by_role("option", name="Robert (robert)").click()
     page.keyboard.press("Enter")
     expect(hits).to_have_count(1)
     hits.get_by_role("link", name="Jump to #talk").click()
@@ -63,3 +80,77 @@ def test_searching_and_claiming(server, people, tmp_path):
     page.get_by_role("searchbox", name="Search messages").fill(f"東京 from:{ada.name}")
     page.keyboard.press("Enter")
     expect(page.get_by_role("list", name="Results")).to_contain_text("明日は東京へ")
+
+
+def test_the_panel_shows_what_was_understood(scene):
+    ada, ben, place = scene()
+    page, filler = ada.page, "and so on " * 80
+    say(ben, place, "use rm -rf on it", "log in: failed", f"{filler} ||the secret|| Café 🎉 {filler}", "your kiln is cold")
+    say(ada, place, "my kiln is hot")
+    ada.call("PUT", f"/guilds/{place['guild']}/bans/{ben.call('GET', '/users/@me')['id']}", {})
+    thread = ada.call("POST", f"/channels/{place['channel']}/threads", {"name": "Glazes", "type": 11})["id"]
+    ada.call("POST", f"/channels/{thread}/messages", {"content": "a kiln for two"})
+    ada.call("PATCH", f"/channels/{thread}", {"archived": True})
+    page.reload()
+    page.get_by_role("button", name="Search messages").wait_for()
+    panel, field, hits, search = open_panel(page)
+
+    field.fill(f"kiln from:{ben.name[:-1]}")
+    panel.get_by_role("option", name=ben.name).wait_for()
+    for key in "ArrowDown", "Enter", "Enter":
+        page.keyboard.press(key)
+    expect(hits).to_contain_text(["is cold"])
+    page.keyboard.press("ArrowDown")
+    expect(hits.get_by_role("link", name="Jump to #tour")).to_be_focused()
+    page.keyboard.press("ArrowUp")
+    expect(field).to_be_focused()
+
+    search("kiln in:tour -from:me")
+    expect(hits).to_have_count(1)
+    check_still_themes(ada, "search filters")
+    panel.get_by_role("button", name="Remove filter: Not from").click()
+    expect(hits).to_have_count(3)
+    expect(field).to_have_value("kiln in:tour")
+    search("kiln in:glazes")
+    expect(hits).to_contain_text(["for two"])
+    expect(panel.get_by_role("list", name="Active filters")).to_contain_text("Glazes")
+
+    search("rm -rf")
+    panel.get_by_role("button", name="instead of excluding it").click()
+    expect(hits).to_contain_text(["use rm -rf"])
+    search("log in: failed")
+    expect(panel.get_by_role("alert")).to_have_text("“in: failed” was searched as text. Channel not found.")
+    expect(hits).to_have_count(1)
+
+    search("cafe 🎉")
+    ada.until(lambda: page.evaluate(HIGHLIGHTS), ["Café", "🎉"])
+    assert "secret" not in hits.inner_text() and len(hits.inner_text()) < 300
+    search("faild")
+    panel.get_by_role("button", name="Did you mean “failed”?").click()
+    expect(hits).to_contain_text(["log in"])
+    search("cold kiln zeppelin")
+    panel.get_by_role("button", name="only some of the words").click()
+    expect(panel).to_contain_text("only some of your words")
+    expect(hits.first).to_contain_text("is cold")
+
+
+def test_hits_of_all_places_lead_there(scene):
+    ada, ben, place = scene()
+    page = ada.page
+    guild = ada.call("POST", "/guilds", {"name": "Pottery"})["id"]
+    channel = ada.call("POST", f"/guilds/{guild}/channels", {"name": "wheel"})["id"]
+    direct = ada.call("POST", "/users/@me/channels", {"recipient_id": ben.call("GET", "/users/@me")["id"]})["id"]
+    for target, text in (place["channel"], "kiln here"), (channel, "kiln there"), (direct, "kiln for you"):
+        ada.call("POST", f"/channels/{target}/messages", {"content": text})
+    panel, _, hits, search = open_panel(page)
+    search("kiln")
+    expect(hits).to_contain_text(["kiln here"])
+    panel.get_by_role("combobox", name="Search in").select_option(label="All DMs")
+    expect(hits).to_contain_text(["kiln for you"])
+    panel.get_by_role("combobox", name="Search in").select_option(label="Everywhere")
+    for name, text in ("#wheel in Pottery", "kiln there"), ("conversation with", "kiln for you"):
+        hits.get_by_role("link", name=f"Jump to {name}").click()
+        expect(page.get_by_role("article").filter(has_text=text)).to_be_in_viewport()
+        expect(hits).to_have_count(3)
+    ada.call("DELETE", f"/guilds/{guild}")
+    expect(hits).to_have_count(2)

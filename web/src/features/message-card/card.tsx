@@ -1,4 +1,4 @@
-import { type Ref, useState } from "react";
+import { type ReactNode, type Ref, useState } from "react";
 import { messageStrings } from "strings/message";
 import { noticeStrings } from "strings/notice";
 import { serverNow } from "../../core/clock";
@@ -31,10 +31,12 @@ interface CardProps {
   title?: string | null | undefined;
   /** The element around title, text and files. */
   bodyRef?: Ref<HTMLDivElement>;
+  /** Shows the text in another way, such as an excerpt. */
+  renderText?(text: string): ReactNode;
 }
 
 /** A message outside its channel, as in search, pins and the inbox. That of a blocked person is folded. */
-export function MessageCard({ message: whole, guild, title, bodyRef }: CardProps) {
+export function MessageCard({ message: whole, guild, title, bodyRef, renderText }: CardProps) {
   const message = useValue(() => shownMessage(client.store, whole), [whole]);
   const channel = useChannel(message.channel_id);
   const isGated = useValue(() => client.store.isAgeGated(channel), [channel]);
@@ -73,6 +75,7 @@ export function MessageCard({ message: whole, guild, title, bodyRef }: CardProps
       ...(type === "rich" ? fields.map(({ name, value }) => `**${name}** ${value}`) : []),
     ]),
   ];
+  const text = shown.filter(Boolean).join("\n");
   const pictures = embeds.flatMap(
     ({ type = "", image, thumbnail }) => fileOf(/^(image|gifv)$/.test(type) ? thumbnail : image) ?? [],
   );
@@ -95,7 +98,7 @@ export function MessageCard({ message: whole, guild, title, bodyRef }: CardProps
           </p>
         )}
         {forwarded && <small>{t.forwarded}</small>}
-        <Markdown text={shown.filter(Boolean).join("\n")} guild={guild} everyone={message.mention_everyone} />
+        {renderText?.(text) ?? <Markdown text={text} guild={guild} everyone={message.mention_everyone} />}
         {message.poll && (
           <ul className="message-card-poll">
             {message.poll.answers.map(({ answer_id, poll_media }) => (

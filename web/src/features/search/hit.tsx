@@ -1,63 +1,118 @@
-import { useEffect, useRef, useState } from "react";
+import { useCallback, useEffect, useMemo, useRef, useState } from "react";
 import { searchStrings } from "strings/search";
 import { subscribe } from "../../core/event-bus";
-import { type Id, isThread, type Message } from "../../core/model/types";
+import { type Id, isThread, type Message, suppressEmbedsFlag } from "../../core/model/types";
 import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { Link } from "../../ui/link";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
+import { isCovered, kindOf } from "../files/kind";
+import { excerpt } from "../markdown/excerpt";
+import { Markdown } from "../markdown/markdown";
+import { namesIn } from "../markdown/names";
 import { MessageCard, useChannel } from "../message-card/card";
-import { highlightPattern } from "./query";
+import { around, type FoundMessage, mark, matchPattern, textAt } from "./matches";
+import type { Origin, Scope } from "./request";
 
 interface HitProps {
-  message: Message;
-  guild: Id | undefined;
-  /** The search. */
-  text: string;
+  message: FoundMessage;
+  scope: Scope;
+  /** The searched words, with spaces between them. */
+  words: string;
   /** The person comes back from this hit. */
   isReturnedTo: boolean;
-  onOpen(): void;
+  onOpen(at: Origin): void;
 }
 
 /** The flag of a message at which a thread was started. The thread has the message's id. */
 const hasThread = 32;
 
 /** One message that was found, and the link to its place. */
-export function Hit({ message, guild, text, isReturnedTo, onOpen }: HitProps) {
+export function Hit({ message, scope, words, isReturnedTo, onOpen }: HitProps) {
   const t = useStrings(searchStrings);
   const id = message.channel_id;
+  const guild = scope.place === "here" ? scope.guild : message.guild_id;
   const channel = useChannel(id);
-  const started = useChannel(message.flags & hasThread ? message.id : undefined);
+  const started = useChannel(!message.highlights && message.flags & hasThread ? message.id : undefined);
   // The words may stand in the title alone.
-  const title = isThread(channel) ? channel?.name : started?.name;
-  const place = useValue(() => (channel ? client.store.titleOf(channel) : ""), [channel]);
-  const body = useRef<HTMLDivElement>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the title arrives later, and is marked too
-  useEffect(() => (body.current ? mark(body.current, text) : undefined), [text, title]);
-  const isGone = useIsGone(message, isThread(channel) ? channel?.parent_id : undefined);
+  const title = isThread(channel) ? channel?.name : (message.thread_name ?? started?.name);
+  const name = useValue(() => (channel ? client.store.titleOf(channel) : ""), [channel]);
+  const community = useValue(() => client.store.guilds.get(guild ?? "")?.name, [guild]);
+  const pattern = useMemo(() => matchPattern(message, words.split(" ")), [message, words]);
+  const body = useCallback((element: HTMLDivElement) => mark(element, pattern), [pattern]);
+  const isGone = useIsGone(message, isThread(channel) ? channel?.parent_id : undefined, guild);
   const link = useRef<HTMLAnchorElement>(null);
   useEffect(() => {
     if (isReturnedTo) link.current?.focus();
   }, [isReturnedTo]);
   if (isGone) return null;
+  const label = () => {
+    if (!name || (!guild && scope.place === "here")) return t.show;
+    if (!guild) return t.showWith(name);
+    return community && scope.place !== "here" ? t.showInGuild({ channel: name, guild: community }) : t.showIn(name);
+  };
   return (
     <li className="search-hit">
-      <MessageCard message={message} guild={guild} title={title} bodyRef={body} />
+      <MessageCard
+        message={message}
+        guild={guild}
+        title={title}
+        bodyRef={body}
+        renderText={(text) => <Excerpt text={text} message={message} guild={guild} pattern={pattern} />}
+      />
       <Link
         className="button quiet"
         to={channelPath(guild ? { id, guild_id: guild } : { id }, message.id)}
-        onClick={onOpen}
+        onClick={() => onOpen({ guild, channel: id })}
         ref={link}
       >
-        {guild && channel?.name ? t.showIn(place) : t.show}
+        {label()}
       </Link>
     </li>
   );
 }
 
-/** Whether the message was deleted since the search, or its channel or a thread's parent went out of reach. */
-function useIsGone({ id, channel_id: channel }: Message, parent: Id | null | undefined): boolean {
+interface ExcerptProps {
+  text: string;
+  message: FoundMessage;
+  guild: Id | undefined;
+  pattern: RegExp | undefined;
+}
+
+/** A short text as it is, and a long one around its matches. Then the matching texts that a card does not show. */
+function Excerpt({ text, message, guild, pattern }: ExcerptProps) {
+  const plain = useValue(() => excerpt(text, namesIn(guild), Number.POSITIVE_INFINITY), [text, guild]);
+  const isShort = plain.length <= 240 && text.split("\n").length <= 6;
+  const unshown = (message.highlights ?? []).filter(({ field }) => isUnshown(message, field)).slice(0, 3);
+  return (
+    <>
+      {isShort ? (
+        <Markdown text={text} guild={guild} everyone={message.mention_everyone} />
+      ) : (
+        <p className="search-excerpt" dir="auto">
+          {around(plain, pattern)}
+        </p>
+      )}
+      {unshown.map(({ field }) => (
+        <p key={field} className="search-note" dir="auto">
+          {around(textAt(message, field), pattern)}
+        </p>
+      ))}
+    </>
+  );
+}
+
+/** A picture's name, a file's description, or a small line of an embed. A spoiler's stay hidden. */
+function isUnshown({ attachments, flags }: Message, field: string): boolean {
+  const [list, index, key = ""] = field.split(".");
+  if (list === "embeds") return /^(author|footer|provider)$/.test(key) && !(flags & suppressEmbedsFlag);
+  const file = list === "attachments" ? attachments[Number(index)] : undefined;
+  return !!file && !isCovered(file) && (key !== "filename" || /^(picture|video)$/.test(kindOf(file)));
+}
+
+/** Whether the message was deleted since the search, or its channel, a thread's parent or its guild went out of reach. */
+function useIsGone({ id, channel_id: channel }: Message, parent: Id | null | undefined, guild: Id | undefined) {
   const [isGone, setGone] = useState(false);
   useEffect(() => {
     const ifAmong = (own: readonly unknown[]) => (d: { id?: Id; ids?: Id[] }) =>
@@ -68,34 +123,8 @@ function useIsGone({ id, channel_id: channel }: Message, parent: Id | null | und
       MESSAGE_DELETE_BULK: onMessage,
       CHANNEL_DELETE: onChannel,
       THREAD_DELETE: onChannel,
+      GUILD_DELETE: (d: { id: Id; unavailable?: boolean }) => d.unavailable || ifAmong([guild])(d),
     });
-  }, [id, channel, parent]);
+  }, [id, channel, parent, guild]);
   return isGone;
-}
-
-/** Highlights the searched words without changing React's elements. Returns the function that undoes it. */
-function mark(element: Element, text: string): (() => void) | undefined {
-  const pattern = highlightPattern(text);
-  if (!pattern || !CSS.highlights) return undefined;
-  const highlight = CSS.highlights.get("search") ?? new Highlight();
-  CSS.highlights.set("search", highlight);
-  const ranges: StaticRange[] = [];
-  const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
-  for (let node = walker.nextNode(); node; node = walker.nextNode()) {
-    if (node.parentElement?.closest(".spoiler")) continue;
-    for (const { 0: word, index } of node.nodeValue?.matchAll(pattern) ?? []) {
-      ranges.push(
-        new StaticRange({
-          startContainer: node,
-          startOffset: index,
-          endContainer: node,
-          endOffset: index + word.length,
-        }),
-      );
-    }
-  }
-  for (const range of ranges) highlight.add(range);
-  return () => {
-    for (const range of ranges) highlight.delete(range);
-  };
 }

@@ -5,12 +5,12 @@ import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
 import { tooltip } from "../../ui/tooltip";
 import { mount, panel } from "../slots/slots";
-import type { Scope } from "./choices";
+import type { Origin } from "./request";
 
 const Search = lazy(() => import("./search").then((module) => module.Search));
 
 /** Opens the search beside the channel. */
-function SearchButton({ guild, channel }: Scope) {
+function SearchButton({ guild, channel }: Origin) {
   const t = useStrings(searchStrings);
   const button = useRef<HTMLButtonElement>(null);
   const close = () => {
@@ -18,7 +18,7 @@ function SearchButton({ guild, channel }: Scope) {
     document.querySelector<HTMLElement>(".search-button")?.focus();
   };
   const open = () => {
-    panel.set(<Search key={guild ?? channel} scope={{ guild, channel }} onClose={close} />);
+    panel.set(<Search key={guild ?? channel} origin={{ guild, channel }} onClose={close} />);
     document.querySelector<HTMLElement>(".search-panel input")?.focus();
   };
   useEffect(() => {

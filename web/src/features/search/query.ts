@@ -7,54 +7,53 @@ export const traits = ["link", "image", "file", "video", "sound", "embed", "poll
 
 export interface Term {
   filter: Filter | undefined;
-  /** Of a filter, without quotation marks; of a word or a phrase, as it was typed. */
+  /** As it was typed. */
+  whole: string;
+  /** Without its filter, minus sign and quotation marks. */
   value: string;
+  /** It begins with a minus sign. For a word, the server decides whether that excludes it. */
+  isNegated: boolean;
   /** Its place in the text. */
   start: number;
   end: number;
 }
 
 const quoted = '["“”„][^"“”„]*["“”„]?';
-const term = new RegExp(`(${filters.join("|")}): ?(${quoted}|\\S*)|-?${quoted}|\\S+`, "gi");
+const term = new RegExp(`-?(${filters.join("|")}): ?(${quoted}|\\S*)|-?${quoted}|\\S+`, "gi");
 
 /** Splits a search into words, phrases and filters. */
 export function termsOf(text: string): Term[] {
   return [...text.matchAll(term)].map(({ 0: whole, 1: name, 2: value, index }) => ({
     filter: name?.toLowerCase() as Filter | undefined,
-    value: value?.replace(/["“”„]|^[@#]/g, "") ?? whole,
+    whole,
+    value: (value?.replace(/^[@#]/, "") ?? whole.replace(/^-/, "")).replace(/["“”„]/g, ""),
+    isNegated: whole.startsWith("-"),
     start: index,
     end: index + whole.length,
   }));
 }
 
-/** Matches the searched words in a hit. Only the server has stemmers, so a word's forms are guessed from its beginning. */
-export function highlightPattern(text: string): RegExp | undefined {
-  const patterns = termsOf(text).flatMap(({ filter, value }) => {
-    if (filter || /^-[^-\d]/.test(value)) return [];
-    const words = value.match(/\b[a-z](\+\+|#)|[\p{L}\p{N}]+(['’][\p{L}\p{N}]+)*/giu) ?? [];
-    return words.map((word) => {
-      if (/[+#]/.test(word)) return `\\b${word.replaceAll("+", "\\+")}`;
-      // These scripts have no spaces between words.
-      if (/[\u0e00-\u109f\u1780-\u17ff\u3000-\ud7ff]/.test(word)) return word;
-      const letters = [...word.replace(/['’]/g, "")];
-      const isPrefix = value.endsWith("*");
-      const isExact = /^["“”„]/.test(value) || /\d/.test(word);
-      const kept = isPrefix || isExact ? letters : letters.slice(0, Math.max(4, letters.length - 3));
-      const ending = isPrefix ? "*" : `{0,${isExact ? 0 : letters.length - kept.length + 3}}`;
-      return `(?<![\\p{L}\\p{N}])${kept.join("['’]?")}[\\p{L}'’]${ending}(?![\\p{L}\\p{N}])`;
-    });
-  });
-  return patterns.length > 0 ? new RegExp(patterns.join("|"), "giu") : undefined;
+/** The search with some of its terms replaced. An empty replacement removes one. */
+export function rewritten(text: string, terms: readonly Term[], replace: (term: Term) => string): string {
+  const all = termsOf(text).map((one) => (terms.some(({ start }) => start === one.start) ? replace(one) : one.whole));
+  return all.filter(Boolean).join(" ");
 }
 
-/** A filter whose value means nothing here. */
-export class UnknownValue extends Error {
-  readonly filter: Filter;
+/** A person or a channel that a filter can name. */
+export interface Choice {
+  id: Id;
+  /** The value to type. */
+  name: string;
+  shown?: string;
+}
 
-  constructor(filter: Filter, value: string) {
-    super(value);
-    this.filter = filter;
-  }
+/** What a search was understood as. */
+export interface Reading {
+  parameters: URLSearchParams;
+  /** The valid filters, each with its value as people know it. */
+  applied: { term: Term; shown: string }[];
+  /** The filters whose value means nothing here. They are searched as text. */
+  invalid: Term[];
 }
 
 /** The first moment of a year, month or day in the reader's zone, and the first one after it. */
@@ -69,41 +68,47 @@ function period(text: string): [number, number] | undefined {
 
 /** Ids end in the year 2084. */
 const lastTime = Date.UTC(2084, 0);
-const idParameters = { from: "author_id", mentions: "mentions", in: "channel_id" };
+const idParameters: Partial<Record<Filter, string>> = { from: "author_id", mentions: "mentions", in: "channel_id" };
 
-/** The parameters of the API. `find` gives the ids of the people or channels with a name. */
-export async function parametersOf(
-  text: string,
-  find: (filter: Filter, name: string) => Promise<Id[]>,
-): Promise<URLSearchParams> {
-  const terms = termsOf(text);
-  const parameters = new URLSearchParams({ content: terms.flatMap((one) => (one.filter ? [] : one.value)).join(" ") });
-  for (const { filter, value } of terms) {
-    if (!filter) continue;
-    const pairs = await pairsOf(filter, value.toLowerCase(), find);
-    if (pairs.length === 0) throw new UnknownValue(filter, value);
-    for (const pair of pairs) parameters.append(...pair);
+/** Turns a search into the parameters of the API. `find` gives the people or channels with a name. */
+export async function read(text: string, find: (filter: Filter, name: string) => Promise<Choice[]>): Promise<Reading> {
+  const reading: Reading = { parameters: new URLSearchParams(), applied: [], invalid: [] };
+  const words: string[] = [];
+  for (const term of termsOf(text)) {
+    const { filter, value } = term;
+    const name = filter && idParameters[filter];
+    const choices = name && value ? await find(filter, value) : [];
+    const pairs = name ? choices.map(({ id }): Pair => [term.isNegated ? `exclude_${name}` : name, id]) : pairsOf(term);
+    for (const pair of pairs) add(reading.parameters, pair);
+    if (pairs.length > 0) reading.applied.push({ term, shown: choices[0]?.shown ?? choices[0]?.name ?? value });
+    else words.push(term.whole);
+    if (filter && pairs.length === 0) reading.invalid.push(term);
   }
-  return parameters;
+  reading.parameters.set("content", words.join(" "));
+  if (reading.parameters.has("channel_id")) reading.parameters.set("include_threads", "true");
+  return reading;
 }
 
-async function pairsOf(
-  filter: Filter,
-  value: string,
-  find: (filter: Filter, name: string) => Promise<Id[]>,
-): Promise<[string, string][]> {
-  if (filter === "has") return traits.includes(value) ? [[filter, value]] : [];
-  if (filter === "pinned") return value === "true" || value === "false" ? [[filter, value]] : [];
-  if (filter === "from" || filter === "mentions" || filter === "in") {
-    return (await find(filter, value)).map((id) => [idParameters[filter], id]);
-  }
+type Pair = [name: string, value: string];
+
+/** Of two bounds, the narrower one counts. */
+function add(parameters: URLSearchParams, [name, value]: Pair): void {
+  const former = name === "min_id" || name === "max_id" ? parameters.get(name) : null;
+  if (former === null) parameters.append(name, value);
+  else if (BigInt(value) > BigInt(former) === (name === "min_id")) parameters.set(name, value);
+}
+
+function pairsOf({ filter, value: typed, isNegated }: Term): Pair[] {
+  const value = typed.toLowerCase();
+  if (filter === "has") return traits.includes(value) ? [[filter, isNegated ? `-${value}` : value]] : [];
+  if (filter === "pinned") return /^(true|false)$/.test(value) ? [[filter, `${(value === "true") !== isNegated}`]] : [];
   const [start, end] = period(value)?.map((time) => idAt(Math.min(time, lastTime))) ?? [];
-  if (!start || !end) return [];
-  if (filter === "before") return [["max_id", start]];
-  return filter === "after"
-    ? [["min_id", end]]
-    : [
-        ["min_id", start],
-        ["max_id", end],
-      ];
+  if (!filter || !start || !end) return [];
+  if (filter === "before") return [[isNegated ? "min_id" : "max_id", start]];
+  if (filter === "after") return [[isNegated ? "max_id" : "min_id", end]];
+  if (isNegated) return [];
+  return [
+    ["min_id", start],
+    ["max_id", end],
+  ];
 }

@@ -1,22 +1,17 @@
 import { useEffect, useRef, useState } from "react";
 import { searchStrings } from "strings/search";
+import { wait } from "../../core/api/rate-limit";
 import { subscribe } from "../../core/event-bus";
 import { errorMessage } from "../../core/i18n/error-messages";
-import type { Id, Message } from "../../core/model/types";
+import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { useStrings } from "../../ui/strings";
-import { idsOf, type Scope } from "./choices";
+import { named } from "./choices";
 import { Hit } from "./hit";
-import { parametersOf, UnknownValue } from "./query";
-
-interface Found {
-  total_results: number;
-  /** False while there may be more hits than the total says. */
-  exact_total?: boolean;
-  messages: Message[][];
-  doing_deep_historical_index: boolean;
-}
+import { type Reading, read } from "./query";
+import { type Found, isUnknownRoute, type Origin, type Scope, search } from "./request";
+import { Chips, Notes } from "./understood";
 
 const pageSize = 25;
 /** The server gives no page beyond this hit. */
@@ -24,43 +19,31 @@ const lastHit = 10_000;
 const orders = { newest: "sort_order=desc", oldest: "sort_order=asc", best: "sort_by=relevance" };
 type Order = keyof typeof orders;
 
-async function pathOf(text: string, scope: Scope) {
-  const parameters = await parametersOf(text, (filter, name) => idsOf(filter, name, scope));
-  return `${scope.guild ? (`/guilds/${scope.guild}` as const) : (`/channels/${scope.channel}` as const)}/messages/search?${parameters.toString()}` as const;
+interface State {
+  answer?: { reading: Reading; found: Found };
+  error?: unknown;
+  isBuilding?: boolean;
 }
 
-/** Counts all hits, once for all pages. If that fails, the pages still work. */
-function useTotal(text: string, { guild, channel }: Scope, isNeeded: boolean) {
-  const [total, setTotal] = useState<number>();
+/** Asks for one page, and again while the index is being built. Nothing is cached: a search that is repeated wants news. */
+function useFound(text: string, { guild, channel, place }: Scope, order: Order, offset: number) {
+  const [state, setState] = useState<State>({});
+  // Names are looked up once for all pages.
+  const understood = useRef<Promise<Reading> | null>(null);
   useEffect(() => {
-    setTotal(undefined);
-    if (!isNeeded) return;
-    const stop = new AbortController();
-    pathOf(text, { guild, channel })
-      .then((path) => client.api.get(`${path}&limit=1`, {}, stop.signal) as Promise<Partial<Found>>)
-      .then((answer) => setTotal(answer.total_results))
-      .catch(() => {});
-    return () => stop.abort();
-  }, [text, guild, channel, isNeeded]);
-  return total;
-}
-
-/**
- * Asks for one page, and again while the index is being built. Nothing is cached: a search that is repeated wants news.
- * Counting a common word takes far longer than finding its page, so the total may follow.
- */
-function useFound(text: string, { guild, channel }: Scope, order: Order, offset: number) {
-  const [state, setState] = useState<{ found?: Found; error?: unknown; isBuilding?: boolean }>({});
-  useEffect(() => {
-    const stop = new AbortController();
+    const [stop, scope] = [new AbortController(), { guild, channel, place }];
     const ask = async () => {
-      const path =
-        `${await pathOf(text, { guild, channel })}&${orders[order]}&offset=${offset}&exact_total=false` as const;
+      understood.current ??= read(text, (filter, name) => named(filter, name, scope));
+      const reading = await understood.current;
       while (!stop.signal.aborted) {
-        const answer = await client.api.get(path, {}, stop.signal);
-        if ("messages" in answer) return setState({ found: answer });
+        const found = await search(scope, `${reading.parameters}&${orders[order]}&offset=${offset}`, stop.signal);
+        if ("messages" in found) {
+          // Each hit would fetch its archived thread otherwise.
+          for (const thread of found.threads ?? []) client.queries.set(`thread/${thread.id}`, thread);
+          return setState({ answer: { reading, found } });
+        }
         setState({ isBuilding: true });
-        await new Promise((resolve) => setTimeout(resolve, answer.retry_after * 1000));
+        await wait(found.retry_after * 1000);
       }
     };
     ask().catch((error: unknown) => stop.signal.aborted || setState({ error }));
@@ -70,7 +53,7 @@ function useFound(text: string, { guild, channel }: Scope, order: Order, offset:
       unsubscribe();
       stop.abort();
     };
-  }, [text, guild, channel, order, offset]);
+  }, [text, guild, channel, place, order, offset]);
   return state;
 }
 
@@ -85,42 +68,43 @@ interface ResultsProps {
   text: string;
   scope: Scope;
   start: HitPosition | undefined;
-  onOpen(hit: HitPosition): void;
+  onOpen(hit: HitPosition, at: Origin): void;
+  onSearch(text: string): void;
 }
 
-/** The hits of one search, page by page. */
-export function Results({ text, scope, start, onOpen }: ResultsProps) {
+/** The hits of one search, page by page. Another text or scope needs another key. */
+export function Results({ text, scope, start, onOpen, onSearch }: ResultsProps) {
   const t = useStrings(searchStrings);
   const [{ order, offset, message: opened }, setPage] = useState<HitPosition>(start ?? { order: "newest", offset: 0 });
-  const { found, error, isBuilding } = useFound(text, scope, order, offset);
-  const isCutShort = found?.exact_total === false;
-  const counted = useTotal(text, scope, isCutShort);
-  const total = counted ?? found?.total_results ?? 0;
-  const describe =
-    isCutShort && counted === undefined ? t.foundAtLeast : (count: number) => (count ? t.found(count) : t.none);
+  const { answer, error, isBuilding } = useFound(text, scope, order, offset);
   const status = useRef<HTMLOutputElement>(null);
   if (error) {
     return (
       <p className="search-note" role="alert">
-        {error instanceof UnknownValue
-          ? `${t.unknown(`${error.filter}:${error.message}`)} ${t[error.filter]}`
-          : errorMessage(error)}
+        {scope.place !== "here" && isUnknownRoute(error) ? t.onlyHere : errorMessage(error)}
       </p>
     );
   }
-  const reach = Math.min(total, lastHit);
+  const found = answer?.found;
+  const total = found?.total_results ?? 0;
+  const isCutShort = found?.exact_total === false;
+  const reach = isCutShort ? lastHit : Math.min(total, lastHit);
+  const words = (answer?.reading.parameters.get("content") ?? "").match(/(?<![-\p{L}\p{N}])[\p{L}\p{N}]+/gu) ?? [];
   const turn = (by: number) => {
     setPage({ order, offset: offset + by });
     status.current?.focus();
   };
+  const counted = total ? t.found(total) : t.none;
+  const summary = isCutShort ? t.foundAtLeast(total > pageSize ? total - (total % pageSize) : total) : counted;
   const waiting = isBuilding ? t.building : t.searching;
   return (
     <>
+      {answer && <Chips text={text} {...answer} onSearch={onSearch} />}
       <div className="search-line">
         <output ref={status} tabIndex={-1}>
-          {found ? describe(total) : waiting}
+          {found ? summary : waiting}
         </output>
-        {reach > 1 && (
+        {(total > 1 || order !== "newest") && (
           <select
             aria-label={t.order}
             value={order}
@@ -134,16 +118,28 @@ export function Results({ text, scope, start, onOpen }: ResultsProps) {
           </select>
         )}
       </div>
-      {found?.doing_deep_historical_index && <p className="search-note">{t.behind}</p>}
+      {answer && <Notes text={text} {...answer} onSearch={onSearch} />}
+      {found?.terms && total <= 1 && order === "newest" && found.terms.filter((one) => !one.excluded).length > 1 && (
+        <button
+          type="button"
+          className="search-offer"
+          onClick={() => {
+            setPage({ order: "best", offset: 0 });
+            status.current?.focus();
+          }}
+        >
+          {t.someWords}
+        </button>
+      )}
       <ol aria-label={t.results}>
         {found?.messages.flat().map((message) => (
           <Hit
             key={message.id}
             message={message}
-            guild={scope.guild}
-            text={text}
+            scope={scope}
+            words={words.join(" ")}
             isReturnedTo={message.id === opened}
-            onOpen={() => onOpen({ order, offset, message: message.id })}
+            onOpen={(at) => onOpen({ order, offset, message: message.id }, at)}
           />
         ))}
       </ol>
@@ -152,7 +148,8 @@ export function Results({ text, scope, start, onOpen }: ResultsProps) {
           <Button kind="plain" disabled={offset === 0} onClick={() => turn(-pageSize)}>
             {t.previous}
           </Button>
-          {offset / pageSize + 1} / {Math.ceil(reach / pageSize)}
+          {offset / pageSize + 1}
+          {!isCutShort && ` / ${Math.ceil(reach / pageSize)}`}
           <Button kind="plain" disabled={offset + pageSize >= reach} onClick={() => turn(pageSize)}>
             {t.next}
           </Button>

@@ -1,0 +1,56 @@
+import { ApiError } from "../../core/api/api";
+import { retryRateLimited } from "../../core/api/rate-limit";
+import type { Channel, Id } from "../../core/model/types";
+import { client } from "../../core/start";
+import type { FoundMessage } from "./matches";
+
+/** The channel beside which the panel was opened. */
+export interface Origin {
+  guild: Id | undefined;
+  channel: Id;
+}
+
+/** `here` is the origin's guild, or else its conversation. */
+export const places = ["here", "directs", "everywhere"] as const;
+export type Place = (typeof places)[number];
+
+export interface Scope extends Origin {
+  place: Place;
+}
+
+/** A page of results. An older node lacks the optional fields. */
+export interface Found {
+  total_results: number;
+  /** False while there may be more hits than the total says. */
+  exact_total?: boolean;
+  messages: FoundMessage[][];
+  threads?: Channel[];
+  doing_deep_historical_index: boolean;
+  terms?: { text: string; excluded: boolean }[];
+  suggestion?: string | null;
+  partial?: boolean;
+  unavailable_guilds?: Id[];
+}
+
+/** Whether a node is too old for a route below `/users/@me/messages`. */
+export const isUnknownRoute = (error: unknown) => error instanceof ApiError && error.status === 404 && error.code === 0;
+
+/** Asks for one page, without an exact total. The answer may be that the index is still being built. */
+export function search({ guild, channel, place }: Scope, query: string, signal?: AbortSignal) {
+  const here = guild ? (`/guilds/${guild}` as const) : (`/channels/${channel}` as const);
+  const base = place === "here" ? here : ("/users/@me" as const);
+  const path = `${base}/messages/search?${query}&exact_total=false${place === "directs" ? "&dms=true" : ""}` as const;
+  return retryRateLimited(() => client.api.get(path, {}, signal) as Promise<Found | { retry_after: number }>, signal);
+}
+
+/** Those with this name whose messages the person may read: also former members and webhooks. */
+export async function findAuthors({ guild, channel, place }: Scope, query: string) {
+  const here = guild ? { guild_id: [guild] } : { channel_id: [channel] };
+  const where = { here, directs: { dms: true }, everywhere: {} }[place];
+  try {
+    return (await retryRateLimited(() => client.api.get("/users/@me/messages/authors", { query, ...where }))).authors;
+  } catch (error) {
+    if (isUnknownRoute(error)) return [];
+    throw error;
+  }
+}
