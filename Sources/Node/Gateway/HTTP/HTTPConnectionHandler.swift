@@ -266,7 +266,7 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
 
     private func clientAddress(_ context: ChannelHandlerContext, _ head: HTTPRequestHead) -> ClientAddress {
         trustedProxies.client(
-            of: ClientAddress(context.remoteAddress), forwardedFor: head.headers["x-forwarded-for"])
+            of: ClientAddress(context.channel.remoteAddress), forwardedFor: head.headers["x-forwarded-for"])
     }
 
     /// Goes on with the requests that were pipelined behind the exchange that has just ended.
