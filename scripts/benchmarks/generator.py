@@ -45,7 +45,7 @@ class Generator:
 @contextmanager
 def start_load(setup: Setup, cluster: Cluster, people: str, arguments: str) -> Iterator[Generator]:
     number = len(list(cluster.home.glob("generator*.report.log"))) + 1
-    command = [f"{setup.flux}-bench", *arguments.split(), "--people", people, "--source", f"127.0.1.{number}", "--json", "--children"]
+    command = [setup.generator, *arguments.split(), "--people", people, "--source", f"127.0.1.{number}", "--json", "--children"]
     for node in cluster.nodes:
         if node.process.poll() is None:
             command += ["--url", node.url, "--pid", f"{node.process.pid}:{node.name}"]

@@ -1,45 +1,48 @@
-"""The large demo. It is made once, and each benchmark changes a copy."""
+"""The large demo. Each build makes its own once, and each benchmark changes a copy."""
 import json
 import os
 import signal
 import statistics
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
 from benchmarks.results import Figures
-from benchmarks.setup import Person, Setup, require, restart, server_processes, wait_until_idle
+from benchmarks.setup import Person, Setup, Stopwatch, fingerprint, require, restart, wait_until_idle
 from harness.client import Client
 from harness.machine import run, sql
 from large_demo import PASSWORD, Workshop, sign_in_members
-from nodes import Cluster, Node, process_tree
+from nodes import Node
 
 
-def make_demo(setup: Setup) -> None:
-    """Leaves a stopped server whose first jobs are done, so that no copy repeats them."""
+def demo(setup: Setup, is_tenth: bool = False) -> Path:
+    """A stopped server whose first jobs are done, so that no copy repeats them. Another build's would first be migrated."""
+    is_tenth |= setup.is_small
+    folder = setup.demos / f"{fingerprint(setup.flux)}{'-tenth' * is_tenth}"
+    if folder.exists():
+        return folder
     with setup.cluster(0) as cluster:
         cluster.nodes.append(node := Node(cluster, 1))
         # On a busy machine Postgres reads the demo's statements so slowly that the connection would count as dead.
         options = [f"{word}?tcp_user_timeout=0" if word == cluster.database else word for word in node.options]
-        run(setup.flux, "demo", "--large", *["--tenth"] * setup.is_small, "--password", PASSWORD, "--name", node.name, *options)
+        run(setup.flux, "demo", "--large", *["--tenth"] * is_tenth, "--password", PASSWORD, "--name", node.name, *options)
         node.start()
         wait_until_idle(cluster)
         node.end(signal.SIGTERM)
         sql(cluster.database, "VACUUM ANALYZE")
         cluster.postgres.terminate()
         cluster.postgres.wait()
-        unfinished = setup.demo.with_name(f"{setup.demo.name}.{os.getpid()}")
+        unfinished = folder.with_name(f"{folder.name}.{os.getpid()}")
         unfinished.mkdir(parents=True)
         run("mv", *(path for path in cluster.home.iterdir() if path.is_dir()), unfinished)
-        unfinished.rename(setup.demo)
+        unfinished.rename(folder)
+    return folder
 
 
 @contextmanager
-def copy_of_demo(setup: Setup, count: int = 1, settings: Sequence[str] = (), tls: bool = False) -> Iterator[Workshop]:
-    if not setup.demo.exists():
-        make_demo(setup)
-    with setup.cluster(count, settings, tls, setup.demo) as cluster:
+def copy_of_demo(setup: Setup, count: int = 1, settings: Sequence[str] = (), tls: bool = False, is_tenth: bool = False) -> Iterator[Workshop]:
+    with setup.cluster(count, settings, tls, demo(setup, is_tenth)) as cluster:
         yield Workshop(cluster)
 
 
@@ -56,37 +59,25 @@ def roster(workshop: Workshop, members: int, channels: int) -> str:
     return write_people(workshop.cluster.home / "members.jsonl", [one | {"guild_ids": [workshop.id], "channel_ids": ids} for one in people])
 
 
-def thread_times(cluster: Cluster) -> dict[Path, float]:
-    """The milliseconds that each thread has run. A process's own count has steps of 10 ms."""
-    times: dict[Path, float] = {}
-    for process in process_tree(server_processes(cluster)):
-        with suppress(OSError):
-            times |= {path: int(path.read_text().split()[0]) / 1e6 for path in Path(f"/proc/{process}/task").glob("*/schedstat")}
-    return times
-
-
 def measure_actions(workshop: Workshop, members: list[Client]) -> Figures:
     def cost(action: Callable[[Any], object], arguments: list[Any]) -> dict[str, float]:
-        costs = []
+        costs, stopwatch = [], Stopwatch(workshop.cluster)
         for argument in arguments:
-            before = thread_times(workshop.cluster)
             action(argument)
-            costs.append(sum(spent - before.get(thread, 0) for thread, spent in thread_times(workshop.cluster).items()))
+            costs.append(stopwatch.lap())
         return {"CPU the first time, ms": costs[0], "CPU when repeated, ms": statistics.median(costs[1:])}
 
     def ready(person: Client) -> None:
         person.connect(lazy_members=True, watch=[workshop.channels["general"]]).socket.close()
 
-    get, search = workshop.moderator.get, f"{workshop.path}/messages/search?content="
+    get = workshop.moderator.get
     restart(workshop.cluster)
     wait_until_idle(workshop.cluster)
     return {
         "a request for the guild, which loads it": cost(get, [workshop.path] * 5),
         "READY of an ordinary member": cost(ready, members),
         "READY of a member of 100 guilds after a year away": cost(ready, [workshop.returning] * 5),
-        "search for a rare word": cost(get, [f"{search}harmonium&exact_total=false"] * 5),
-        "search for a common word": cost(get, [f"{search}plywood&exact_total=false"] * 5),
-        "the same with the exact total": cost(get, [f"{search}plywood"] * 3),
+        "a search for a common word, with the exact total": cost(get, [f"{workshop.path}/messages/search?content=plywood"] * 3),
     }
 
 

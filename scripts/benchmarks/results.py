@@ -4,12 +4,23 @@ import statistics
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
-# What one run has measured, by row and column.
+# What one run has measured, by row and column. A row may leave a column empty.
 Figures = dict[str, dict[str, float]]
 
 
 def column(rows: dict[str, float], heading: str = "result") -> Figures:
     return {row: {heading: value} for row, value in rows.items()}
+
+
+def compared(builds: dict[str, dict[str, float]], unit: str = "") -> Figures:
+    """A column for each build. Where a second build has the row too, the first one's ratio to it follows."""
+    figures: Figures = {}
+    for row in next(iter(builds.values())):
+        cells = figures[row] = {build + unit: rows[row] for build, rows in builds.items() if row in rows}
+        if len(cells) == 2:
+            first, second = cells.values()
+            cells["ratio"] = first / second
+    return figures
 
 
 def number(value: float) -> str:
@@ -26,6 +37,8 @@ class Results:
     runs: list[Figures] = field(default_factory=list)
     # Why attempts have failed. They stay beside later successes.
     failures: list[str] = field(default_factory=list)
+    # Where the runs were made.
+    machine: str = ""
 
     @classmethod
     def load(cls, path: Path) -> "Results":
@@ -39,7 +52,8 @@ class Results:
     def markdown(self) -> str:
         lines = []
         if self.runs:
-            headings = list(next(iter(self.runs[0].values())))
-            rows = [[row, *(median_and_range([run[row][heading] for run in self.runs]) for heading in headings)] for row in self.runs[0]]
+            headings = list(dict.fromkeys(heading for cells in self.runs[0].values() for heading in cells))
+            rows = [[row, *(median_and_range([run[row][heading] for run in self.runs]) if heading in cells else "" for heading in headings)]
+                    for row, cells in self.runs[0].items()]
             lines = [f"| {' | '.join(row)} |" for row in [["", *headings], ["---"] * (len(headings) + 1), *rows]]
         return "\n".join([*lines, *(f"\n**An attempt failed**, and gave no figures: {failure}" for failure in self.failures)])

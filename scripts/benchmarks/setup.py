@@ -1,31 +1,42 @@
 """What every benchmark is given, and how it starts and observes a server."""
+import hashlib
 import json
+import os
 import re
 import signal
 import subprocess
 import time
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
-from dataclasses import dataclass
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass, replace
+from functools import cache
 from pathlib import Path
 from typing import Any
 
-from nodes import Cluster, Node, megabytes, processor_seconds, wait_for
+from nodes import Cluster, Node, megabytes, process_tree, processor_seconds, wait_for
 
 Person = dict[str, Any]
+THIS, FORMER = "this build", "the earlier build"
 
 
 @dataclass(frozen=True)
 class Setup:
-    # flux-bench lies beside it.
     flux: str
     former: str | None
-    demo: Path
+    # It has a folder for each build's large demo, and one for the tenth of it.
+    demos: Path
     is_small: bool
     # How many are still wanted. A benchmark that returns fewer is called again.
     runs: int
     # How long an idle server is observed.
     minutes: int = 60
+    generator: str = "flux-bench"
+    # A file with one message on each line.
+    chat: Path | None = None
+
+    def builds(self) -> dict[str, "Setup"]:
+        """This setup, and one whose servers are of the earlier build."""
+        return {THIS: self} | ({FORMER: replace(self, flux=self.former)} if self.former else {})
 
     def size(self, full: int) -> int:
         return max(10, full // 100) if self.is_small else full
@@ -45,6 +56,11 @@ class Setup:
             yield cluster
         finally:
             cluster.stop()
+
+
+@cache
+def fingerprint(path: str | Path) -> str:
+    return hashlib.sha256(Path(path).read_bytes()).hexdigest()[:12]
 
 
 def require(condition: object, problem: str) -> None:
@@ -77,6 +93,28 @@ def cores(cluster: Cluster, seconds: float) -> float:
     before, start = processor_seconds(processes), time.monotonic()
     time.sleep(seconds)
     return (processor_seconds(processes) - before) / (time.monotonic() - start)
+
+
+class Stopwatch:
+    """The CPU time of a server, thread by thread, because a process's own count has steps of 10 ms."""
+
+    def __init__(self, cluster: Cluster) -> None:
+        self.cluster = cluster
+        self.nanoseconds: dict[Path, int] = {}
+        self.lap()
+
+    def lap(self) -> float:
+        """The milliseconds since the last call."""
+        before, self.nanoseconds = self.nanoseconds, {}
+        for process, fields in process_tree(server_processes(self.cluster)).items():
+            # Children that have ended, such as Postgres's parallel workers, can be counted only in those steps.
+            self.nanoseconds[Path(f"/proc/{process}")] = sum(map(int, fields[13:15])) * 10**9 // os.sysconf("SC_CLK_TCK")
+            # A thread or a process may end meanwhile, and the other threads must still be read.
+            with suppress(OSError):
+                for path in list(Path(f"/proc/{process}/task").glob("*/schedstat")):
+                    with suppress(OSError):
+                        self.nanoseconds[path] = int(path.read_text().split()[0])
+        return sum(spent - before.get(thread, 0) for thread, spent in self.nanoseconds.items()) / 1e6
 
 
 def wait_until_idle(cluster: Cluster) -> None:

@@ -24,6 +24,7 @@ from nodes import process_tree, processor_seconds, wait_for
 DAY = 86_400
 MESSAGES = 2_000
 SESSIONS = 20
+USES = IDLE, BUCKET, ONLINE, WRITING = "nobody is online", "the same with a bucket", f"{SESSIONS} idle sessions", f"{MESSAGES:,} messages a day"
 
 
 @contextmanager
@@ -71,7 +72,6 @@ def start(stack: ExitStack, program: str, bucket: Bucket | None = None) -> Watch
     else:
         target.location = str(server.home / "backup")
     server.begin(target).say("hello")
-    wait_for("the first backup", lambda: server.status()["newest"], 600)
     return Watched(server, statistics)
 
 
@@ -109,25 +109,24 @@ def requests(bucket: Bucket) -> float:
 
 
 def unattended(setup: Setup) -> list[Figures]:
-    """A server that nobody uses
+    """An idle server
 
     Each row is a single node with its private Postgres and a continuous backup, on an ext4 of its own. The backup goes to that disk, or to MinIO.
-    All run side by side, and are observed after their first full backup. The 2,000 messages come evenly spread, which is the worst case for the backup.
+    All rows and runs are observed side by side, after their first full backup. Evenly spread messages are the worst case for the backup.
     Wake-ups are the threads' voluntary context switches, without those of programs that live for less than two seconds.
     """
     require(os.geteuid() == 0 and shutil.which("minio"), "this needs root, to mount its disks, and minio in the PATH")
-    builds = {"this build": setup.flux} | ({"the former build": setup.former} if setup.former else {})
-    seconds = setup.seconds(setup.minutes * 60)
+    seconds, runs = setup.seconds(setup.minutes * 60), range(setup.runs)
     os.environ["MINIO_PROMETHEUS_AUTH_TYPE"] = "public"
     with ExitStack() as stack:
-        buckets = {build: stack.enter_context(closing(Bucket())) for build in builds}
-        servers = {(build, use): start(stack, program, buckets[build] if use == "bucket" else None)
-                   for build, program in builds.items() for use in ("idle", "sessions", "messages", "bucket")}
-        for build in builds:
-            stack.enter_context(idle_sessions(servers[build, "sessions"].server))
+        buckets = [stack.enter_context(closing(Bucket())) for _ in runs]
+        servers = {(number, use): start(stack, setup.flux, buckets[number] if use == BUCKET else None) for number in runs for use in USES}
+        for number in runs:
+            stack.enter_context(idle_sessions(servers[number, ONLINE].server))
             # A bot writes, because a person's access token lasts only 15 minutes.
-            server = servers[build, "messages"].server
+            server = servers[number, WRITING].server
             server.person = server.person.make_bot(server.person.get(f"/channels/{server.channel}")["guild_id"])
+        wait_for("the first backups", lambda: all(one.server.status()["newest"] for one in servers.values()), 600, interval=0.5)
         # What the start has changed is vacuumed, written and backed up before the count begins.
         for _ in range(2):
             for one in servers.values():
@@ -136,30 +135,23 @@ def unattended(setup: Setup) -> list[Figures]:
         for one in servers.values():
             one.flush()
         before = {key: one.totals() for key, one in servers.items()}
-        asked = {build: requests(bucket) for build, bucket in buckets.items()}
+        asked = [requests(bucket) for bucket in buckets]
         begun, sent = time.monotonic(), 0
         while (passed := time.monotonic() - begun) < seconds:
             if sent <= passed * MESSAGES / DAY:
                 sent += 1
-                for build in builds:
-                    servers[build, "messages"].server.say(f"Message {sent} is about as long as most that people write.")
+                for number in runs:
+                    servers[number, WRITING].server.say(f"Message {sent} is about as long as most that people write.")
             for one in servers.values():
                 one.totals()
             time.sleep(2)
         for one in servers.values():
             one.flush()
-        used = {key: one.totals() - before[key] for key, one in servers.items()}
-
-        def rate(use: str, name: str, factor: float) -> dict[str, float]:
-            return {build: used[build, use][name] * factor / passed for build in builds}
-
-        return [{
-            "written to disk in a day, MiB": rate("idle", "bytes", DAY / 2**20),
-            "requests to the bucket in an hour": {build: (requests(bucket) - asked[build]) * 3600 / passed for build, bucket in buckets.items()},
-            "CPU, % of a core": rate("idle", "microseconds", 1e-4),
-            "wake-ups a second": rate("idle", "wakeups", 1),
-            f"with {SESSIONS} idle sessions: written in a day, MiB": rate("sessions", "bytes", DAY / 2**20),
-            f"with {SESSIONS} idle sessions: CPU, % of a core": rate("sessions", "microseconds", 1e-4),
-            f"with {SESSIONS} idle sessions: wake-ups a second": rate("sessions", "wakeups", 1),
-            f"written in a day with {MESSAGES:,} messages, MiB": rate("messages", "bytes", DAY / 2**20),
-        }]
+        figures: list[Figures] = [{} for _ in runs]
+        for (number, use), one in servers.items():
+            used = one.totals() - before[number, use]
+            figures[number][use] = {"written to disk in a day, MiB": used["bytes"] * DAY / 2**20 / passed,
+                                    "CPU, % of a core": used["microseconds"] * 1e-4 / passed, "wake-ups a second": used["wakeups"] / passed}
+        for number, bucket in enumerate(buckets):
+            figures[number][BUCKET]["requests to the bucket in an hour"] = (requests(bucket) - asked[number]) * 3600 / passed
+        return figures

@@ -2,6 +2,7 @@
 import signal
 import sys
 import time
+from bisect import bisect_left
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
@@ -15,30 +16,42 @@ from nodes import Cluster
 CLIENTS = "--heartbeat 5 --connect-rate 100000 --drain 60"
 
 
+def provision(setup: Setup, cluster: Cluster) -> str:
+    users = setup.size(2000)
+    return cluster.provision(users, users // 10, 10)
+
+
 @contextmanager
 def former_cluster(setup: Setup) -> Iterator[tuple[Cluster, str]]:
-    users = setup.size(2000)
     with setup.cluster(3, program=setup.former) as cluster:
-        yield cluster, cluster.provision(users, users // 10, 10)
+        yield cluster, provision(setup, cluster)
 
 
 @cache
 def capacity(setup: Setup) -> int:
-    """Messages a second. A rate has two tries, because a hiccup is no limit. In a few seconds, queues would hide an overload."""
+    """Messages a second. Short tries find an upper bound. Their queues hide a slight overload, so only a whole minute decides."""
     with former_cluster(setup) as (cluster, people):
-        def keeps_up(rate: int) -> bool:
-            step, = run_load(setup, cluster, people, f"rooms --rate {rate} --duration {setup.seconds(60)} --repeats 0 {CLIENTS}")["steps"]
-            failures, p99 = step["counters"]["failures"], step["acknowledgement_ms"]["p99"]
-            print(f"upgrade: {rate} messages a second, {failures} failures, p99 {p99} ms", file=sys.stderr)
-            return not failures and p99 < 1000
+        def keeps_up(rate: int, seconds: int) -> bool:
+            """A rate has two tries, because a hiccup is no limit."""
+            # The search may last longer than a token.
+            provision(setup, cluster)
+            for _ in range(2):
+                step, = run_load(setup, cluster, people, f"rooms --rate {rate} --duration {setup.seconds(seconds)} --repeats 0 {CLIENTS}")["steps"]
+                failures, p99 = step["counters"]["failures"], step["acknowledgement_ms"]["p99"]
+                print(f"upgrade: {rate} messages a second for {seconds} s, {failures} failures, p99 {p99} ms", file=sys.stderr)
+                if not failures and p99 < 1000:
+                    return True
+            return False
 
-        highest = 0
-        for rate in [20] if setup.is_small else range(500, 100_000, 500):
-            if not (keeps_up(rate) or keeps_up(rate)):
-                break
-            highest = rate
-    require(highest, "the cluster did not keep up with the lowest rate")
-    return highest
+        step = setup.size(500)
+        rates = range(step, 2 * step + 1 if setup.is_small else 100_000, step)
+        bound = next((rate for rate in rates[3::4] if not keeps_up(rate, 10)), rates.stop)
+        below = [rate for rate in rates if rate < bound]
+        count = bisect_left(below, True, lo=max(0, len(below) - 3), key=lambda rate: not keeps_up(rate, 10))
+        for rate in reversed(below[:count]):
+            if keeps_up(rate, 60):
+                return rate
+    raise RuntimeError("the cluster did not keep up with the lowest rate")
 
 
 def upgrade_at(setup: Setup, rate: float) -> dict[str, float]:

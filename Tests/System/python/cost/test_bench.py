@@ -30,6 +30,16 @@ def test_a_benchmark_goes_on_where_it_stopped_and_keeps_its_failures(tmp_path, m
     assert attempt().markdown() == text
 
 
+def test_a_section_of_the_page_is_replaced_alone():
+    from benchmarks.page import with_section
+
+    order = ["Idle", "Search", "Voice"]
+    page = with_section("# Old words\n\n## Idle\n\ncommit a\n\n## Removed\n\ncommit a\n\n## Voice\n\ncommit a\n", "## Search\n\ncommit b", order)
+    page = with_section(page, "## Idle\n\ncommit c", order)
+    assert page.startswith("# Benchmarks\n") and page.count("\n## ") == 3
+    assert page.endswith("\n\n## Idle\n\ncommit c\n\n## Search\n\ncommit b\n\n## Voice\n\ncommit a\n")
+
+
 @pytest.mark.long
 @pytest.mark.standalone
 def test_every_load_runs_clean_and_draws_its_page(own_cluster, tmp_path):
