@@ -116,7 +116,8 @@ import Testing
             loop.run(until: Int64(time))
             loop.deliver(.normal, to: connections[time % 30])
         }
-        #expect(loop.rounds.count == 10 && loop.lateEvents == 0)
+        // Two of the twelve steps of each tick.
+        #expect(loop.rounds.count == 18 && loop.lateEvents == 0)
     }
 
     @Test func theBatchesOfABusyChannelSoonWaitForNoTick() {

@@ -52,8 +52,6 @@ struct FlushSchedule<Connection: PacedConnection> {
     /// When the step began whose writes are not over yet.
     private var writingSince: NIODeadline?
     private var busyCount = 0
-    /// Connections that become busy join the steps with this number, modulo their tick.
-    private var phase = 1
     private var low = Delayed()
     private var background = Delayed()
 
@@ -85,7 +83,9 @@ struct FlushSchedule<Connection: PacedConnection> {
         case .normal where state.tick == .quiet:
             state.tick = .written
             busyCount += 1
-            beginTicks(of: connection, at: now())
+            let now = now()
+            skipEmptySteps(until: now)
+            insert(connection, after: firstStep(within: tick(of: connection)), at: now)
             return true
         case .normal:
             state.tick = .hasEvents
@@ -116,9 +116,9 @@ struct FlushSchedule<Connection: PacedConnection> {
         // A timer is always a little late, which must not add up.
         lastStep = now < lastStep + pace.step * 2 ? lastStep + pace.step : now
         writingSince = now
-        currentStep += 1
+        currentStep = index(after: 1)
         var due: [Connection] = []
-        var ticking = exchange(&steps[index(after: 0)], with: [])
+        var ticking = exchange(&steps[currentStep], with: [])
         Self.take(.max, from: &slow, at: now) { ticking.append($0) }
         for connection in ticking {
             if connection.flushState.tick == .hasEvents {
@@ -153,19 +153,17 @@ struct FlushSchedule<Connection: PacedConnection> {
     private mutating func skipEmptySteps(until time: NIODeadline) {
         guard time >= lastStep + pace.step else { return }
         let count = min(Int((time - lastStep).nanoseconds / pace.step.nanoseconds), emptySteps ?? .max)
-        currentStep += count
+        currentStep = index(after: count)
         lastStep = lastStep + pace.step * count
     }
 
-    private mutating func beginTicks(of connection: Connection, at now: NIODeadline) {
-        skipEmptySteps(until: now)
-        let tick = tick(of: connection)
-        var distance = tick - (currentStep % tick + tick - phase % tick) % tick
-        if steps[index(after: distance)].count >= Self.groupSize {
-            phase += 1
-            distance = distance % tick + 1
-        }
-        insert(connection, after: distance, at: now)
+    /// The distance of the step for a connection that has become busy. A late one saves a write, and a shared one a wake-up.
+    private func firstStep(within tick: Int) -> Int {
+        func count(_ distance: Int) -> Int { steps[index(after: distance)].count }
+        let distances = (1...tick).reversed()
+        return distances.first { $0 > tick / 2 && (1..<Self.groupSize).contains(count($0)) }
+            ?? distances.first { count($0) < Self.groupSize }
+            ?? distances.min { count($0) < count($1) } ?? tick
     }
 
     private mutating func insert(_ connection: Connection, after distance: Int, at now: @autoclosure () -> NIODeadline)
