@@ -47,9 +47,9 @@ package enum Gzip {
         let stream = UnsafeMutablePointer<z_stream>.allocate(capacity: 1)
         stream.initialize(to: z_stream())
         defer { stream.deallocate() }
-        // 16 more window bits ask for gzip's header.
+        // 16 more window bits ask for gzip's header. A smaller window has to slide within a page of history, which costs more than it saves.
         var status = deflateInit2_(
-            stream, Z_BEST_SPEED, Z_DEFLATED, 16 + 14, 6, Z_DEFAULT_STRATEGY, ZLIB_VERSION,
+            stream, Z_BEST_SPEED, Z_DEFLATED, 16 + 15, 8, Z_DEFAULT_STRATEGY, ZLIB_VERSION,
             Int32(MemoryLayout<z_stream>.size))
         guard status == Z_OK else { return nil }
         defer { deflateEnd(stream) }
