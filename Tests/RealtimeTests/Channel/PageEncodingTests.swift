@@ -11,8 +11,9 @@ import Testing
     func aStoredPageHasTheBytesOfItsMessages(seed: UInt64) async throws {
         try await TestNode.run { node in
             var random = FuzzGenerator(seed: seed)
-            let (viewer, other) = (try await node.person("viewer").userID, try await node.person("other").userID)
-            let (channel, people) = (ChannelID(77), [viewer, other, UserID(404)])
+            let owner = try await node.person("viewer")
+            let (viewer, other) = (owner.userID, try await node.person("other").userID)
+            let (channel, people) = (try await node.guild(of: owner).channel, [viewer, other, UserID(404)])
             var stored: [Message] = []
             for seq in 1...Int64(150) {
                 // Three periods.
@@ -23,7 +24,7 @@ import Testing
                 stored.append(message)
             }
             try await node.database.run(LaneStatements.insertMessages(stored.map { MessageRow($0) }))
-            for (index, sql) in Self.changes(viewer, other).enumerated() {
+            for (index, sql) in Self.changes(in: channel, viewer, other).enumerated() {
                 try await node.database.run(Statement(PreparedQuery("change.\(index)", sql)))
             }
 
@@ -60,7 +61,7 @@ import Testing
         if random.oneIn(6) { message.mentionEveryone = true }
         if random.oneIn(6) { message.mentions = people.filter { _ in random.oneIn(2) } }
         if random.oneIn(6) { message.mentionRoles = [RoleID(5), RoleID(6)] }
-        if random.oneIn(6) { message.flags = 1 << random.below(16) }
+        if random.oneIn(6) { message.flags = random.pick([1 << 2, 1 << 12, MessageLimits.componentsFlag]) }
         if random.oneIn(2) { message.nonce = random.pick(["0123456789abcdefg", "\"é\n", 12]) }
         let user: JSON = ["id": JSON(random.pick(people)), "username": "former"]
         switch random.below(24) {
@@ -71,7 +72,7 @@ import Testing
         case 5: message.embeds = [["title": "small"]]
         case 6: message.embeds = [["description": .string(String(repeating: "large ", count: 1_500))]]
         case 7: message.components = [["type": 10, "content": "text"]]
-        case 8: message.attachments = [Attachment(id: AttachmentID(9), filename: "a.txt", size: 3)]
+        case 8: message.attachments = [Attachment(id: message.id, filename: "a.txt", size: 3)]
         case 9: (message.webhookID, message.face) = (WebhookID(8), WebhookProfile(name: "hook", avatar: nil))
         case 10:
             (message.applicationID, message.interaction) = (ApplicationID(7), ["interaction_metadata": ["user": user]])
@@ -85,7 +86,7 @@ import Testing
         }
     }
 
-    private static func changes(_ viewer: UserID, _ other: UserID) -> [String] {
+    private static func changes(in channel: ChannelID, _ viewer: UserID, _ other: UserID) -> [String] {
         [
             "UPDATE messages SET edited_at = now() WHERE seq % 11 = 0",
             "UPDATE messages SET pinned_at = now() WHERE seq % 13 = 0",
@@ -95,7 +96,11 @@ import Testing
             SELECT channel_id, id, who, 1000 + 10 * seq + rank, false, emoji FROM messages,
                 (VALUES (\(viewer), '🎉', 2, 3), (\(other), '🎉', 3, 4), (\(other), 'wave:12', 1, 5), (\(other), '👍', 4, 2))
                     AS given (who, emoji, rank, step)
-            WHERE channel_id = 77 AND seq % step = 0
+            WHERE channel_id = \(channel) AND seq % step = 0
+            """,
+            """
+            INSERT INTO polls (channel_id, message_id, counts)
+            SELECT channel_id, id, ARRAY[seq] FROM messages WHERE position('"poll":' IN extras) > 0
             """,
         ]
     }

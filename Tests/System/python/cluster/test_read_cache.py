@@ -1,4 +1,6 @@
 """Recent reads come from memory, and say what Postgres says."""
+from harness.client import until
+
 END = (1 << 63) - 1
 
 
@@ -31,6 +33,9 @@ def test_the_cache_follows_every_change(club):
         # Without an epoch, and with a cursor, Postgres answers.
         if request[1] != "/users/@me":
             assert catch_up(owner, channel, epoch=0) == catch_up(owner, channel), request
+        else:
+            # The channel's node learns a new name a moment later.
+            until(lambda: owner.get(f"{messages}?before={END}")[0]["author"]["global_name"] == "Renamed")
         for reader in {owner, who}:
             assert reader.get(messages) == reader.get(f"{messages}?before={END}"), request
     assert "error" in catch_up(member, channel, epoch=0) and member.refusal("GET", messages) == (403, 50001)
