@@ -3,6 +3,9 @@ import FluxCore
 /// The messages of a page of hits, with all that they show. They come from Postgres, so none can be retracted (I5), and no channel's
 /// actor is loaded. The reader's access must be checked afterwards (I7).
 package struct FoundMessages: Sendable {
+    /// The keys of the texts that the index reads in a message object.
+    package static let searchedKeys = SearchTerms.shownKeys
+
     /// In the order of the hits, without those that have been deleted.
     package private(set) var messages: [Message] = []
     package private(set) var details = MessageDetails()

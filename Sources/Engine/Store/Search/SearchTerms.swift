@@ -112,7 +112,7 @@ struct SearchTerms {
         return String(decoding: vector, as: UTF8.self)
     }
 
-    private static let shownKeys: Set = ["title", "description", "name", "value", "text", "content", "filename"]
+    static let shownKeys: Set = ["title", "description", "name", "value", "text", "content", "filename"]
 
     private static func collectTexts(of json: JSON, into texts: inout [String]) {
         for element in json.arrayValue ?? [] { collectTexts(of: element, into: &texts) }

@@ -1,10 +1,13 @@
 """Where a search looks, what its hits show, and whom `from:` finds."""
+import contextlib
 import signal
 import subprocess
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from harness.client import Client, until
 from harness.conversations import begin, write
+from harness.database import sql
 from harness.search import found, search
 
 ALL = "/users/@me"
@@ -12,6 +15,14 @@ ALL = "/users/@me"
 
 def authors(who, text, **place):
     return [one["name"] for one in who.get(f"{ALL}/messages/authors", params={"query": text, **place})["authors"]]
+
+
+@contextlib.contextmanager
+def locked(cluster, table):
+    with subprocess.Popen(["psql", "-XAtq", cluster.database], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as holder:
+        print(f"BEGIN; LOCK {table}; SELECT 1;", file=holder.stdin, flush=True)
+        holder.stdout.readline()
+        yield
 
 
 def test_one_search_covers_what_a_person_may_read(club, person):
@@ -131,9 +142,26 @@ def test_a_guild_that_does_not_answer_is_named(own_cluster):
     node.end(signal.SIGTERM)
     node.start()
     # The guild cannot be loaded without its emoji.
-    with subprocess.Popen(["psql", "-XAtq", cluster.database], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as holder:
-        print("BEGIN; LOCK emojis; SELECT 1;", file=holder.stdin, flush=True)
-        holder.stdout.readline()
+    with locked(cluster, "emojis"):
         answer = search(ada, ALL, "otter")
     assert (answer["unavailable_guilds"], [hit["content"] for hit, in answer["messages"]]) == ([guild], ["otter direct"])
     until(lambda: search(ada, ALL, "otter")["unavailable_guilds"] == [])
+
+
+@pytest.mark.long
+def test_access_that_ends_during_a_search_takes_its_hits(own_cluster):
+    cluster = own_cluster(1)
+    ada, bob, eve = (Client(cluster.nodes[0].url).register() for _ in range(3))
+    guild = ada.post("/guilds", {"name": "Club"})["id"]
+    channel = ada.post(f"/guilds/{guild}/channels", {"name": "talk"})["id"]
+    ada.invite(bob, channel)
+    group, group_path = begin(ada, bob, eve)
+    for target, text in (channel, "otter club"), (group, "otter group"), (ada.direct(bob), "otter direct"):
+        ada.send(target, text)
+    until(lambda: len(found(bob, ALL, "otter")) == 3)
+    with ThreadPoolExecutor() as pool, locked(cluster, "reaction_counts"):
+        answer = pool.submit(search, Client(bob.url, bob.token), ALL, "otter")
+        until(lambda: sql(cluster, "SELECT count(*) FROM pg_locks WHERE NOT granted AND relation = 'reaction_counts'::regclass") != "0")
+        ada.delete(f"/guilds/{guild}/members/{bob.id}")
+        ada.delete(f"{group_path}/recipients/{bob.id}")
+    assert (answer.result()["total_results"], [hit["content"] for hit, in answer.result()["messages"]]) == (1, ["otter direct"])

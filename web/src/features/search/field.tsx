@@ -92,7 +92,13 @@ export function Field({ ref, text, scope, isSearched, onChange, onSubmit, childr
         />
         {children}
       </form>
-      <div className="search-filters" role="listbox" id={id} aria-label={t.filters} tabIndex={-1}>
+      <div
+        className={isSearched ? "search-filters searched" : "search-filters"}
+        role="listbox"
+        id={id}
+        aria-label={t.filters}
+        tabIndex={-1}
+      >
         {offers.map((offer, index) => (
           <button
             key={offer.label}

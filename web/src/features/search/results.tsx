@@ -33,15 +33,17 @@ function useFound(text: string, { guild, channel, place }: Scope, order: Order, 
   useEffect(() => {
     const [stop, scope] = [new AbortController(), { guild, channel, place }];
     const ask = async () => {
-      understood.current ??= read(text, (filter, name) => named(filter, name, scope));
-      const reading = await understood.current;
       while (!stop.signal.aborted) {
+        understood.current ??= read(text, (filter, name) => named(filter, name, scope));
+        const reading = await understood.current;
         const found = await search(scope, `${reading.parameters}&${orders[order]}&offset=${offset}`, stop.signal);
         if ("messages" in found) {
           // Each hit would fetch its archived thread otherwise.
           for (const thread of found.threads ?? []) client.queries.set(`thread/${thread.id}`, thread);
           return setState({ answer: { reading, found } });
         }
+        // Authors are found through the index too.
+        if (reading.invalid.length > 0) understood.current = null;
         setState({ isBuilding: true });
         await wait(found.retry_after * 1000);
       }

@@ -14,6 +14,7 @@ struct AuthorSearch: Sendable {
         let candidates = try await names.matching(text, in: scope.places.compactMap(\.guild))
         let exact = Set(candidates.filter { $0.value.lowercased() == text.lowercased() }.keys)
         var (authors, unavailable) = ([JSON](), Set(scope.unavailableGuilds))
+        var isIndexing = false
         for var remaining in [exact, Set(candidates.keys).subtracting(exact)] {
             // One author may fill a page, so each round leaves out those who have been found.
             for _ in 0..<Self.limit where !remaining.isEmpty && authors.count < Self.limit {
@@ -23,6 +24,7 @@ struct AuthorSearch: Sendable {
                 if remaining.count == 1 { query.limit = 1 }
                 let found = try await search.find(query, in: scope.places)
                 let page = try await reader.read(found.page, for: caller)
+                isIndexing = isIndexing || found.coverage != .complete
                 unavailable.formUnion(page.unavailable)
                 for hit in page.hits where remaining.remove(hit.message.authorID) != nil {
                     // A webhook may write under another name, and its own is for those who manage it.
@@ -34,6 +36,9 @@ struct AuthorSearch: Sendable {
                 if found.page.count < query.limit { remaining = [] }
             }
         }
-        return ["authors": .array(Array(authors.prefix(Self.limit))), "unavailable_guilds": .ids(unavailable)]
+        return [
+            "authors": .array(Array(authors.prefix(Self.limit))), "unavailable_guilds": .ids(unavailable),
+            "doing_deep_historical_index": .bool(isIndexing),
+        ]
     }
 }

@@ -19,6 +19,7 @@ extension Schema {
     ]
     static let foundAuthors: Schema = [
         "authors": .list(["name": .text, "user": .user]), "unavailable_guilds": .list(.id),
+        "doing_deep_historical_index": .bool,
     ]
     private static let searchHit = all(
         .message,

@@ -7,9 +7,7 @@ struct SearchResults {
     private static let searchedMembers = [
         "content", "attachments", "embeds", "components", "poll", "message_snapshots", "thread_name",
     ]
-    private static let textKeys: Set = [
-        "title", "description", "name", "value", "text", "content", "filename", "thread_name",
-    ]
+    private static let textKeys = FoundMessages.searchedKeys.union(["thread_name"])
 
     let found: MessageSearch.Hits
     /// Those of the page that still stand.
