@@ -147,9 +147,6 @@ struct DerivedTableTests {
                 """, database)
             try await run("INSERT INTO read_states SELECT \(ada), id, 1, 0, 1 FROM channels", database)
             #expect(try await ReadStates(database).list(of: ada).map(\.state.channelID) == [ChannelID(29)] + channels)
-            #expect(
-                try await ReadStates(database).sources(of: [ada])[ada]?.marks.keys.sorted() == [ChannelID(29)]
-                    + channels)
             try await database.insert([message(1_000)])
             let one = try await database.lookUp(Statement(ReadStates.Queries.list, [.ids([ada]), .int(1)]))
             #expect(try one.map { try $0.id(0) } == [message(1_000).channelID])

@@ -11,7 +11,6 @@ package struct BadgeSources: Sendable {
     }
 
     package let userID: UserID
-    /// Without those of old threads, which are most of a regular's.
     package let marks: [ChannelID: MessageID]
     let mentions: MentionList
     /// The person, and those whom they block.
@@ -64,8 +63,7 @@ package struct BadgeSources: Sendable {
         """
         SELECT \(columns) FROM \(MentionList.aggregate(MentionList.selection(of: "wanted.id"))), (
             SELECT array_agg(channel_id), array_agg(last_message_id) FROM (
-                SELECT channel_id, last_message_id FROM read_states r WHERE user_id = wanted.id
-                    AND NOT EXISTS (SELECT FROM threads WHERE id = r.channel_id AND \(ReadStates.Queries.isOldThread) OFFSET 0)
+                SELECT channel_id, last_message_id FROM read_states WHERE user_id = wanted.id
                 ORDER BY last_message_id DESC LIMIT \(ReadStates.pageLimit)) newest) marks (channels, ids)
         """)
 }

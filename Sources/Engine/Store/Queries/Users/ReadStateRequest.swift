@@ -19,6 +19,7 @@ package struct ReadStateRequest: Sendable, Hashable {
         return (row["wanted.request"], stored)
     }
 
+    // Most of what is asked for are old threads, so they drop out at the first probe.
     static let query = PreparedQuery(
         "readStates.find",
         """
@@ -26,7 +27,7 @@ package struct ReadStateRequest: Sendable, Hashable {
         LEFT JOIN LATERAL (SELECT id, archived, changed_at FROM threads WHERE id = wanted.channel_id OFFSET 0) t ON true
         CROSS JOIN LATERAL (
             SELECT * FROM channels WHERE id = wanted.channel_id AND deleted_at IS NULL
-                AND (\(ReadStates.Queries.isOldThread)) IS NOT TRUE OFFSET 0) c
+                AND (t.archived AND t.changed_at < now() - interval '\(ReadStates.archivedDays) days') IS NOT TRUE OFFSET 0) c
         CROSS JOIN LATERAL (
             SELECT c.id, coalesce(max(last_message_id), 0), coalesce(max(mention_count), 0), coalesce(max(version), 0)
             FROM read_states WHERE user_id = wanted.id AND channel_id = c.id) k (channel_id, last_message_id, mention_count, version)

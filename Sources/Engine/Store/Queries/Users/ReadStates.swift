@@ -124,12 +124,10 @@ public struct ReadStates: Sendable {
         /// Below the ids of all messages since `members member` joined.
         static let arrival = "((floor(date_part('epoch', member.joined_at) * 1000)::bigint - 1420070400000) << 22)"
 
-        /// Whether a row of `threads` was archived so long ago that READY leaves it out.
-        static let isOldThread = "archived AND changed_at < now() - interval '\(archivedDays) days'"
-
         /// Whether `channels c` is a channel, or a thread that READY still lists.
         static let isListed = """
-            c.deleted_at IS NULL AND (c.kind NOT IN (10, 11, 12) OR (SELECT \(isOldThread) FROM threads WHERE id = c.id) IS NOT TRUE)
+            c.deleted_at IS NULL AND (c.kind NOT IN (10, 11, 12) OR (
+                SELECT archived AND changed_at < now() - interval '\(archivedDays) days' FROM threads WHERE id = c.id) IS NOT TRUE)
             """
 
         static let marks = PreparedQuery.forEach(
