@@ -38,20 +38,35 @@ struct SearchAffixes {
                     $0.count >= 4
                 })
         bases.formUnion(stems.filter { $0.language == .turkish && $0.text.count >= 5 }.map(\.plain))
+        if word.count >= 4 { bases.formUnion(Self.finnishStems(of: word)) }
         suffixes = Self.agglutinated
         if word.count >= 3 { heads = Set(Self.compoundEndings.map { word + $0 }) }
+    }
+
+    /// Finnish changes the end of a stem, and weakens the consonants before its last vowel: muutos, muutoksen; valta, vallan.
+    private static func finnishStems(of word: String) -> [String] {
+        let changed = word.replacingEnd(
+            pairs("us:ukse us:uks os:okse os:oks ys:ykse ys:yks us:ude us:ut ys:yde ys:yt si:de si:te nen:se nen:s"))
+        guard let vowel = word.last, "aiou".contains(vowel) else { return changed }
+        let front = String(word.dropLast())
+        let weak = front.replacingEnd(pairs("kk:k pp:p tt:t nt:nn lt:ll rt:rr nk:ng mp:mm ht:hd it:id ut:ud"))
+        return changed + weak.map { $0 + String(vowel) }
+            + ([front] + weak).flatMap { [$0 + "oj", $0 + "oi", $0 + "ej", $0 + "ei"] }
     }
 
     /// The endings of Turkish, Finnish and Hungarian nouns: number, possessor and case, in that order.
     private static let agglutinated = """
         ^((l[ae]r)?([iu]?[mn]([iu]z)?|s?[iu])?(n?[dt][ae]n?|n?[dt][ae]ki(ler)?|[yn]?[aeiu]|n?[iu]n|y?l[ae])?([dt][iu]r|y?[dt][iu]|y?m[iu]s|y?s[ae]|y?[iu][mz])?\
-        |[ei]?(n|t|t?a|ss?a|sta|ll[ae]|lta|na|ksi|[aeiou]n|h[aeiou]n|seen|j?en|den|ja)?(ni|si|nsa|mme|nne)?(kin)?\
+        |[ei]?(n|t|t?a|ssa|sta|ll[ae]|lta|na|ksi|[aeiouy]n|h[aeiou]n|seen|j?en|den|ja)?(ni|si|nsa|mme|nne)?(kin)?\
         |([aeo]?k|j?[ae]i?|i|[aeo]?[md]|u?nk|j?uk)?([aeo]?t|n[ae]k|b[ae]n?|[brt]ol|[eo]?n|r[ae]|n[ae]l|h[eo]z|[b-z][ae]l|ert|ig|kent)?)$
         """
 
-    /// Those of German, Dutch and Scandinavian nouns.
+    /// The commonest of German, Dutch, Scandinavian, Finnish and Hungarian nouns.
     private static let compoundEndings =
-        [""] + list("e n en s es er ern ns nen se t et a ar or na ne ene erne erna arna orna")
+        [""]
+        + list(
+            "e n en s es er ern ns nen se t et a ar or na ne ene erne erna arna orna ssa sta lla lle ja ok ek ak ot at ban ben nak nek ra re"
+        )
 
     /// A language whose nouns change their ending, and with it the end of their stem.
     private struct Declension {
@@ -65,13 +80,14 @@ struct SearchAffixes {
             let stripped = word.replacingEnd(endings.map { ($0, "") })
             let stems = ([word] + stripped).filter { $0.count >= 3 }
             var changed: [String] = []
-            var forms = Set(stripped.filter { $0.count >= 4 })
+            var forms = Set(stripped.filter { $0.utf8.count >= 4 && $0.count >= 3 })
             for stem in stems {
                 let (front, last) = (String(stem.dropLast()), String(stem.suffix(1)))
                 changed += front.replacingEnd(vowels + vowels.map { ($1, $0) }).map { $0 + last }
                 // A vowel before the last consonant comes and goes: ojciec, ojca; matka, matek.
                 if stem == word {
-                    changed += front.replacingEnd(fleeting.map { ($0, "") }).map { $0 + last }.filter { $0.count >= 3 }
+                    changed += front.replacingEnd(fleeting.map { ($0, "") }).map { $0.hasSuffix(last) ? $0 : $0 + last }
+                        .filter { $0.count >= 3 }
                 } else {
                     forms.formUnion(fleeting.map { front + $0 + last } + changed.filter { $0.count >= 3 })
                 }
@@ -89,7 +105,8 @@ struct SearchAffixes {
         endings: list(
             "a e i o u y ia ie iu em om ow ou ov mi ach ami ech ich iem iom owi ovi ove owie um ym ych ymi ego emu ej eho ima ama"
         ),
-        changes: pairs("t:ci d:dzi r:rz k:c g:dz st:sci ch:sz ch:s h:z zd:zdzi t:c"), softEndings: list("e i y") + [""])
+        changes: pairs("t:ci d:dzi r:rz k:c g:dz st:sci ch:sz ch:s h:z zd:zdzi t:c"),
+        softEndings: list("e i y ich") + [""])
 
     /// Ukrainian, Russian, Belarusian, Bulgarian and Serbian. Their й and ї have lost their accents.
     private static let eastSlavic = Declension(
@@ -119,7 +136,8 @@ struct SearchAffixes {
         let word = searched.hasPrefix("ال") && searched.count > 4 ? String(searched.dropFirst(2)) : searched
         let bare = word.count > 3 ? word.replacingEnd(pairs("ة: ه:")).first ?? word : word
         let stems = [word] + word.replacingEnd(pairs("ة:ه ه:ة")) + brokenPlurals(of: bare)
-        let nouns = combine([""], [bare], list("ات ان ين ون")).union(stems + word.replacingEnd(pairs("ة:تان ة:تين")))
+        let nouns = combine([""], [bare], list("ات ان ين ون")).union(
+            stems + word.replacingEnd(pairs("ة:تان ة:تين اة:وات")))
         let owned = combine(
             [""], stems + word.replacingEnd(pairs("ة:ت ة:ات ء:ي ء:و ي:ا")) + [word + "ات"],
             list("ه ها هم هما نا ي ك كم ا و"))
@@ -133,9 +151,9 @@ struct SearchAffixes {
         let letters = Array(word.unicodeScalars)
         let patterns =
             switch letters.count {
-            case 3: "ا12ا3 12و3 12ا3"
+            case 3: "ا12ا3 12و3 12ا3 ا123"
             case 4 where letters[1] == "ا": "1وا34 13ا4"
-            case 4 where "ايو".unicodeScalars.contains(letters[2]): "12اي4 124اء ا124ة"
+            case 4 where "ايو".unicodeScalars.contains(letters[2]): "12اي4 124اء ا124ة 124"
             case 4: "12ا34"
             case 5 where "ايو".unicodeScalars.contains(letters[3]): "12ا3ي5"
             default: ""

@@ -11,10 +11,6 @@ from harness.ids import unused_ids
 from harness.search import found, search
 
 
-def base36(number):
-    return base36(number // 36) + "0123456789abcdefghijklmnopqrstuvwxyz"[number % 36] if number else ""
-
-
 @pytest.mark.quick
 def test_words_phrases_and_scripts(club):
     texts = ["The **red** bridge", "a bridge, red", "Café an der Straße", "明日は東京タワーへ", "京都の東", "我们在北京用Flux聊天",
@@ -61,22 +57,6 @@ def test_thread_titles(club):
     assert found(member, place, "rack") == ["the black one"]
     owner.patch(f"/channels/{starter}", {"name": "Trailers"})
     assert (found(member, place, "rack"), found(member, place, "trailer")) == ([], ["the black one"])
-
-
-@pytest.mark.parametrize("count", [3, pytest.param(4000, marks=pytest.mark.long)])
-def test_entries_of_an_older_build_are_renewed(cluster, club, count):
-    def total(words):
-        return search(club.owner, f"/channels/{channel}", words, limit=1)["total_results"]
-
-    channel = club.owner.post(f"/guilds/{club.guild}/channels", {"name": "old"})["id"]
-    # What an older node leaves behind: it knows neither stems nor the columns after `is_built`.
-    sql(cluster, f"""INSERT INTO messages (channel_id, id, seq, epoch, author_id, flags, kind, tts, mention_everyone, content)
-                     SELECT {channel}, {channel} + n, n, 1, 1, 0, 0, false, false, 'paddles' FROM generate_series(1, {count}) n;
-                     INSERT INTO search_entries SELECT channel_id, id, 'paddles:1 #{base36(int(channel))}'
-                     FROM messages WHERE channel_id = {channel};
-                     INSERT INTO search_cursors VALUES ({channel}, {channel} + {count}, 0, 1, true)""")
-    assert total("paddles") == count
-    until(lambda: total("paddle") == count)
 
 
 def test_archived_threads_are_found_through_their_parents(cluster, club):
@@ -127,14 +107,19 @@ def test_filters_pages_and_order(club):
 
 
 @pytest.mark.long
-def test_a_page_without_the_total_is_the_same_page(club):
+def test_a_page_without_the_total_is_the_same_page(cluster, club):
     owner, place, chance = club.owner, f"/guilds/{club.guild}", random.Random(1)
-    # With so many channels, the first round reads only 40 messages of each.
     channels = [owner.post(f"{place}/channels", {"name": "c"})["id"] for _ in range(48)]
     for _ in range(300):
         owner.send(chance.choice(channels[:2] * 100 + channels), chance.choice(["tea", "tea", "tea and cake"]))
+    # Older messages, over two years, so that there are more hits than are counted.
+    old = owner.post(f"{place}/channels", {"name": "old"})["id"]
+    sql(cluster, f"""INSERT INTO messages (channel_id, id, seq, epoch, author_id, flags, kind, tts, mention_everyone, content)
+                     SELECT {old}, {old} - (1501 - n) * 200000000000000, n, 1, 1, 0, 0, false, false, 'tea'
+                     FROM generate_series(1, 1500) n""")
+    until(lambda: search(owner, place, "tea", limit=1).get("total_results") == 1800)
     cut_short = 0
-    for words, order, offset in itertools.product(["tea", "cake", "none"], ["desc", "asc"], [0, 60, 290]):
+    for words, order, offset in itertools.product(["tea", "cake", "none"], ["desc", "asc"], [0, 60, 290, 1200]):
         exact, quick = (search(owner, place, words, sort_order=order, offset=offset, exact_total=flag) for flag in (True, False))
         assert quick["messages"] == exact["messages"] and exact["exact_total"]
         assert (exact["total_results"] if quick["exact_total"] else offset + 26) <= quick["total_results"] <= exact["total_results"]
@@ -199,24 +184,6 @@ def test_a_backlog_of_many_steps_is_counted_exactly(cluster, club):
     for start in (1, 101, 201):
         club.owner.post(f"/channels/{channel}/messages/bulk-delete", {"messages": [str(int(channel) + start + n) for n in range(100)]})
     assert until(total) == 3700
-
-
-@pytest.mark.long
-def test_the_index_keeps_itself(cluster, club):
-    def entries(word):
-        return sql(cluster, f"SELECT count(*) FROM search_entries WHERE channel_id = {club.channel} AND terms @@ '{word}'::tsquery")
-
-    club.owner.send(club.channel, "apple")
-    until(lambda: entries("apple") == "1")
-    assert "\nflux_search_lag_seconds " in cluster.nodes[0].get("/metrics")
-    sql(cluster, "TRUNCATE search_cursors, search_entries")
-    until(lambda: entries("apple") == "1")
-    # An edit whose log entry was purged before the index saw it.
-    sql(cluster, f"""UPDATE messages SET content = 'pear' WHERE channel_id = {club.channel};
-                     INSERT INTO channel_floors VALUES ({club.channel}, 2, 1, 0)""")
-    until(lambda: entries("pear") == "1")
-    club.owner.delete(f"/channels/{club.channel}")
-    until(lambda: entries("pear") == "0")
 
 
 def test_a_bot_searches_with_discords_filters(club):

@@ -1,0 +1,163 @@
+"""What a word finds, what the index keeps of deleted messages, and how it follows an upgrade."""
+import json
+import random
+
+import pytest
+from harness.client import Client, until
+from harness.database import sql, tables_with
+from harness.search import found, search
+
+INSERT = "INSERT INTO messages (channel_id, id, seq, epoch, author_id, flags, kind, tts, mention_everyone, content)"
+
+
+def base36(number):
+    return base36(number // 36) + "0123456789abcdefghijklmnopqrstuvwxyz"[number % 36] if number else ""
+
+
+def check(club, texts):
+    """Each text has the queries that find it, and those that must not."""
+    for text in texts:
+        club.owner.send(club.channel, text)
+    wrong = []
+    for text, (finding, missing) in texts.items():
+        for query in finding + missing:
+            page = search(club.member, f"/channels/{club.channel}", query)["messages"]
+            if (text in [hit["content"] for hit, in page]) != (query in finding):
+                wrong.append((query, text))
+    assert not wrong
+
+
+def test_affixes_and_compounds(club):
+    check(club, {
+        "הפגישה נדחתה למחר": (["פגישה"], ['"פגישה"']), "ובשולחנות": (["שולחן"], []), "والكتاب هنا": (["كتاب"], []),
+        "بمدرستهم والأقلام": (["مدرسة", "قلم"], []), "کتاب‌های من": (["کتاب"], []),
+        "Widzimy się w przyszłym miesiącu": (["miesiąc", "miesiac"], []), "Byłem w szkole z ojcem": (["szkoła", "ojciec"], []),
+        "Bydlím v Praze": (["Praha"], []), "Поговоримо на зустрічі у школі": (["зустріч", "школа"], []), "у Львові": (["Львів"], []),
+        "Toplantıya geç kaldım": (["toplantı"], []), "kitabınızdan": (["kitap"], []), "talossamme on sauna ja se on hyvä": (["talo"], []),
+        "muutoksen vallassa": (["muutos", "valta"], []),
+        "Die Tischfräsen sind kaputt": (["Fräse", "kaputt -Fräse"], ["Tisch", '"Fräse"']), "det är en brandbil": (["bil"], []),
+        "great support": ([], ["port"]), "the keyboard is on the plane": ([], ["board", "plan"]), "new hat": ([], ["hate"]),
+    })
+
+
+def test_what_people_paste(club):
+    check(club, {
+        "upgraded to v1.2.3 today": (["1.2.3", "v1.2.3", '"to v1.2.3 today"'], ["1.3"]), "now on 4.5.6": (["v4.5.6"], ["v4.6"]),
+        "my RTX4090 is hot": (["rtx 4090", "rtx4090", "rtx-4090", "hot -rtx"], ['"rtx"']), "an rtx 3060": (["RTX3060"], []),
+        "iPhone15を買った": (["iphone", "iphone15", "iPhone 15"], []), "Q3_budgetReport2024-final.pdf": (["budget", "report 2024"], []),
+        "got a NullPointerException again": (["NullPointer", "nullpointer", "pointer", '"a NullPointerException again"'], ['"pointer"']),
+        "a null pointer": (["NullPointer"], []), "https://files.example/Annual%20Report.pdf": (["report", "annual"], []),
+        "https://de.example/wiki/M%C3%BCnchen": (["München"], []), "Zmień hasło": (["haslo", '"haslo"', "hasl*"], []),
+        "zmien haslo": (["hasło"], []), "Ma sœur": (["soeur"], []), "ma soeur": (["sœur"], []), "שָׁלוֹם": (["שלום"], []),
+        "שלום": (["שָׁלוֹם"], []), "كتاب علي": (["کتاب علی"], []), "کتاب علی ۱۲": (["كتاب علي 12"], []), "Đường đi": (["duong"], []),
+    })
+
+
+def test_suggestions_come_from_readable_messages(club):
+    place = f"/guilds/{club.guild}"
+    closed = club.owner.post(f"{place}/channels", {"name": "closed", "permission_overwrites": [{"id": club.guild, "type": 0, "deny": "1024"}]})
+    club.owner.send(closed["id"], "the takeover")
+    club.owner.send(club.channel, "necessary in München")
+    for who, query, suggestion in [(club.member, "neccessary  Münhcen", "necessary  münchen"), (club.member, "necessary", None),
+                                   (club.member, "takeovr", None), (club.owner, "takeovr", "takeover"), (club.owner, '"takeovr"', None)]:
+        assert search(who, place, query).get("suggestion") == suggestion, query
+
+
+def test_relevance_falls_back_to_the_rarest_words(club):
+    texts = ["kiln shelf", "kiln glaze", "kiln", "cobalt glaze", "cobalt", "the tent"]
+    for text in texts:
+        club.owner.send(club.channel, text)
+    for query, hits in [("the cobalt kiln shelf", [0, 4, 3, 2, 1]), ('"glaze" cobalt shelf', [3]), ("cobalt shelf -glaze", [4, 0])]:
+        assert found(club.member, f"/guilds/{club.guild}", query, sort_by="relevance") == [texts[number] for number in hits], query
+    assert found(club.member, f"/guilds/{club.guild}", "cobalt kiln") == []
+
+
+def test_invented_words_push_out_no_form(cluster, club):
+    club.owner.send(club.channel, "Die Handkreissäge ist da")
+    assert len(found(club.owner, f"/channels/{club.channel}", "Säge")) == 1
+    sql(cluster, "UPDATE search_words SET added = added - 1 WHERE word = 'handkreissage'")
+    for first in "ab":
+        club.owner.send(club.channel, " ".join(f"{first}{a}{b}säge" for a in "abcdefghijklm" for b in "abcdefghijklm"))
+    assert "Die Handkreissäge ist da" in found(club.owner, f"/channels/{club.channel}", "Säge")
+
+
+def test_pages_over_many_years(cluster, club):
+    # Each message is half again as old as the one after it.
+    ids = sorted(int(club.channel) - int(2**40 * 1.5**n) for n in range(35))
+    channel = club.owner.post(f"/guilds/{club.guild}/channels", {"name": "old"})["id"]
+    sql(cluster, f"""{INSERT} SELECT {channel}, id, n, 1, 1, 0, 0, false, false, 'tea'
+                     FROM unnest(ARRAY{ids}) WITH ORDINALITY AS m (id, n)""")
+    for order, offset, (low, high) in [(order, offset, bounds) for order in ("asc", "desc") for offset in (0, 20) for bounds in [(0, 34), (3, 30)]]:
+        page = search(club.owner, f"/channels/{channel}", "tea", sort_order=order, offset=offset, exact_total=False, min_id=ids[low] - 1, max_id=ids[high])
+        wanted = sorted(ids[low:high], reverse=order == "desc")
+        assert ([int(hit["id"]) for hit, in page["messages"]], page["total_results"]) == (wanted[offset:offset + 25], len(wanted))
+
+
+def test_a_word_goes_with_its_last_message(cluster, club):
+    def known():
+        return set(json.loads(sql(cluster, f"SELECT coalesce(json_agg(word), '[]') FROM search_words WHERE word LIKE '{mark}%'")))
+
+    owner, mark = club.owner, "".join(random.choices("bcdfghjklmnpqrstvwxz", k=9))
+    messages = f"/channels/{club.channel}/messages"
+    guild = owner.post("/guilds", {"name": "Gone"})["id"]
+    channel, other = (owner.post(f"/guilds/{where}/channels", {"name": "gone"})["id"] for where in (club.guild, guild))
+    ids = [owner.send(club.channel, mark + word)["id"] for word in ["kept", "kept", "deleted", "edited", "bulk", "bulk", "starter"]]
+    for starter, word in (ids[6], "name"), (ids[1], "title"):
+        owner.post(f"{messages}/{starter}/threads", {"name": mark + word})
+    club.member.send(club.channel, mark + "banned")
+    owner.send(channel, mark + "channel")
+    owner.send(other, mark + "guild")
+    until(lambda: len(known()) == 10)
+    for message in ids[0], ids[2], ids[6]:
+        owner.delete(f"{messages}/{message}")
+    owner.patch(f"{messages}/{ids[3]}", {"content": "plain"})
+    owner.post(f"{messages}/bulk-delete", {"messages": ids[4:6]})
+    owner.patch(f"/channels/{ids[6]}", {"name": "plain"})
+    owner.put(f"/guilds/{club.guild}/bans/{club.member.id}", {"delete_message_seconds": 3600})
+    for path in f"/channels/{ids[1]}", f"/channels/{channel}", f"/guilds/{guild}":
+        owner.delete(path)
+    until(lambda: known() == {mark + "kept"}, 90)
+    owner.delete(f"{messages}/{ids[1]}")
+    until(lambda: not any("search" in table for table in tables_with(cluster.database, mark)))
+
+
+def test_entries_of_an_older_version(own_cluster):
+    def total(words):
+        return search(owner, f"/channels/{channel}", words, limit=1, exact_total=False)["total_results"]
+
+    def with_stems():
+        return int(sql(cluster, "SELECT count(*) FROM search_entries WHERE terms @@ '~enpaddl'::tsquery"))
+
+    cluster = own_cluster(1)
+    owner = Client(cluster.nodes[0].url).register()
+    channel = owner.post(f"/guilds/{owner.post('/guilds', {'name': 'Old'})['id']}/channels", {"name": "old"})["id"]
+    # The node stands in for an older one, which leaves stems, no periods and no vocabulary.
+    sql(cluster, f"""UPDATE nodes SET vocabulary_incarnation = 0, heartbeat_at = now();
+        {INSERT} SELECT {channel}, {channel} + n, n, 1, 1, 0, 0, false, false, 'paddles RTX4090' FROM generate_series(1, 120) n;
+        INSERT INTO search_entries SELECT channel_id, id, 'paddles:2 ~enpaddl:2 rtx4090:3 #{base36(int(channel))}' FROM messages WHERE channel_id = {channel};
+        INSERT INTO search_cursors (channel_id, message_id, log_seq, version, is_built, forms_version, tags_version)
+        VALUES ({channel}, {channel} + 120, 0, 1, true, 1, 1)""")
+    assert (total("paddle"), total("rtx")) == (120, 0)
+    owner.send(channel, "paddling")
+    assert (total("paddle"), with_stems()) == (121, 121)
+    sql(cluster, "UPDATE nodes SET vocabulary_incarnation = incarnation")
+    until(lambda: with_stems() == 0)
+    assert (total("paddle"), total("rtx")) == (121, 120)
+
+
+@pytest.mark.long
+def test_the_index_keeps_itself(cluster, club):
+    def entries(word):
+        return sql(cluster, f"SELECT count(*) FROM search_entries WHERE channel_id = {club.channel} AND terms @@ '{word}'::tsquery")
+
+    club.owner.send(club.channel, "apple")
+    until(lambda: entries("apple") == "1")
+    assert "\nflux_search_lag_seconds " in cluster.nodes[0].get("/metrics")
+    sql(cluster, "TRUNCATE search_cursors, search_entries")
+    until(lambda: entries("apple") == "1")
+    # An edit whose log entry was purged before the index saw it.
+    sql(cluster, f"""UPDATE messages SET content = 'pear' WHERE channel_id = {club.channel};
+                     INSERT INTO channel_floors VALUES ({club.channel}, 2, 1, 0)""")
+    until(lambda: entries("pear") == "1")
+    club.owner.delete(f"/channels/{club.channel}")
+    until(lambda: entries("pear") == "0")
