@@ -100,7 +100,7 @@ def test_too_few_connections_are_named(own_cluster):
     sql(cluster.database, "CREATE USER small PASSWORD 'small' CONNECTION LIMIT 13")
     sql(cluster.database, "CREATE DATABASE small OWNER small")
     url = re.sub(r"//.*@(.*)/flux", r"//small:small@\1/small", cluster.database)
-    for settings, needed in ({"loops": 3}, 14), ({"loops": 32}, 16), ({"loops": 32, "database.lanes": 3}, 15):
+    for settings, needed in ({"loops": 2}, 14), ({"loops": 3}, 15), ({"loops": 32}, 17), ({"loops": 32, "database.lanes": 3}, 16):
         said = refusal(cluster, 78, *options(settings | {"database.connections": 4}), database=url)
         assert re.search(f"needs {needed} .* raise the CONNECTION LIMIT of user small", said)
     sql(cluster.database, "ALTER USER small CONNECTION LIMIT 0")
@@ -113,7 +113,7 @@ def test_a_node_that_finds_the_connections_taken_says_so_and_harms_nobody(own_cl
     until(lambda: int(sql(cluster.database, "SELECT count(*) FROM pg_stat_activity WHERE datname = 'flux'")) > 320)
     cluster.nodes.append(second := Node(cluster, 2))
     second.launch()
-    assert second.process.wait(60) == 69 and re.search("needs 328 .* raise max_connections", second.log.read_text())
+    assert second.process.wait(60) == 69 and re.search("needs 329 .* raise max_connections", second.log.read_text())
     check_everybody_gets_a_message(cluster, 2)
 
 
