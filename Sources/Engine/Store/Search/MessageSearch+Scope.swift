@@ -5,8 +5,8 @@ extension MessageSearch {
     /// The entries of a search, apart from its words and filters.
     struct Scope {
         var channels = ReadableChannels()
-        /// A `tsquery` that all entries of the channels match, and few others.
-        var tags = ""
+        /// Each entry of the channels matches one of these `tsquery`s, and few others do.
+        var tags: [String] = []
         /// The least id of its guilds and channels. Hardly a message is older.
         var start = MessageID(0)
         /// Only if the search asks for pinned messages, or against them.
@@ -18,6 +18,8 @@ extension MessageSearch {
     /// A guild of which no more channels are read is searched by their tags, and so are up to `namedThreadLimit` threads.
     private static let channelTagLimit = 8
     private static let namedThreadLimit = 24
+    /// The index tests each hit against all tags of its scan.
+    private static let tagsPerScan = 128
 
     func scope(of places: [SearchPlace], for query: SearchQuery) async throws(StoreError) -> Scope {
         var (scope, tags) = (Scope(), [String]())
@@ -35,7 +37,9 @@ extension MessageSearch {
             }
             scope.channels.formUnion(channels)
         }
-        scope.tags = tags.joined(separator: "|")
+        scope.tags = stride(from: 0, to: tags.count, by: Self.tagsPerScan).map {
+            tags[$0...].prefix(Self.tagsPerScan).joined(separator: "|")
+        }
         scope.start = scope.channels.ids.min() ?? MessageID(0)
         // Pins are not indexed: a pin's row is written after its log entry, so the index could miss it.
         if query.isPinned != nil {

@@ -96,7 +96,7 @@ public struct MessageSearch: Sendable {
                     hasTerms: !terms.isEmpty, hasWords: !conditions.isEmpty, hasPeriods: round.tags != nil,
                     isPinned: query.isPinned),
                 scope.channels.parameters + [
-                    .text(terms), .text(scope.tags), .text(round.tags), .id(MessageID(round.ids.lowerBound)),
+                    .text(terms), .textArray(scope.tags), .text(round.tags), .id(MessageID(round.ids.lowerBound)),
                     .id(MessageID(round.ids.upperBound)), .ids(scope.pins.map(\.channelID)),
                     .ids(scope.pins.map(\.messageID)),
                     rest.map { .int($0) } ?? .null, .int(max(0, listed - scan.count)), .int(isAscending ? 1 : -1),
@@ -135,19 +135,25 @@ public struct MessageSearch: Sendable {
             """)
     }
 
-    /// Words, places and periods are separate conditions, so that the GIN index skips in each what another rules out. `+ 0` keeps the
-    /// planner from the primary key. A thread's title counts for its first message only if the message that started it is out of reach.
+    /// Periods, places and words are separate conditions, so that the GIN index skips in each what another rules out. It looks at one only
+    /// when those before it match, so their order matters. `+ 0` keeps the planner from the primary key.
+    ///
+    /// A thread's title counts for its first message only if the message that started it is out of reach.
     private static func round(hasTerms: Bool, hasWords: Bool, hasPeriods: Bool, isPinned: Bool?) -> PreparedQuery {
         let pinned =
             "unnest($10, $11) AS p (c, m), LATERAL (SELECT * FROM search_entries WHERE channel_id = c AND message_id = m OFFSET 0)"
-        let conditions = """
-            \(hasTerms ? "terms @@ (SELECT $5::tsquery) AND" : "") terms @@ (SELECT $6::tsquery)
-            \(hasPeriods ? "AND terms @@ (SELECT $7::tsquery)" : "") AND message_id + 0 BETWEEN $8 AND $9
-            \(isPinned.map { "AND message_id + 0 \($0 ? "" : "NOT") IN (SELECT unnest($11))" } ?? "")
+        func matching(_ columns: String, from table: String) -> String {
             """
+            (SELECT tags::tsquery AS place FROM unnest($6) tags OFFSET 0) places, LATERAL (
+                SELECT \(columns) FROM \(table) s
+                WHERE \(hasPeriods ? "terms @@ (SELECT $7::tsquery) AND" : "") terms @@ place \(hasTerms ? "AND terms @@ (SELECT $5::tsquery)" : "")
+                    AND message_id + 0 BETWEEN $8 AND $9 \(isPinned.map { "AND message_id + 0 \($0 ? "" : "NOT") IN (SELECT unnest($11))" } ?? "")
+                OFFSET 0)
+            """
+        }
         let titled = """
             UNION ALL SELECT channel_id, message_id, CASE WHEN $15 IS NULL THEN 0 ELSE 1 END
-            FROM (SELECT thread_id, channel_id, message_id FROM search_titles WHERE \(conditions) OFFSET 0) t
+            FROM \(matching("thread_id, channel_id, message_id", from: "search_titles")) t
             WHERE \(ReadableChannels.hasEach("t.thread_id"))
                 AND channel_id = coalesce((SELECT channel_id FROM search_titles
                     WHERE thread_id = t.thread_id AND channel_id <> thread_id AND channel_id + 0 = ANY ($1) LIMIT 1), thread_id)
@@ -158,7 +164,7 @@ public struct MessageSearch: Sendable {
             """
             WITH hits AS MATERIALIZED (
                 SELECT channel_id, message_id, coalesce(ts_rank('{0.1,0.05,0.1,0.1}', terms, (SELECT $15::tsquery), 1), 0)::float8 AS rank
-                FROM (SELECT channel_id, message_id, terms FROM \(isPinned == true ? pinned : "search_entries") s WHERE \(conditions) OFFSET 0) e
+                FROM \(matching("channel_id, message_id, terms", from: isPinned == true ? pinned : "search_entries")) e
                 WHERE \(ReadableChannels.hasEach("e.channel_id"))
                 \(hasWords ? titled : "")
                 LIMIT $12)
@@ -167,7 +173,7 @@ public struct MessageSearch: Sendable {
             ORDER BY best, place
             """,
             ReadableChannels.types + [
-                .text, .text, .text, .int8, .int8, .int8Array, .int8Array, .int4, .int4, .int4, .text, .bool,
+                .text, .textArray, .text, .int8, .int8, .int8Array, .int8Array, .int4, .int4, .int4, .text, .bool,
             ])
     }
 }

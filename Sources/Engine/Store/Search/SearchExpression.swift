@@ -11,10 +11,12 @@ struct SearchExpression {
         var term: MessageSearch.Term
         /// Its place in the query.
         let typed: Substring
-        let words: [SearchWords.Word]
+        var words: [SearchWords.Word]
     }
 
     private(set) var phrases: [Phrase] = []
+    /// The words that also match in their other forms.
+    private(set) var expanded: [SearchWords.Word] = []
 
     init(_ content: String) {
         // Phones and input methods write their own quotation marks.
@@ -29,6 +31,16 @@ struct SearchExpression {
             }
         }
         phrases.removeAll(where: \.words.isEmpty)
+        for (index, phrase) in phrases.enumerated() where !phrase.term.isQuoted {
+            for (number, word) in phrase.words.enumerated().dropLast(phrase.term.isPrefix ? 1 : 0)
+            where word.spelling != nil {
+                if expanded.count < Self.expandedLimit {
+                    expanded.append(word)
+                } else {
+                    phrases[index].words[number].spelling = nil
+                }
+            }
+        }
     }
 
     private mutating func append(_ token: Substring) {
@@ -44,10 +56,4 @@ struct SearchExpression {
     }
 
     var isEmpty: Bool { phrases.isEmpty }
-
-    /// The words that also match in their other forms.
-    var expanded: [SearchWords.Word] {
-        let words = phrases.filter { !$0.term.isQuoted }.flatMap { $0.words.dropLast($0.term.isPrefix ? 1 : 0) }
-        return Array(words.filter { $0.spelling != nil }.prefix(Self.expandedLimit))
-    }
 }

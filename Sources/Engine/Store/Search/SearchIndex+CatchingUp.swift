@@ -52,7 +52,8 @@ extension SearchIndex {
         "search.queuedThreads",
         """
         SELECT ARRAY(SELECT channel_id FROM search_queue q
-            WHERE parent_id = ANY ($2) AND \(ReadableChannels.hasEach("q.channel_id")) LIMIT \(pageSize))
+            WHERE (SELECT min(id) FROM search_queue) IS NOT NULL AND parent_id = ANY ($2)
+                AND \(ReadableChannels.hasEach("q.channel_id")) LIMIT \(pageSize))
         """, ReadableChannels.types)
 
     private static let renewal = PreparedQuery(

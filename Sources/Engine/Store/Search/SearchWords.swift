@@ -66,15 +66,9 @@ enum SearchWords {
     /// The words that percent signs hide in links. Each has the range of its whole link.
     static func encodedWords(in text: String) -> [Word] {
         guard text.utf8.contains(UInt8(ascii: "%")) else { return [] }
-        var offset = 0
-        return text.split(omittingEmptySubsequences: false, whereSeparator: \.isWhitespace).flatMap { link -> [Word] in
-            let range = offset..<offset + link.utf16.count
-            offset =
-                text.utf16.distance(
-                    from: link.endIndex,
-                    to: link.endIndex < text.endIndex ? text.index(after: link.endIndex) : link.endIndex)
-                + range.upperBound
+        return text.split(whereSeparator: \.isWhitespace).flatMap { link -> [Word] in
             guard link.contains("%"), link.contains("/"), let decoded = link.removingPercentEncoding else { return [] }
+            let range = link.startIndex.utf16Offset(in: text)..<link.endIndex.utf16Offset(in: text)
             let visible = Set(split(String(link)).map(\.text))
             return split(decoded).filter { $0.spelling == nil || !visible.contains($0.text) }.map { word in
                 var word = word

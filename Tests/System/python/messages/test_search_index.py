@@ -79,6 +79,8 @@ def test_invented_words_push_out_no_form(cluster, club):
     for first in "ab":
         club.owner.send(club.channel, " ".join(f"{first}{a}{b}säge" for a in "abcdefghijklm" for b in "abcdefghijklm"))
     assert "Die Handkreissäge ist da" in found(club.owner, f"/channels/{club.channel}", "Säge")
+    for longest in "Säge " * 204, "Säge-" * 204:
+        assert len(found(club.owner, f"/channels/{club.channel}", longest, sort_by="relevance")) in (0, 3)
 
 
 def test_pages_over_many_years(cluster, club):
