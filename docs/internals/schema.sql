@@ -1264,6 +1264,7 @@ CREATE TABLE nodes (
     joined_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
     sealing_incarnation bigint NOT NULL DEFAULT 0,
     worker_id smallint,
+    vocabulary_incarnation bigint NOT NULL DEFAULT 0,
     CONSTRAINT nodes_id_check CHECK (id >= 0 AND id <= 1023),
     CONSTRAINT nodes_incarnation_check CHECK (incarnation > 0),
     CONSTRAINT nodes_key_fingerprint_check CHECK (octet_length(key_fingerprint) = 32),
@@ -2048,11 +2049,15 @@ CREATE TABLE search_cursors (
     title text,
     title_terms tsvector,
     tags_version bigint NOT NULL DEFAULT 0,
+    renew_up_to bigint NOT NULL DEFAULT 0,
     CONSTRAINT search_cursors_pkey PRIMARY KEY (channel_id)
 ) WITH (fillfactor=50);
-CREATE INDEX search_cursors_threads ON search_cursors USING btree (message_id) WHERE title IS NOT NULL;
+CREATE INDEX search_cursors_renewal ON search_cursors USING btree (renew_up_to) WHERE renew_up_to > 0;
 CREATE INDEX search_cursors_titles ON search_cursors USING gin (title_terms) WITH (fastupdate=off) WHERE title_terms IS NOT NULL;
+CREATE TRIGGER renewal BEFORE INSERT OR UPDATE ON search_cursors FOR EACH ROW WHEN (new.forms_version = new.version) EXECUTE FUNCTION renew_search_entries();
 CREATE TRIGGER search AFTER TRUNCATE ON search_cursors FOR EACH STATEMENT EXECUTE FUNCTION queue_for_search();
+CREATE TRIGGER words_of_deleted AFTER DELETE ON search_cursors FOR EACH ROW WHEN (old.title_terms IS NOT NULL) EXECUTE FUNCTION note_removed_words();
+CREATE TRIGGER words_of_renamed AFTER UPDATE ON search_cursors FOR EACH ROW WHEN (old.title_terms <> new.title_terms) EXECUTE FUNCTION note_removed_words();
 
 -- guild deletion: code("SearchIndex.purge")
 -- account deletion: keep("they belong to a guild or a conversation")
@@ -2063,7 +2068,9 @@ CREATE TABLE search_entries (
     terms tsvector NOT NULL,
     CONSTRAINT search_entries_pkey PRIMARY KEY (channel_id, message_id)
 );
-CREATE INDEX search_entries_terms ON search_entries USING gin (terms) WITH (gin_pending_list_limit='1024');
+CREATE INDEX search_entries_terms ON search_entries USING gin (terms) WITH (gin_pending_list_limit='128');
+CREATE TRIGGER words AFTER DELETE OR UPDATE ON search_entries FOR EACH ROW EXECUTE FUNCTION note_removed_words();
+CREATE TRIGGER words_of_all AFTER TRUNCATE ON search_entries FOR EACH STATEMENT EXECUTE FUNCTION empty_search_words();
 
 -- guild deletion: cascade
 -- export: omitted
@@ -2087,6 +2094,16 @@ CREATE TABLE search_queue (
 );
 CREATE INDEX search_queue_parent ON search_queue USING btree (parent_id);
 
+-- guild deletion: expire
+-- export: omitted
+CREATE TABLE search_removed (
+    id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+    channel_id bigint NOT NULL,
+    message_id bigint NOT NULL,
+    words text[] COLLATE "C" NOT NULL,
+    CONSTRAINT search_removed_pkey PRIMARY KEY (id)
+);
+
 -- guild deletion: purge("channel_id")
 -- export: omitted
 CREATE TABLE search_stale (
@@ -2096,6 +2113,31 @@ CREATE TABLE search_stale (
     CONSTRAINT search_stale_pkey PRIMARY KEY (channel_id, message_id)
 );
 CREATE TRIGGER search AFTER INSERT ON search_stale REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION queue_for_search();
+
+-- guild deletion: code("SearchIndex.forgetRemoved")
+-- account deletion: keep("they belong to a guild or a conversation")
+-- export: omitted
+CREATE TABLE search_titles (
+    thread_id bigint NOT NULL,
+    channel_id bigint NOT NULL,
+    message_id bigint NOT NULL,
+    terms tsvector NOT NULL,
+    CONSTRAINT search_titles_pkey PRIMARY KEY (thread_id, channel_id)
+);
+CREATE INDEX search_titles_terms ON search_titles USING gin (terms) WITH (gin_pending_list_limit='64');
+
+-- guild deletion: code("SearchIndex.forgetRemoved")
+-- account deletion: keep("they belong to a guild or a conversation")
+-- export: omitted
+CREATE TABLE search_words (
+    message_id bigint NOT NULL,
+    added integer NOT NULL DEFAULT (EXTRACT(epoch FROM now()) / (60)::numeric),
+    word text COLLATE "C" NOT NULL,
+    stems tsvector NOT NULL,
+    CONSTRAINT search_words_pkey PRIMARY KEY (word)
+);
+CREATE INDEX search_words_ends ON search_words USING btree (reverse(word)) WHERE length(word) >= 7 AND word < '{'::text;
+CREATE INDEX search_words_stems ON search_words USING gin (stems) WITH (fastupdate=off);
 
 -- account deletion: purge("user_id")
 -- export: omitted
@@ -2729,6 +2771,16 @@ BEGIN
     RETURN NULL;
 END $function$;
 
+CREATE OR REPLACE FUNCTION empty_search_words()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    DELETE FROM search_words;
+    DELETE FROM search_titles;
+    RETURN NULL;
+END $function$;
+
 CREATE OR REPLACE FUNCTION end_remote_logins()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -3265,6 +3317,31 @@ BEGIN
     RETURN NULL;
 END $function$;
 
+CREATE OR REPLACE FUNCTION index_titles(ids bigint[])
+ RETURNS void
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+ SET jit TO 'off'
+AS $function$
+BEGIN
+    WITH asked AS (SELECT DISTINCT unnest(ids) AS id), wanted AS MATERIALIZED (
+        SELECT a.id AS thread_id, e.channel_id, e.message_id, e.terms || s.title_terms AS terms
+        FROM asked a,
+            LATERAL (SELECT title_terms FROM search_cursors WHERE channel_id = a.id OFFSET 0) s,
+            LATERAL (
+                SELECT * FROM search_entries WHERE channel_id = (SELECT parent_id FROM channels WHERE id = a.id) AND message_id = a.id
+                UNION ALL (SELECT * FROM search_entries WHERE channel_id = a.id ORDER BY message_id LIMIT 1)) e
+        WHERE s.title_terms IS NOT NULL
+    ), gone AS (
+        DELETE FROM search_titles
+        WHERE thread_id = ANY (ids) AND (thread_id, channel_id) NOT IN (SELECT thread_id, channel_id FROM wanted)
+    )
+    INSERT INTO search_titles SELECT * FROM wanted w WHERE (
+        SELECT t.message_id = w.message_id AND t.terms = w.terms FROM search_titles t
+        WHERE t.thread_id = w.thread_id AND t.channel_id = w.channel_id) IS NOT TRUE
+    ON CONFLICT (thread_id, channel_id) DO UPDATE SET message_id = excluded.message_id, terms = excluded.terms;
+END $function$;
+
 CREATE OR REPLACE FUNCTION is_deleted_person(is_bot boolean, username text)
  RETURNS boolean
  LANGUAGE sql
@@ -3529,6 +3606,30 @@ CREATE OR REPLACE FUNCTION note_moved_reaction()
 AS $function$
 BEGIN
     PERFORM reorder_reactions(OLD.channel_id, OLD.message_id, OLD.emoji, least(OLD.seq, NEW.seq));
+    RETURN NULL;
+END $function$;
+
+CREATE OR REPLACE FUNCTION note_removed_words()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+    message bigint;
+    lost    tsvector;
+    words   text[];
+BEGIN
+    IF TG_TABLE_NAME = 'search_entries' THEN
+        message := OLD.message_id;
+        lost := ts_delete(OLD.terms, tsvector_to_array(coalesce(NEW.terms, '')));
+    ELSE
+        message := OLD.channel_id;
+        lost := ts_delete(OLD.title_terms, tsvector_to_array(coalesce(NEW.title_terms, '')));
+    END IF;
+    -- Tags and stems begin with a sign, and words with digits are not in the vocabulary.
+    words := ARRAY(SELECT term FROM unnest(tsvector_to_array(lost)) term WHERE ascii(term) > 64 AND ascii(term) <> 126);
+    IF words <> '{}' OR TG_OP = 'DELETE' THEN
+        INSERT INTO search_removed (channel_id, message_id, words) VALUES (OLD.channel_id, message, words);
+    END IF;
     RETURN NULL;
 END $function$;
 
@@ -3948,6 +4049,15 @@ CREATE OR REPLACE FUNCTION renamed_thread(entry json)
 AS $function$
     SELECT substring(entry::text FROM '"target_id":"([0-9]+)"')::bigint WHERE position('{"key":"name"' IN entry::text) > 0
 $function$;
+
+CREATE OR REPLACE FUNCTION renew_search_entries()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    NEW.renew_up_to := greatest(NEW.message_id, 1);
+    RETURN NEW;
+END $function$;
 
 CREATE OR REPLACE FUNCTION reorder_reactions(channel bigint, message bigint, name text, former bigint)
  RETURNS void

@@ -98,7 +98,7 @@ def test_the_large_demo_follows_its_seed_and_has_the_index_that_a_node_builds():
 
 
 def compare_indexes(database):
-    """The demo stems `@everyone` in English only."""
+    """The demo leaves `@everyone` out when it tells a text's language."""
     sql(database, "CREATE TABLE generated AS TABLE search_entries; TRUNCATE search_entries, search_cursors")
     wait_for("the index", lambda: time.sleep(1) or sql(database, "SELECT count(*) FROM search_queue") == "0", 600)
     assert sql(database, """SELECT g.terms, e.terms FROM generated g FULL JOIN search_entries e USING (channel_id, message_id)
