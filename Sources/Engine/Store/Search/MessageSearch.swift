@@ -14,6 +14,18 @@ public struct MessageSearch: Sendable {
         var count = 0
         /// Whether `count` is that of all hits.
         var isComplete = true
+
+        /// - Parameter rows: those of the next round.
+        func adding(_ rows: Rows) throws(StoreError) -> Scan {
+            var scan = self
+            scan.count += try rows.first?.integer(0) ?? 0
+            for row in rows {
+                guard let channel = try row.optionalID(1) else { continue }
+                scan.hits.append(
+                    Hit(place: Mentions.Place(channelID: channel, messageID: try row.id(2)), rank: try row.double(3)))
+            }
+            return scan
+        }
     }
 
     let database: Database
@@ -81,16 +93,7 @@ public struct MessageSearch: Sendable {
             after: query.after, before: query.before, isAscending: isAscending, start: isAscending ? scope.start : now,
             now: now,
             untagged: scope.untagged)
-        var scan = Scan()
-        while scan.count < limit ?? .max,
-            let round = periods.next(found: scan.count, of: query.isPinned == true ? nil : limit)
-        {
-            // Counting alone is not worth reading all entries that an older version wrote.
-            if round.tags == nil, limit != nil, scope.untagged > MessageID(0), scan.count > listed {
-                return Scan(hits: scan.hits, count: scan.count, isComplete: false)
-            }
-            // Once the page is certain, any hits will do for the count.
-            let rest = scan.count < listed ? nil : limit.map { $0 - scan.count }
+        func read(_ round: SearchPeriods.Round, after scan: Scan, atMost cap: Int?) async throws(StoreError) -> Scan {
             let statement = Statement(
                 Self.round(
                     hasTerms: !terms.isEmpty, hasWords: !conditions.isEmpty, hasPeriods: round.tags != nil,
@@ -99,20 +102,33 @@ public struct MessageSearch: Sendable {
                     .text(terms), .textArray(scope.tags), .text(round.tags), .id(MessageID(round.ids.lowerBound)),
                     .id(MessageID(round.ids.upperBound)), .ids(scope.pins.map(\.channelID)),
                     .ids(scope.pins.map(\.messageID)),
-                    rest.map { .int($0) } ?? .null, .int(max(0, listed - scan.count)), .int(isAscending ? 1 : -1),
+                    cap.map { .int($0) } ?? .null, .int(max(0, listed - scan.count)), .int(isAscending ? 1 : -1),
                     .text(ranked),
                     .bool(limit == nil),
                 ])
-            let rows = try await database.transaction([Statement(Self.genericPlans), statement])[1]
-            scan.count += try rows.first?.integer(0) ?? 0
-            for row in rows {
-                guard let channel = try row.optionalID(1) else { continue }
-                scan.hits.append(
-                    Scan.Hit(
-                        place: Mentions.Place(channelID: channel, messageID: try row.id(2)), rank: try row.double(3)))
-            }
+            return try scan.adding(await database.transaction([Statement(Self.genericPlans), statement])[1])
         }
-        if let limit, scan.count >= limit { (scan.count, scan.isComplete) = (limit, false) }
+        var scan = Scan()
+        guard let everything = periods.rest else { return scan }
+        guard let limit, query.isPinned != true else { return try await read(everything, after: scan, atMost: nil) }
+        while scan.count < limit, let rest = periods.rest {
+            // Counting alone is not worth reading all entries that an older version wrote.
+            if rest.ids.upperBound <= scope.untagged.rawValue, scan.count > listed {
+                return Scan(hits: scan.hits, count: scan.count, isComplete: false)
+            }
+            // Once the page is certain, any hits will do for the count.
+            let (missing, isPageCertain) = (limit - scan.count, scan.count >= listed)
+            if periods.seemsSparse(found: scan.count, of: limit) {
+                let all = try await read(rest, after: scan, atMost: missing)
+                if all.count < limit || isPageCertain {
+                    scan = all
+                    break
+                }
+            }
+            guard let round = periods.next(found: scan.count, of: limit) else { break }
+            scan = try await read(round, after: scan, atMost: isPageCertain ? missing : nil)
+        }
+        if scan.count >= limit { (scan.count, scan.isComplete) = (limit, false) }
         return scan
     }
 

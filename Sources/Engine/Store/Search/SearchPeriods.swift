@@ -39,16 +39,22 @@ struct SearchPeriods {
 
     static func tags(of id: MessageID) -> [String] { (2...4).map { tag(Int(id.rawValue >> shift), digits: $0) } }
 
-    var isFinished: Bool { left == nil }
+    /// All that the rounds so far have left.
+    var rest: Round? { left.map { Round(ids: $0, tags: nil) } }
 
-    /// - Parameter needed: the hits at which the search ends, or nil if it needs all.
-    mutating func next(found: Int, of needed: Int?) -> Round? {
+    /// Whether weeks have had so few hits that years would hardly have enough. Wide periods then cost more than they save.
+    func seemsSparse(found: Int, of needed: Int) -> Bool {
+        width > 8 * Self.firstWidth && found * Self.lastWidth < 2 * needed * width
+    }
+
+    /// - Parameter needed: the hits at which the search ends.
+    mutating func next(found: Int, of needed: Int) -> Round? {
         guard let range = left else { return nil }
-        let growth = min(Self.growthLimit, 1.2 * Double(needed ?? 0) / max(Double(found), 0.1))
+        let growth = min(Self.growthLimit, 1.2 * Double(needed) / max(Double(found), 0.1))
         width = width == 0 ? Self.firstWidth : Int(Double(width) * growth) + 1
         left = nil
         let isTagged = (isAscending ? range.lowerBound : range.upperBound) > untagged
-        guard needed != nil, width < Self.lastWidth, isTagged else { return Round(ids: range, tags: nil) }
+        guard width < Self.lastWidth, isTagged else { return Round(ids: range, tags: nil) }
         var (low, high) = (range.lowerBound, range.upperBound)
         if isAscending {
             high = min(high, UInt64(origin + width) << Self.shift - 1)
