@@ -2068,7 +2068,7 @@ CREATE TABLE search_entries (
     terms tsvector NOT NULL,
     CONSTRAINT search_entries_pkey PRIMARY KEY (channel_id, message_id)
 );
-CREATE INDEX search_entries_terms ON search_entries USING gin (terms) WITH (gin_pending_list_limit='128');
+CREATE INDEX search_entries_terms ON search_entries USING gin (terms) WITH (gin_pending_list_limit='256');
 CREATE TRIGGER words AFTER DELETE OR UPDATE ON search_entries FOR EACH ROW EXECUTE FUNCTION note_removed_words();
 CREATE TRIGGER words_of_all AFTER TRUNCATE ON search_entries FOR EACH STATEMENT EXECUTE FUNCTION empty_search_words();
 

@@ -19,8 +19,8 @@ END $$;
 CREATE TRIGGER renewal BEFORE INSERT OR UPDATE ON search_cursors FOR EACH ROW
     WHEN (NEW.forms_version = NEW.version) EXECUTE FUNCTION renew_search_entries();
 
--- Every search reads the whole pending list, several times.
-ALTER INDEX search_entries_terms SET (gin_pending_list_limit = 128);
+-- Every search reads the whole pending list, several times. At half of this, merging it would write more WAL than the stems did.
+ALTER INDEX search_entries_terms SET (gin_pending_list_limit = 256);
 
 CREATE TABLE search_words (
     -- An entry that has the word, or a thread that has it in its title. The word is looked for again only when that one goes.

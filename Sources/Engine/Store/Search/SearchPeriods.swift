@@ -42,9 +42,9 @@ struct SearchPeriods {
     /// All that the rounds so far have left.
     var rest: Round? { left.map { Round(ids: $0, tags: nil) } }
 
-    /// Whether weeks have had so few hits that years would hardly have enough. Wide periods then cost more than they save.
+    /// Whether weeks have had so few hits that half a year would not have enough. Wide periods then cost more than they save.
     func seemsSparse(found: Int, of needed: Int) -> Bool {
-        width > 8 * Self.firstWidth && found * Self.lastWidth < 2 * needed * width
+        width > 8 * Self.firstWidth && found * Self.lastWidth < 8 * needed * width
     }
 
     /// - Parameter needed: the hits at which the search ends.
