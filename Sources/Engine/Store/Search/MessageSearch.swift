@@ -49,7 +49,7 @@ public struct MessageSearch: Sendable {
 
         let vocabulary = try await SearchVocabulary(of: expression.expanded, in: database)
         let patterns = expression.phrases.map { SearchPattern($0, in: vocabulary) }
-        hits.patterns = patterns.filter { !$0.term.isExcluded }
+        hits.patterns = SearchPattern.highlighted(patterns)
         let end = query.offset + query.limit
         var found: Scan
         if query.order == .relevance, !hits.patterns.isEmpty {
@@ -66,7 +66,7 @@ public struct MessageSearch: Sendable {
             let partial = try await partialHits(beside: found, expression, vocabulary, query, in: scope)
         {
             hits.isPartial = min(end, partial.scan.count) > max(found.count, query.offset)
-            hits.patterns += partial.keywords
+            hits.patterns += SearchPattern.highlighted(partial.keywords)
             found = partial.scan
         }
         hits.page = found.hits.dropFirst(query.offset).prefix(query.limit).map(\.place)

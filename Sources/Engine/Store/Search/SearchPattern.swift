@@ -3,14 +3,23 @@ struct SearchPattern: Sendable {
     /// The terms that may stand at one position.
     private struct Slot {
         let word: SearchWords.Word
-        var isPrefix = false
-        var forms: [SearchVocabulary.Form] = []
+        let isPrefix: Bool
+        let forms: [SearchVocabulary.Form]
         /// An entry has a word's stem if the vocabulary cannot derive it, or if an older version wrote the entry.
-        var stems: [SearchStems.Stem] = []
+        let stems: [SearchStems.Stem]
+        private let plains: Set<String>
+
+        init(
+            word: SearchWords.Word, isPrefix: Bool = false, forms: [SearchVocabulary.Form] = [],
+            stems: [SearchStems.Stem] = []
+        ) {
+            (self.word, self.isPrefix, self.forms, self.stems) = (word, isPrefix, forms, stems)
+            plains = Set(forms.map(\.word) + [word.plain])
+        }
 
         func matches(_ other: SearchWords.Word) -> Bool {
             if isPrefix { return other.plain.utf8.starts(with: word.plain.utf8) }
-            if other.plain == word.plain || forms.contains(where: { $0.word == other.plain }) { return true }
+            if plains.contains(other.plain) { return true }
             // Without Postgres, the stem of an accented word can only be guessed.
             return other.spelling != nil && other.spelling != other.plain
                 && stems.contains {
@@ -87,6 +96,19 @@ struct SearchPattern: Sendable {
             if slots.count == 1 { ways.append(words.joined(separator: "<0>")) }
         }
         return "(" + ways.joined(separator: "|") + ")"
+    }
+
+    /// The patterns for the first words of a query. Each of these is compared with every word of a page, so they must be few.
+    static func highlighted(_ patterns: [SearchPattern]) -> [SearchPattern] {
+        var left = 32
+        return patterns.compactMap { pattern in
+            guard left > 0, !pattern.term.isExcluded else { return nil }
+            var kept = pattern
+            kept.slots = Array(pattern.slots.prefix(left))
+            kept.variants = pattern.variants.map { Array($0.prefix(left)) }
+            left -= kept.variants.map(\.count).reduce(kept.slots.count, max)
+            return kept
+        }
     }
 
     /// The ranges at which it matches among the words of a text.

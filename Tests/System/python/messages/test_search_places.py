@@ -107,6 +107,20 @@ def test_the_response_says_what_was_understood_and_where_it_matches(club):
         "content": [[3, 7]], "attachments.0.filename": [[0, 4]], "embeds.0.title": [[2, 6]], "thread_name": [[4, 8]]}
 
 
+def test_a_long_search_highlights_its_first_words(club):
+    words = [f"{number:03}" for number in range(200)]
+    club.owner.post(f"/channels/{club.channel}/messages", {"content": " ".join(words)})
+    for content in " ".join(words), '"%s"' % " ".join(words):
+        (hit,), = search(club.member, f"/guilds/{club.guild}", content)["messages"]
+        assert hit["highlights"] == [{"field": "content", "ranges": [[start, start + 3] for start in range(0, 4 * 32, 4)]}]
+
+
+def test_a_channel_of_every_guild_can_be_excluded(club):
+    statuses = [club.member.request("GET", f"{ALL}/messages/search", params={"exclude_channel_id": list(range(1, count + 1))}).status_code
+                for count in (500, 501)]
+    assert statuses == [200, 400]
+
+
 def test_authors_are_found_through_their_readable_messages(club, person):
     owner, member, place, banned, quiet = club.owner, club.member, f"/guilds/{club.guild}", person(), person()
     private = owner.post(f"/channels/{club.channel}/threads", {"name": "Staff", "type": 12})["id"]

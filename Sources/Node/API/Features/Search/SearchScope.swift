@@ -54,7 +54,7 @@ struct SearchScopes: Sendable {
     private func choice(of request: APIRequest) async throws -> Choice {
         let (query, caller) = (request.query, try request.caller)
         let wanted = Set(try query.filterIDs("channel_id", limit: 500))
-        let excluded = Set(try query.filterIDs("exclude_channel_id"))
+        let excluded = Set(try query.filterIDs("exclude_channel_id", limit: 500))
         let (includesThreads, includesAgeRestricted) = (
             try query.flag("include_threads"), try query.flag("include_nsfw")
         )
