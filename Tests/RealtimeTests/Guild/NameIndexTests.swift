@@ -48,6 +48,16 @@ import Testing
         #expect(state.search("Deleted", limit: 10).isEmpty && state.search("P", limit: 10) == [GuildWorld.plain])
     }
 
+    @Test(arguments: [["z\u{F73}\u{323}", "z\u{F71}\u{F72}\u{323}"], ["z\u{F71}\u{F72}\u{323}", "z\u{F73}\u{323}"]])
+    mutating func aNickThatChangesOnlyItsNormalFormLeavesNothingBehind(nicks: [String]) throws {
+        var member = try #require(state.members[GuildWorld.plain]).member
+        for nick in nicks + [nil] {
+            member.nick = nick
+            state.replace(member)
+            #expect(state.search(nick ?? "z", limit: 10) == (nick == nil ? [] : [GuildWorld.plain]))
+        }
+    }
+
     private mutating func check() {
         let other = state.memberIDs.dropFirst(random.below(state.members.count)).first.flatMap { state.members[$0] }
         let beginning = (other?.user.username ?? "a").unicodeScalars.prefix(1 + random.below(20))

@@ -40,7 +40,10 @@ struct NameIndex {
 
     /// Follows a member who has come, changed or left.
     mutating func replace(_ old: MemberEntry?, with new: MemberEntry?) {
-        guard old?.names != new?.names, let userID = (old ?? new)?.member.userID else { return }
+        // Equal strings may have different keys, because Foundation and Swift disagree about a few normal forms.
+        guard old?.names.map({ Array($0.utf8) }) != new?.names.map({ Array($0.utf8) }),
+            let userID = (old ?? new)?.member.userID
+        else { return }
         let index = blocks.partitionPoint { $0.start > userID } - 1
         for entry in Self.entries(of: old) {
             blocks[index].entries.remove(at: blocks[index].entries.partitionPoint { $0 >= entry })
