@@ -147,6 +147,24 @@ struct GuildTests {
         }
     }
 
+    /// To Postgres it looks as if its clock were years ahead, or years behind.
+    @Test(arguments: [1_600_000_000_000, 4_000_000_000_000] as [Int64])
+    func aNewMemberWhoLeavesIsKeptWhateverPostgressClockSays(milliseconds: Int64) async throws {
+        try await withDatabase { database in
+            try await make(database)
+            let cutoff = Timestamp(milliseconds: milliseconds)
+            for (user, days) in [(UInt64(2), Int64(1)), (3, 31)] {
+                var member = Fixture.member(user, guildID: guildID)
+                member.joinedAt = cutoff.adding(seconds: -days * 86_400)
+                try await database.apply(
+                    .updateMember(member), .deleteMember(member.userID, guildID: guildID, cutoff: cutoff))
+            }
+            let maintenance = Maintenance(database)
+            #expect(try await maintenance.purgeFormerMembers(before: cutoff.adding(seconds: -30 * 86_400)) == 0)
+            #expect(try await maintenance.purgeFormerMembers(before: Timestamp(milliseconds: 5_000_000_000_000)) == 1)
+        }
+    }
+
     @Test func aDeletedChannelIsGoneAndItsChildrenStay() async throws {
         try await withDatabase { database in
             try await make(database)

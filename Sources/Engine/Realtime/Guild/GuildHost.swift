@@ -10,6 +10,7 @@ package protocol GuildHost: AnyObject {
     var version: UInt64 { get set }
     var watchers: GuildWatchers { get set }
     var moment: Timestamp { get }
+    var purgeCutoff: Timestamp { get }
 
     /// Commits one transaction behind the fence.
     func commit(_ statements: [Statement], _ completion: @escaping (LaneOutcome.Result) -> Void)
@@ -37,7 +38,7 @@ extension GuildHost {
     /// Returns the statements that store a plan. This includes a founding, which has no guild yet.
     func statements(for plan: GuildPlan) -> [Statement] {
         guard let state = state ?? plan.foundedGuild else { return [] }
-        return state.statements(for: plan.changes) + [.setGuildVersion(version + 1, of: state.id)]
+        return state.statements(for: plan.changes, cutoff: purgeCutoff) + [.setGuildVersion(version + 1, of: state.id)]
     }
 
     /// A plan is durable: changes the guild and tells everyone who listens.
@@ -64,6 +65,7 @@ extension GuildHost {
 
 extension GuildHome: GuildHost {
     var moment: Timestamp { .now() }
+    var purgeCutoff: Timestamp { loop.services.database.purgeCutoff }
 
     func publish(_ event: GuildEvent, marked mark: StreamMark) { publish(event, mark) }
 

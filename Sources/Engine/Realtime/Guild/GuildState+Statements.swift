@@ -4,11 +4,11 @@ import FluxStore
 /// The statements that make changes durable.
 extension GuildState {
     /// The writes of the changes of one plan, which go into one transaction. Asked before they are applied.
-    func statements(for changes: [GuildChange]) -> [Statement] {
-        changes.flatMap { statements(for: $0) + retentionStatements(for: $0) }
+    func statements(for changes: [GuildChange], cutoff: Timestamp? = nil) -> [Statement] {
+        changes.flatMap { statements(for: $0, cutoff: cutoff) + retentionStatements(for: $0) }
     }
 
-    private func statements(for change: GuildChange) -> [Statement] {
+    private func statements(for change: GuildChange, cutoff: Timestamp?) -> [Statement] {
         switch change {
         case .guildCreated(let founding): founding.statements
         case .guildUpdated(let guild): [.updateGuild(guild)]
@@ -30,7 +30,7 @@ extension GuildState {
 
         case .memberAdded(let member, _): [.insertMember(member)]
         case .memberUpdated(let member): [.updateMember(member)]
-        case .memberRemoved(let userID): [.deleteMember(userID, guildID: guild.id)]
+        case .memberRemoved(let userID): [.deleteMember(userID, guildID: guild.id, cutoff: cutoff)]
         case .absentMuteSet(let userID, let mute): [.setAbsentMute(mute, of: userID, guildID: guild.id)]
         case .userChanged: []
 

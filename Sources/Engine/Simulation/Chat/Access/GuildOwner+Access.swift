@@ -109,6 +109,8 @@ extension GuildOwner {
 }
 
 extension GuildOwner: GuildHost {
+    var purgeCutoff: Timestamp { moment }
+
     func commit(_ statements: [Statement], _ completion: @escaping (LaneOutcome.Result) -> Void) {
         do throws(StoreError) {
             try node.commit(.statements(statements), slot: guild.slot, epoch: epoch) { [self] result in

@@ -13,8 +13,9 @@ extension Statement {
     }
 
     /// Somebody left the guild and its threads, or was removed. Their time-out is kept for their return, until the purge cutoff passes it.
-    public static func deleteMember(_ userID: UserID, guildID: GuildID) -> Statement {
-        Statement(Queries.deleteMember, [.id(guildID), .id(userID)])
+    /// - Parameter cutoff: the purge cutoff, which decides whether they joined so recently that moderators can still find them.
+    public static func deleteMember(_ userID: UserID, guildID: GuildID, cutoff: Timestamp? = nil) -> Statement {
+        Statement(Queries.deleteMember, [.id(guildID), .id(userID), .timestamp(cutoff)])
     }
 
     /// Somebody may not enter any more. A ban that stands keeps its reason and its time.
@@ -92,15 +93,16 @@ extension Statement {
             "members.delete",
             """
             WITH gone AS (DELETE FROM members WHERE guild_id = $1 AND user_id = $2 RETURNING joined_at, timed_out_until),
-                former AS (INSERT INTO former_members (guild_id, user_id, joined_at)
-                    SELECT $1, $2, joined_at FROM gone WHERE joined_at > now() - interval '30 days'
-                    ON CONFLICT (guild_id, user_id) DO UPDATE SET joined_at = excluded.joined_at, left_at = now()),
+                former AS (INSERT INTO former_members (guild_id, user_id, joined_at, left_at)
+                    SELECT $1, $2, joined_at, greatest(now(), joined_at) FROM gone
+                    WHERE joined_at > coalesce($3, now()) - interval '30 days'
+                    ON CONFLICT (guild_id, user_id) DO UPDATE SET joined_at = excluded.joined_at, left_at = excluded.left_at),
                 threads AS (DELETE FROM thread_members m
                     WHERE user_id = $2 AND (SELECT guild_id FROM channels WHERE id = m.thread_id) = $1)
             INSERT INTO time_outs (guild_id, user_id, ends_at)
             SELECT $1, $2, timed_out_until FROM gone WHERE timed_out_until IS NOT NULL
             ON CONFLICT (guild_id, user_id) DO UPDATE SET ends_at = excluded.ends_at
-            """, [.int8, .int8])
+            """, [.int8, .int8, .timestamptz])
 
         static let insertBan = PreparedQuery(
             "bans.insert",
