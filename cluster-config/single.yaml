@@ -44,7 +44,7 @@ database:
   # fewer if Postgres has little room. Allowed: a whole number from 1 to 256, or unset.
   connections:
   # Write-behind lanes; each uses one more connection. Default: 1 for up to two loops, otherwise one for every
-  # eight loops, from 2 to 8. Allowed: a whole number from 1 to 64, or unset.
+  # eight loops, from 2 to 8 as Postgres has room. Allowed: a whole number from 1 to 64, or unset.
   lanes:
   # Accepts a server with fsync or full_page_writes off. Only for storage that makes commits durable by itself,
   # such as Neon's. Elsewhere a power failure can then destroy the database. Allowed: on or off.

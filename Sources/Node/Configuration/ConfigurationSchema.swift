@@ -98,7 +98,7 @@ public enum ConfigurationSchema {
         ),
         ConfigurationKey(
             "database.lanes", optional: .number(1...NodeConfiguration.Database.maximumLanes), \.database.lanes,
-            "Write-behind lanes; each uses one more connection. Default: 1 for up to two loops, otherwise one for every eight loops, from 2 to 8."
+            "Write-behind lanes; each uses one more connection. Default: 1 for up to two loops, otherwise one for every eight loops, from 2 to 8 as Postgres has room."
         ),
         ConfigurationKey(
             "database.allow_fsync_off", .flag, \.database.allowsFsyncOff,

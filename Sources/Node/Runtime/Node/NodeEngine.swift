@@ -74,7 +74,7 @@ struct NodeEngine: Sendable {
                 limits.overload = .node
                 return try LanePool(
                     configuration: store.configuration, identity: registration.identity,
-                    lanes: configuration.laneCount, limits: limits, logger: logger, onOutcomes: onOutcomes)
+                    lanes: store.laneCount, limits: limits, logger: logger, onOutcomes: onOutcomes)
             })
         var foundations = ClusterDependencies(
             realtime: realtime, heartbeats: store.control, status: store.status, leases: store.leases, logger: logger)

@@ -22,6 +22,8 @@ struct NodeStore: Sendable {
     let status: Database
     /// Who this run of the node is.
     let registration: LeaseStore.Registration
+    /// How many lanes it has registered.
+    let laneCount: Int
     /// The settings that the cluster keeps.
     let settings: SharedSettings
 
@@ -104,14 +106,14 @@ struct NodeStore: Sendable {
         logger: Logger
     ) async throws(StoreError) -> NodeStore {
         let members = try await ClusterStore(opened.control).members().count
-        let poolSize = configuration.poolSize(allowed: limit.allowed, free: limit.free, members: members)
+        let (poolSize, lanes) = configuration.connections(allowed: limit.allowed, free: limit.free, members: members)
         if poolSize < configuration.poolSizes.upperBound {
             logger.notice(
                 "the pool has \(poolSize) connections to Postgres; for \(configuration.poolSizes.upperBound), raise \(limit.name) or set database.connections"
             )
         }
         let registration = try await LeaseStore(opened.control).register(
-            node: opened.identity.node.rawValue, name: opened.identity.name, lanes: configuration.laneCount,
+            node: opened.identity.node.rawValue, name: opened.identity.name, lanes: lanes,
             at: opened.control.clock.identifierTime)
         try await opened.history.begin(
             registration.identity, in: opened.control, requiresFsync: !configuration.database.allowsFsyncOff)
@@ -152,7 +154,7 @@ struct NodeStore: Sendable {
                 visitors: try Database(configuration: search, logger: logger),
                 leases: try Database(configuration: leases, logger: logger),
                 status: try Database(configuration: status, logger: logger), registration: registration,
-                settings: shared)
+                laneCount: lanes, settings: shared)
         } catch {
             await database.close()
             throw error
