@@ -48,6 +48,15 @@ extension MessageSearch {
         return scope
     }
 
+    /// Each round compares every row of a GIN index's pending list with every tag. With many places, merging the list costs less.
+    func mergePendingLists(for scope: Scope) async throws(StoreError) {
+        if scope.tags.count > 1 { try await database.run(Statement(Self.merge)) }
+    }
+
+    private static let merge = PreparedQuery(
+        "search.mergePendingLists",
+        "SELECT gin_clean_pending_list('search_entries_terms') + gin_clean_pending_list('search_titles_terms')")
+
     private static let threads = PreparedQuery(
         "search.threads",
         """

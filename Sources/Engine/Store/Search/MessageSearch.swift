@@ -46,6 +46,7 @@ public struct MessageSearch: Sendable {
         hits.coverage = progress.coverage == .building && isSearchable && places.count > 1 ? .behind : progress.coverage
         guard hits.coverage != .building else { return hits }
         scope.untagged = progress.untagged
+        try await mergePendingLists(for: scope)
 
         let vocabulary = try await SearchVocabulary(of: expression.expanded, in: database)
         let patterns = expression.phrases.map { SearchPattern($0, in: vocabulary) }

@@ -179,3 +179,18 @@ def test_access_that_ends_during_a_search_takes_its_hits(own_cluster):
         ada.delete(f"/guilds/{guild}/members/{bob.id}")
         ada.delete(f"{group_path}/recipients/{bob.id}")
     assert (answer.result()["total_results"], [hit["content"] for hit, in answer.result()["messages"]]) == (1, ["otter direct"])
+
+
+@pytest.mark.long
+def test_a_search_of_many_places_merges_the_pending_list(own_cluster):
+    cluster = own_cluster(1)
+    ada = Client(cluster.nodes[0].url).register()
+
+    def write_in_new_guild(number):
+        guild = ada.post("/guilds", {"name": f"Club {number}"})["id"]
+        ada.send(ada.post(f"/guilds/{guild}/channels", {"name": "talk"})["id"], "otter")
+
+    with ThreadPoolExecutor(4) as pool:
+        list(pool.map(write_in_new_guild, range(129)))
+    until(lambda: search(ada, ALL, "otter")["total_results"] == 129)
+    assert sql(cluster, "SELECT gin_clean_pending_list('search_entries_terms')") == "0"
