@@ -7,6 +7,7 @@ from mocks.discord_export import author, channel, message, snowflake, write
 from playwright.sync_api import expect
 from support import scenes
 from support.chat import say
+from support.people import PASSWORD
 from support.themes import check_still_themes
 
 scene = scenes.scene
@@ -154,3 +155,28 @@ def test_hits_of_all_places_lead_there(scene):
         expect(hits).to_have_count(3)
     ada.call("DELETE", f"/guilds/{guild}")
     expect(hits).to_have_count(2)
+
+
+def test_a_search_is_retried_and_ends_with_its_login(scene):
+    ada, ben, _ = scene(viewport={"width": 360, "height": 740})
+    page = ada.page
+    panel, field, hits, search = open_panel(page)
+    field.wait_for()
+    ada.set_offline(True)
+    search("evening")
+    expect(panel.get_by_role("alert")).to_have_text("Search failed: no connection to the server.")
+    ada.set_offline(False)
+    panel.get_by_role("button", name="Retry").click()
+    hits.get_by_role("link", name="Jump to #tour").click()
+    expect(panel).to_have_count(0)
+
+    ada.call("POST", "/auth/logout", {})
+    page.get_by_label("Username or email").fill(ben.name)
+    page.get_by_label("Password", exact=True).fill(PASSWORD)
+    page.keyboard.press("Enter")
+    page.get_by_role("button", name="Search messages").wait_for()
+    page.go_back()
+    page.evaluate("new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))")
+    expect(panel).to_have_count(0)
+    page.keyboard.press("Control+f")
+    expect(field).to_have_value("")

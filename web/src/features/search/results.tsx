@@ -82,9 +82,14 @@ export function Results({ text, scope, start, onOpen, onSearch }: ResultsProps) 
   const status = useRef<HTMLOutputElement>(null);
   if (error) {
     return (
-      <p className="search-note" role="alert">
-        {scope.place !== "here" && isUnknownRoute(error) ? t.onlyHere : errorMessage(error)}
-      </p>
+      <>
+        <p className="search-note" role="alert">
+          {scope.place !== "here" && isUnknownRoute(error) ? t.onlyHere : `${t.failed}: ${errorMessage(error)}`}
+        </p>
+        <button type="button" className="search-offer" onClick={() => onSearch(text)}>
+          {t.retry}
+        </button>
+      </>
     );
   }
   const found = answer?.found;

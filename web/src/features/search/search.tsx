@@ -57,8 +57,8 @@ export function Search({ origin, start, onClose }: SearchProps) {
     const reopen = (at: Origin) =>
       panel.set(<Search origin={at} start={{ text: asked.text, place: asked.place, ...hit }} onClose={onClose} />);
     if (!matchMedia(roomyScreen).matches) {
-      // On a narrow screen the panel would cover the message.
-      reopenOnBack(() => reopen(origin));
+      // On a narrow screen the panel would cover the message. Somebody else may log in before Back is pressed.
+      reopenOnBack(() => client.store.me.get()?.id === own.user && reopen(origin));
       onClose();
     } else if (target.guild !== origin.guild) {
       // Going to another guild closes every panel. The link may also have been opened in another tab.
