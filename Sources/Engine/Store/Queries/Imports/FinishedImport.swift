@@ -17,11 +17,12 @@ public struct FinishedImport: Sendable {
         try await database.transaction([Statement(Self.markQuery, [.id(guild)]), .insertOutbox(notice)])
     }
 
+    // OFFSET 0 keeps Postgres from listing the channels of every guild while it has no statistics of the imports.
     private static let nextQuery = PreparedQuery(
         "imports.nextFinished",
         """
         SELECT g.id, g.owner_id, ARRAY(SELECT id FROM channels WHERE guild_id = g.id)
-        FROM imports i JOIN guilds g ON g.id = i.guild_id AND g.deleted_at IS NULL
+        FROM imports i CROSS JOIN LATERAL (SELECT id, owner_id FROM guilds WHERE id = i.guild_id AND deleted_at IS NULL OFFSET 0) g
         WHERE i.is_new AND EXISTS (SELECT FROM leases WHERE slot = 0 AND node = $1) LIMIT 1
         """, [.int2])
 
