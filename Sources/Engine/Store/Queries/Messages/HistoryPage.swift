@@ -14,14 +14,8 @@ package struct HistoryPage: Sendable {
     package var tallies: [MessageID: PollTally] = [:]
     /// The epoch of the channel's slot.
     package var leaseEpoch: Epoch?
-
     /// The accounts that the messages and their quotes show.
-    package var accounts: Set<UserID> {
-        var ids = Set<UserID>(minimumCapacity: messages.count)
-        for message in messages { message.addAccounts(to: &ids) }
-        for quote in quotes.values { quote.addAccounts(to: &ids) }
-        return ids
-    }
+    package var accounts: Set<UserID> = []
 }
 
 /// A message of a page, in the cheapest form that can hold it.
@@ -33,15 +27,6 @@ package enum PageMessage: Sendable {
         switch self {
         case .text(let text): Message(text, guildID: guildID)
         case .other(let message): message
-        }
-    }
-
-    fileprivate func addAccounts(to ids: inout Set<UserID>) {
-        switch self {
-        case .text(let text):
-            ids.insert(text.authorID)
-            for id in text.mentions { ids.insert(id) }
-        case .other(let message): message.addAccounts(to: &ids)
         }
     }
 }

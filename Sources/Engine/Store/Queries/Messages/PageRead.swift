@@ -48,8 +48,9 @@ struct PageRead: Sendable {
 
         var (targets, polls): ([MessageID], [MessageID]) = ([], [])
         page.messages.reserveCapacity(rows.count)
+        page.accounts.reserveCapacity(rows.count)
         for row in rows where page.fits {
-            let decoded = try row.message(in: channelID, guildID: guildID)
+            let decoded = try row.message(in: channelID, guildID: guildID, accounts: &page.accounts)
             page.messages.append(decoded)
             guard case .other(let message) = decoded else { continue }
             if let id = message.quotedID { targets.append(id) }
@@ -105,7 +106,9 @@ struct PageRead: Sendable {
         }
         guard size <= budget else { return .done(HistoryPage(ids: page.ids, fits: false, leaseEpoch: page.leaseEpoch)) }
         if others.contains(where: \.isCut) { return restart { $0.largestExtras.quotes = budget } }
-        for row in others { page.quotes[row.id] = try row.message(in: channelID, guildID: guildID) }
+        for row in others {
+            page.quotes[row.id] = try row.message(in: channelID, guildID: guildID, accounts: &page.accounts)
+        }
         return .done(page)
     }
 

@@ -35,8 +35,15 @@ struct PageRow: Sendable {
     }
 
     /// The row must not be cut.
-    func message(in channelID: ChannelID, guildID: GuildID?) throws(StoreError) -> PageMessage {
-        guard extrasSize == nil else { return .other(try MessageColumns.read(row, guildID: guildID).message) }
+    /// - Parameter accounts: gets those that the message shows. Taking them from the result would copy it.
+    func message(
+        in channelID: ChannelID, guildID: GuildID?, accounts: inout Set<UserID>
+    ) throws(StoreError) -> PageMessage {
+        guard extrasSize == nil else {
+            let message = try MessageColumns.read(row, guildID: guildID).message
+            message.addAccounts(to: &accounts)
+            return .other(message)
+        }
         let at = Positions.shared
         var text = TextMessage(id: id, channelID: channelID, authorID: try row.id(.position(at.author)))
         text.kind = MessageKind(rawValue: try row.integer(.position(at.kind))) ?? .plain
@@ -51,6 +58,8 @@ struct PageRow: Sendable {
         if try !row.isNull(.position(at.nonce)) { text.nonce = .some(try row.parsed(.position(at.nonce))) }
         text.seq = max(0, try row.int(.position(at.seq)))
         text.epoch = try row.int(.position(at.epoch))
+        accounts.insert(text.authorID)
+        accounts.formUnion(text.mentions)
         return .text(text)
     }
 
