@@ -123,7 +123,8 @@ extension BinaryFormat {
         case (.boolArray(let values), .bool):
             return appendArray(values, of: element, to: &buffer) { append(.bool($0), as: element, to: &$1) }
         case (.intArray(let values), .int2), (.intArray(let values), .int4), (.intArray(let values), .int8):
-            return appendArray(values, of: element, to: &buffer) { append($0, as: element, to: &$1) }
+            // An implicit conversion to optionals would be a dynamic cast of each element.
+            return appendArray(values.map(Optional.some), of: element, to: &buffer) { append($0, as: element, to: &$1) }
         case (.optionalIntArray(let values), .int2), (.optionalIntArray(let values), .int4),
             (.optionalIntArray(let values), .int8):
             return appendArray(values, of: element, to: &buffer) { append($0, as: element, to: &$1) }

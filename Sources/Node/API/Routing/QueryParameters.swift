@@ -38,7 +38,8 @@ public struct QueryParameters: Sendable {
     /// In queries a plus sign is a blank (application/x-www-form-urlencoded). NUL is in no text that we know.
     private static func decode(_ bytes: ArraySlice<UInt8>) -> String? {
         let spaced = bytes.map { $0 == UInt8(ascii: "+") ? UInt8(ascii: " ") : $0 }
-        let decoded = PercentEncoding.decode(String(decoding: spaced, as: UTF8.self))
+        let text = String(decoding: spaced, as: UTF8.self)
+        let decoded = bytes.contains(UInt8(ascii: "%")) ? PercentEncoding.decode(text) : text
         return decoded?.utf8.contains(0) == true ? nil : decoded
     }
 
