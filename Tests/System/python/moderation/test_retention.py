@@ -68,7 +68,9 @@ def test_administrators_set_it_and_members_see_it(cluster, club):
 
 
 def test_expiry_removes_every_copy_and_nothing_else(cluster, club):
-    owner, member, talk, place, secret = club.owner, club.member, club.channel, f"/guilds/{club.guild}", word()
+    owner, member, talk, place = club.owner, club.member, club.channel, f"/guilds/{club.guild}"
+    # The search's vocabulary takes only words without digits.
+    secret = word().translate(str.maketrans("0123456789", "ghijklmnop"))
     rules, photos, forum = (owner.post(f"{place}/channels", {"name": "more", "type": kind})["id"] for kind in (0, 0, 15))
     owner.put(f"/channels/{rules}/retention", {"message_seconds": DAY})
     thread, kept = (owner.post(f"/channels/{parent}/threads", {"name": "side", "type": 12})["id"] for parent in (talk, rules))
@@ -83,6 +85,7 @@ def test_expiry_removes_every_copy_and_nothing_else(cluster, club):
         owner.send(channel, "kept")
     age(owner.send(thread, secret)["id"])
     assert owner.get(f"{place}/messages/search?content={secret}")["total_results"] == 3
+    assert sql(cluster.database, f"SELECT word FROM search_words WHERE word = '{secret}'") == secret
     assert status(old, "?width=16&height=16&format=webp") == 200 and member.get("/users/@me/mentions")
 
     session, visitor = member.connect(), Visitor(cluster.nodes[-1])
