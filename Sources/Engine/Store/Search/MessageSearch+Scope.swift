@@ -7,6 +7,8 @@ extension MessageSearch {
         var channels = ReadableChannels()
         /// Each entry of the channels matches one of these `tsquery`s, and few others do.
         var tags: [String] = []
+        /// Whether the tags rule out so few entries that reading those costs less than reading the tags' own lists in the index.
+        var isMostOfIndex = false
         /// The least id of its guilds and channels. Hardly a message is older.
         var start = MessageID(0)
         /// Only if the search asks for pinned messages, or against them.
@@ -20,6 +22,7 @@ extension MessageSearch {
     private static let namedThreadLimit = 24
     /// The index tests each hit against all tags of its scan.
     private static let tagsPerScan = 128
+    private static let mostOfIndex = 0.9
 
     func scope(of places: [SearchPlace], for query: SearchQuery) async throws(StoreError) -> Scope {
         var (scope, tags) = (Scope(), [String]())
@@ -40,6 +43,7 @@ extension MessageSearch {
         scope.tags = stride(from: 0, to: tags.count, by: Self.tagsPerScan).map {
             tags[$0...].prefix(Self.tagsPerScan).joined(separator: "|")
         }
+        scope.isMostOfIndex = try await statistics.share(of: tags) >= Self.mostOfIndex
         scope.start = scope.channels.ids.min() ?? MessageID(0)
         // Pins are not indexed: a pin's row is written after its log entry, so the index could miss it.
         if query.isPinned != nil {

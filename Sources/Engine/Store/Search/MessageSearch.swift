@@ -29,8 +29,12 @@ public struct MessageSearch: Sendable {
     }
 
     let database: Database
+    let statistics: SearchStatistics
 
-    public init(_ database: Database) { self.database = database }
+    public init(_ database: Database) {
+        self.database = database
+        statistics = SearchStatistics(database)
+    }
 
     /// Indexes what is waiting in these places as far as that is cheap, and searches them. The caller has checked who may read them.
     public func find(_ query: SearchQuery, in places: [SearchPlace]) async throws(StoreError) -> Hits {
@@ -87,7 +91,10 @@ public struct MessageSearch: Sendable {
         _ conditions: [String], _ query: SearchQuery, in scope: Scope, listing listed: Int, counting limit: Int?,
         ranked: String? = nil
     ) async throws(StoreError) -> Scan {
-        let terms = (conditions + query.conditions).joined(separator: "&")
+        let all = conditions + query.conditions
+        let terms = all.joined(separator: "&")
+        // Exclusions alone would make the index read all its lists.
+        let hasPlaces = !scope.isMostOfIndex || all.allSatisfy { $0.hasPrefix("!") }
         let now = MessageID.lowest(atMilliseconds: Timestamp.now().milliseconds)
         let isAscending = query.order == .oldest
         var periods = SearchPeriods(
@@ -98,7 +105,7 @@ public struct MessageSearch: Sendable {
             let statement = Statement(
                 Self.round(
                     hasTerms: !terms.isEmpty, hasWords: !conditions.isEmpty, hasPeriods: round.tags != nil,
-                    isPinned: query.isPinned),
+                    hasPlaces: hasPlaces, isPinned: query.isPinned),
                 scope.channels.parameters + [
                     .text(terms), .textArray(scope.tags), .text(round.tags), .id(MessageID(round.ids.lowerBound)),
                     .id(MessageID(round.ids.upperBound)), .ids(scope.pins.map(\.channelID)),
@@ -156,15 +163,18 @@ public struct MessageSearch: Sendable {
     /// when those before it match, so their order matters. `+ 0` keeps the planner from the primary key.
     ///
     /// A thread's title counts for its first message only if the message that started it is out of reach.
-    private static func round(hasTerms: Bool, hasWords: Bool, hasPeriods: Bool, isPinned: Bool?) -> PreparedQuery {
+    private static func round(hasTerms: Bool, hasWords: Bool, hasPeriods: Bool, hasPlaces: Bool, isPinned: Bool?)
+        -> PreparedQuery
+    {
         let pinned =
             "unnest($10, $11) AS p (c, m), LATERAL (SELECT * FROM search_entries WHERE channel_id = c AND message_id = m OFFSET 0)"
         func matching(_ columns: String, from table: String) -> String {
             """
-            (SELECT tags::tsquery AS place FROM unnest($6) tags OFFSET 0) places, LATERAL (
+            (SELECT tags::tsquery AS place FROM unnest($6) tags \(hasPlaces ? "" : "LIMIT 1") OFFSET 0) places, LATERAL (
                 SELECT \(columns) FROM \(table) s
-                WHERE \(hasPeriods ? "terms @@ (SELECT $7::tsquery) AND" : "") terms @@ place \(hasTerms ? "AND terms @@ (SELECT $5::tsquery)" : "")
-                    AND message_id + 0 BETWEEN $8 AND $9 \(isPinned.map { "AND message_id + 0 \($0 ? "" : "NOT") IN (SELECT unnest($11))" } ?? "")
+                WHERE \(hasPeriods ? "terms @@ (SELECT $7::tsquery) AND" : "") \(hasPlaces ? "terms @@ place AND" : "")
+                    \(hasTerms ? "terms @@ (SELECT $5::tsquery) AND" : "")
+                    message_id + 0 BETWEEN $8 AND $9 \(isPinned.map { "AND message_id + 0 \($0 ? "" : "NOT") IN (SELECT unnest($11))" } ?? "")
                 OFFSET 0)
             """
         }
@@ -177,7 +187,7 @@ public struct MessageSearch: Sendable {
                 AND (SELECT NOT terms @@ (SELECT $5::tsquery) FROM search_entries WHERE channel_id = t.channel_id AND message_id = t.message_id)
             """
         return PreparedQuery(
-            "search.round.\(hasTerms).\(hasWords).\(hasPeriods).\(isPinned.map { "\($0)" } ?? "any")",
+            "search.round.\(hasTerms).\(hasWords).\(hasPeriods).\(hasPlaces).\(isPinned.map { "\($0)" } ?? "any")",
             """
             WITH hits AS MATERIALIZED (
                 SELECT channel_id, message_id, coalesce(ts_rank('{0.1,0.05,0.1,0.1}', terms, (SELECT $15::tsquery), 1), 0)::float8 AS rank
