@@ -91,10 +91,10 @@ public struct MessageSearch: Sendable {
         _ conditions: [String], _ query: SearchQuery, in scope: Scope, listing listed: Int, counting limit: Int?,
         ranked: String? = nil
     ) async throws(StoreError) -> Scan {
-        let all = conditions + query.conditions
-        let terms = all.joined(separator: "&")
-        // Exclusions alone would make the index read all its lists.
-        let hasPlaces = !scope.isMostOfIndex || all.allSatisfy { $0.hasPrefix("!") }
+        let terms = (conditions + query.conditions).joined(separator: "&")
+        // Without a term that each hit must have, the index would read all its lists.
+        let requiresTerm = conditions.contains { !$0.hasPrefix("!") } || query.conditions.contains { !$0.contains("!") }
+        let hasPlaces = !scope.isMostOfIndex || !requiresTerm
         let now = MessageID.lowest(atMilliseconds: Timestamp.now().milliseconds)
         let isAscending = query.order == .oldest
         var periods = SearchPeriods(
