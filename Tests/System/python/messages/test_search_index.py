@@ -95,6 +95,22 @@ def test_pages_over_many_years(cluster, club):
         assert ([int(hit["id"]) for hit, in page["messages"]], page["total_results"]) == (wanted[offset:offset + 25], len(wanted))
 
 
+@pytest.mark.long
+def test_a_guild_with_most_of_the_index_finds_only_its_own(own_cluster):
+    cluster = own_cluster(1)
+    ada = Client(cluster.nodes[0].url).register()
+    large, small = (ada.post("/guilds", {"name": name})["id"] for name in ("Large", "Small"))
+    busy, quiet = (ada.post(f"/guilds/{guild}/channels", {"name": "talk"})["id"] for guild in (large, small))
+    sql(cluster, f"{INSERT} SELECT {busy}, {busy} + n, n, 1, 1, 0, 0, false, false, 'tea' FROM generate_series(1, 100) n")
+    ada.post(f"/channels/{quiet}/messages/{ada.send(quiet, 'tea')['id']}/threads", {"name": "otter"})
+    until(lambda: sql(cluster, "SELECT count(*) > 100 AND EXISTS (SELECT FROM search_titles) FROM search_entries") == "t")
+    # The first search reads the statistics.
+    sql(cluster, "ANALYZE search_entries")
+    for exact in True, False:
+        assert [search(ada, place, words, exact_total=exact)["total_results"] for words in ("tea", "otter", "-otter")
+                for place in (f"/channels/{busy}", f"/guilds/{small}")] == [100, 1, 0, 1, 100, 1]
+
+
 def test_a_word_goes_with_its_last_message(cluster, club):
     def known():
         return set(json.loads(sql(cluster, f"SELECT coalesce(json_agg(word), '[]') FROM search_words WHERE word LIKE '{mark}%'")))
