@@ -166,6 +166,8 @@ import Testing
 
     @Test func whateverHappensWithinAWriteTheTurnGoesOnAndBytesKeepTheirOrder() throws {
         let certificates = try Certificates()
+        // An embedded loop runs on this thread, which later tests share. Their work must not wait for its turn.
+        defer { LoopMesh.current.currentValue = nil }
         var (ended, whole) = (0, 0)
         for seed in FuzzBudget.seeds(150, full: 5_000) {
             var random = SeededGenerator(seed: seed)

@@ -24,7 +24,7 @@ public final class LoopMesh: Sendable {
     private let bound: Int
     private let byteBound: Int
 
-    private static let current = ThreadSpecificVariable<LoopExecutor>()
+    static let current = ThreadSpecificVariable<LoopExecutor>()
     private static let intake = ThreadSpecificVariable<Intake>()
 
     /// What a thread is taking in from other nodes.
