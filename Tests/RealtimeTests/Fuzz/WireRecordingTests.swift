@@ -64,6 +64,9 @@ import Testing
             pattern: #"let (\w+) = ActorCall<(\w+), (\w+), (\w+)>\(\s*number: (\d+)[^)]*?(since: \.\w+|)\s*\)"#)
         let method = try NSRegularExpression(
             pattern: #"register\(\s*(?:void: )?"(\w+)",\s+number: (\d+)[^{]*\{\s*\(\w+: (\w+)"#)
+        // Such a call declares the number of the func that it stands for.
+        let methodAsCall = try NSRegularExpression(
+            pattern: #"let (\w+) = ActorCall<(\w+), FuncArgument<\w+>, \w+>\(\s*number: (\d+)"#)
         let event = try NSRegularExpression(
             pattern: #"let (\w+)(?:: ClusterEvent = | = ClusterEvent\(number: )(\d+)(?:, )?(since: \.\w+|)"#)
         var found: [(line: String, types: [String])] = []
@@ -77,6 +80,7 @@ import Testing
             }
             found += groups(call).map { ("call \($0[1]).\($0[0]) \($0[4]) \($0[5])", [$0[2], $0[3]]) }
             found += groups(method).map { ("func \($0[2]).\($0[0]) \($0[1])", []) }
+            found += groups(methodAsCall).map { ("func \($0[1]).\($0[0]) \($0[2])", []) }
             found += groups(event).map { ("event \($0[0]) \($0[1]) \($0[2])", []) }
         }
         return found.map { ($0.line.trimmingCharacters(in: .whitespaces), $0.types) }
