@@ -53,8 +53,15 @@ def write_people(path: Path, people: Sequence[Person]) -> str:
 
 def roster(workshop: Workshop, members: int, channels: int) -> str:
     """The file for flux-bench. It names new channels, whose badges the audit can know."""
+    # Signing in renames the members behind the guild's back. So load it first, and then give them the names that it knows.
+    workshop.owner.get(workshop.path)
+    workshop.column("CREATE TABLE former_names AS SELECT id, username FROM users")
     people = sign_in_members(workshop, members)
     require(len(people) == members, f"only {len(people)} members can write")
+    names = dict(row.split() for row in workshop.column("""WITH restored AS (
+        UPDATE users u SET username = f.username FROM former_names f WHERE f.id = u.id AND f.username <> u.username RETURNING u.id, u.username)
+        SELECT id || ' ' || username FROM restored"""))
+    people = [one | {"username": names[one["user_id"]]} for one in people]
     ids = [workshop.owner.post(f"{workshop.path}/channels", {"name": f"evening-{number}"})["id"] for number in range(channels)]
     return write_people(workshop.cluster.home / "members.jsonl", [one | {"guild_ids": [workshop.id], "channel_ids": ids} for one in people])
 
