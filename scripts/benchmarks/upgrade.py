@@ -47,11 +47,9 @@ def capacity(setup: Setup) -> int:
         rates = range(step, 2 * step + 1 if setup.is_small else 100_000, step)
         bound = next((rate for rate in rates[3::4] if not keeps_up(rate, 10)), rates.stop)
         below = [rate for rate in rates if rate < bound]
-        count = bisect_left(below, True, lo=max(0, len(below) - 3), key=lambda rate: not keeps_up(rate, 10))
-        for rate in reversed(below[:count]):
-            if keeps_up(rate, 60):
-                return rate
-    raise RuntimeError("the cluster did not keep up with the lowest rate")
+        count = bisect_left(below, True, key=lambda rate: not keeps_up(rate, 60))
+    require(count, "the cluster did not keep up with the lowest rate")
+    return below[count - 1]
 
 
 def upgrade_at(setup: Setup, rate: float) -> dict[str, float]:
