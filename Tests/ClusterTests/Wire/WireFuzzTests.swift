@@ -97,7 +97,7 @@ import Testing
         var random = SeededGenerator(seed: 2)
         var refused = 0
         for await _ in GivingWay(0..<FuzzBudget.inputs / 2) {
-            var writer = WireWriter()
+            var writer = WireWriter(version: .current)
             switch Int.random(in: 0...3, using: &random) {
             case 0:
                 ClusterFrame.call(
@@ -125,5 +125,6 @@ import Testing
             }
         }
         #expect(refused > FuzzBudget.inputs / 20)
+        #expect(FuzzBudget.inputs / 2 - refused > FuzzBudget.inputs / 20, "Too few inputs get past the frame's head")
     }
 }
