@@ -124,199 +124,193 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     private static let byName = Dictionary(uniqueKeysWithValues: allCases.map { ($0.name, $0) })
 
     /// The `t` of the dispatch as bytes that live as long as the process.
-    public var staticName: StaticString {
-        switch self {
-        case .ready: "READY"
-        case .resumed: "RESUMED"
-        case .guildCreate: "GUILD_CREATE"
-        case .guildUpdate: "GUILD_UPDATE"
-        case .guildDelete: "GUILD_DELETE"
-        case .guildRoleCreate: "GUILD_ROLE_CREATE"
-        case .guildRoleUpdate: "GUILD_ROLE_UPDATE"
-        case .guildRoleDelete: "GUILD_ROLE_DELETE"
-        case .guildMemberAdd: "GUILD_MEMBER_ADD"
-        case .guildMemberUpdate: "GUILD_MEMBER_UPDATE"
-        case .guildMemberRemove: "GUILD_MEMBER_REMOVE"
-        case .guildMembersChunk: "GUILD_MEMBERS_CHUNK"
-        case .guildBanAdd: "GUILD_BAN_ADD"
-        case .guildBanRemove: "GUILD_BAN_REMOVE"
-        case .guildSafetyUpdate: "GUILD_SAFETY_UPDATE"
-        case .guildEmojisUpdate: "GUILD_EMOJIS_UPDATE"
-        case .channelCreate: "CHANNEL_CREATE"
-        case .channelUpdate: "CHANNEL_UPDATE"
-        case .channelDelete: "CHANNEL_DELETE"
-        case .channelPinsUpdate: "CHANNEL_PINS_UPDATE"
-        case .messageCreate: "MESSAGE_CREATE"
-        case .messageUpdate: "MESSAGE_UPDATE"
-        case .messageDelete: "MESSAGE_DELETE"
-        case .messageDeleteBulk: "MESSAGE_DELETE_BULK"
-        case .messageReactionAdd: "MESSAGE_REACTION_ADD"
-        case .messageReactionRemove: "MESSAGE_REACTION_REMOVE"
-        case .messageReactionRemoveAll: "MESSAGE_REACTION_REMOVE_ALL"
-        case .messageReactionRemoveEmoji: "MESSAGE_REACTION_REMOVE_EMOJI"
-        case .typingStart: "TYPING_START"
-        case .presenceUpdate: "PRESENCE_UPDATE"
-        case .userUpdate: "USER_UPDATE"
-        case .messageAck: "MESSAGE_ACK"
-        case .relationshipAdd: "RELATIONSHIP_ADD"
-        case .relationshipUpdate: "RELATIONSHIP_UPDATE"
-        case .relationshipRemove: "RELATIONSHIP_REMOVE"
-        case .readReceipt: "READ_RECEIPT"
-        case .inviteCreate: "INVITE_CREATE"
-        case .inviteDelete: "INVITE_DELETE"
-        case .interactionCreate: "INTERACTION_CREATE"
-        case .interactionSuccess: "INTERACTION_SUCCESS"
-        case .interactionFailure: "INTERACTION_FAILURE"
-        case .voiceStateUpdate: "VOICE_STATE_UPDATE"
-        case .voiceServerUpdate: "VOICE_SERVER_UPDATE"
-        case .webhooksUpdate: "WEBHOOKS_UPDATE"
-        case .userSettingsUpdate: "USER_SETTINGS_UPDATE"
-        case .userGuildSettingsUpdate: "USER_GUILD_SETTINGS_UPDATE"
-        case .userNoteUpdate: "USER_NOTE_UPDATE"
-        case .sessionsReplace: "SESSIONS_REPLACE"
-        case .guildAuditLogEntryCreate: "GUILD_AUDIT_LOG_ENTRY_CREATE"
-        case .channelRecipientAdd: "CHANNEL_RECIPIENT_ADD"
-        case .channelRecipientRemove: "CHANNEL_RECIPIENT_REMOVE"
-        case .threadCreate: "THREAD_CREATE"
-        case .threadUpdate: "THREAD_UPDATE"
-        case .threadDelete: "THREAD_DELETE"
-        case .threadListSync: "THREAD_LIST_SYNC"
-        case .threadMemberUpdate: "THREAD_MEMBER_UPDATE"
-        case .threadMembersUpdate: "THREAD_MEMBERS_UPDATE"
-        case .messagePollVoteAdd: "MESSAGE_POLL_VOTE_ADD"
-        case .messagePollVoteRemove: "MESSAGE_POLL_VOTE_REMOVE"
-        case .autoModerationRuleCreate: "AUTO_MODERATION_RULE_CREATE"
-        case .autoModerationRuleUpdate: "AUTO_MODERATION_RULE_UPDATE"
-        case .autoModerationRuleDelete: "AUTO_MODERATION_RULE_DELETE"
-        case .autoModerationActionExecution: "AUTO_MODERATION_ACTION_EXECUTION"
-        case .applicationCommandPermissionsUpdate: "APPLICATION_COMMAND_PERMISSIONS_UPDATE"
-        case .applicationCommandAutocompleteResponse: "APPLICATION_COMMAND_AUTOCOMPLETE_RESPONSE"
-        case .interactionModalCreate: "INTERACTION_MODAL_CREATE"
-        case .reportUpdate: "REPORT_UPDATE"
-        case .announcementUpdate: "ANNOUNCEMENT_UPDATE"
-        case .voiceRefusal: "VOICE_REFUSAL"
-        case .callCreate: "CALL_CREATE"
-        case .callUpdate: "CALL_UPDATE"
-        case .callDelete: "CALL_DELETE"
-        case .stageInstanceCreate: "STAGE_INSTANCE_CREATE"
-        case .stageInstanceUpdate: "STAGE_INSTANCE_UPDATE"
-        case .stageInstanceDelete: "STAGE_INSTANCE_DELETE"
-        case .guildScheduledEventCreate: "GUILD_SCHEDULED_EVENT_CREATE"
-        case .guildScheduledEventUpdate: "GUILD_SCHEDULED_EVENT_UPDATE"
-        case .guildScheduledEventDelete: "GUILD_SCHEDULED_EVENT_DELETE"
-        case .guildScheduledEventUserAdd: "GUILD_SCHEDULED_EVENT_USER_ADD"
-        case .guildScheduledEventUserRemove: "GUILD_SCHEDULED_EVENT_USER_REMOVE"
-        case .recentMentionDelete: "RECENT_MENTION_DELETE"
-        case .savedMessageCreate: "SAVED_MESSAGE_CREATE"
-        case .savedMessageDelete: "SAVED_MESSAGE_DELETE"
-        case .guildStickersUpdate: "GUILD_STICKERS_UPDATE"
-        case .soundboardSounds: "SOUNDBOARD_SOUNDS"
-        case .channelInfo: "CHANNEL_INFO"
-        case .guildIntegrationsUpdate: "GUILD_INTEGRATIONS_UPDATE"
-        case .integrationCreate: "INTEGRATION_CREATE"
-        case .integrationDelete: "INTEGRATION_DELETE"
-        case .watchAck: "WATCH_ACK"
-        case .channelUnread: "CHANNEL_UNREAD"
-        case .mentionsUpdate: "MENTIONS_UPDATE"
-        case .memberListUpdate: "MEMBER_LIST_UPDATE"
-        case .reminderCreate: "REMINDER_CREATE"
-        case .reminderDelete: "REMINDER_DELETE"
-        case .scheduledMessageUpdate: "SCHEDULED_MESSAGE_UPDATE"
-        case .guildJoinRequestCreate: "GUILD_JOIN_REQUEST_CREATE"
-        case .guildJoinRequestUpdate: "GUILD_JOIN_REQUEST_UPDATE"
-        case .guildJoinRequestDelete: "GUILD_JOIN_REQUEST_DELETE"
-        case .guildSoundboardSoundCreate: "GUILD_SOUNDBOARD_SOUND_CREATE"
-        case .guildSoundboardSoundUpdate: "GUILD_SOUNDBOARD_SOUND_UPDATE"
-        case .guildSoundboardSoundDelete: "GUILD_SOUNDBOARD_SOUND_DELETE"
-        case .voiceChannelEffectSend: "VOICE_CHANNEL_EFFECT_SEND"
-        case .channelHistoryUpdate: "CHANNEL_HISTORY_UPDATE"
-        case .channelRollback: "CHANNEL_ROLLBACK"
-        case .readReceiptsUpdate: "READ_RECEIPTS_UPDATE"
-        case .voiceChannelStatusUpdate: "VOICE_CHANNEL_STATUS_UPDATE"
-        case .userRemotesUpdate: "USER_REMOTES_UPDATE"
-        }
-    }
-}
+    public var staticName: StaticString { traits.name }
 
-extension EventKind {
     /// The first wire version that knows this kind. Older nodes are not sent it.
-    package var firstWireVersion: UInt8 {
-        if rawValue > Self.voiceChannelStatusUpdate.rawValue { return 14 }
-        if rawValue > Self.readReceiptsUpdate.rawValue { return 13 }
-        if rawValue > Self.channelHistoryUpdate.rawValue { return 11 }
-        if rawValue > Self.guildJoinRequestDelete.rawValue { return 9 }
-        if rawValue > Self.memberListUpdate.rawValue { return 8 }
-        if rawValue > Self.guildStickersUpdate.rawValue { return 7 }
-        if rawValue > Self.stageInstanceDelete.rawValue { return 6 }
-        if rawValue >= Self.voiceRefusal.rawValue { return 4 }
-        return rawValue >= Self.threadCreate.rawValue ? 3 : 1
-    }
+    package var firstWireVersion: UInt8 { traits.since }
 
     /// The intent that a bot needs to get this event from a guild; nil where nothing is needed.
     public var guildIntent: Intents? {
-        switch self {
-        case .guildCreate, .guildUpdate, .guildDelete, .guildRoleCreate, .guildRoleUpdate, .guildRoleDelete,
-            .channelCreate, .channelUpdate, .channelDelete, .channelPinsUpdate, .threadCreate, .threadUpdate,
-            .threadDelete, .threadListSync, .threadMemberUpdate, .threadMembersUpdate, .stageInstanceCreate,
-            .stageInstanceUpdate, .stageInstanceDelete, .voiceChannelStatusUpdate:
-            .guilds
-        case .guildMemberAdd, .guildMemberUpdate, .guildMemberRemove: .guildMembers
-        case .guildBanAdd, .guildBanRemove, .guildAuditLogEntryCreate: .guildModeration
-        case .guildEmojisUpdate, .guildStickersUpdate, .guildSoundboardSoundCreate, .guildSoundboardSoundUpdate,
-            .guildSoundboardSoundDelete:
-            .guildExpressions
-        case .guildIntegrationsUpdate, .integrationCreate, .integrationDelete: .guildIntegrations
-        case .webhooksUpdate: .guildWebhooks
-        case .guildScheduledEventCreate, .guildScheduledEventUpdate, .guildScheduledEventDelete,
-            .guildScheduledEventUserAdd, .guildScheduledEventUserRemove:
-            .guildScheduledEvents
-        case .inviteCreate, .inviteDelete: .guildInvites
-        case .voiceStateUpdate, .voiceChannelEffectSend: .guildVoiceStates
-        case .presenceUpdate: .guildPresences
-        case .messageCreate, .messageUpdate, .messageDelete, .messageDeleteBulk: .guildMessages
-        case .messageReactionAdd, .messageReactionRemove, .messageReactionRemoveAll, .messageReactionRemoveEmoji:
-            .guildMessageReactions
-        case .typingStart: .guildMessageTyping
-        case .messagePollVoteAdd, .messagePollVoteRemove: .guildMessagePolls
-        case .autoModerationRuleCreate, .autoModerationRuleUpdate, .autoModerationRuleDelete:
-            .autoModerationConfiguration
-        case .autoModerationActionExecution: .autoModerationExecution
-        default: nil
+        switch traits.bots {
+        case .with(let intent), .onlyInGuilds(let intent), .byPlace(let intent, _): intent
+        case .never, .always: nil
         }
     }
 
     /// The intent that a bot needs to get this event from a direct conversation; nil where nothing is needed.
     public var directIntent: Intents? {
-        switch self {
-        case .messageCreate, .messageUpdate, .messageDelete, .messageDeleteBulk, .channelPinsUpdate: .directMessages
-        case .messageReactionAdd, .messageReactionRemove, .messageReactionRemoveAll, .messageReactionRemoveEmoji:
-            .directMessageReactions
-        case .typingStart: .directMessageTyping
-        case .messagePollVoteAdd, .messagePollVoteRemove: .directMessagePolls
-        default: nil
-        }
+        if case .byPlace(_, let intent) = traits.bots { intent } else { nil }
     }
 
     /// Whether bots never get this event, wherever it comes from.
     public var isForPeopleOnly: Bool {
-        switch self {
-        case .messageAck, .relationshipAdd, .relationshipUpdate, .relationshipRemove, .readReceipt,
-            .userSettingsUpdate, .userGuildSettingsUpdate, .userNoteUpdate, .sessionsReplace, .interactionSuccess,
-            .interactionFailure, .channelRecipientAdd, .channelRecipientRemove, .applicationCommandAutocompleteResponse,
-            .interactionModalCreate, .reportUpdate, .announcementUpdate, .voiceRefusal, .callCreate, .callUpdate,
-            .callDelete, .recentMentionDelete, .savedMessageCreate, .savedMessageDelete, .reminderCreate,
-            .reminderDelete, .guildSafetyUpdate, .readReceiptsUpdate,
-            .scheduledMessageUpdate, .channelHistoryUpdate, .userRemotesUpdate:
-            true
-        default: false
-        }
+        if case .never = traits.bots { true } else { false }
     }
 
     /// Whether bots never get this event of a direct conversation: libraries fail on CHANNEL_CREATE there.
     public var isForPeopleOnlyInDirect: Bool {
+        if case .onlyInGuilds = traits.bots { true } else { isForPeopleOnly }
+    }
+}
+
+extension EventKind {
+    /// When bots get an event.
+    private enum BotAccess {
+        case never, always
+        /// A guild's event needs the intent.
+        case with(Intents)
+        /// A guild's event needs the intent, and that of a direct conversation is never sent.
+        case onlyInGuilds(Intents)
+        /// The event needs the first intent in a guild, and the second in a direct conversation.
+        case byPlace(Intents, Intents)
+    }
+
+    /// What every event must state. Nothing has a default, so no event reaches bots or older nodes by omission.
+    private struct Traits {
+        let name: StaticString
+        let since: UInt8
+        let bots: BotAccess
+
+        init(_ name: StaticString, since: UInt8, bots: BotAccess) {
+            (self.name, self.since, self.bots) = (name, since, bots)
+        }
+    }
+
+    private var traits: Traits {
         switch self {
-        case .channelCreate, .channelUpdate, .channelDelete, .voiceStateUpdate: true
-        default: isForPeopleOnly
+        case .ready: Traits("READY", since: 1, bots: .always)
+        case .resumed: Traits("RESUMED", since: 1, bots: .always)
+        case .guildCreate: Traits("GUILD_CREATE", since: 1, bots: .with(.guilds))
+        case .guildUpdate: Traits("GUILD_UPDATE", since: 1, bots: .with(.guilds))
+        case .guildDelete: Traits("GUILD_DELETE", since: 1, bots: .with(.guilds))
+        case .guildRoleCreate: Traits("GUILD_ROLE_CREATE", since: 1, bots: .with(.guilds))
+        case .guildRoleUpdate: Traits("GUILD_ROLE_UPDATE", since: 1, bots: .with(.guilds))
+        case .guildRoleDelete: Traits("GUILD_ROLE_DELETE", since: 1, bots: .with(.guilds))
+        case .guildMemberAdd: Traits("GUILD_MEMBER_ADD", since: 1, bots: .with(.guildMembers))
+        case .guildMemberUpdate: Traits("GUILD_MEMBER_UPDATE", since: 1, bots: .with(.guildMembers))
+        case .guildMemberRemove: Traits("GUILD_MEMBER_REMOVE", since: 1, bots: .with(.guildMembers))
+        case .guildMembersChunk: Traits("GUILD_MEMBERS_CHUNK", since: 1, bots: .always)
+        case .guildBanAdd: Traits("GUILD_BAN_ADD", since: 1, bots: .with(.guildModeration))
+        case .guildBanRemove: Traits("GUILD_BAN_REMOVE", since: 1, bots: .with(.guildModeration))
+        case .guildEmojisUpdate: Traits("GUILD_EMOJIS_UPDATE", since: 1, bots: .with(.guildExpressions))
+        case .channelCreate: Traits("CHANNEL_CREATE", since: 1, bots: .onlyInGuilds(.guilds))
+        case .channelUpdate: Traits("CHANNEL_UPDATE", since: 1, bots: .onlyInGuilds(.guilds))
+        case .channelDelete: Traits("CHANNEL_DELETE", since: 1, bots: .onlyInGuilds(.guilds))
+        case .channelPinsUpdate: Traits("CHANNEL_PINS_UPDATE", since: 1, bots: .byPlace(.guilds, .directMessages))
+        case .messageCreate: Traits("MESSAGE_CREATE", since: 1, bots: .byPlace(.guildMessages, .directMessages))
+        case .messageUpdate: Traits("MESSAGE_UPDATE", since: 1, bots: .byPlace(.guildMessages, .directMessages))
+        case .messageDelete: Traits("MESSAGE_DELETE", since: 1, bots: .byPlace(.guildMessages, .directMessages))
+        case .messageDeleteBulk:
+            Traits("MESSAGE_DELETE_BULK", since: 1, bots: .byPlace(.guildMessages, .directMessages))
+        case .messageReactionAdd:
+            Traits("MESSAGE_REACTION_ADD", since: 1, bots: .byPlace(.guildMessageReactions, .directMessageReactions))
+        case .messageReactionRemove:
+            Traits("MESSAGE_REACTION_REMOVE", since: 1, bots: .byPlace(.guildMessageReactions, .directMessageReactions))
+        case .messageReactionRemoveAll:
+            Traits(
+                "MESSAGE_REACTION_REMOVE_ALL", since: 1, bots: .byPlace(.guildMessageReactions, .directMessageReactions)
+            )
+        case .messageReactionRemoveEmoji:
+            Traits(
+                "MESSAGE_REACTION_REMOVE_EMOJI", since: 1,
+                bots: .byPlace(.guildMessageReactions, .directMessageReactions))
+        case .typingStart: Traits("TYPING_START", since: 1, bots: .byPlace(.guildMessageTyping, .directMessageTyping))
+        case .presenceUpdate: Traits("PRESENCE_UPDATE", since: 1, bots: .with(.guildPresences))
+        case .userUpdate: Traits("USER_UPDATE", since: 1, bots: .always)
+        case .messageAck: Traits("MESSAGE_ACK", since: 1, bots: .never)
+        case .relationshipAdd: Traits("RELATIONSHIP_ADD", since: 1, bots: .never)
+        case .relationshipUpdate: Traits("RELATIONSHIP_UPDATE", since: 1, bots: .never)
+        case .relationshipRemove: Traits("RELATIONSHIP_REMOVE", since: 1, bots: .never)
+        case .readReceipt: Traits("READ_RECEIPT", since: 1, bots: .never)
+        case .inviteCreate: Traits("INVITE_CREATE", since: 1, bots: .with(.guildInvites))
+        case .inviteDelete: Traits("INVITE_DELETE", since: 1, bots: .with(.guildInvites))
+        case .interactionCreate: Traits("INTERACTION_CREATE", since: 1, bots: .always)
+        case .interactionSuccess: Traits("INTERACTION_SUCCESS", since: 1, bots: .never)
+        case .interactionFailure: Traits("INTERACTION_FAILURE", since: 1, bots: .never)
+        case .voiceStateUpdate: Traits("VOICE_STATE_UPDATE", since: 1, bots: .onlyInGuilds(.guildVoiceStates))
+        case .voiceServerUpdate: Traits("VOICE_SERVER_UPDATE", since: 1, bots: .always)
+        case .webhooksUpdate: Traits("WEBHOOKS_UPDATE", since: 1, bots: .with(.guildWebhooks))
+        case .userSettingsUpdate: Traits("USER_SETTINGS_UPDATE", since: 1, bots: .never)
+        case .userGuildSettingsUpdate: Traits("USER_GUILD_SETTINGS_UPDATE", since: 1, bots: .never)
+        case .userNoteUpdate: Traits("USER_NOTE_UPDATE", since: 1, bots: .never)
+        case .sessionsReplace: Traits("SESSIONS_REPLACE", since: 1, bots: .never)
+        case .guildAuditLogEntryCreate: Traits("GUILD_AUDIT_LOG_ENTRY_CREATE", since: 1, bots: .with(.guildModeration))
+        case .channelRecipientAdd: Traits("CHANNEL_RECIPIENT_ADD", since: 1, bots: .never)
+        case .channelRecipientRemove: Traits("CHANNEL_RECIPIENT_REMOVE", since: 1, bots: .never)
+        case .threadCreate: Traits("THREAD_CREATE", since: 3, bots: .with(.guilds))
+        case .threadUpdate: Traits("THREAD_UPDATE", since: 3, bots: .with(.guilds))
+        case .threadDelete: Traits("THREAD_DELETE", since: 3, bots: .with(.guilds))
+        case .threadListSync: Traits("THREAD_LIST_SYNC", since: 3, bots: .with(.guilds))
+        case .threadMemberUpdate: Traits("THREAD_MEMBER_UPDATE", since: 3, bots: .with(.guilds))
+        case .threadMembersUpdate: Traits("THREAD_MEMBERS_UPDATE", since: 3, bots: .with(.guilds))
+        case .messagePollVoteAdd:
+            Traits("MESSAGE_POLL_VOTE_ADD", since: 3, bots: .byPlace(.guildMessagePolls, .directMessagePolls))
+        case .messagePollVoteRemove:
+            Traits("MESSAGE_POLL_VOTE_REMOVE", since: 3, bots: .byPlace(.guildMessagePolls, .directMessagePolls))
+        case .autoModerationRuleCreate:
+            Traits("AUTO_MODERATION_RULE_CREATE", since: 3, bots: .with(.autoModerationConfiguration))
+        case .autoModerationRuleUpdate:
+            Traits("AUTO_MODERATION_RULE_UPDATE", since: 3, bots: .with(.autoModerationConfiguration))
+        case .autoModerationRuleDelete:
+            Traits("AUTO_MODERATION_RULE_DELETE", since: 3, bots: .with(.autoModerationConfiguration))
+        case .autoModerationActionExecution:
+            Traits("AUTO_MODERATION_ACTION_EXECUTION", since: 3, bots: .with(.autoModerationExecution))
+        case .applicationCommandPermissionsUpdate:
+            Traits("APPLICATION_COMMAND_PERMISSIONS_UPDATE", since: 3, bots: .always)
+        case .applicationCommandAutocompleteResponse:
+            Traits("APPLICATION_COMMAND_AUTOCOMPLETE_RESPONSE", since: 3, bots: .never)
+        case .interactionModalCreate: Traits("INTERACTION_MODAL_CREATE", since: 3, bots: .never)
+        case .reportUpdate: Traits("REPORT_UPDATE", since: 3, bots: .never)
+        case .announcementUpdate: Traits("ANNOUNCEMENT_UPDATE", since: 3, bots: .never)
+        case .voiceRefusal: Traits("VOICE_REFUSAL", since: 4, bots: .never)
+        case .callCreate: Traits("CALL_CREATE", since: 4, bots: .never)
+        case .callUpdate: Traits("CALL_UPDATE", since: 4, bots: .never)
+        case .callDelete: Traits("CALL_DELETE", since: 4, bots: .never)
+        case .stageInstanceCreate: Traits("STAGE_INSTANCE_CREATE", since: 4, bots: .with(.guilds))
+        case .stageInstanceUpdate: Traits("STAGE_INSTANCE_UPDATE", since: 4, bots: .with(.guilds))
+        case .stageInstanceDelete: Traits("STAGE_INSTANCE_DELETE", since: 4, bots: .with(.guilds))
+        case .recentMentionDelete: Traits("RECENT_MENTION_DELETE", since: 6, bots: .never)
+        case .savedMessageCreate: Traits("SAVED_MESSAGE_CREATE", since: 6, bots: .never)
+        case .savedMessageDelete: Traits("SAVED_MESSAGE_DELETE", since: 6, bots: .never)
+        case .guildStickersUpdate: Traits("GUILD_STICKERS_UPDATE", since: 6, bots: .with(.guildExpressions))
+        case .soundboardSounds: Traits("SOUNDBOARD_SOUNDS", since: 7, bots: .always)
+        case .channelInfo: Traits("CHANNEL_INFO", since: 7, bots: .always)
+        case .guildIntegrationsUpdate: Traits("GUILD_INTEGRATIONS_UPDATE", since: 7, bots: .with(.guildIntegrations))
+        case .integrationCreate: Traits("INTEGRATION_CREATE", since: 7, bots: .with(.guildIntegrations))
+        case .integrationDelete: Traits("INTEGRATION_DELETE", since: 7, bots: .with(.guildIntegrations))
+        case .watchAck: Traits("WATCH_ACK", since: 7, bots: .always)
+        case .channelUnread: Traits("CHANNEL_UNREAD", since: 7, bots: .always)
+        case .mentionsUpdate: Traits("MENTIONS_UPDATE", since: 7, bots: .always)
+        case .memberListUpdate: Traits("MEMBER_LIST_UPDATE", since: 7, bots: .always)
+        case .reminderCreate: Traits("REMINDER_CREATE", since: 8, bots: .never)
+        case .reminderDelete: Traits("REMINDER_DELETE", since: 8, bots: .never)
+        case .scheduledMessageUpdate: Traits("SCHEDULED_MESSAGE_UPDATE", since: 8, bots: .never)
+        case .guildScheduledEventCreate:
+            Traits("GUILD_SCHEDULED_EVENT_CREATE", since: 8, bots: .with(.guildScheduledEvents))
+        case .guildScheduledEventUpdate:
+            Traits("GUILD_SCHEDULED_EVENT_UPDATE", since: 8, bots: .with(.guildScheduledEvents))
+        case .guildScheduledEventDelete:
+            Traits("GUILD_SCHEDULED_EVENT_DELETE", since: 8, bots: .with(.guildScheduledEvents))
+        case .guildScheduledEventUserAdd:
+            Traits("GUILD_SCHEDULED_EVENT_USER_ADD", since: 8, bots: .with(.guildScheduledEvents))
+        case .guildScheduledEventUserRemove:
+            Traits("GUILD_SCHEDULED_EVENT_USER_REMOVE", since: 8, bots: .with(.guildScheduledEvents))
+        case .guildJoinRequestCreate: Traits("GUILD_JOIN_REQUEST_CREATE", since: 8, bots: .always)
+        case .guildJoinRequestUpdate: Traits("GUILD_JOIN_REQUEST_UPDATE", since: 8, bots: .always)
+        case .guildJoinRequestDelete: Traits("GUILD_JOIN_REQUEST_DELETE", since: 8, bots: .always)
+        case .guildSoundboardSoundCreate:
+            Traits("GUILD_SOUNDBOARD_SOUND_CREATE", since: 9, bots: .with(.guildExpressions))
+        case .guildSoundboardSoundUpdate:
+            Traits("GUILD_SOUNDBOARD_SOUND_UPDATE", since: 9, bots: .with(.guildExpressions))
+        case .guildSoundboardSoundDelete:
+            Traits("GUILD_SOUNDBOARD_SOUND_DELETE", since: 9, bots: .with(.guildExpressions))
+        case .voiceChannelEffectSend: Traits("VOICE_CHANNEL_EFFECT_SEND", since: 9, bots: .with(.guildVoiceStates))
+        case .channelHistoryUpdate: Traits("CHANNEL_HISTORY_UPDATE", since: 9, bots: .never)
+        case .guildSafetyUpdate: Traits("GUILD_SAFETY_UPDATE", since: 11, bots: .never)
+        case .channelRollback: Traits("CHANNEL_ROLLBACK", since: 11, bots: .always)
+        case .readReceiptsUpdate: Traits("READ_RECEIPTS_UPDATE", since: 11, bots: .never)
+        case .voiceChannelStatusUpdate: Traits("VOICE_CHANNEL_STATUS_UPDATE", since: 13, bots: .with(.guilds))
+        case .userRemotesUpdate: Traits("USER_REMOTES_UPDATE", since: 14, bots: .never)
         }
     }
 }

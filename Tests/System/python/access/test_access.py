@@ -31,7 +31,7 @@ def operations(cluster):
 
 def test_everything_has_an_entry(operations):
     opcodes = re.findall(r"case \w+ = (\d+)", next(SOURCES.rglob("GatewayOpcode.swift")).read_text())
-    events = re.findall(r'case \.\w+: "([A-Z_]+)"', next(SOURCES.rglob("EventKind.swift")).read_text())
+    events = re.findall(r'Traits\(\s*"([A-Z_]+)"', next(SOURCES.rglob("EventKind.swift")).read_text())
     existing = {route.replace(" ", ":") for route in operations} | {f"op:{number}" for number in opcodes} | set(events)
     entered = {f"op:{one.route}" if isinstance(one.route, int) else one.route.replace(" ", ":") for one in ENTRIES + LAST_ENTRIES}
     entered |= set(EVENT_NEEDS)
