@@ -1,13 +1,16 @@
 import FluxCluster
 
 extension WireWriter {
-    /// Writes a case of an enum: its number, which never changes its meaning, and then its values.
+    /// Writes a case of an enum: its tag, and then its values.
+    ///
+    /// Each such enum numbers its cases in a `Tag`, over which its decoder switches. So a case without a decoder does not compile.
+    /// A number never changes its meaning, so a new tag goes last.
     /// - Parameter version: the first wire version that knows the case.
     package mutating func variant<each Value: WireCodable>(
-        _ number: UInt8, _ values: repeat each Value, since version: WireVersion = .oldest
+        _ tag: some RawRepresentable<UInt8>, _ values: repeat each Value, since version: WireVersion = .oldest
     ) {
         require(version)
-        byte(number)
+        byte(tag.rawValue)
         repeat (each values).encode(to: &self)
     }
 }

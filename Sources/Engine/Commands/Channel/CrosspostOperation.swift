@@ -9,21 +9,25 @@ public enum CrosspostOperation: Sendable, Equatable {
 }
 
 extension CrosspostOperation: WireCodable {
+    enum Tag: UInt8, CaseIterable {
+        case publish = 1
+        case deliver
+    }
+
     public func encode(to writer: inout WireWriter) {
         switch self {
-        case .publish(let id): writer.variant(1, id)
+        case .publish(let id): writer.variant(Tag.publish, id)
         case .deliver(let id, let channelID, let guildID, let webhookID):
-            writer.variant(2, id, channelID, guildID, webhookID)
+            writer.variant(Tag.deliver, id, channelID, guildID, webhookID)
         }
     }
 
     public init(from reader: inout WireReader) throws(WireError) {
-        switch try reader.byte() {
-        case 1: self = .publish(try reader.value())
-        case 2:
+        switch try reader.numbered() as Tag {
+        case .publish: self = .publish(try reader.value())
+        case .deliver:
             self = .deliver(
                 try reader.value(), from: try reader.value(), in: try reader.optional(), by: try reader.value())
-        case let other: throw .unknownCase(UInt64(other))
         }
     }
 }

@@ -11,20 +11,24 @@ public enum GroupOperation: Sendable, Equatable {
 }
 
 extension GroupOperation: WireCodable {
+    enum Tag: UInt8, CaseIterable {
+        case edit = 1
+        case add, remove
+    }
+
     public func encode(to writer: inout WireWriter) {
         switch self {
-        case .edit: writer.variant(1)
-        case .add(let id): writer.variant(2, id)
-        case .remove(let id): writer.variant(3, id)
+        case .edit: writer.variant(Tag.edit)
+        case .add(let id): writer.variant(Tag.add, id)
+        case .remove(let id): writer.variant(Tag.remove, id)
         }
     }
 
     public init(from reader: inout WireReader) throws(WireError) {
-        switch try reader.byte() {
-        case 1: self = .edit
-        case 2: self = .add(try reader.value())
-        case 3: self = .remove(try reader.value())
-        case let other: throw .unknownCase(UInt64(other))
+        switch try reader.numbered() as Tag {
+        case .edit: self = .edit
+        case .add: self = .add(try reader.value())
+        case .remove: self = .remove(try reader.value())
         }
     }
 }

@@ -73,26 +73,30 @@ extension WebhookSender: WireCodable {
 }
 
 extension SenderOperation: WireCodable {
+    enum Tag: UInt8, CaseIterable {
+        case send = 1
+        case ephemeral, message, edit, delete, createPost
+    }
+
     public func encode(to writer: inout WireWriter) {
         switch self {
-        case .send(let attachments): writer.variant(1, attachments)
-        case .ephemeral(let id, let attachments): writer.variant(2, id, attachments)
-        case .message(let id): writer.variant(3, id)
-        case .edit(let id, let attachments): writer.variant(4, id, attachments)
-        case .delete(let id): writer.variant(5, id)
-        case .createPost(let id, let attachments): writer.variant(6, id, attachments)
+        case .send(let attachments): writer.variant(Tag.send, attachments)
+        case .ephemeral(let id, let attachments): writer.variant(Tag.ephemeral, id, attachments)
+        case .message(let id): writer.variant(Tag.message, id)
+        case .edit(let id, let attachments): writer.variant(Tag.edit, id, attachments)
+        case .delete(let id): writer.variant(Tag.delete, id)
+        case .createPost(let id, let attachments): writer.variant(Tag.createPost, id, attachments)
         }
     }
 
     public init(from reader: inout WireReader) throws(WireError) {
-        switch try reader.byte() {
-        case 1: self = .send(attachments: try reader.list())
-        case 2: self = .ephemeral(try reader.value(), attachments: try reader.list())
-        case 3: self = .message(try reader.value())
-        case 4: self = .edit(try reader.value(), attachments: try reader.list())
-        case 5: self = .delete(try reader.value())
-        case 6: self = .createPost(try reader.value(), attachments: try reader.list())
-        case let other: throw .unknownCase(UInt64(other))
+        switch try reader.numbered() as Tag {
+        case .send: self = .send(attachments: try reader.list())
+        case .ephemeral: self = .ephemeral(try reader.value(), attachments: try reader.list())
+        case .message: self = .message(try reader.value())
+        case .edit: self = .edit(try reader.value(), attachments: try reader.list())
+        case .delete: self = .delete(try reader.value())
+        case .createPost: self = .createPost(try reader.value(), attachments: try reader.list())
         }
     }
 }

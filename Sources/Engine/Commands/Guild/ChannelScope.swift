@@ -8,20 +8,23 @@ public enum ChannelScope: WireCodable, Sendable, Equatable {
     /// Without most archived threads and posts. Access to them follows from their channel's, and from a private thread's members.
     case all
 
+    enum Tag: UInt8, CaseIterable {
+        case none, one, all
+    }
+
     public func encode(to writer: inout WireWriter) {
         switch self {
-        case .none: writer.variant(0)
-        case .one(let id): writer.variant(1, id)
-        case .all: writer.variant(2)
+        case .none: writer.variant(Tag.none)
+        case .one(let id): writer.variant(Tag.one, id)
+        case .all: writer.variant(Tag.all)
         }
     }
 
     public init(from reader: inout WireReader) throws(WireError) {
-        switch try reader.byte() {
-        case 0: self = .none
-        case 1: self = .one(try reader.value())
-        case 2: self = .all
-        case let number: throw .unknownCase(UInt64(number))
+        switch try reader.numbered() as Tag {
+        case .none: self = .none
+        case .one: self = .one(try reader.value())
+        case .all: self = .all
         }
     }
 }

@@ -20,38 +20,40 @@ public enum IntegrationOperation: Sendable, Equatable {
 }
 
 extension IntegrationOperation: WireCodable {
+    enum Tag: UInt8, CaseIterable {
+        case createWebhook = 1
+        case updateWebhook, deleteWebhook, setCommandPermissions, createApplicationWebhook, follow, setPluginRoles
+    }
+
     public func encode(to writer: inout WireWriter) {
         switch self {
-        case .createWebhook(let channelID, let token, let origin, let application):
-            writer.byte(application == nil ? 1 : 5)
-            writer.value(channelID)
-            writer.string(token)
-            writer.string(origin)
-            if let application {
-                writer.value(application)
-            }
-        case .updateWebhook(let id, let origin): writer.variant(2, id, origin)
+        case .createWebhook(let channelID, let token, let origin, nil):
+            writer.variant(Tag.createWebhook, channelID, token, origin)
+        case .createWebhook(let channelID, let token, let origin, let application?):
+            writer.variant(Tag.createApplicationWebhook, channelID, token, origin, application)
+        case .updateWebhook(let id, let origin): writer.variant(Tag.updateWebhook, id, origin)
         case .follow(let source, let channelID, let token):
-            writer.variant(6, source, channelID, token)
-        case .deleteWebhook(let id): writer.variant(3, id)
-        case .setCommandPermissions(let applicationID, let id): writer.variant(4, applicationID, id)
-        case .setPluginRoles(let plugin): writer.variant(7, plugin, since: .v17)
+            writer.variant(Tag.follow, source, channelID, token)
+        case .deleteWebhook(let id): writer.variant(Tag.deleteWebhook, id)
+        case .setCommandPermissions(let applicationID, let id):
+            writer.variant(Tag.setCommandPermissions, applicationID, id)
+        case .setPluginRoles(let plugin): writer.variant(Tag.setPluginRoles, plugin, since: .v17)
         }
     }
 
     public init(from reader: inout WireReader) throws(WireError) {
-        switch try reader.byte() {
-        case 1: self = .createWebhook(try reader.value(), token: try reader.string(), origin: try reader.string())
-        case 2: self = .updateWebhook(try reader.value(), origin: try reader.string())
-        case 3: self = .deleteWebhook(try reader.value())
-        case 4: self = .setCommandPermissions(try reader.value(), try reader.value())
-        case 5:
+        switch try reader.numbered() as Tag {
+        case .createWebhook:
+            self = .createWebhook(try reader.value(), token: try reader.string(), origin: try reader.string())
+        case .updateWebhook: self = .updateWebhook(try reader.value(), origin: try reader.string())
+        case .deleteWebhook: self = .deleteWebhook(try reader.value())
+        case .setCommandPermissions: self = .setCommandPermissions(try reader.value(), try reader.value())
+        case .createApplicationWebhook:
             self = .createWebhook(
                 try reader.value(), token: try reader.string(), origin: try reader.string(),
                 application: try reader.value(ApplicationID.self))
-        case 6: self = .follow(try reader.value(), into: try reader.value(), token: try reader.string())
-        case 7: self = .setPluginRoles(plugin: try reader.string())
-        case let other: throw .unknownCase(UInt64(other))
+        case .follow: self = .follow(try reader.value(), into: try reader.value(), token: try reader.string())
+        case .setPluginRoles: self = .setPluginRoles(plugin: try reader.string())
         }
     }
 }

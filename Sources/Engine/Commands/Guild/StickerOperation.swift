@@ -20,27 +20,31 @@ public enum StickerOperation: Sendable, Equatable {
 }
 
 extension StickerOperation: WireCodable {
+    enum Tag: UInt8, CaseIterable {
+        case list = 1
+        case get, create, update, delete
+    }
+
     public func encode(to writer: inout WireWriter) {
         switch self {
-        case .list: writer.variant(1)
-        case .get(let id): writer.variant(2, id)
-        case .create(let id, let format): writer.variant(3, id, format.rawValue)
-        case .update(let id): writer.variant(4, id)
-        case .delete(let id): writer.variant(5, id)
+        case .list: writer.variant(Tag.list)
+        case .get(let id): writer.variant(Tag.get, id)
+        case .create(let id, let format): writer.variant(Tag.create, id, format.rawValue)
+        case .update(let id): writer.variant(Tag.update, id)
+        case .delete(let id): writer.variant(Tag.delete, id)
         }
     }
 
     public init(from reader: inout WireReader) throws(WireError) {
-        switch try reader.byte() {
-        case 1: self = .list
-        case 2: self = .get(try reader.value())
-        case 3:
+        switch try reader.numbered() as Tag {
+        case .list: self = .list
+        case .get: self = .get(try reader.value())
+        case .create:
             let id: Snowflake = try reader.value()
             guard let format = Sticker.Format(rawValue: try reader.signed()) else { throw .malformed("no format") }
             self = .create(id, format)
-        case 4: self = .update(try reader.value())
-        case 5: self = .delete(try reader.value())
-        case let other: throw .unknownCase(UInt64(other))
+        case .update: self = .update(try reader.value())
+        case .delete: self = .delete(try reader.value())
         }
     }
 }

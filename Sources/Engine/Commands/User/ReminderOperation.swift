@@ -20,22 +20,26 @@ public enum ReminderOperation: Sendable, Equatable {
 }
 
 extension ReminderOperation: WireCodable {
+    enum Tag: UInt8, CaseIterable {
+        case list = 1
+        case set, fire, dismiss
+    }
+
     public func encode(to writer: inout WireWriter) {
         switch self {
-        case .list: writer.variant(1)
-        case .set(let channelID, let messageID): writer.variant(2, channelID, messageID)
-        case .fire(let id): writer.variant(3, id)
-        case .dismiss(let id): writer.variant(4, id)
+        case .list: writer.variant(Tag.list)
+        case .set(let channelID, let messageID): writer.variant(Tag.set, channelID, messageID)
+        case .fire(let id): writer.variant(Tag.fire, id)
+        case .dismiss(let id): writer.variant(Tag.dismiss, id)
         }
     }
 
     public init(from reader: inout WireReader) throws(WireError) {
-        switch try reader.byte() {
-        case 1: self = .list
-        case 2: self = .set(try reader.value(), try reader.value())
-        case 3: self = .fire(try reader.value())
-        case 4: self = .dismiss(try reader.value())
-        case let other: throw .unknownCase(UInt64(other))
+        switch try reader.numbered() as Tag {
+        case .list: self = .list
+        case .set: self = .set(try reader.value(), try reader.value())
+        case .fire: self = .fire(try reader.value())
+        case .dismiss: self = .dismiss(try reader.value())
         }
     }
 }

@@ -93,73 +93,81 @@ extension UserOperation: CommandOperation {
 }
 
 extension UserOperation: WireCodable {
-    // The numbers of the operations between nodes never change their meaning.
+    enum Tag: UInt8, CaseIterable {
+        case get = 1
+        case updateProfile, listRelationships, requestFriend, setRelationship, removeRelationship, updateRelationship
+        case listDirectMessages, openDirectMessage, closeDirectMessage, acknowledge, acknowledgeMany, receipts, settings
+        case updateSettings, updateGuildSettings, note, setNote, delete, publish, reach, secondFactorChanged
+        case savedMessages, saveMessage, unsaveMessage, dismissMention, reminder
+        case expectDirectMessage = 40
+        case acceptMessageRequest
+    }
+
     public func encode(to writer: inout WireWriter) {
         switch self {
-        case .get: writer.variant(1)
-        case .updateProfile: writer.variant(2)
-        case .listRelationships: writer.variant(3)
-        case .requestFriend(let id): writer.variant(4, id)
-        case .setRelationship(let id): writer.variant(5, id)
-        case .removeRelationship(let id): writer.variant(6, id)
-        case .updateRelationship(let id): writer.variant(7, id)
-        case .listDirectMessages: writer.variant(8)
-        case .openDirectMessage: writer.variant(9)
-        case .closeDirectMessage(let id): writer.variant(10, id)
-        case .acknowledge(let channelID, let messageID): writer.variant(11, channelID, messageID)
-        case .acknowledgeMany: writer.variant(12)
-        case .receipts(let id): writer.variant(13, id)
-        case .settings: writer.variant(14)
-        case .updateSettings: writer.variant(15)
-        case .updateGuildSettings(let id): writer.variant(16, id)
-        case .note(let id): writer.variant(17, id)
-        case .setNote(let id): writer.variant(18, id)
-        case .delete: writer.variant(19)
-        case .publish(let kind): writer.variant(20, kind.rawValue, since: kind.since)
-        case .reach: writer.variant(21)
-        case .secondFactorChanged: writer.variant(22)
-        case .savedMessages: writer.variant(23)
-        case .saveMessage(let channelID, let messageID): writer.variant(24, channelID, messageID)
-        case .unsaveMessage(let id): writer.variant(25, id)
-        case .dismissMention(let id): writer.variant(26, id)
-        case .reminder(let operation): writer.variant(27, operation)
-        case .expectDirectMessage(let id, let senderID): writer.variant(40, id, senderID)
-        case .acceptMessageRequest(let id): writer.variant(41, id)
+        case .get: writer.variant(Tag.get)
+        case .updateProfile: writer.variant(Tag.updateProfile)
+        case .listRelationships: writer.variant(Tag.listRelationships)
+        case .requestFriend(let id): writer.variant(Tag.requestFriend, id)
+        case .setRelationship(let id): writer.variant(Tag.setRelationship, id)
+        case .removeRelationship(let id): writer.variant(Tag.removeRelationship, id)
+        case .updateRelationship(let id): writer.variant(Tag.updateRelationship, id)
+        case .listDirectMessages: writer.variant(Tag.listDirectMessages)
+        case .openDirectMessage: writer.variant(Tag.openDirectMessage)
+        case .closeDirectMessage(let id): writer.variant(Tag.closeDirectMessage, id)
+        case .acknowledge(let channelID, let messageID): writer.variant(Tag.acknowledge, channelID, messageID)
+        case .acknowledgeMany: writer.variant(Tag.acknowledgeMany)
+        case .receipts(let id): writer.variant(Tag.receipts, id)
+        case .settings: writer.variant(Tag.settings)
+        case .updateSettings: writer.variant(Tag.updateSettings)
+        case .updateGuildSettings(let id): writer.variant(Tag.updateGuildSettings, id)
+        case .note(let id): writer.variant(Tag.note, id)
+        case .setNote(let id): writer.variant(Tag.setNote, id)
+        case .delete: writer.variant(Tag.delete)
+        case .publish(let kind): writer.variant(Tag.publish, kind.rawValue, since: kind.since)
+        case .reach: writer.variant(Tag.reach)
+        case .secondFactorChanged: writer.variant(Tag.secondFactorChanged)
+        case .savedMessages: writer.variant(Tag.savedMessages)
+        case .saveMessage(let channelID, let messageID): writer.variant(Tag.saveMessage, channelID, messageID)
+        case .unsaveMessage(let id): writer.variant(Tag.unsaveMessage, id)
+        case .dismissMention(let id): writer.variant(Tag.dismissMention, id)
+        case .reminder(let operation): writer.variant(Tag.reminder, operation)
+        case .expectDirectMessage(let id, let senderID): writer.variant(Tag.expectDirectMessage, id, senderID)
+        case .acceptMessageRequest(let id): writer.variant(Tag.acceptMessageRequest, id)
         }
     }
 
     public init(from reader: inout WireReader) throws(WireError) {
-        switch try reader.byte() {
-        case 1: self = .get
-        case 2: self = .updateProfile
-        case 3: self = .listRelationships
-        case 4: self = .requestFriend(try reader.value())
-        case 5: self = .setRelationship(try reader.value())
-        case 6: self = .removeRelationship(try reader.value())
-        case 7: self = .updateRelationship(try reader.value())
-        case 8: self = .listDirectMessages
-        case 9: self = .openDirectMessage
-        case 10: self = .closeDirectMessage(try reader.value())
-        case 11: self = .acknowledge(try reader.value(), try reader.value())
-        case 12: self = .acknowledgeMany
-        case 13: self = .receipts(try reader.value())
-        case 14: self = .settings
-        case 15: self = .updateSettings
-        case 16: self = .updateGuildSettings(try reader.value())
-        case 17: self = .note(try reader.value())
-        case 18: self = .setNote(try reader.value())
-        case 19: self = .delete
-        case 20: self = .publish(try reader.eventKind())
-        case 21: self = .reach
-        case 22: self = .secondFactorChanged
-        case 23: self = .savedMessages
-        case 24: self = .saveMessage(try reader.value(), try reader.value())
-        case 25: self = .unsaveMessage(try reader.value())
-        case 26: self = .dismissMention(try reader.value())
-        case 27: self = .reminder(try reader.value())
-        case 40: self = .expectDirectMessage(proposed: try reader.value(), from: try reader.value())
-        case 41: self = .acceptMessageRequest(try reader.value())
-        case let other: throw .unknownCase(UInt64(other))
+        switch try reader.numbered() as Tag {
+        case .get: self = .get
+        case .updateProfile: self = .updateProfile
+        case .listRelationships: self = .listRelationships
+        case .requestFriend: self = .requestFriend(try reader.value())
+        case .setRelationship: self = .setRelationship(try reader.value())
+        case .removeRelationship: self = .removeRelationship(try reader.value())
+        case .updateRelationship: self = .updateRelationship(try reader.value())
+        case .listDirectMessages: self = .listDirectMessages
+        case .openDirectMessage: self = .openDirectMessage
+        case .closeDirectMessage: self = .closeDirectMessage(try reader.value())
+        case .acknowledge: self = .acknowledge(try reader.value(), try reader.value())
+        case .acknowledgeMany: self = .acknowledgeMany
+        case .receipts: self = .receipts(try reader.value())
+        case .settings: self = .settings
+        case .updateSettings: self = .updateSettings
+        case .updateGuildSettings: self = .updateGuildSettings(try reader.value())
+        case .note: self = .note(try reader.value())
+        case .setNote: self = .setNote(try reader.value())
+        case .delete: self = .delete
+        case .publish: self = .publish(try reader.eventKind())
+        case .reach: self = .reach
+        case .secondFactorChanged: self = .secondFactorChanged
+        case .savedMessages: self = .savedMessages
+        case .saveMessage: self = .saveMessage(try reader.value(), try reader.value())
+        case .unsaveMessage: self = .unsaveMessage(try reader.value())
+        case .dismissMention: self = .dismissMention(try reader.value())
+        case .reminder: self = .reminder(try reader.value())
+        case .expectDirectMessage: self = .expectDirectMessage(proposed: try reader.value(), from: try reader.value())
+        case .acceptMessageRequest: self = .acceptMessageRequest(try reader.value())
         }
     }
 }

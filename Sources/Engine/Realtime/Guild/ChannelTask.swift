@@ -15,41 +15,44 @@ enum ChannelTask: WireCodable, Equatable {
     /// Another task with its idempotency key.
     indirect case once(key: Snowflake, ChannelTask)
 
+    enum Tag: UInt8, CaseIterable {
+        case markStarter = 1
+        case alert, announceJoin
+        case followed = 10
+        case once
+    }
+
     func encode(to writer: inout WireWriter) {
         switch self {
-        case .markStarter(let id): writer.variant(1, id)
-        case .alert(let userID, let source, let embed): writer.variant(2, userID, source, embed)
-        case .followed(let source, let userID): writer.variant(10, source, userID)
-        case .announceJoin(let userID): writer.variant(3, userID)
-        case .once(let key, let task): writer.variant(11, key, task)
+        case .markStarter(let id): writer.variant(Tag.markStarter, id)
+        case .alert(let userID, let source, let embed): writer.variant(Tag.alert, userID, source, embed)
+        case .followed(let source, let userID): writer.variant(Tag.followed, source, userID)
+        case .announceJoin(let userID): writer.variant(Tag.announceJoin, userID)
+        case .once(let key, let task): writer.variant(Tag.once, key, task)
         }
     }
 
     init(from reader: inout WireReader) throws(WireError) {
-        let number = try reader.byte()
-        if number == 11 {
-            let (key, inner): (Snowflake, UInt8) = (try reader.value(), try reader.byte())
-            self = .once(key: key, try Self(inner, from: &reader))
-        } else {
-            self = try Self(number, from: &reader)
-        }
+        try self.init(from: &reader, isNested: false)
     }
 
-    /// Reads any case but `once`, so that no input can nest.
-    private init(_ number: UInt8, from reader: inout WireReader) throws(WireError) {
-        switch number {
-        case 1: self = .markStarter(try reader.value())
-        case 2: self = .alert(about: try reader.value(), in: try reader.optional(), try reader.value())
-        case 10: self = .followed(try reader.value(), by: try reader.value())
-        case 3: self = .announceJoin(try reader.value())
-        default: throw .unknownCase(UInt64(number))
+    private init(from reader: inout WireReader, isNested: Bool) throws(WireError) {
+        switch try reader.numbered() as Tag {
+        case .once:
+            // No input may nest deeper.
+            guard !isNested else { throw .unknownCase(UInt64(Tag.once.rawValue)) }
+            self = .once(key: try reader.value(), try Self(from: &reader, isNested: true))
+        case .markStarter: self = .markStarter(try reader.value())
+        case .alert: self = .alert(about: try reader.value(), in: try reader.optional(), try reader.value())
+        case .followed: self = .followed(try reader.value(), by: try reader.value())
+        case .announceJoin: self = .announceJoin(try reader.value())
         }
     }
 }
 
 extension ChannelActor {
-    func run(_ errand: ChannelTask, key: UInt64 = 0) async throws {
-        switch errand {
+    func run(_ task: ChannelTask, key: UInt64 = 0) async throws {
+        switch task {
         case .once(let key, let task): try await run(task, key: key.rawValue)
         case .followed(let source, let userID): try await postFollowNotice(of: source, by: userID, key: key)
         case .markStarter(let id):

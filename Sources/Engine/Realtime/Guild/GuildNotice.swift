@@ -28,37 +28,43 @@ enum GuildNotice: WireCodable, Equatable {
         OutboxEntry(id: id, for: .guild(guildID), self, at: now)
     }
 
+    enum Tag: UInt8, CaseIterable {
+        case userChanged = 1
+        case purgeOne, purgeMany, formerMembers
+        case ruleHit = 10
+        case task
+    }
+
     func encode(to writer: inout WireWriter) {
         switch self {
-        case .userChanged(let userID): writer.variant(1, userID)
+        case .userChanged(let userID): writer.variant(Tag.userChanged, userID)
         case .purge(let purge):
             if purge.authorIDs.count == 1 {
-                writer.variant(2, purge.authorIDs[0])
+                writer.variant(Tag.purgeOne, purge.authorIDs[0])
             } else {
-                writer.variant(3, purge.authorIDs)
+                writer.variant(Tag.purgeMany, purge.authorIDs)
             }
             writer.signed(purge.since.microseconds)
             writer.signed(purge.until.microseconds)
-        case .formerMembers(let userIDs): writer.variant(4, userIDs)
-        case .ruleHit(let ruleID, let userID, let hit): writer.variant(10, ruleID, userID, hit)
-        case .task(let channelID, let task): writer.variant(11, channelID, task)
+        case .formerMembers(let userIDs): writer.variant(Tag.formerMembers, userIDs)
+        case .ruleHit(let ruleID, let userID, let hit): writer.variant(Tag.ruleHit, ruleID, userID, hit)
+        case .task(let channelID, let task): writer.variant(Tag.task, channelID, task)
         }
     }
 
     init(from reader: inout WireReader) throws(WireError) {
-        let number = try reader.byte()
-        switch number {
-        case 1: self = .userChanged(try reader.value())
-        case 2, 3:
-            let authorIDs: [UserID] = number == 2 ? [try reader.value()] : try reader.list()
+        let tag: Tag = try reader.numbered()
+        switch tag {
+        case .userChanged: self = .userChanged(try reader.value())
+        case .purgeOne, .purgeMany:
+            let authorIDs: [UserID] = tag == .purgeOne ? [try reader.value()] : try reader.list()
             self = .purge(
                 MessagePurge(
                     authorIDs: authorIDs, since: Timestamp(microseconds: try reader.signed()),
                     until: Timestamp(microseconds: try reader.signed())))
-        case 4: self = .formerMembers(try reader.list())
-        case 10: self = .ruleHit(rule: try reader.value(), by: try reader.value(), try reader.value())
-        case 11: self = .task(try reader.value(), try reader.value())
-        default: throw .unknownCase(UInt64(number))
+        case .formerMembers: self = .formerMembers(try reader.list())
+        case .ruleHit: self = .ruleHit(rule: try reader.value(), by: try reader.value(), try reader.value())
+        case .task: self = .task(try reader.value(), try reader.value())
         }
     }
 }

@@ -56,39 +56,43 @@ package struct WireStreamEvent: WireCodable, Equatable {
 }
 
 extension Audience: WireCodable {
+    enum Tag: UInt8, CaseIterable {
+        case everyone = 1
+        case viewers, users, nobody, threadReaders, onlyViewers
+    }
+
     public func encode(to writer: inout WireWriter) {
         switch self {
-        case .everyone: writer.byte(1)
+        case .everyone: writer.byte(Tag.everyone.rawValue)
         case .viewers(let channel):
-            writer.byte(2)
+            writer.byte(Tag.viewers.rawValue)
             writer.value(channel)
         case .onlyViewers(let channel, let other):
             // The owner names users instead while it knows of an older node. One that has just come tells all viewers.
             guard writer.version >= .v18 else { return writer.value(Audience.viewers(of: channel)) }
-            writer.byte(6)
+            writer.byte(Tag.onlyViewers.rawValue)
             writer.value(channel)
             writer.value(other)
         case .threadReaders(let users, let parent):
-            writer.byte(5)
+            writer.byte(Tag.threadReaders.rawValue)
             writer.list(users)
             writer.value(parent)
         case .users(let users):
-            writer.byte(3)
+            writer.byte(Tag.users.rawValue)
             writer.list(users)
-        case .nobody: writer.byte(4)
+        case .nobody: writer.byte(Tag.nobody.rawValue)
         }
     }
 
     public init(from reader: inout WireReader) throws(WireError) {
-        switch try reader.byte() {
-        case 1: self = .everyone
-        case 2: self = .viewers(of: try reader.value())
-        case 3: self = .users(try reader.list())
-        case 4: self = .nobody
-        case 5:
+        switch try reader.numbered() as Tag {
+        case .everyone: self = .everyone
+        case .viewers: self = .viewers(of: try reader.value())
+        case .users: self = .users(try reader.list())
+        case .nobody: self = .nobody
+        case .threadReaders:
             self = .threadReaders(try reader.list(), parent: try reader.value())
-        case 6: self = .onlyViewers(of: try reader.value(), notOf: try reader.value())
-        case let other: throw .unknownCase(UInt64(other))
+        case .onlyViewers: self = .onlyViewers(of: try reader.value(), notOf: try reader.value())
         }
     }
 }
@@ -106,74 +110,82 @@ extension ChannelHead: WireCodable {
 }
 
 extension StreamMark: WireCodable {
+    enum Tag: UInt8, CaseIterable {
+        case log = 1
+        case version, headAndVersion
+    }
+
     public func encode(to writer: inout WireWriter) {
         switch self {
         case .log(let head, let kind, let messageID):
-            writer.byte(1)
+            writer.byte(Tag.log.rawValue)
             writer.value(head)
             writer.eventKind(kind)
             writer.optional(messageID)
         case .headAndVersion(let head, let version):
-            writer.byte(3)
+            writer.byte(Tag.headAndVersion.rawValue)
             writer.value(head)
             writer.unsigned(version)
         case .version(let version):
-            writer.byte(2)
+            writer.byte(Tag.version.rawValue)
             writer.unsigned(version)
         }
     }
 
     public init(from reader: inout WireReader) throws(WireError) {
-        switch try reader.byte() {
-        case 1:
+        switch try reader.numbered() as Tag {
+        case .log:
             let head = try reader.value(ChannelHead.self)
             self = .log(head, try reader.eventKind(), messageID: try reader.optional(MessageID.self))
-        case 2: self = .version(try reader.unsigned())
-        case 3: self = .headAndVersion(try reader.value(), version: try reader.unsigned())
-        case let other: throw .unknownCase(UInt64(other))
+        case .version: self = .version(try reader.unsigned())
+        case .headAndVersion: self = .headAndVersion(try reader.value(), version: try reader.unsigned())
         }
     }
 }
 
 extension StreamControl: WireCodable {
+    enum Tag: UInt8, CaseIterable {
+        case memberRemoved = 2
+        case streamEnded, guildJoined, loginEnded, credentialsRevoked, guildLeft, broken, forgotten, access
+    }
+
     public func encode(to writer: inout WireWriter) {
         switch self {
         case .access(let changes):
-            writer.byte(10)
+            writer.byte(Tag.access.rawValue)
             writer.value(SharedAccessChanges(changes: changes))
         case .forgotten(let userIDs):
-            writer.byte(9)
+            writer.byte(Tag.forgotten.rawValue)
             writer.list(userIDs)
         case .memberRemoved(let userID):
-            writer.byte(2)
+            writer.byte(Tag.memberRemoved.rawValue)
             writer.value(userID)
-        case .streamEnded: writer.byte(3)
+        case .streamEnded: writer.byte(Tag.streamEnded.rawValue)
         case .guildJoined(let guildID):
-            writer.byte(4)
+            writer.byte(Tag.guildJoined.rawValue)
             writer.value(guildID)
         case .loginEnded(let loginID):
-            writer.byte(5)
+            writer.byte(Tag.loginEnded.rawValue)
             writer.value(loginID)
-        case .credentialsRevoked: writer.byte(6)
-        case .broken: writer.byte(8)
+        case .credentialsRevoked: writer.byte(Tag.credentialsRevoked.rawValue)
+        case .broken: writer.byte(Tag.broken.rawValue)
         case .guildLeft(let guildID):
-            writer.byte(7)
+            writer.byte(Tag.guildLeft.rawValue)
             writer.value(guildID)
         }
     }
 
     public init(from reader: inout WireReader) throws(WireError) {
-        switch try reader.byte() {
-        case 2: self = .memberRemoved(try reader.value())
-        case 3: self = .streamEnded
-        case 4: self = .guildJoined(try reader.value())
-        case 5: self = .loginEnded(try reader.value())
-        case 6: self = .credentialsRevoked
-        case 7: self = .guildLeft(try reader.value())
-        case 8: self = .broken
-        case 9: self = .forgotten(try reader.list())
-        case 10: self = .access(try reader.value(SharedAccessChanges.self).changes)
-        case let other: throw .unknownCase(UInt64(other))
+        switch try reader.numbered() as Tag {
+        case .memberRemoved: self = .memberRemoved(try reader.value())
+        case .streamEnded: self = .streamEnded
+        case .guildJoined: self = .guildJoined(try reader.value())
+        case .loginEnded: self = .loginEnded(try reader.value())
+        case .credentialsRevoked: self = .credentialsRevoked
+        case .guildLeft: self = .guildLeft(try reader.value())
+        case .broken: self = .broken
+        case .forgotten: self = .forgotten(try reader.list())
+        case .access: self = .access(try reader.value(SharedAccessChanges.self).changes)
         }
     }
 }

@@ -22,14 +22,19 @@ struct SessionUpdate: Equatable {
 }
 
 extension SessionUpdate: WireCodable {
+    enum Tag: UInt8, CaseIterable {
+        case presence = 1
+        case absent, returned, ended
+    }
+
     func encode(to writer: inout WireWriter) {
         writer.unsigned(session.rawValue)
         writer.optional(home)
         switch news {
-        case .presence(let presence): writer.variant(1, presence)
-        case .absent: writer.variant(2)
-        case .returned: writer.variant(3)
-        case .ended: writer.variant(4)
+        case .presence(let presence): writer.variant(Tag.presence, presence)
+        case .absent: writer.variant(Tag.absent)
+        case .returned: writer.variant(Tag.returned)
+        case .ended: writer.variant(Tag.ended)
         }
         writer.optional(reference)
     }
@@ -37,14 +42,12 @@ extension SessionUpdate: WireCodable {
     init(from reader: inout WireReader) throws(WireError) {
         let session = SessionKey(rawValue: try reader.unsigned())
         let home = try reader.optional(SessionHome.self)
-        let number = try reader.byte()
         let news: News
-        switch number {
-        case 1: news = .presence(try reader.value())
-        case 2: news = .absent
-        case 3: news = .returned
-        case 4: news = .ended
-        default: throw .unknownCase(UInt64(number))
+        switch try reader.numbered() as Tag {
+        case .presence: news = .presence(try reader.value())
+        case .absent: news = .absent
+        case .returned: news = .returned
+        case .ended: news = .ended
         }
         self.init(session: session, home: home, news: news)
         reference = try reader.optional()

@@ -31,27 +31,30 @@ enum UserNotice: WireCodable, Equatable {
         OutboxEntry(id: id, for: .user(targetID), self, at: now)
     }
 
+    enum Tag: UInt8, CaseIterable {
+        case peer = 1
+        case membership, conversation, joinRequest, peerChanged, receiptsWithdrawn
+    }
+
     func encode(to writer: inout WireWriter) {
         switch self {
-        case .peer(let notice): writer.variant(1, notice)
-        case .membership(let guildID): writer.variant(2, guildID)
-        case .conversation(let channelID): writer.variant(3, channelID)
-        case .joinRequest(let kind, let body): writer.variant(4, kind.rawValue, body)
-        case .peerChanged(let peerID, let channelIDs): writer.variant(5, peerID, channelIDs)
-        case .receiptsWithdrawn(let channelIDs): writer.variant(6, channelIDs)
+        case .peer(let notice): writer.variant(Tag.peer, notice)
+        case .membership(let guildID): writer.variant(Tag.membership, guildID)
+        case .conversation(let channelID): writer.variant(Tag.conversation, channelID)
+        case .joinRequest(let kind, let body): writer.variant(Tag.joinRequest, kind.rawValue, body)
+        case .peerChanged(let peerID, let channelIDs): writer.variant(Tag.peerChanged, peerID, channelIDs)
+        case .receiptsWithdrawn(let channelIDs): writer.variant(Tag.receiptsWithdrawn, channelIDs)
         }
     }
 
     init(from reader: inout WireReader) throws(WireError) {
-        let number = try reader.byte()
-        switch number {
-        case 1: self = .peer(try reader.value())
-        case 2: self = .membership(try reader.value())
-        case 3: self = .conversation(try reader.value())
-        case 4: self = .joinRequest(try reader.eventKind(), try reader.value())
-        case 5: self = .peerChanged(try reader.value(), try reader.list())
-        case 6: self = .receiptsWithdrawn(try reader.list())
-        default: throw .unknownCase(UInt64(number))
+        switch try reader.numbered() as Tag {
+        case .peer: self = .peer(try reader.value())
+        case .membership: self = .membership(try reader.value())
+        case .conversation: self = .conversation(try reader.value())
+        case .joinRequest: self = .joinRequest(try reader.eventKind(), try reader.value())
+        case .peerChanged: self = .peerChanged(try reader.value(), try reader.list())
+        case .receiptsWithdrawn: self = .receiptsWithdrawn(try reader.list())
         }
     }
 }

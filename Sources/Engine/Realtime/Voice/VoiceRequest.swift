@@ -21,20 +21,24 @@ enum VoiceRequest: WireCodable, Equatable {
     /// Only loads the host, which then invites its participants.
     case wake
 
+    enum Tag: UInt8, CaseIterable {
+        case wish = 1
+        case yield, wake
+    }
+
     func encode(to writer: inout WireWriter) {
         switch self {
-        case .wish(let wish): writer.variant(1, wish)
-        case .yield(let userID, let moment): writer.variant(2, userID, moment)
-        case .wake: writer.variant(3)
+        case .wish(let wish): writer.variant(Tag.wish, wish)
+        case .yield(let userID, let moment): writer.variant(Tag.yield, userID, moment)
+        case .wake: writer.variant(Tag.wake)
         }
     }
 
     init(from reader: inout WireReader) throws(WireError) {
-        switch try reader.byte() {
-        case 1: self = .wish(try reader.value())
-        case 2: self = .yield(try reader.value(), before: try reader.value())
-        case 3: self = .wake
-        case let other: throw .unknownCase(UInt64(other))
+        switch try reader.numbered() as Tag {
+        case .wish: self = .wish(try reader.value())
+        case .yield: self = .yield(try reader.value(), before: try reader.value())
+        case .wake: self = .wake
         }
     }
 }

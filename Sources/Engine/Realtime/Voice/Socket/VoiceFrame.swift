@@ -42,43 +42,51 @@ struct VoiceFrame: Equatable {
 }
 
 extension VoiceFrame: WireCodable {
+    enum Tag: UInt8, CaseIterable {
+        case identify = 1
+        case message, closed, leaving
+    }
+
     func encode(to writer: inout WireWriter) {
         writer.value(socket)
         writer.value(hostID)
         writer.value(userID)
         switch content {
-        case .identify(let token, let resuming): writer.variant(1, token, resuming)
-        case .message(let op, let body): writer.variant(2, op, body)
-        case .closed: writer.variant(3)
-        case .leaving: writer.variant(4)
+        case .identify(let token, let resuming): writer.variant(Tag.identify, token, resuming)
+        case .message(let op, let body): writer.variant(Tag.message, op, body)
+        case .closed: writer.variant(Tag.closed)
+        case .leaving: writer.variant(Tag.leaving)
         }
     }
 
     init(from reader: inout WireReader) throws(WireError) {
         (socket, hostID, userID) = (try reader.value(), try reader.value(), try reader.value())
-        switch try reader.byte() {
-        case 1: content = .identify(token: try reader.string(), resuming: try reader.bool())
-        case 2: content = .message(op: try reader.signed(), try reader.value())
-        case 3: content = .closed
-        case 4: content = .leaving
-        case let other: throw .unknownCase(UInt64(other))
+        switch try reader.numbered() as Tag {
+        case .identify: content = .identify(token: try reader.string(), resuming: try reader.bool())
+        case .message: content = .message(op: try reader.signed(), try reader.value())
+        case .closed: content = .closed
+        case .leaving: content = .leaving
         }
     }
 }
 
 extension MediaSignal: WireCodable {
+    enum Tag: UInt8, CaseIterable {
+        case message = 1
+        case close
+    }
+
     public func encode(to writer: inout WireWriter) {
         switch self {
-        case .message(let op, let body): writer.variant(1, op, body)
-        case .close(let code, let reason): writer.variant(2, code, reason)
+        case .message(let op, let body): writer.variant(Tag.message, op, body)
+        case .close(let code, let reason): writer.variant(Tag.close, code, reason)
         }
     }
 
     public init(from reader: inout WireReader) throws(WireError) {
-        switch try reader.byte() {
-        case 1: self = .message(op: try reader.signed(), try reader.value())
-        case 2: self = .close(code: try reader.unsigned(), reason: try reader.string())
-        case let other: throw .unknownCase(UInt64(other))
+        switch try reader.numbered() as Tag {
+        case .message: self = .message(op: try reader.signed(), try reader.value())
+        case .close: self = .close(code: try reader.unsigned(), reason: try reader.string())
         }
     }
 }
