@@ -248,6 +248,8 @@ import Testing
             value == value && value != other as? Value
         }
         guard let value = try? type.init(decoding: bytes, version: version) else { return false }
+        // Damage can make this audience in a version that lacks it, where it is written as another.
+        if version < .v18, case .onlyViewers? = value as? Audience { return true }
         let written = value.encoded(version: version)
         let again = try? type.init(decoding: written, version: version)
         // Events lose what an older version lacks, so only the lengths are compared: sets have no order.

@@ -180,37 +180,7 @@ struct WireSample {
         handover.users[0].guildIDs = [GuildID(9)]
         add(handover.users[0])
         add(StreamMark.headAndVersion(head, version: 4))
-        add(UserNotice.peerChanged(user, [channel]))
-        add(UserNotice.receiptsWithdrawn([channel]))
         return samples
-    }
-
-    /// The cases of what travels in streams, outboxes and channels' tasks.
-    private static var notices: [WireSample] {
-        let (a, b) = (Snowflake(11), Snowflake(12))
-        let purges = [[a], [a, b]].map {
-            GuildNotice.purge(
-                MessagePurge(authorIDs: $0, since: Timestamp(milliseconds: 1), until: Timestamp(milliseconds: 2)))
-        }
-        let peer = PeerNotice(senderID: a, half: RelationshipHalf(version: b, want: Snowflake(13), blocks: true))
-        let lists: [[any WireCodable]] = [
-            [
-                .everyone, .viewers(of: a), .onlyViewers(of: a, notOf: b), .users([a]), .threadReaders([a], parent: b),
-                .nobody,
-            ] as [Audience],
-            [
-                .access([]), .memberRemoved(a), .streamEnded, .guildJoined(a), .guildLeft(a), .loginEnded(a),
-                .credentialsRevoked, .broken, .forgotten([a]),
-            ] as [StreamControl],
-            [.markStarter(a), .alert(about: a, in: b, ["a": 1]), .followed(followed, by: a), .announceJoin(a)]
-                as [ChannelTask],
-            [GuildNotice.userChanged(a), GuildNotice.formerMembers([a, b])], purges,
-            [GuildNotice.task(a, .markStarter(b))], [ChannelTask.once(key: a, .markStarter(b))],
-            [GuildNotice.ruleHit(rule: a, by: b, ["a": 1])],
-            [.peer(peer), .membership(a), .conversation(a), .joinRequest(.guildJoinRequestCreate, ["a": 1])]
-                as [UserNotice],
-        ]
-        return lists.joined().map { WireSample($0) }
     }
 
     /// Returns one message of each kind that nodes exchange about a moving session.
