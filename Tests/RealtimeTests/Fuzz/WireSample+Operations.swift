@@ -167,6 +167,7 @@ extension WireSample {
         case .updateGuildSettings: [.updateGuildSettings(a)]
         case .note: [.note(a)]
         case .setNote: [.setNote(a)]
+        case .setEntry: [.setEntry(table: 4, a)]
         case .savedMessages: [.savedMessages]
         case .saveMessage: [.saveMessage(a, b)]
         case .unsaveMessage: [.unsaveMessage(a)]

@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 import FluxStore
 import Testing
@@ -22,10 +23,13 @@ struct UserSubjectTests {
         UserState(LoadedUser(user: User(id: UserID(1), username: "ada"), entries: entries))
     }
 
-    /// Nodes of wire versions 1 and 2 hash guild settings as part 3 and notes as part 4.
     @Test func digestsAgreeWithOlderNodes() {
         let value = Array("{}".utf8)
-        for (table, part): (PersonalTable, UInt64) in [(.guildSettings, 3), (.notes, 4)] {
+        let parts: [PersonalTable: UInt64] = [
+            .guildSettings: 3, .notes: 4, .savedMessages: 8, .dismissedMentions: 9, .reminders: 10,
+            .messageRequests: 11,
+        ]
+        for (table, part) in parts {
             var hash = StableHash()
             hash.add(part)
             hash.add(7)
@@ -34,15 +38,30 @@ struct UserSubjectTests {
         }
     }
 
+    @Test func setEntrySetsOnlyTablesThatCheckItsBody() throws {
+        let bob = User(id: UserID(2), username: "bob")
+        func set(_ table: UInt8) throws -> [UserChange] {
+            let command = UserCommand(
+                caller: Caller(userID: UserID(1), isBot: false), operation: .setEntry(table: table, bob.id),
+                body: ["note": "A"])
+            return try state([:]).plan(command, UserPlanning(now: .now(), users: [bob.id: bob]) { Snowflake(1) })
+                .changes
+        }
+        #expect(try set(PersonalTable.notes.rawValue) == [.entry(.notes, bob.id, [65])])
+        #expect(throws: APIError.notFound) { try set(PersonalTable.messageRequests.rawValue) }
+        #expect(throws: APIError.notCommitted) { try set(255) }
+    }
+
     @Test func aFullTableTakesEditsButNoNewNote() throws {
         var notes: PersonalTable.Entries = [:]
         for number: UInt64 in 1...5_000 { notes[UserID(number)] = [65] }
         let full = state([.notes: notes])
         func set(_ id: UserID, _ note: JSON) throws -> Int {
             let planning = UserPlanning(now: .now(), users: [id: User(id: id, username: "bob")]) { Snowflake(1) }
-            return try full.setNote(about: id, ["note": note], planning).changes.count
+            return try full.setEntry(id, in: .notes, ["note": note], planning).changes.count
         }
-        #expect(throws: APIError.tooManyNotes) { try set(UserID(5_001), "new") }
+        let tooMany = APIError(status: 400, code: 0, message: "Maximum number of notes reached (5000)")
+        #expect(throws: tooMany) { try set(UserID(5_001), "new") }
         let counts = try [set(UserID(2), "edited"), set(UserID(2), ""), set(UserID(5_001), "")]
         #expect(counts == [1, 1, 0])
     }

@@ -37,8 +37,10 @@ public enum UserOperation: Sendable, Equatable {
     /// Body: the partial settings of a guild.
     case updateGuildSettings(GuildID)
     case note(UserID)
-    /// Body: `note`.
+    /// Body: `note`. It is `setEntry` for the notes, in the form that nodes before wire version 18 know.
     case setNote(UserID)
+    /// Sets or removes an entry of the `PersonalTable` with this raw value. The table's `UserSubject` reads the body.
+    case setEntry(table: UInt8, Snowflake)
 
     /// Answered with `SavedMessages`.
     case savedMessages
@@ -84,7 +86,7 @@ extension UserOperation: CommandOperation {
             .acknowledgeMany, .publish, .reach, .secondFactorChanged, .savedMessages, .expectDirectMessage:
             false
         case .updateProfile, .delete, .requestFriend, .setRelationship, .removeRelationship, .updateRelationship,
-            .openDirectMessage, .closeDirectMessage, .updateSettings, .updateGuildSettings, .setNote,
+            .openDirectMessage, .closeDirectMessage, .updateSettings, .updateGuildSettings, .setNote, .setEntry,
             .saveMessage, .unsaveMessage, .dismissMention, .acceptMessageRequest:
             true
         case .reminder(let operation): operation.isRecorded
@@ -100,7 +102,7 @@ extension UserOperation: WireCodable {
         case updateSettings, updateGuildSettings, note, setNote, delete, publish, reach, secondFactorChanged
         case savedMessages, saveMessage, unsaveMessage, dismissMention, reminder
         case expectDirectMessage = 40
-        case acceptMessageRequest
+        case acceptMessageRequest, setEntry
     }
 
     public func encode(to writer: inout WireWriter) {
@@ -134,6 +136,7 @@ extension UserOperation: WireCodable {
         case .reminder(let operation): writer.variant(Tag.reminder, operation)
         case .expectDirectMessage(let id, let senderID): writer.variant(Tag.expectDirectMessage, id, senderID)
         case .acceptMessageRequest(let id): writer.variant(Tag.acceptMessageRequest, id)
+        case .setEntry(let table, let id): writer.variant(Tag.setEntry, table, id, since: .v18)
         }
     }
 
@@ -168,6 +171,7 @@ extension UserOperation: WireCodable {
         case .reminder: self = .reminder(try reader.value())
         case .expectDirectMessage: self = .expectDirectMessage(proposed: try reader.value(), from: try reader.value())
         case .acceptMessageRequest: self = .acceptMessageRequest(try reader.value())
+        case .setEntry: self = .setEntry(table: try reader.byte(), try reader.value())
         }
     }
 }

@@ -69,7 +69,8 @@ extension UserActor {
                 [
                     .updateUser(left), .forgetPerson(userID),
                     .setSettings(settings, userID: userID),
-                ] + PersonalTable.all.map { $0.forgetting(userID) } + (notices.isEmpty ? [] : [.insertOutbox(notices)])
+                ] + PersonalTable.allCases.map { $0.forgetting(userID) }
+                + (notices.isEmpty ? [] : [.insertOutbox(notices)])
             switch await outcome(of: statements, record) {
             case .refused(.constraint("users_username_key", _)): continue
             case let result:

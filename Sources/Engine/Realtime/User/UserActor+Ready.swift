@@ -72,8 +72,8 @@ extension UserActor {
             section("user_settings") { $0.json(state.settings.shown(locale: state.locale)) },
         ]
         if let json = parts.listVersions { sections.append(UserOpening.Section(name: "list_versions", json: json)) }
-        for subject in UserSubject.all {
-            if let ready = subject.ready { sections.append(section(subject.table.name) { ready(state[subject], &$0) }) }
+        for table in PersonalTable.allCases {
+            if let ready = table.subject.ready { sections.append(section(table.name) { ready(state[table], &$0) }) }
         }
         sections += [
             section("sessions") { presence.writeSessions(to: &$0) },

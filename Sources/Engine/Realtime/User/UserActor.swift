@@ -304,7 +304,7 @@ distributed actor UserActor: KeyedActor {
         if let ownDigest { return ownDigest &+ state.digest }
         var writer = JSONWriter()
         user.writeOwn(to: &writer)
-        var sum = StableHash.of(.face, userID) { $0.add(writer.bytes) }
+        var sum = StableHash.of(.profile, userID) { $0.add(writer.bytes) }
         for id in guildIDs { sum &+= StableHash.of(.guild, id) }
         for id in openDirects { sum &+= StableHash.of(.openConversation, id) }
         ownDigest = sum

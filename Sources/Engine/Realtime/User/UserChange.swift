@@ -15,8 +15,8 @@ package enum UserChange: Sendable, Equatable {
     case settings(UserSettings, patch: JSONObject)
     /// How far the user has read is taken back from these DMs.
     case receiptsWithdrawn([ChannelID])
-    /// A subject's value for an id; nil removes it.
-    case entry(UserSubject, Snowflake, [UInt8]?)
+    /// A table's value for an id; nil removes it.
+    case entry(PersonalTable, Snowflake, [UInt8]?)
 
     var isReceipt: Bool { if case .receipt = self { true } else { false } }
 }

@@ -22,7 +22,11 @@ extension UserState {
         case .updateSettings: return try updateSettings(command.body, planning)
         case .updateGuildSettings(let id): return try updateGuildSettings(of: id, command.body, planning)
         case .note(let id): return try showNote(about: id)
-        case .setNote(let id): return try setNote(about: id, command.body, planning)
+        case .setNote(let id): return try setEntry(id, in: .notes, command.body, planning)
+        case .setEntry(let number, let id):
+            // A newer node knows more tables. The client retries, and succeeds once this node is upgraded.
+            guard let table = PersonalTable(rawValue: number) else { throw .notCommitted }
+            return try setEntry(id, in: table, command.body, planning)
 
         case .savedMessages: return listSavedMessages()
         case .saveMessage(let channelID, let messageID): return try saveMessage(messageID, in: channelID, planning)

@@ -34,8 +34,8 @@ extension UserState {
                 writes.statements.append(.setSettings(settings.json.encoded(), userID: userID))
             case .receiptsWithdrawn(let channelIDs):
                 writes.statements.append(.deleteReceipts(of: userID, in: channelIDs))
-            case .entry(let subject, let id, let value):
-                writes.statements.append(subject.table.setting(id, to: value, of: userID))
+            case .entry(let table, let id, let value):
+                writes.statements.append(table.setting(id, to: value, of: userID))
             }
         }
         writes.marks = Statement(joining: marks).map { .marks($0, of: userID, number: UInt64(markVersion)) }

@@ -19,7 +19,7 @@ package struct UserState: Sendable {
     /// The version of the user's last ack.
     private(set) var markVersion: Int64 = 1
     private(set) var settings: UserSettings
-    /// The values of each `UserSubject`.
+    /// The values of each personal table.
     private(set) var entries: [PersonalTable: PersonalTable.Entries]
     private var throttle = ReceiptThrottle()
     /// Stands for what of this the user's sessions are shown: equal exactly where that is, as good as surely. Without how far
@@ -129,9 +129,9 @@ package struct UserState: Sendable {
             outcome.events.append(UserEvent(.userSettingsUpdate) { $0.json(.object(patch)) })
         case .receiptsWithdrawn(let channelIDs):
             throttle.withdraw(from: channelIDs)
-        case .entry(let subject, let id, let value):
-            if let event = subject.event(id, value, self[subject][id]) { outcome.events.append(event) }
-            entries[subject.table, default: [:]][id] = value
+        case .entry(let table, let id, let value):
+            if let event = table.subject.event(id, value, self[table][id]) { outcome.events.append(event) }
+            entries[table, default: [:]][id] = value
         }
     }
 

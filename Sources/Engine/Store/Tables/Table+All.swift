@@ -1,7 +1,9 @@
 extension Table {
     /// Every table. A purge takes them in this order, so each stands before those that it refers to or that its triggers fill.
-    static let all: [Table] = [ofChannels, ofGuilds, ofAccounts, PersonalTable.all.map(\.table), ofServer, unrelated]
-        .flatMap(\.self)
+    static let all: [Table] = [
+        ofChannels, ofGuilds, ofAccounts, PersonalTable.allCases.map(\.table), ofServer, unrelated,
+    ]
+    .flatMap(\.self)
 
     private static let ofChannels: [Table] = [
         Table("messages", guild: .purge("channel_id"), account: .shared, export: .both),

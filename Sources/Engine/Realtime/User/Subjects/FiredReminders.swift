@@ -5,7 +5,6 @@ import FluxStore
 extension UserSubject {
     /// The reminders that have fired and that the person has not dismissed. Storing one removes its pending row, by a trigger.
     static let reminders = UserSubject(
-        table: .reminders, part: .reminder,
         event: { id, reminder, _ in
             guard let reminder else { return UserEvent(.reminderDelete) { $0.json(["id": JSON(id)]) } }
             return UserEvent(.reminderCreate) { $0.raw(reminder) }

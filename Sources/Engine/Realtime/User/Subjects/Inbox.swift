@@ -5,7 +5,6 @@ import FluxStore
 extension UserSubject {
     /// A person's bookmarks (protocol 5.2). The events hold no message, because a user's stream does not check access to channels.
     static let savedMessages = UserSubject(
-        table: .savedMessages, part: .savedMessage,
         event: { _, saved, former in
             guard let saved else { return UserEvent(.savedMessageDelete) { $0.raw(former ?? Array("{}".utf8)) } }
             return UserEvent(.savedMessageCreate) { writer in
@@ -17,7 +16,6 @@ extension UserSubject {
 
     /// The mentions that a person has removed from their inbox. Forgetting an old one is no news.
     static let dismissedMentions = UserSubject(
-        table: .dismissedMentions, part: .dismissedMention,
         event: { messageID, dismissedAt, _ in
             dismissedAt.map { _ in UserEvent(.recentMentionDelete) { $0.json(["message_id": JSON(messageID)]) } }
         })

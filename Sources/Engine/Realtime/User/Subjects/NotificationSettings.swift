@@ -5,7 +5,6 @@ import FluxStore
 extension UserSubject {
     /// A person's notification settings for each guild and its channels (protocol 5.2).
     static let guildSettings = UserSubject(
-        table: .guildSettings, part: .guildSettings,
         // They are removed only with their guild, which has an event of its own.
         event: { _, settings, _ in settings.map { bytes in UserEvent(.userGuildSettingsUpdate) { $0.raw(bytes) } } },
         ready: { entries, writer in

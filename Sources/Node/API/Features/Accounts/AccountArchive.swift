@@ -93,7 +93,7 @@ struct AccountArchive {
 
     private static func entries(of loaded: LoadedUser) -> JSON {
         var tables = JSONObject()
-        for table in PersonalTable.all {
+        for table in PersonalTable.allCases {
             let members = (loaded.entries[table] ?? [:]).sorted { $0.key < $1.key }.map { id, bytes in
                 let json = table.isJSON ? try? JSON.parse(bytes) : Optional<JSON>.none
                 return JSONObject.Member(
