@@ -70,7 +70,7 @@ import Testing
         var loaded = LoadedGuild(
             guild: world.state.guild, roles: [], channels: [], members: [], inviteCount: 0, banCount: 0)
         loaded.voiceStatuses[room] = VoiceStatus(text: "Chess", wasOccupied: wasOccupied)
-        GuildVoice.load(loaded, &world.state)
+        GuildVoice.hooks.load(loaded, &world.state)
         try move(plain, to: nil)
         #expect(status == (wasOccupied ? nil : "Chess"))
     }

@@ -3,7 +3,7 @@ import FluxCore
 import FluxStore
 
 /// A guild's bans, by user.
-struct GuildBans: GuildSubject {
+struct GuildBans {
     /// What a ban is asked to delete.
     private struct Deletions {
         let seconds: Int

@@ -3,7 +3,7 @@ import FluxCore
 import FluxStore
 
 /// A guild's invites, by their codes.
-struct GuildInvites: GuildSubject {
+struct GuildInvites {
     fileprivate(set) var all: [String: Invite] = [:]
 
     init(_ invites: [Invite] = []) { for invite in invites { all[invite.code] = invite } }
@@ -151,9 +151,11 @@ struct GuildInvites: GuildSubject {
         codes.isEmpty ? [] : [.subject(InviteChange.deleted(codes))]
     }
 
-    static func changes(beforeDeleting channelID: ChannelID, _ state: GuildState) -> [GuildChange] {
-        deletion(of: state.invites.all.values.filter { $0.channelID == channelID }.map(\.code).sorted())
-    }
+    static let hooks = GuildSubject(
+        kind: .invites,
+        channelDeletion: { channelID, state in
+            deletion(of: state.invites.all.values.filter { $0.channelID == channelID }.map(\.code).sorted())
+        })
 
     fileprivate static func announce(_ invite: Invite, at now: Timestamp, _ state: inout GuildState) -> GuildEvent {
         let inviter = invite.inviterID.flatMap { state.members[$0]?.user }

@@ -91,7 +91,7 @@ private struct AccessDifferences {
         let body = JSONWriter.encode { channel.write(to: &$0) }
         let event = StreamEvent(kind: kind, body: body, intents: kind.guildIntent ?? [])
         let isRevealed = kind == .channelCreate
-        let inside = GuildState.subjects.flatMap { $0.events(of: channel, isRevealed: isRevealed, &state) }
+        let inside = GuildSubject.all.flatMap { $0.channelEvents(channel, isRevealed, &state) }
         let events = isRevealed ? [event] + inside : inside + [event]
         known[channel.id] = events
         return events

@@ -193,7 +193,7 @@ extension GuildState {
         var events: [GuildEvent] = []
         var threadLeavers: [ChannelID: [UserID]] = [:]
         for userID in userIDs {
-            for subject in Self.subjects { events += subject.remove(member: userID, &self) }
+            for subject in GuildSubject.all { events += subject.memberRemoval(userID, &self) }
             guard let user = members[userID]?.user else { continue }
             removeMember(userID)
             for id in threads.joined[userID, default: []] { threadLeavers[id, default: []].append(userID) }

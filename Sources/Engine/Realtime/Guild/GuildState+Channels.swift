@@ -74,7 +74,7 @@ extension GuildState {
             child.parentID = nil
             changes.append(.channelUpdated(child))
         }
-        changes += Self.subjects.flatMap { $0.changes(beforeDeleting: id, self) }
+        changes += GuildSubject.all.flatMap { $0.channelDeletion(id, self) }
         changes.append(.channelDeleted(id))
         var changed = guild
         if changed.systemChannelID == id { changed.systemChannelID = nil }

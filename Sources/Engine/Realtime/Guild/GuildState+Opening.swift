@@ -73,7 +73,7 @@ extension GuildState {
         json.end("]")
         GuildThreads.writeActiveThreads(for: userID, in: visibility, to: &json, &self)
         json.add { writer in
-            for subject in Self.subjects { subject.writeOpening(for: userID, in: visibility, to: &writer, &self) }
+            for subject in GuildSubject.all { subject.writeOpening(userID, visibility, &writer, &self) }
         }
         json.add(.sounds) { expressions.encodedSounds() }
         json.end("}")

@@ -1,7 +1,7 @@
 import FluxCore
 import FluxStore
 
-/// One guild: its members, roles, channels and permissions, and a `GuildSubject` for each feature. It has no I/O, clock or randomness.
+/// One guild: its members, roles, channels and permissions, and the state of each feature. It has no I/O, clock or randomness.
 ///
 /// `plan` checks a command in the order of protocol 3.5 and says what would change; `apply` changes it and gives the events
 /// in the order in which the guild's stream carries them. Rights are kept computed for each class of members with equal
@@ -47,12 +47,6 @@ package struct GuildState {
     var newMembers = NewMembers()
     var pluginRoles = PluginRoles()
 
-    /// Their hooks run in this order, which is also that of the resulting events. A new one goes last.
-    static let subjects: [any GuildSubject.Type] = [
-        GuildExpressions.self, GuildInvites.self, GuildBans.self, GuildVoice.self, GuildStages.self, GuildSchedule.self,
-        AutoMod.self, Integrations.self, NewMembers.self, Publications.self, PluginRoles.self,
-    ]
-
     /// Numbers of the channels in sets and tables.
     var slots = ChannelSlots()
     /// Rights by class, computed when first asked for.
@@ -92,7 +86,7 @@ package struct GuildState {
         absentTimeOuts = loaded.absentTimeOuts
         absentMutes = loaded.absentMutes
         for thread in loaded.threads { load(thread: thread) }
-        for subject in Self.subjects { subject.load(loaded, &self) }
+        for subject in GuildSubject.all { subject.load(loaded, &self) }
     }
 
     /// The guild that a founding makes.

@@ -3,36 +3,50 @@ import FluxCommands
 import FluxCore
 import FluxStore
 
-/// A feature of a guild. It keeps its own state, which others can only read, and plans its own operations.
+/// The hooks of a guild's feature, which keeps its own state and plans its own operations. Each hook does nothing by default.
 ///
-/// The guild calls these hooks on all `GuildState.subjects`; each does nothing by default. They are static and reach their state through
-/// the guild's, because a subject cannot be changed while the guild that holds it is passed along.
-protocol GuildSubject: Sendable {
-    /// Takes its stored state, after the members, roles and channels.
-    static func load(_ loaded: LoadedGuild, _ state: inout GuildState)
-    /// Adds what follows from any command's plan, to the same transaction.
-    static func complete(_ plan: inout GuildPlan, _ request: GuildRequest, _ state: GuildState) throws(APIError)
-    /// The changes that go with a channel's deletion.
-    static func changes(beforeDeleting channelID: ChannelID, _ state: GuildState) -> [GuildChange]
-    /// Forgets somebody whose departure is durable. They are still a member.
-    static func remove(member userID: UserID, _ state: inout GuildState) -> [GuildEvent]
-    /// The events that go with a channel which comes into a member's view, or leaves it.
-    static func events(of channel: Channel, isRevealed: Bool, _ state: inout GuildState) -> [StreamEvent]
-    /// Writes its fields of GUILD_CREATE.
-    static func writeOpening(
-        for userID: UserID, in visibility: ChannelVisibility, to writer: inout JSONWriter, _ state: inout GuildState
-    )
-}
+/// Hooks reach their feature's state through the guild's, because a part cannot be changed while the guild that holds it is passed along.
+struct GuildSubject: Sendable {
+    /// Hooks run in this order, which is also that of the resulting events. A new case goes last.
+    enum Kind: CaseIterable {
+        case expressions, invites, voice, stages, schedule, autoMod, newMembers, publications, pluginRoles
+    }
 
-extension GuildSubject {
-    static func load(_ loaded: LoadedGuild, _ state: inout GuildState) {}
-    static func complete(_ plan: inout GuildPlan, _ request: GuildRequest, _ state: GuildState) throws(APIError) {}
-    static func changes(beforeDeleting channelID: ChannelID, _ state: GuildState) -> [GuildChange] { [] }
-    static func remove(member userID: UserID, _ state: inout GuildState) -> [GuildEvent] { [] }
-    static func events(of channel: Channel, isRevealed: Bool, _ state: inout GuildState) -> [StreamEvent] { [] }
-    static func writeOpening(
-        for userID: UserID, in visibility: ChannelVisibility, to writer: inout JSONWriter, _ state: inout GuildState
-    ) {}
+    static let all = Kind.allCases.map { kind in
+        let subject: GuildSubject =
+            switch kind {
+            case .expressions: GuildExpressions.hooks
+            case .invites: GuildInvites.hooks
+            case .voice: GuildVoice.hooks
+            case .stages: GuildStages.hooks
+            case .schedule: GuildSchedule.hooks
+            case .autoMod: AutoMod.hooks
+            case .newMembers: NewMembers.hooks
+            case .publications: Publications.hooks
+            case .pluginRoles: PluginRoles.hooks
+            }
+        assert(subject.kind == kind)
+        return subject
+    }
+
+    /// Hooks need a case of their own, and that needs its line in `all`. So none can be declared and never called.
+    let kind: Kind
+    /// Takes its stored state, after the members, roles and channels.
+    var load: @Sendable (LoadedGuild, inout GuildState) -> Void = { _, _ in }
+    /// Adds what follows from any command's plan, to the same transaction.
+    var complete: @Sendable (inout GuildPlan, GuildRequest, GuildState) throws(APIError) -> Void = {
+        _, _, _ throws(APIError) in
+    }
+    /// The changes that go with a channel's deletion.
+    var channelDeletion: @Sendable (ChannelID, GuildState) -> [GuildChange] = { _, _ in [] }
+    /// Forgets somebody whose departure is durable. They are still a member.
+    var memberRemoval: @Sendable (UserID, inout GuildState) -> [GuildEvent] = { _, _ in [] }
+    /// The events that go with a channel which comes into a member's view, or leaves it.
+    var channelEvents: @Sendable (Channel, _ isRevealed: Bool, inout GuildState) -> [StreamEvent] = { _, _, _ in [] }
+    /// Writes its fields of GUILD_CREATE.
+    var writeOpening: @Sendable (UserID, ChannelVisibility, inout JSONWriter, inout GuildState) -> Void = {
+        _, _, _, _ in
+    }
 }
 
 /// A change of a subject's state. Everything but `apply` is asked before the commit, and sees the state without the plan's changes.
@@ -53,7 +67,7 @@ extension SubjectChange {
 /// The actors' ways to the subjects. They hold the guild as an optional, which they cannot pass `inout`.
 extension GuildState {
     func complete(_ plan: inout GuildPlan, _ request: GuildRequest) throws(APIError) {
-        for subject in Self.subjects { try subject.complete(&plan, request, self) }
+        for subject in GuildSubject.all { try subject.complete(&plan, request, self) }
     }
 
     mutating func plan(_ new: NewPost, at now: Timestamp) throws(APIError) -> (post: Channel, changes: [GuildChange]) {

@@ -4,7 +4,7 @@ import FluxStore
 
 /// The roles that plugins give, and those whose holders read plugins' private threads. A plugin's settings are stored outside the guild,
 /// and `IntegrationOperation.setPluginRoles` brings their roles here.
-struct PluginRoles: GuildSubject {
+struct PluginRoles {
     /// By the plugin's id.
     private(set) var all: [String: StoredPluginRoles] = [:]
     /// The roles that anybody can get from a plugin, also from one that is off.
@@ -12,7 +12,9 @@ struct PluginRoles: GuildSubject {
     /// By the bot of each plugin that has a setting for its staff.
     private(set) var staff: [UserID: Set<RoleID>] = [:]
 
-    static func load(_ loaded: LoadedGuild, _ state: inout GuildState) { adopt(loaded.pluginRoles, &state) }
+    static let hooks = GuildSubject(
+        kind: .pluginRoles,
+        load: { loaded, state in adopt(loaded.pluginRoles, &state) })
 
     fileprivate static func adopt(_ all: [String: StoredPluginRoles], _ state: inout GuildState) {
         var roles = PluginRoles()

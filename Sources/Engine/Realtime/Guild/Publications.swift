@@ -2,7 +2,7 @@ import FluxCore
 import FluxStore
 
 /// Publishing channels. Visitors never read what a member could not, so a change that closes a channel also unpublishes it.
-enum Publications: GuildSubject {
+enum Publications {
     static func setPublished(
         _ isPublished: Bool, _ id: ChannelID, _ request: GuildRequest, _ state: inout GuildState
     ) throws(APIError) -> GuildPlan {
@@ -40,28 +40,30 @@ enum Publications: GuildSubject {
         if channel.publication != nil, !mayBePublic(channel, state) { channel.publication = nil }
     }
 
-    /// Ends the publications that a plan rules out, and the invites that no page shows any more.
-    static func complete(_ plan: inout GuildPlan, _ request: GuildRequest, _ state: GuildState) {
-        let changes = plan.changes.flatMap { change -> [GuildChange] in
-            switch change {
-            case .channelUpdated(var channel):
-                unpublishIfClosed(&channel, state)
-                return [.channelUpdated(channel)]
-            case .roleUpdated(let role) where role.id == state.id:
-                let closed = state.orderedChannels.filter {
-                    $0.publication != nil && !mayBePublic($0, everyone: role, state)
-                }
-                return [change]
-                    + closed.map { old in
-                        var channel = old
-                        channel.publication = nil
-                        return .channelUpdated(channel)
+    static let hooks = GuildSubject(
+        kind: .publications,
+        // Ends the publications that a plan rules out, and the invites that no page shows any more.
+        complete: { plan, _, state throws(APIError) in
+            let changes = plan.changes.flatMap { change -> [GuildChange] in
+                switch change {
+                case .channelUpdated(var channel):
+                    unpublishIfClosed(&channel, state)
+                    return [.channelUpdated(channel)]
+                case .roleUpdated(let role) where role.id == state.id:
+                    let closed = state.orderedChannels.filter {
+                        $0.publication != nil && !mayBePublic($0, everyone: role, state)
                     }
-            default: return [change]
+                    return [change]
+                        + closed.map { old in
+                            var channel = old
+                            channel.publication = nil
+                            return .channelUpdated(channel)
+                        }
+                default: return [change]
+                }
             }
-        }
-        plan.changes = changes + deletionsOfJoinInvites(after: changes, state)
-    }
+            plan.changes = changes + deletionsOfJoinInvites(after: changes, state)
+        })
 
     /// Search engines keep the code of a Join button, so it ends with the button.
     private static func deletionsOfJoinInvites(after changes: [GuildChange], _ state: GuildState) -> [GuildChange] {

@@ -4,7 +4,7 @@ import FluxCore
 import FluxStore
 
 /// Listing, creating, changing and deleting custom emoji, stickers and sounds. Their files are the edge's business.
-struct GuildExpressions: GuildSubject {
+struct GuildExpressions {
     fileprivate(set) var emojis: [EmojiID: GuildEmoji] = [:]
     fileprivate(set) var stickers: [Snowflake: Sticker] = [:]
     fileprivate(set) var sounds: [Snowflake: SoundboardSound] = [:]
@@ -142,15 +142,17 @@ struct GuildExpressions: GuildSubject {
         return emojis[id].map { Emoji(id: id, name: $0.name, animated: $0.animated) }
     }
 
-    static func load(_ loaded: LoadedGuild, _ state: inout GuildState) {
-        for var emoji in loaded.emojis {
-            // An older node deletes a role without taking it from the emoji.
-            emoji.roles.removeAll { state.roles[$0] == nil }
-            state.expressions.emojis[emoji.id] = emoji
-        }
-        for sticker in loaded.stickers { state.expressions.stickers[sticker.id] = sticker }
-        for sound in loaded.sounds { state.expressions.sounds[sound.id] = sound }
-    }
+    static let hooks = GuildSubject(
+        kind: .expressions,
+        load: { loaded, state in
+            for var emoji in loaded.emojis {
+                // An older node deletes a role without taking it from the emoji.
+                emoji.roles.removeAll { state.roles[$0] == nil }
+                state.expressions.emojis[emoji.id] = emoji
+            }
+            for sticker in loaded.stickers { state.expressions.stickers[sticker.id] = sticker }
+            for sound in loaded.sounds { state.expressions.sounds[sound.id] = sound }
+        })
 
     /// Takes a deleted role from the emoji. One that had no other is for all members again.
     static func remove(role roleID: RoleID, _ state: inout GuildState) -> [GuildEvent] {

@@ -3,7 +3,7 @@ import FluxCore
 import FluxStore
 
 /// A guild's webhooks, bots and rules about commands. Their rows stay in Postgres.
-enum Integrations: GuildSubject {
+enum Integrations {
     private static let storedWebhooks = GuildLookup<GuildID, [Webhook]>(each: {
         try await Webhooks($1.services.database).list(in: $0)
     })

@@ -3,7 +3,7 @@ import FluxCore
 import FluxStore
 
 /// A guild's screening, onboarding and welcome screen. Join requests and answers stay in Postgres (`StoredNewMembers`).
-struct NewMembers: GuildSubject {
+struct NewMembers {
     private(set) var settings = NewMemberSettings()
     /// The roles that answers to onboarding give.
     private(set) var selfAssignedRoles: Set<RoleID> = []
@@ -40,33 +40,6 @@ struct NewMembers: GuildSubject {
         return changes
     }
 
-    /// Adds what follows from a plan's joins and bans, so that no way in can forget it: the end of an open join request, and the
-    /// message in the system channel.
-    static func complete(_ plan: inout GuildPlan, _ request: GuildRequest, _ state: GuildState) throws(APIError) {
-        var closing: [(userID: UserID, statuses: [GuildJoinRequest.Status])] = []
-        func announce(_ member: Member) {
-            guard !member.pending, let id = state.guild.joinMessageChannelID, state.channels[id] != nil else { return }
-            plan.errands[id] = .announceJoin(member.userID)
-        }
-        for change in plan.changes {
-            switch (change, request.command.operation) {
-            case (.memberAdded(let member, _), .newMembers(.reviewRequest, _)): announce(member)
-            case (.memberAdded(let member, let user), _):
-                if !user.isBot { closing.append((user.id, [.started, .submitted, .rejected])) }
-                announce(member)
-            case (.memberUpdated(let member), _) where state.members[member.userID]?.member.pending == true:
-                announce(member)
-            case (.subject(BanChange.added(let ban, _, _)), _): closing.append((ban.userID, [.started, .submitted]))
-            default: break
-            }
-        }
-        let stored = try state.newMembers.joinRequests(of: closing.map(\.userID), request)
-        for (userID, statuses) in closing {
-            guard let open = stored[userID], statuses.contains(open.status) else { continue }
-            plan.changes.append(.subject(NewMemberChange.requestDeleted(open)))
-        }
-    }
-
     /// Refuses the channels among `ids` that the editor cannot see, or that are threads.
     func checkChannels(
         _ ids: [ChannelID], known: Set<ChannelID>, at path: [String], _ reader: inout BodyReader, _ actor: ActingMember,
@@ -79,7 +52,38 @@ struct NewMembers: GuildSubject {
         reader.errors.add(path, code: "CHANNEL_INVALID", message: "No such channel of the guild.")
     }
 
-    static func load(_ loaded: LoadedGuild, _ state: inout GuildState) { adopt(loaded.newMembers, &state) }
+    static let hooks = GuildSubject(
+        kind: .newMembers,
+        load: { loaded, state in adopt(loaded.newMembers, &state) },
+        // Adds what follows from a plan's joins and bans, so that no way in can forget it: the end of an open join request, and the
+        // message in the system channel.
+        complete: { plan, request, state throws(APIError) in
+            var closing: [(userID: UserID, statuses: [GuildJoinRequest.Status])] = []
+            func announce(_ member: Member) {
+                guard !member.pending, let id = state.guild.joinMessageChannelID, state.channels[id] != nil else {
+                    return
+                }
+                plan.errands[id] = .announceJoin(member.userID)
+            }
+            for change in plan.changes {
+                switch (change, request.command.operation) {
+                case (.memberAdded(let member, _), .newMembers(.reviewRequest, _)): announce(member)
+                case (.memberAdded(let member, let user), _):
+                    if !user.isBot { closing.append((user.id, [.started, .submitted, .rejected])) }
+                    announce(member)
+                case (.memberUpdated(let member), _) where state.members[member.userID]?.member.pending == true:
+                    announce(member)
+                case (.subject(BanChange.added(let ban, _, _)), _):
+                    closing.append((ban.userID, [.started, .submitted]))
+                default: break
+                }
+            }
+            let stored = try state.newMembers.joinRequests(of: closing.map(\.userID), request)
+            for (userID, statuses) in closing {
+                guard let open = stored[userID], statuses.contains(open.status) else { continue }
+                plan.changes.append(.subject(NewMemberChange.requestDeleted(open)))
+            }
+        })
 
     static func adopt(_ settings: NewMemberSettings, _ state: inout GuildState) {
         state.newMembers.settings = settings

@@ -4,7 +4,7 @@ import FluxCore
 import FluxStore
 
 /// A guild's moderation rules, its limits for new members and its lockdown. It checks what is written against them.
-struct AutoMod: GuildSubject {
+struct AutoMod {
     /// The rules, oldest first.
     fileprivate(set) var filters: [RuleFilter] = []
     fileprivate(set) var safety = GuildSafety()
@@ -22,14 +22,15 @@ struct AutoMod: GuildSubject {
     /// Whether any message needs a look.
     var screensMessages: Bool { safety.newMinutes > 0 || !filters.isEmpty }
 
-    static func load(_ loaded: LoadedGuild, _ state: inout GuildState) {
-        (state.autoMod.filters, state.autoMod.safety) = (loaded.rules.map(RuleFilter.init), loaded.safety)
-    }
-
-    static func remove(member userID: UserID, _ state: inout GuildState) -> [GuildEvent] {
-        state.autoMod.lastSends[userID] = nil
-        return []
-    }
+    static let hooks = GuildSubject(
+        kind: .autoMod,
+        load: { loaded, state in
+            (state.autoMod.filters, state.autoMod.safety) = (loaded.rules.map(RuleFilter.init), loaded.safety)
+        },
+        memberRemoval: { userID, state in
+            state.autoMod.lastSends[userID] = nil
+            return []
+        })
 
     /// Begins the sender's pause, and remembers the message while a rule looks for repeats.
     static func accept(_ message: Message, from userID: UserID, at now: () -> Timestamp, _ state: inout GuildState) {

@@ -211,10 +211,4 @@ extension GuildSchedule {
         try event.setStatus(.completed, at: request.now, zones: zones(of: event, request))
         return saving(&event, at: request.now, state)
     }
-
-    static func changes(beforeDeleting channelID: ChannelID, _ state: GuildState) -> [GuildChange] {
-        state.schedule.all.values.filter { $0.channelID == channelID }.sorted { $0.id < $1.id }.map {
-            .subject($0.isFinished ? ScheduleChange.dropped($0.id) : .deleted($0.id))
-        }
-    }
 }

@@ -109,11 +109,4 @@ extension GuildSchedule {
             CalendarFile.Entry(event, guildName: state.guild.name, channelName: channelName).write(to: &writer)
         }
     }
-
-    static func writeOpening(
-        for userID: UserID, in visibility: ChannelVisibility, to writer: inout JSONWriter, _ state: inout GuildState
-    ) {
-        writer.key("guild_scheduled_events")
-        state.schedule.writeEvents(for: userID, in: visibility, withCount: true, to: &writer, state)
-    }
 }

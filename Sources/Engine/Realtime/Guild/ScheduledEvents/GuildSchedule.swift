@@ -4,7 +4,7 @@ import FluxCore
 import FluxStore
 
 /// A guild's scheduled events, and who is interested in each. Only those who may see an event hear of it (I7).
-struct GuildSchedule: GuildSubject {
+struct GuildSchedule {
     private(set) var all: [Snowflake: ScheduledEvent] = [:]
     /// In growing order.
     private var interested: [Snowflake: [UserID]] = [:]
@@ -36,21 +36,6 @@ struct GuildSchedule: GuildSubject {
         guard isOn != isInterested(userID, in: id) else { return }
         let place = users(of: id).place(for: userID)
         if isOn { interested[id, default: []].insert(userID, at: place) } else { interested[id]?.remove(at: place) }
-    }
-
-    /// Postgres removes a departed member's rows by itself.
-    static func remove(member userID: UserID, _ state: inout GuildState) -> [GuildEvent] {
-        state.schedule.all.keys.filter { state.schedule.isInterested(userID, in: $0) }.sorted().flatMap {
-            setInterest(false, of: userID, in: $0, &state)
-        }
-    }
-
-    static func events(of channel: Channel, isRevealed: Bool, _ state: inout GuildState) -> [StreamEvent] {
-        guard channel.kind.hasVoice else { return [] }
-        return state.schedule.open.filter { $0.channelID == channel.id }.map {
-            let event = announce(isRevealed ? .guildScheduledEventCreate : .guildScheduledEventDelete, $0, state)
-            return StreamEvent(kind: event.kind, body: event.body, intents: .guildScheduledEvents)
-        }
     }
 
     /// An event that moves to another place is deleted for those who cannot follow it, and created for those who now see it.
@@ -90,12 +75,36 @@ struct GuildSchedule: GuildSubject {
         }
     }
 
-    static func load(_ loaded: LoadedGuild, _ state: inout GuildState) {
-        for stored in loaded.scheduledEvents {
-            state.schedule.put(stored.event)
-            state.schedule.interested[stored.event.id] = stored.interested
-        }
-    }
+    static let hooks = GuildSubject(
+        kind: .schedule,
+        load: { loaded, state in
+            for stored in loaded.scheduledEvents {
+                state.schedule.put(stored.event)
+                state.schedule.interested[stored.event.id] = stored.interested
+            }
+        },
+        channelDeletion: { channelID, state in
+            state.schedule.all.values.filter { $0.channelID == channelID }.sorted { $0.id < $1.id }.map {
+                .subject($0.isFinished ? ScheduleChange.dropped($0.id) : .deleted($0.id))
+            }
+        },
+        // Postgres removes a departed member's rows by itself.
+        memberRemoval: { userID, state in
+            state.schedule.all.keys.filter { state.schedule.isInterested(userID, in: $0) }.sorted().flatMap {
+                setInterest(false, of: userID, in: $0, &state)
+            }
+        },
+        channelEvents: { channel, isRevealed, state in
+            guard channel.kind.hasVoice else { return [] }
+            return state.schedule.open.filter { $0.channelID == channel.id }.map {
+                let event = announce(isRevealed ? .guildScheduledEventCreate : .guildScheduledEventDelete, $0, state)
+                return StreamEvent(kind: event.kind, body: event.body, intents: .guildScheduledEvents)
+            }
+        },
+        writeOpening: { userID, visibility, writer, state in
+            writer.key("guild_scheduled_events")
+            state.schedule.writeEvents(for: userID, in: visibility, withCount: true, to: &writer, state)
+        })
 }
 
 extension ScheduledEvent {

@@ -3,7 +3,7 @@ import FluxCore
 import FluxStore
 
 /// A guild's live stages, by channel. Members see those of the channels that they may view.
-struct GuildStages: GuildSubject {
+struct GuildStages {
     fileprivate(set) var all: [ChannelID: StageInstance] = [:]
 
     subscript(channelID: ChannelID) -> StageInstance? { all[channelID] }
@@ -40,26 +40,23 @@ struct GuildStages: GuildSubject {
             reply: .ok { $0.json(stage.json) })
     }
 
-    static func load(_ loaded: LoadedGuild, _ state: inout GuildState) {
-        for stage in loaded.stages { state.stages.all[stage.channelID] = stage }
-    }
-
-    static func changes(beforeDeleting channelID: ChannelID, _ state: GuildState) -> [GuildChange] {
-        state.stages.all[channelID].map { [.subject(StageChange(stage: $0, isClosed: true))] } ?? []
-    }
-
-    static func events(of channel: Channel, isRevealed: Bool, _ state: inout GuildState) -> [StreamEvent] {
-        guard channel.kind.hasVoice, let stage = state.stages.all[channel.id] else { return [] }
-        let kind: EventKind = isRevealed ? .stageInstanceCreate : .stageInstanceDelete
-        return [StreamEvent(kind: kind, body: stage.json.encoded(), intents: .guilds)]
-    }
-
-    static func writeOpening(
-        for userID: UserID, in visibility: ChannelVisibility, to writer: inout JSONWriter, _ state: inout GuildState
-    ) {
-        let shown = state.stages.all.values.filter { visibility.contains($0.channelID) }
-        writer.field("stage_instances", JSON.array(shown.map(\.json)))
-    }
+    static let hooks = GuildSubject(
+        kind: .stages,
+        load: { loaded, state in
+            for stage in loaded.stages { state.stages.all[stage.channelID] = stage }
+        },
+        channelDeletion: { channelID, state in
+            state.stages.all[channelID].map { [.subject(StageChange(stage: $0, isClosed: true))] } ?? []
+        },
+        channelEvents: { channel, isRevealed, state in
+            guard channel.kind.hasVoice, let stage = state.stages.all[channel.id] else { return [] }
+            let kind: EventKind = isRevealed ? .stageInstanceCreate : .stageInstanceDelete
+            return [StreamEvent(kind: kind, body: stage.json.encoded(), intents: .guilds)]
+        },
+        writeOpening: { _, visibility, writer, state in
+            let shown = state.stages.all.values.filter { visibility.contains($0.channelID) }
+            writer.field("stage_instances", JSON.array(shown.map(\.json)))
+        })
 }
 
 /// A stage is opened, renamed or closed.

@@ -35,10 +35,6 @@ extension GuildVoice {
         }
     }
 
-    static func changes(beforeDeleting channelID: ChannelID, _ state: GuildState) -> [GuildChange] {
-        state.voice.statuses[channelID] == nil ? [] : [.subject(VoiceStatusChange(channelID: channelID, status: nil))]
-    }
-
     /// The body of VOICE_CHANNEL_STATUS_UPDATE.
     static func statusBody(_ text: String?, of channelID: ChannelID, in guildID: GuildID) -> JSON {
         ["id": JSON(channelID), "guild_id": JSON(guildID), "status": text.map(JSON.string) ?? .null]

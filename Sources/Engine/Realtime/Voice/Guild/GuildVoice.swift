@@ -4,7 +4,7 @@ import FluxStore
 
 /// The voice states that were announced, which `VoiceCoordinator` decides, and the statuses of voice channels.
 /// Members see those of the channels that they may view.
-struct GuildVoice: GuildSubject {
+struct GuildVoice {
     private(set) var states: [UserID: VoiceState] = [:]
     private var startTimes = VoiceStartTimes()
     var statuses: [ChannelID: VoiceStatus] = [:]
@@ -31,31 +31,8 @@ struct GuildVoice: GuildSubject {
         return events + [event(voice, for: .viewers(of: channelID), &state)]
     }
 
-    /// Shows a member leaving voice before they leave the guild, because libraries need the member in the event.
-    static func remove(member userID: UserID, _ state: inout GuildState) -> [GuildEvent] {
-        guard let voice = state.voice.states.removeValue(forKey: userID), let channelID = voice.channelID else {
-            return []
-        }
-        state.voice.startTimes.move(from: channelID, to: nil, at: voice.wishedAt)
-        return [event(voice.ended, for: .viewers(of: channelID), &state)]
-    }
-
     private static func event(_ voice: VoiceState, for audience: Audience, _ state: inout GuildState) -> GuildEvent {
         GuildEvent(.voiceStateUpdate, body: body(of: voice, &state), audience: audience, subject: voice.userID)
-    }
-
-    static func events(of channel: Channel, isRevealed: Bool, _ state: inout GuildState) -> [StreamEvent] {
-        guard channel.kind.hasVoice else { return [] }
-        var events = state.voice.states.values.filter { $0.channelID == channel.id }.map {
-            StreamEvent(
-                kind: .voiceStateUpdate, body: body(of: isRevealed ? $0 : $0.ended, &state), intents: .guildVoiceStates,
-                subject: $0.userID)
-        }
-        if let status = state.voice.statuses[channel.id] {
-            let body = statusBody(isRevealed ? status.text : nil, of: channel.id, in: state.id)
-            events.append(StreamEvent(kind: .voiceChannelStatusUpdate, body: body.encoded(), intents: .guilds))
-        }
-        return events
     }
 
     func states(in visibility: ChannelVisibility) -> [VoiceState] {
@@ -73,22 +50,47 @@ struct GuildVoice: GuildSubject {
             })
     }
 
-    static func writeOpening(
-        for userID: UserID, in visibility: ChannelVisibility, to writer: inout JSONWriter, _ state: inout GuildState
-    ) {
-        writer.list("voice_states", of: state.voice.states(in: visibility)) { $1.raw($0.encoded(in: state.id)) }
-        let shown = state.voice.statuses.filter { visibility.contains($0.key) }
-        writer.field("voice_statuses", JSON.array(shown.map { statusBody($1.text, of: $0, in: state.id) }))
-    }
-
-    static func load(_ loaded: LoadedGuild, _ state: inout GuildState) {
-        state.voice.statuses = loaded.voiceStatuses.filter { state.channels[$0.key] != nil }
-        for voice in loaded.voiceStates.compactMap(VoiceState.init(stored:))
-        where voice.channelID != nil && state.isMember(voice.userID) {
-            state.voice.states[voice.userID] = voice
-            state.voice.startTimes.move(from: nil, to: voice.channelID, at: voice.wishedAt)
-        }
-    }
+    static let hooks = GuildSubject(
+        kind: .voice,
+        load: { loaded, state in
+            state.voice.statuses = loaded.voiceStatuses.filter { state.channels[$0.key] != nil }
+            for voice in loaded.voiceStates.compactMap(VoiceState.init(stored:))
+            where voice.channelID != nil && state.isMember(voice.userID) {
+                state.voice.states[voice.userID] = voice
+                state.voice.startTimes.move(from: nil, to: voice.channelID, at: voice.wishedAt)
+            }
+        },
+        channelDeletion: { channelID, state in
+            state.voice.statuses[channelID] == nil
+                ? [] : [.subject(VoiceStatusChange(channelID: channelID, status: nil))]
+        },
+        // Shows a member leaving voice before they leave the guild, because libraries need the member in the event.
+        memberRemoval: { userID, state in
+            guard let voice = state.voice.states.removeValue(forKey: userID), let channelID = voice.channelID else {
+                return []
+            }
+            state.voice.startTimes.move(from: channelID, to: nil, at: voice.wishedAt)
+            return [event(voice.ended, for: .viewers(of: channelID), &state)]
+        },
+        channelEvents: { channel, isRevealed, state in
+            guard channel.kind.hasVoice else { return [] }
+            var events = state.voice.states.values.filter { $0.channelID == channel.id }.map {
+                StreamEvent(
+                    kind: .voiceStateUpdate, body: body(of: isRevealed ? $0 : $0.ended, &state),
+                    intents: .guildVoiceStates,
+                    subject: $0.userID)
+            }
+            if let status = state.voice.statuses[channel.id] {
+                let body = statusBody(isRevealed ? status.text : nil, of: channel.id, in: state.id)
+                events.append(StreamEvent(kind: .voiceChannelStatusUpdate, body: body.encoded(), intents: .guilds))
+            }
+            return events
+        },
+        writeOpening: { _, visibility, writer, state in
+            writer.list("voice_states", of: state.voice.states(in: visibility)) { $1.raw($0.encoded(in: state.id)) }
+            let shown = state.voice.statuses.filter { visibility.contains($0.key) }
+            writer.field("voice_statuses", JSON.array(shown.map { statusBody($1.text, of: $0, in: state.id) }))
+        })
 
     // MARK: Changes over REST (protocol 9.6)
 
