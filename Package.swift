@@ -156,6 +156,20 @@ let package = Package(
                 .product(name: "HeapModule", package: "swift-collections"), logging, metrics,
             ],
             path: "Sources/Engine/Store", exclude: ["Migrations"], swiftSettings: strict),
+        .target(
+            name: "FluxOutgoing",
+            dependencies: [
+                "FluxCore", "FluxSecurity", "CBrotli", "CZlib", "CZstd", nioCore, nioPosix, nioHTTP1,
+                concurrencyHelpers, logging,
+            ],
+            path: "Sources/Engine/Outgoing", swiftSettings: strict),
+        .target(
+            name: "FluxFiles",
+            dependencies: [
+                "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore", "FluxOutgoing", nioCore, nioPosix, nioHTTP1,
+                concurrencyHelpers, logging,
+            ],
+            path: "Sources/Engine/Files", swiftSettings: strict),
         // Virtual time, a network and nodes that fail on purpose, around the state machines that run in production. For
         // tests and for `flux-bench sim`; nothing of the node uses it.
         .target(
@@ -190,8 +204,8 @@ let package = Package(
         .target(
             name: "FluxAPI",
             dependencies: [
-                "CBrotli", "CEmbedded", "CHTML", "CZlib", "CZstd", "FluxCore", "FluxPictures", "FluxSecurity",
-                "FluxStore", "FluxCommands", hummingbird, nioCore, concurrencyHelpers, logging, metrics,
+                "CEmbedded", "CHTML", "CZlib", "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore", "FluxOutgoing",
+                "FluxFiles", "FluxCommands", hummingbird, nioCore, concurrencyHelpers, logging, metrics,
                 .product(name: "HummingbirdCore", package: "hummingbird"),
                 .product(name: "HTTPTypes", package: "swift-http-types"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
@@ -201,23 +215,26 @@ let package = Package(
         .target(
             name: "FluxConfiguration",
             dependencies: [
-                "FluxCore", "FluxSecurity", "FluxCluster", "FluxStore", "FluxCommands", "FluxAPI", nioCore, nioPosix,
-                concurrencyHelpers, logging, .product(name: "Yams", package: "Yams"),
+                "FluxCore", "FluxSecurity", "FluxCluster", "FluxStore", "FluxCommands", "FluxOutgoing", "FluxFiles",
+                "FluxAPI", nioCore, nioPosix, concurrencyHelpers, logging,
+                .product(name: "Yams", package: "Yams"),
             ],
             path: "Sources/Node/Configuration", swiftSettings: strict),
         .target(
             name: "FluxData",
             dependencies: [
                 "CArchive", "CEmbedded", "CPNG", "FluxCore", "FluxSecurity", "FluxStore", "FluxCommands", "FluxClient",
-                "FluxAPI", "FluxConfiguration", nioCore, nioPosix, concurrencyHelpers, logging,
+                "FluxOutgoing", "FluxFiles", "FluxAPI", "FluxConfiguration", nioCore, nioPosix, concurrencyHelpers,
+                logging,
             ],
             path: "Sources/Node/Data", exclude: ["Slack/Resources"], swiftSettings: strict),
         .target(
             name: "FluxPlugins",
             dependencies: [
                 "CPluginFiles", "CPluginWorker", "FluxCore", "FluxSecurity", "FluxCluster", "FluxStore", "FluxCommands",
-                "FluxRealtime", "FluxAPI", hummingbird, nioCore, nioPosix, nioHTTP1, concurrencyHelpers, deque, logging,
-                metrics, .product(name: "HTTPTypes", package: "swift-http-types"),
+                "FluxRealtime", "FluxOutgoing", "FluxAPI", hummingbird, nioCore, nioPosix, nioHTTP1, concurrencyHelpers,
+                deque, logging, metrics,
+                .product(name: "HTTPTypes", package: "swift-http-types"),
                 .product(name: "Yams", package: "Yams"),
             ],
             path: "Sources/Node/Plugins", swiftSettings: strict),
@@ -225,25 +242,25 @@ let package = Package(
             name: "FluxRuntime",
             dependencies: [
                 "CCrash", "CJemalloc", "FluxCore", "FluxSecurity", "FluxCluster", "FluxStore", "FluxCommands",
-                "FluxRealtime", "FluxMedia", "FluxGateway", "FluxAPI", "FluxConfiguration", "FluxData", hummingbird,
-                "FluxPlugins", lifecycle, nioCore, nioPosix, nioHTTP1, concurrencyHelpers, deque, logging, metrics,
+                "FluxRealtime", "FluxMedia", "FluxGateway", "FluxOutgoing", "FluxFiles", "FluxAPI", "FluxConfiguration",
+                "FluxData", hummingbird, "FluxPlugins", lifecycle, nioCore, nioPosix, nioHTTP1, concurrencyHelpers,
+                deque, logging, metrics,
                 .product(name: "HTTPTypes", package: "swift-http-types"),
             ],
             path: "Sources/Node/Runtime", swiftSettings: strict),
         .target(
             name: "FluxBotRun",
             dependencies: [
-                "CChild", "CEmbedded", "FluxCore", "FluxSecurity", "FluxAPI", nioCore, nioPosix, nioHTTP1,
+                "CChild", "CEmbedded", "FluxCore", "FluxSecurity", "FluxOutgoing", nioCore, nioPosix, nioHTTP1,
                 concurrencyHelpers,
             ],
             path: "Sources/Node/BotRun", exclude: ["Preload"], swiftSettings: strict),
         .target(
             name: "FluxCLI",
             dependencies: [
-                "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore", "FluxMedia", "FluxAPI", "FluxPlugins",
-                "FluxConfiguration", "FluxData", "FluxRuntime", "FluxBotRun", "FluxClient", nioCore, nioPosix, nioHTTP1,
-                logging,
-                concurrencyHelpers, metrics,
+                "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore", "FluxMedia", "FluxOutgoing", "FluxFiles",
+                "FluxAPI", "FluxPlugins", "FluxConfiguration", "FluxData", "FluxRuntime", "FluxBotRun", "FluxClient",
+                nioCore, nioPosix, nioHTTP1, logging, concurrencyHelpers, metrics,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ],
             path: "Sources/Node/CLI", swiftSettings: strict),
@@ -322,8 +339,8 @@ let package = Package(
         .testTarget(
             name: "APITests",
             dependencies: [
-                "FluxAPI", "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore", "FluxCommands", "FluxFuzzing",
-                hummingbird, nioCore, nioPosix, nioHTTP1, concurrencyHelpers, logging,
+                "FluxOutgoing", "FluxFiles", "FluxAPI", "FluxCore", "FluxPictures", "FluxSecurity", "FluxStore",
+                "FluxCommands", "FluxFuzzing", hummingbird, nioCore, nioPosix, nioHTTP1, concurrencyHelpers, logging,
                 .product(name: "HummingbirdCore", package: "hummingbird"),
                 .product(name: "HTTPTypes", package: "swift-http-types"),
             ],
@@ -331,17 +348,16 @@ let package = Package(
         .testTarget(
             name: "AccountTests",
             dependencies: [
-                "FluxAPI", "FluxCore", "FluxSecurity", "FluxStore", "FluxCommands", "FluxTestSupport", hummingbird,
-                nioCore,
-                concurrencyHelpers, logging,
+                "FluxOutgoing", "FluxFiles", "FluxAPI", "FluxCore", "FluxSecurity", "FluxStore", "FluxCommands",
+                "FluxTestSupport", hummingbird, nioCore, concurrencyHelpers, logging,
                 .product(name: "HTTPTypes", package: "swift-http-types"),
             ],
             path: "Tests/AccountTests", swiftSettings: strict),
         .testTarget(
             name: "NodeTests",
             dependencies: [
-                "FluxConfiguration", "FluxData", "FluxRuntime", "FluxCLI", "FluxBotRun", "FluxAPI", "CCrash",
-                "CEmbedded", "FluxCore", "FluxSecurity", "FluxCluster", "FluxStore",
+                "FluxConfiguration", "FluxData", "FluxRuntime", "FluxCLI", "FluxBotRun", "FluxOutgoing", "FluxFiles",
+                "FluxAPI", "CCrash", "CEmbedded", "FluxCore", "FluxSecurity", "FluxCluster", "FluxStore",
                 "FluxTestSupport", "FluxFuzzing", lifecycle, logging, nioCore, nioPosix,
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ],

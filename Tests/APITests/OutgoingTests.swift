@@ -4,7 +4,7 @@ import Hummingbird
 import NIOCore
 import Testing
 
-@testable import FluxAPI
+@testable import FluxOutgoing
 
 /// The decisions of the HTTP client, as values. `test_interactions.py` tries its connections.
 struct OutgoingTests {

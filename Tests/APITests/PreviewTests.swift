@@ -3,6 +3,7 @@ import Testing
 
 @testable import FluxAPI
 @testable import FluxCommands
+@testable import FluxOutgoing
 
 /// The decisions about link previews, as values. `test_previews.py` tries them against servers.
 @Suite(.serialized) struct PreviewTests {

@@ -1,6 +1,6 @@
-import FluxAPI
 import FluxCore
 import FluxFuzzing
+import FluxOutgoing
 import Testing
 
 @testable import FluxConfiguration

@@ -1,8 +1,8 @@
 import FluxCore
 import Testing
 
-@testable import FluxAPI
 @testable import FluxData
+@testable import FluxFiles
 
 struct BackupFormatTests {
     /// Seeded variants of a text: a few bytes changed, and every second one cut short.

@@ -1,5 +1,5 @@
-import FluxAPI
 import FluxFuzzing
+import FluxOutgoing
 import Foundation
 import Testing
 

@@ -4,6 +4,8 @@ import Testing
 
 @testable import FluxAPI
 @testable import FluxData
+@testable import FluxFiles
+@testable import FluxOutgoing
 
 /// What the bridge decides about failures, and about the form of a message on the other side.
 struct BridgeTests {

@@ -4,6 +4,7 @@ import Testing
 
 @testable import FluxAPI
 @testable import FluxData
+@testable import FluxOutgoing
 
 /// The decisions of a move, a later import and the bridge.
 struct MovingTests {

@@ -1,6 +1,6 @@
 import CChild
-import FluxAPI
 import FluxCore
+import FluxOutgoing
 import FluxSecurity
 import Foundation
 import NIOCore

@@ -1,5 +1,5 @@
-import FluxAPI
 import FluxCore
+import FluxOutgoing
 import FluxSecurity
 
 /// The host names that `flux bot run` answers for.

@@ -1,4 +1,5 @@
 import FluxAPI
+import FluxOutgoing
 
 /// The keys with which a node gets its own certificate (RFC 8555).
 public struct ACMESettings: Sendable, Equatable {

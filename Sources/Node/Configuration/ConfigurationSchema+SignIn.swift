@@ -1,5 +1,3 @@
-import FluxAPI
-
 extension ConfigurationSchema {
     static let provider: [ConfigurationKey] = [
         ConfigurationKey(

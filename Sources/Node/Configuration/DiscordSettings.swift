@@ -1,4 +1,5 @@
 import FluxAPI
+import FluxOutgoing
 
 /// Where moves, proofs, templates and the bridge find Discord.
 public struct DiscordSettings: Sendable, Equatable {

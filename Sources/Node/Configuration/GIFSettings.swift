@@ -1,4 +1,5 @@
 import FluxAPI
+import FluxOutgoing
 
 /// The keys of the GIF provider.
 public struct GIFSettings: Sendable, Equatable {

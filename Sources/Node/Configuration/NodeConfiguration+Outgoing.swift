@@ -1,4 +1,4 @@
-import FluxAPI
+import FluxOutgoing
 import FluxSecurity
 import Logging
 import NIOCore

@@ -1,4 +1,5 @@
 import FluxAPI
+import FluxOutgoing
 import NIOCore
 
 /// Everything that can be set on a node, with its defaults.

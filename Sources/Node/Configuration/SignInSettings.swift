@@ -1,4 +1,5 @@
 import FluxAPI
+import FluxOutgoing
 
 /// The keys of the optional services for accounts: an OpenID provider, home servers, a mail server and push.
 public struct SignInSettings: Sendable, Equatable {

@@ -1,4 +1,4 @@
-import FluxAPI
+import FluxFiles
 import NIOCore
 
 extension NodeConfiguration.Storage {

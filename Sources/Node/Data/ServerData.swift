@@ -1,5 +1,5 @@
-import FluxAPI
 import FluxConfiguration
+import FluxFiles
 import FluxStore
 
 /// A node's database and files, for an import or an export. The node may be running.

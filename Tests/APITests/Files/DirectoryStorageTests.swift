@@ -2,7 +2,7 @@ import Foundation
 import NIOCore
 import Testing
 
-@testable import FluxAPI
+@testable import FluxFiles
 
 @Suite struct DirectoryStorageTests {
     @Test func itKeepsTheContract() async throws {

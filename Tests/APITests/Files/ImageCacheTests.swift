@@ -4,6 +4,7 @@ import NIOConcurrencyHelpers
 import Testing
 
 @testable import FluxAPI
+@testable import FluxFiles
 
 @Suite struct ImageCacheTests {
     private static func entry(_ source: Int, _ variant: Int = 0, expires: Int = 100) -> ImageCacheIndex.Entry {

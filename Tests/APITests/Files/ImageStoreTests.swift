@@ -6,6 +6,7 @@ import NIOCore
 import Testing
 
 @testable import FluxAPI
+@testable import FluxFiles
 
 @Suite struct ImageStoreTests {
     private func uri(_ bytes: [UInt8], type: String = "image/png") -> JSON {

@@ -1,4 +1,4 @@
-import FluxAPI
+import FluxFiles
 import Testing
 
 @Suite struct RequestedRangeTests {

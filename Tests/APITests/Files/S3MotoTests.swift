@@ -1,7 +1,7 @@
 import NIOPosix
 import Testing
 
-@testable import FluxAPI
+@testable import FluxFiles
 
 /// The client against a foreign implementation of S3.
 @Suite(.enabled(if: MotoServer.command != nil, "moto_server is not installed")) struct S3MotoTests {

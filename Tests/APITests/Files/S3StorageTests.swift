@@ -6,7 +6,7 @@ import NIOCore
 import NIOPosix
 import Testing
 
-@testable import FluxAPI
+@testable import FluxFiles
 
 /// The client against a server that fails the way networks and services do.
 @Suite struct S3StorageTests {

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@testable import FluxAPI
+@testable import FluxFiles
 
 /// The examples of AWS's own documentation ("Signature Calculations for the Authorization Header", S3 API Reference).
 @Suite struct SignatureV4Tests {

@@ -2,7 +2,7 @@ import FluxFuzzing
 import NIOCore
 import Testing
 
-@testable import FluxAPI
+@testable import FluxFiles
 
 /// The behaviour required of every storage, tested on a real one.
 enum StorageContract {

@@ -5,6 +5,7 @@ import NIOCore
 import Testing
 
 @testable import FluxAPI
+@testable import FluxFiles
 
 /// Forms from requests, with their files in memory and on the disk.
 @Suite struct UploadTests {

@@ -3,6 +3,7 @@ import FluxFuzzing
 import Testing
 
 @testable import FluxAPI
+@testable import FluxOutgoing
 
 @Suite struct KlipyResponseTests {
     @Test func anyResponseGivesOnlyWebAddressesWithoutTheKey() {

@@ -5,6 +5,8 @@ import HTTPTypes
 import Testing
 
 @testable import FluxAPI
+@testable import FluxFiles
+@testable import FluxOutgoing
 
 /// Everything of a request that is no JSON and no multipart: the path, the query, ranges, addresses, media types, data URIs,
 /// cookies; and the forms of the account routes.

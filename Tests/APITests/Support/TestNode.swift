@@ -3,6 +3,7 @@ import FluxSecurity
 import Logging
 
 @testable import FluxAPI
+@testable import FluxFiles
 
 /// The API as a node runs it, on a real port, over an engine that is a stand-in.
 struct TestNode {

@@ -1,5 +1,7 @@
 import FluxAPI
 import FluxCore
+import FluxFiles
+import FluxOutgoing
 import FluxSecurity
 import FluxStore
 import FluxTestSupport

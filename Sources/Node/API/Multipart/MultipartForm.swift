@@ -1,4 +1,5 @@
 import FluxCore
+import FluxFiles
 import HTTPTypes
 import Hummingbird
 import NIOCore

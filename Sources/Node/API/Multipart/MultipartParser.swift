@@ -1,4 +1,5 @@
 import FluxCore
+import FluxOutgoing
 import NIOCore
 
 /// Takes a multipart/form-data body apart as it arrives (RFC 7578, RFC 2046 5.1). A pure state machine: bytes in, events

@@ -1,3 +1,5 @@
+import FluxOutgoing
+
 /// The header of one part: what its content is called and what the client says it is (RFC 7578 4).
 public struct MultipartPart: Sendable, Equatable {
     /// The field's name, from `Content-Disposition`.

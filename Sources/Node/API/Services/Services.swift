@@ -1,5 +1,6 @@
 import FluxCommands
 import FluxCore
+import FluxFiles
 import FluxStore
 import Logging
 

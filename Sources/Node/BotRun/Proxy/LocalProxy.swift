@@ -1,5 +1,5 @@
-import FluxAPI
 import FluxCore
+import FluxOutgoing
 import FluxSecurity
 import NIOCore
 import NIOHTTP1

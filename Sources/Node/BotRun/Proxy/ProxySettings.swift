@@ -1,4 +1,4 @@
-import FluxAPI
+import FluxOutgoing
 
 /// The proxy that the user had set for HTTPS. The program gets ours instead, so ours goes through this one.
 struct ProxySettings: Sendable {

@@ -1,4 +1,4 @@
-import FluxAPI
+import FluxOutgoing
 import NIOCore
 
 /// Writes what one connection reads to another. It reads on only when that is sent, so it holds one read at most.

@@ -1,5 +1,5 @@
-import FluxAPI
 import FluxCore
+import FluxOutgoing
 import NIOCore
 import NIOHTTP1
 

@@ -1,8 +1,8 @@
 import ArgumentParser
-import FluxAPI
 import FluxConfiguration
 import FluxCore
 import FluxData
+import FluxFiles
 import FluxStore
 import Foundation
 

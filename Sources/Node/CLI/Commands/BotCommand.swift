@@ -1,6 +1,6 @@
 import ArgumentParser
-import FluxAPI
 import FluxBotRun
+import FluxOutgoing
 
 /// `flux bot`.
 struct BotCommand: ParsableCommand {

@@ -1,5 +1,4 @@
 import ArgumentParser
-import FluxAPI
 import FluxConfiguration
 import FluxCore
 import FluxRuntime

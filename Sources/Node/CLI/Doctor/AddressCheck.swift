@@ -1,6 +1,6 @@
-import FluxAPI
 import FluxConfiguration
 import FluxCore
+import FluxOutgoing
 import FluxRuntime
 import FluxSecurity
 import NIOCore

@@ -1,6 +1,7 @@
 import FluxAPI
 import FluxConfiguration
 import FluxCore
+import FluxFiles
 import FluxPictures
 import FluxRuntime
 import FluxSecurity

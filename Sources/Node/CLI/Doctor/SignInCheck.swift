@@ -1,5 +1,5 @@
-import FluxAPI
 import FluxConfiguration
+import FluxOutgoing
 import FluxRuntime
 import FluxSecurity
 import NIOPosix

@@ -1,6 +1,6 @@
-import FluxAPI
 import FluxConfiguration
 import FluxCore
+import FluxOutgoing
 import FluxPlugins
 import FluxRuntime
 import FluxStore

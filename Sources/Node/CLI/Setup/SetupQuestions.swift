@@ -1,4 +1,3 @@
-import FluxAPI
 import FluxConfiguration
 import FluxRuntime
 import FluxSecurity

@@ -1,5 +1,5 @@
-import FluxAPI
 import FluxCore
+import FluxFiles
 import FluxStore
 import Foundation
 import Logging

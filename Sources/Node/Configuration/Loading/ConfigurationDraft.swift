@@ -1,4 +1,4 @@
-import FluxAPI
+import FluxOutgoing
 import FluxStore
 
 /// A configuration while its sources are laid over each other.

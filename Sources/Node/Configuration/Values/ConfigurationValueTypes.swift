@@ -1,4 +1,4 @@
-import FluxAPI
+import FluxOutgoing
 import FluxSecurity
 
 /// The kinds of values that the schema uses.

@@ -1,5 +1,5 @@
-import FluxAPI
 import FluxConfiguration
+import FluxFiles
 
 /// A file of a backup and its SHA-256: one line of `SHA256SUMS`, in the format of `sha256sum`.
 package struct BackupEntry: Equatable {

@@ -1,4 +1,4 @@
-import FluxAPI
+import FluxFiles
 import Foundation
 
 /// Copies a storage's files into a backup, as far as they can be read. Only a failure to write the backup is thrown.

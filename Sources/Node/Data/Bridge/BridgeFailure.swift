@@ -1,5 +1,6 @@
 import FluxAPI
 import FluxCore
+import FluxFiles
 import FluxStore
 
 /// What an error means for a bridged channel, by Discord's documented status and error codes. It does no I/O.

@@ -1,5 +1,6 @@
 import FluxAPI
 import FluxCore
+import FluxFiles
 import FluxStore
 import NIOConcurrencyHelpers
 

@@ -1,5 +1,6 @@
 import FluxAPI
 import FluxCore
+import FluxFiles
 import FluxStore
 
 /// Reads what a message from here needs on Discord.

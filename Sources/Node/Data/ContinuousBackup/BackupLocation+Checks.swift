@@ -1,5 +1,5 @@
-import FluxAPI
 import FluxConfiguration
+import FluxFiles
 import Foundation
 
 extension BackupLocation {

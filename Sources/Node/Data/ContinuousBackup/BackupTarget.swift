@@ -1,6 +1,6 @@
-import FluxAPI
 import FluxConfiguration
 import FluxCore
+import FluxFiles
 import FluxSecurity
 import Foundation
 import NIOCore

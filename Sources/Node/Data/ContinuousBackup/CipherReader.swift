@@ -1,4 +1,4 @@
-import FluxAPI
+import FluxFiles
 import FluxSecurity
 import NIOCore
 

@@ -1,5 +1,5 @@
-import FluxAPI
 import FluxConfiguration
+import FluxFiles
 import FluxStore
 import NIOCore
 

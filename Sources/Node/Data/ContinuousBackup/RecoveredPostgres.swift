@@ -1,6 +1,6 @@
-import FluxAPI
 import FluxConfiguration
 import FluxCore
+import FluxFiles
 import FluxStore
 import Foundation
 import Logging

@@ -1,6 +1,6 @@
-import FluxAPI
 import FluxConfiguration
 import FluxCore
+import FluxFiles
 import Foundation
 
 /// The monthly restore of the continuous backup into a folder that is then deleted, and its last result. It is kept in a file.

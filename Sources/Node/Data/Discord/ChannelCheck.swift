@@ -1,5 +1,6 @@
 import FluxAPI
 import FluxCore
+import FluxFiles
 import FluxStore
 
 /// Compares one channel's messages, files and pins in the manifest with what is stored, a page at a time.

@@ -1,5 +1,6 @@
 import FluxAPI
 import FluxCore
+import FluxFiles
 
 /// Downloads from Discord. The files of messages are fetched with their page, before their links expire. Pictures are fetched when asked for.
 struct DiscordDownloads: Sendable {

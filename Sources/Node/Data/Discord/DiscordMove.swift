@@ -1,6 +1,7 @@
 import FluxAPI
 import FluxConfiguration
 import FluxCore
+import FluxFiles
 import FluxStore
 
 /// Moves a guild by a bot token, in a node or in `flux import`. Each channel's cursor is stored with its messages, so a second run goes on.

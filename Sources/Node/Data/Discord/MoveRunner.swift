@@ -1,6 +1,8 @@
 import FluxAPI
 import FluxConfiguration
 import FluxCore
+import FluxFiles
+import FluxOutgoing
 import FluxStore
 import Logging
 

@@ -1,6 +1,7 @@
 import FluxAPI
 import FluxConfiguration
 import FluxCore
+import FluxFiles
 
 /// `flux import discord` with a bot token. The token is kept in memory only.
 package struct TokenImporter {

@@ -1,4 +1,3 @@
-import FluxAPI
 import FluxCore
 
 /// A file in the storage that a message shows.

@@ -1,5 +1,6 @@
 import FluxAPI
 import FluxCore
+import FluxFiles
 import NIOCore
 
 /// A file of a message, as it is to be stored.

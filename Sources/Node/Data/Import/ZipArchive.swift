@@ -1,6 +1,6 @@
 import CArchive
-import FluxAPI
 import FluxConfiguration
+import FluxFiles
 import Foundation
 
 /// Unpacks a ZIP file. libarchive only reads: the files are made here, never a link, and none outside the folder.

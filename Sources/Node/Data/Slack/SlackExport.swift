@@ -1,4 +1,3 @@
-import FluxAPI
 import FluxConfiguration
 import FluxCore
 import Foundation

@@ -1,4 +1,5 @@
-import FluxAPI
+import FluxFiles
+import FluxOutgoing
 import NIOCore
 
 /// The files of Slack's export, which has only links to them. The links mostly hold a token.

@@ -1,5 +1,6 @@
 import FluxAPI
 import FluxCluster
+import FluxOutgoing
 import FluxRealtime
 import FluxStore
 import Logging

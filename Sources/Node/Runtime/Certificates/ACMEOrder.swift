@@ -1,6 +1,6 @@
-import FluxAPI
 import FluxConfiguration
 import FluxCore
+import FluxOutgoing
 import FluxSecurity
 
 /// One order of a certificate for one domain, validated by http-01 (RFC 8555). Call `authorize`, then `finalize`.

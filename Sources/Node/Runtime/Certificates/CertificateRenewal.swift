@@ -1,6 +1,7 @@
 import FluxAPI
 import FluxConfiguration
 import FluxCore
+import FluxOutgoing
 import FluxSecurity
 import FluxStore
 import Logging

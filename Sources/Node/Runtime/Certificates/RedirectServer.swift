@@ -1,5 +1,6 @@
 import FluxAPI
 import FluxConfiguration
+import FluxOutgoing
 import NIOConcurrencyHelpers
 import NIOCore
 import NIOHTTP1

@@ -1,5 +1,6 @@
 import FluxAPI
 import FluxConfiguration
+import FluxOutgoing
 import FluxSecurity
 import NIOCore
 

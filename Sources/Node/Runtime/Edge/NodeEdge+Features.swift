@@ -1,6 +1,8 @@
 import FluxAPI
 import FluxConfiguration
 import FluxData
+import FluxFiles
+import FluxOutgoing
 import Logging
 import NIOCore
 

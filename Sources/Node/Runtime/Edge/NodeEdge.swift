@@ -2,6 +2,7 @@ import FluxAPI
 import FluxConfiguration
 import FluxCore
 import FluxData
+import FluxFiles
 import FluxGateway
 import FluxPlugins
 import FluxRealtime

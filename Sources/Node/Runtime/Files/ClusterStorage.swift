@@ -1,6 +1,7 @@
 import FluxAPI
 import FluxCluster
 import FluxData
+import FluxFiles
 import FluxStore
 
 /// The files of the whole cluster: the node's own storage, and behind it those of its peers.

@@ -1,4 +1,5 @@
 import FluxAPI
+import FluxFiles
 import FluxStore
 
 /// Removes for good what people have deleted: the rows of guilds and channels, and the files that nothing shows any more.

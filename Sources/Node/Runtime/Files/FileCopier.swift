@@ -1,4 +1,5 @@
 import FluxAPI
+import FluxFiles
 import FluxStore
 
 /// Gives this node a copy of every file, so that no node takes a file with it when it goes.

@@ -1,5 +1,6 @@
 import CoreMetrics
 import FluxAPI
+import FluxFiles
 import FluxStore
 import Logging
 

@@ -1,7 +1,7 @@
 import Distributed
-import FluxAPI
 import FluxCluster
 import FluxCore
+import FluxFiles
 import FluxStore
 import NIOCore
 

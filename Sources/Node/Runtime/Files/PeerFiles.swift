@@ -1,6 +1,6 @@
 import DequeModule
-import FluxAPI
 import FluxCluster
+import FluxFiles
 import NIOCore
 
 /// Reads files from the shelves of other nodes.

@@ -1,4 +1,4 @@
-import FluxAPI
+import FluxFiles
 import FluxStore
 
 /// The wait of an upload for its second copy, so that an acknowledged file outlives its machine.

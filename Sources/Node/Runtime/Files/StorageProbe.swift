@@ -1,4 +1,5 @@
 import FluxAPI
+import FluxFiles
 import Logging
 import NIOCore
 

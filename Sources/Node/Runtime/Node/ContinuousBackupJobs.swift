@@ -2,6 +2,7 @@ import FluxAPI
 import FluxConfiguration
 import FluxCore
 import FluxData
+import FluxFiles
 import FluxStore
 import Foundation
 import Logging

@@ -1,6 +1,7 @@
 import FluxAPI
 import FluxConfiguration
 import FluxMedia
+import FluxOutgoing
 import FluxSecurity
 import Logging
 import NIOConcurrencyHelpers

@@ -1,4 +1,5 @@
 import FluxCore
+import FluxOutgoing
 
 /// The fields of an application that its owner may set; absent ones stay as they are.
 struct ApplicationForm: Sendable {

@@ -1,4 +1,5 @@
 import FluxCore
+import FluxFiles
 import FluxPictures
 import FluxSecurity
 import HTTPTypes

@@ -1,4 +1,6 @@
 import FluxCore
+import FluxFiles
+import FluxOutgoing
 
 /// A file of this server that a link names by a path of `FileRoutes`.
 ///

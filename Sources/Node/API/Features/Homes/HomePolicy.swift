@@ -1,3 +1,5 @@
+import FluxOutgoing
+
 /// Which servers' people may sign in here: the keys below `auth.homes`.
 public struct HomePolicy: Sendable, Equatable {
     package var isEnabled = false

@@ -1,4 +1,5 @@
 import FluxCore
+import FluxOutgoing
 
 /// Asks a server for its name before a browser goes there, so that a typing mistake gets a message instead of a stranger's page.
 extension HomeSignIn {

@@ -1,4 +1,5 @@
 import FluxCore
+import FluxOutgoing
 import FluxSecurity
 
 /// Another Flux server, which a person has named. Nothing that it answers can be trusted.

@@ -1,4 +1,5 @@
 import FluxCore
+import FluxOutgoing
 import FluxStore
 
 /// Ends a login on a remote when the login at home that made it ends, like OpenID's back-channel logout (docs/api/homes.md).

@@ -1,4 +1,5 @@
 import FluxCore
+import FluxOutgoing
 import FluxStore
 
 /// All that a home learns of a person's life on a remote.

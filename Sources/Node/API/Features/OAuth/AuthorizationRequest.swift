@@ -1,4 +1,5 @@
 import FluxCore
+import FluxOutgoing
 import FluxSecurity
 
 /// The query of an application's link, checked against that application (RFC 6749, 4.1.1).

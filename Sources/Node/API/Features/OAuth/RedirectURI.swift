@@ -1,4 +1,5 @@
 import FluxCore
+import FluxOutgoing
 import FluxSecurity
 
 /// The rules for the addresses to which a browser is sent with a code (RFC 9700, 2.1 and 2.6).

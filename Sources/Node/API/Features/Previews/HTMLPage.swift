@@ -1,5 +1,6 @@
 import CHTML
 import FluxCore
+import FluxOutgoing
 
 /// The parts of an HTML page that describe it. Of repeated ones the first counts, and each keeps at most 4 KiB.
 struct HTMLPage: Sendable, Equatable {

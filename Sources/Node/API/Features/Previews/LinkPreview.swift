@@ -1,4 +1,5 @@
 import FluxCore
+import FluxOutgoing
 
 /// What a link leads to, within the limits of an embed. Its texts are one line each, and its addresses are `http` or `https`.
 struct LinkPreview: Sendable, Equatable {

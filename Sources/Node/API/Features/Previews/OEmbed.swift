@@ -1,4 +1,5 @@
 import FluxCore
+import FluxOutgoing
 
 /// The endpoints of sites that show an unknown client a consent page or none (oembed.com). Other sites name theirs in their pages.
 enum OEmbed {

@@ -1,3 +1,4 @@
+import FluxOutgoing
 import Logging
 import Metrics
 

@@ -1,4 +1,5 @@
 import FluxCore
+import FluxOutgoing
 import FluxSecurity
 import FluxStore
 import Logging

@@ -1,4 +1,5 @@
 import FluxCore
+import FluxFiles
 import FluxStore
 
 /// Keeps the chunks of resumable uploads in the cluster's storage, so that any node can add the next one or join them.

@@ -1,4 +1,5 @@
 import FluxCore
+import FluxFiles
 import FluxStore
 import Hummingbird
 import NIOCore

@@ -1,3 +1,4 @@
+import FluxFiles
 import Foundation
 import NIOCore
 

@@ -1,4 +1,5 @@
 import FluxCore
+import FluxOutgoing
 import FluxStore
 
 /// Copies the pictures that messages name in `avatar_url`, so that readers' browsers call no foreign host.

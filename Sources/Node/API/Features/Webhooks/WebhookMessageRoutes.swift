@@ -1,5 +1,6 @@
 import FluxCommands
 import FluxCore
+import FluxOutgoing
 import FluxStore
 import HTTPTypes
 

@@ -1,5 +1,5 @@
-import FluxAPI
 import FluxCore
+import FluxOutgoing
 import HTTPTypes
 import NIOHTTP1
 

@@ -1,3 +1,4 @@
+import FluxOutgoing
 import FluxSecurity
 import Foundation
 import NIOConcurrencyHelpers

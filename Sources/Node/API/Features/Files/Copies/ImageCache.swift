@@ -1,3 +1,4 @@
+import FluxFiles
 import FluxSecurity
 import Foundation
 import Metrics

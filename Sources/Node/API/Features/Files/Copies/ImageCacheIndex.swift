@@ -1,3 +1,5 @@
+import FluxFiles
+
 /// Knows what an `ImageCache` holds and decides what has to go: what has expired, and what was used least recently.
 struct ImageCacheIndex {
     /// One file. Its name holds all fields, so a listing of the directory restores the index.

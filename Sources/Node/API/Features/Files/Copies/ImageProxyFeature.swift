@@ -1,4 +1,6 @@
 import FluxCore
+import FluxFiles
+import FluxOutgoing
 import FluxPictures
 import HTTPTypes
 import NIOConcurrencyHelpers

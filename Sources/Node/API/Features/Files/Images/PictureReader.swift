@@ -1,3 +1,4 @@
+import FluxFiles
 import FluxPictures
 import NIOConcurrencyHelpers
 import NIOCore

@@ -1,4 +1,5 @@
 import FluxCore
+import FluxFiles
 import NIOConcurrencyHelpers
 
 /// The pictures that one request has stored.

@@ -1,4 +1,5 @@
 import FluxCore
+import FluxOutgoing
 
 /// Where Discord is. The operator may name another server that has its API.
 package struct DiscordAddresses: Sendable {

@@ -1,4 +1,6 @@
 import FluxCore
+import FluxFiles
+import FluxOutgoing
 import NIOConcurrencyHelpers
 import NIOCore
 import NIOHTTP1

@@ -18,7 +18,7 @@ struct PosixError: Error, CustomStringConvertible {
 }
 
 /// One open regular file. Every method blocks and belongs on a thread that may.
-final class PosixFile: Sendable {
+package final class PosixFile: Sendable {
     /// Where it was when it was opened.
     let path: String
     private let descriptor: CInt
@@ -31,7 +31,7 @@ final class PosixFile: Sendable {
     }
 
     /// Opens a file for reading; nil if there is none.
-    init?(reading path: String) throws {
+    package init?(reading path: String) throws {
         self.path = path
         descriptor = open(path, O_RDONLY | O_CLOEXEC)
         if descriptor < 0 {
@@ -43,7 +43,7 @@ final class PosixFile: Sendable {
     deinit { close(descriptor) }
 
     /// Its length in bytes.
-    func size() throws -> Int {
+    package func size() throws -> Int {
         var status = stat()
         guard fstat(descriptor, &status) == 0 else { throw PosixError("fstat \(path)") }
         return Int(status.st_size)
@@ -68,7 +68,7 @@ final class PosixFile: Sendable {
     }
 
     /// The bytes of a range, fewer if the file ends before.
-    func read(_ range: Range<Int>) throws -> ByteBuffer {
+    package func read(_ range: Range<Int>) throws -> ByteBuffer {
         var buffer = ByteBuffer()
         try buffer.writeWithUnsafeMutableBytes(minimumWritableBytes: range.count) { raw in
             var done = 0

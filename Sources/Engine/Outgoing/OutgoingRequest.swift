@@ -21,7 +21,7 @@ public struct OutgoingRequest: Sendable {
     /// The most bytes of the response's body.
     public var sizeLimit: Int
     /// Marks a request that may be repeated although its method is neither GET nor HEAD.
-    var isIdempotent = false
+    package var isIdempotent = false
 
     public init(
         _ method: HTTPMethod = .GET, _ address: WebAddress, headers: [(String, String)] = [], body: [UInt8] = [],

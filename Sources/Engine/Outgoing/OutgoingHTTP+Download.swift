@@ -1,20 +1,32 @@
 /// What a URL leads to, after its redirects.
-struct Download: Sendable {
+package struct Download: Sendable {
     /// The address that answered.
-    var address: WebAddress
+    package var address: WebAddress
     /// From `Content-Type`, in lower case and without parameters; empty if there is none.
-    var mediaType: String
-    var charset: String?
+    package var mediaType: String
+    package var charset: String?
     /// Unpacked, if it was sent compressed.
-    var body: [UInt8]
+    package var body: [UInt8]
     /// Whether the body has reached the limit of a prefix, so that more may follow.
-    var isCut = false
+    package var isCut: Bool
     /// For a download that continues this one.
-    var redirects = Redirects()
+    package var redirects: Redirects
+
+    package init(
+        address: WebAddress, mediaType: String, charset: String? = nil, body: [UInt8], isCut: Bool = false,
+        redirects: Redirects = Redirects()
+    ) {
+        self.address = address
+        self.mediaType = mediaType
+        self.charset = charset
+        self.body = body
+        self.isCut = isCut
+        self.redirects = redirects
+    }
 }
 
 /// How much of a response's body is read. In a download it holds both as sent and unpacked.
-enum BodyLimit: Sendable {
+package enum BodyLimit: Sendable {
     /// All of it. One of more bytes fails with `tooLarge`.
     case whole(atMost: Int)
     /// At most so many bytes from its start.
@@ -32,7 +44,7 @@ extension OutgoingHTTP {
     ///   - earlier: those that have led to this address.
     ///   - timeLimit: for all requests together.
     ///   - limit: chosen by the media type, before the body is read.
-    func download(
+    package func download(
         _ first: WebAddress, headers: [(String, String)] = [], after earlier: Redirects = Redirects(),
         timeLimit: Duration, limit: (_ mediaType: String) -> BodyLimit
     ) async throws(OutgoingError) -> Download {

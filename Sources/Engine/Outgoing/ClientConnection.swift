@@ -90,7 +90,7 @@ public final class ClientConnection: Sendable {
     public func close() { channel.close(promise: nil) }
 
     /// Gives whoever waits for the response as long as a step may take.
-    func closeAfterTimeout() -> Scheduled<Void> { close(at: .now() + Self.stepTimeout) }
+    package func closeAfterTimeout() -> Scheduled<Void> { close(at: .now() + Self.stepTimeout) }
 
     /// Closes the connection at the deadline, which fails the step that is then running.
     public func close(at deadline: NIODeadline) -> Scheduled<Void> {

@@ -3,7 +3,7 @@ import FluxCore
 /// The redirects of one download: their number, and the cookies that some sites set on the way and then demand.
 ///
 /// A cookie goes only to the host that set it, whatever its `Domain` says.
-struct Redirects: Sendable {
+package struct Redirects: Sendable {
     private struct Cookie {
         let host: String
         let name: Substring
@@ -18,8 +18,10 @@ struct Redirects: Sendable {
     private var count = 0
     private var cookies: [Cookie] = []
 
+    package init() {}
+
     /// Counts one more. Throws beyond the limit.
-    mutating func follow() throws(OutgoingError) {
+    package mutating func follow() throws(OutgoingError) {
         count += 1
         guard count <= Self.limit else { throw .failed("there are more than \(Self.limit) redirects") }
     }

@@ -3,13 +3,13 @@ import FluxCore
 /// A header value with parameters, such as `form-data; name="a"; filename="b.png"` (RFC 2183, RFC 7578).
 ///
 /// Total: whatever is not understood is left out.
-struct HeaderParameters {
+package struct HeaderParameters {
     /// The text before the first `;`, in lower case and trimmed.
-    let value: String
+    package let value: String
     private var parameters: [(name: String, value: String)] = []
 
     /// Reads a value. At most 16 parameters are looked at.
-    init(_ text: Substring.UnicodeScalarView) {
+    package init(_ text: Substring.UnicodeScalarView) {
         var rest = text
         value = String(rest.prefix { $0 != ";" }).trimmed.lowercased()
         rest = rest.drop { $0 != ";" }
@@ -31,10 +31,10 @@ struct HeaderParameters {
     }
 
     /// The first parameter of a name.
-    subscript(name: String) -> String? { parameters.first { $0.name == name }?.value }
+    package subscript(name: String) -> String? { parameters.first { $0.name == name }?.value }
 
     /// A parameter in the extended form `name*=UTF-8''percent-encoded` (RFC 8187).
-    func extended(_ name: String) -> String? {
+    package func extended(_ name: String) -> String? {
         guard let raw = self[name + "*"] else { return nil }
         let parts = raw.split(separator: "'", maxSplits: 2, omittingEmptySubsequences: false)
         guard parts.count == 3, parts[0].lowercased() == "utf-8" else { return nil }

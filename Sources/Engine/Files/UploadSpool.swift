@@ -36,7 +36,7 @@ public final class UploadSpool: Sendable {
     }
 
     /// Begins an upload.
-    func begin() throws(APIError) -> UploadWriter {
+    package func begin() throws(APIError) -> UploadWriter {
         let isAdmitted = open.withLockedValue { open in
             if open >= uploads { return false }
             open += 1
@@ -90,14 +90,14 @@ public final class UploadedContent: Sendable {
     }
 
     /// A picture without what its camera wrote; the bytes that stay are not copied.
-    init(_ picture: CleanPicture, of original: UploadedContent) {
+    package init(_ picture: CleanPicture, of original: UploadedContent) {
         size = picture.pieces.reduce(0) { $0 + $1.count }
         place = .cleaned(picture, of: original)
         spool = nil
     }
 
     /// A film or a photo without what its camera wrote; nothing is copied.
-    init(_ media: CleanMedia, of original: UploadedContent) {
+    package init(_ media: CleanMedia, of original: UploadedContent) {
         size = original.size
         place = .erased(media, of: original)
         spool = nil
@@ -147,7 +147,7 @@ public final class UploadedContent: Sendable {
     }
 
     /// The bytes of a range within it. Blocks, so it belongs on a thread that may.
-    func readBlocking(_ range: Range<Int>) throws -> [UInt8] {
+    package func readBlocking(_ range: Range<Int>) throws -> [UInt8] {
         switch place {
         case .memory(let bytes):
             return bytes.getBytes(at: bytes.readerIndex + range.lowerBound, length: range.count) ?? []
@@ -163,7 +163,7 @@ public final class UploadedContent: Sendable {
 }
 
 /// Takes the bytes of one upload.
-struct UploadWriter: ~Copyable {
+package struct UploadWriter: ~Copyable {
     private let spool: UploadSpool
     private var pending = ByteBuffer()
     private var file: PosixFile?
@@ -179,14 +179,14 @@ struct UploadWriter: ~Copyable {
     }
 
     /// Adds bytes.
-    mutating func append(_ bytes: ByteBuffer) async throws {
+    package mutating func append(_ bytes: ByteBuffer) async throws {
         var bytes = bytes
         pending.writeBuffer(&bytes)
         if pending.readableBytes > spool.memoryBytes { try await flush() }
     }
 
     /// The content of everything that was added. It takes over the writer's place in the spool.
-    consuming func finish() async throws -> UploadedContent {
+    package consuming func finish() async throws -> UploadedContent {
         if file != nil { try await flush() }
         let content = UploadedContent(
             pending, file: file, size: written + pending.readableBytes, spool: spool)

@@ -1,3 +1,4 @@
+import FluxOutgoing
 import NIOConcurrencyHelpers
 import NIOCore
 import NIOHTTP1

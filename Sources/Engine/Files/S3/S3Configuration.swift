@@ -1,4 +1,5 @@
 import FluxCore
+import FluxOutgoing
 
 /// Where an S3-compatible storage is and who we are there: AWS, R2, or any endpoint that speaks Signature Version 4.
 public struct S3Configuration: Sendable {

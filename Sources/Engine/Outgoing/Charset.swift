@@ -1,7 +1,7 @@
 import Foundation
 
 /// A text encoding of the web, which the C library's iconv converts.
-struct Charset: Equatable {
+package struct Charset: Equatable {
     /// Its name for iconv.
     private let name: String
 
@@ -35,14 +35,14 @@ struct Charset: Equatable {
     private init(name: String) { self.name = name }
 
     /// Nil for a label that is not known.
-    init?(_ label: String) {
+    package init?(_ label: String) {
         guard label.utf8.count <= 32, let name = Self.labels[label.lowercased().filter({ $0.isLetter || $0.isNumber })]
         else { return nil }
         self.name = name
     }
 
     /// A page as valid UTF-8. A byte order mark counts before the declaration. Without either, a page is UTF-8 if it can be, else Windows-1252.
-    static func utf8(of bytes: [UInt8], declared: Charset?) -> [UInt8] {
+    package static func utf8(of bytes: [UInt8], declared: Charset?) -> [UInt8] {
         let marks: [([UInt8], Charset)] = [
             ([0xEF, 0xBB, 0xBF], .utf8), ([0xFF, 0xFE], Charset(name: "UTF-16LE")),
             ([0xFE, 0xFF], Charset(name: "UTF-16BE")),

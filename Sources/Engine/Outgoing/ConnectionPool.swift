@@ -4,14 +4,21 @@ import NIOCore
 /// Idle connections of one client, whose rules for TLS, proxy and private addresses do not change.
 ///
 /// A connection beyond the limits is closed. The server may close one at any moment, so use it only for a request that may be repeated.
-final class ConnectionPool: Sendable {
+package final class ConnectionPool: Sendable {
     /// What two requests must have in common to share a connection.
-    struct Key: Hashable {
+    package struct Key: Hashable {
         var host: String
         var port: Int
         var isSecure: Bool
         /// Whether the address has passed the guard against private addresses.
-        var isGuarded = false
+        var isGuarded: Bool
+
+        package init(host: String, port: Int, isSecure: Bool, isGuarded: Bool = false) {
+            self.host = host
+            self.port = port
+            self.isSecure = isSecure
+            self.isGuarded = isGuarded
+        }
     }
 
     private struct Idle {
@@ -28,8 +35,10 @@ final class ConnectionPool: Sendable {
 
     private let idle = NIOLockedValueBox<[Idle]>([])
 
+    package init() {}
+
     /// The newest one that is open, as far as is known.
-    func take(_ key: Key) -> ClientConnection? {
+    package func take(_ key: Key) -> ClientConnection? {
         let found = idle.withLockedValue { idle in
             idle.lastIndex { $0.key == key && $0.connection.isOpen }.map { idle.remove(at: $0) }
         }
@@ -38,7 +47,7 @@ final class ConnectionPool: Sendable {
     }
 
     /// - Parameter connection: its last response has been read to the end.
-    func keep(_ connection: ClientConnection, for key: Key) {
+    package func keep(_ connection: ClientConnection, for key: Key) {
         connection.beginIdling()
         let new = Idle(key: key, connection: connection, expiry: connection.close(at: .now() + Self.idleTime))
         let surplus: Idle? = idle.withLockedValue { idle in
