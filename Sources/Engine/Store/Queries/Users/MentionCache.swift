@@ -1,5 +1,5 @@
 import FluxCore
-import Synchronization
+import NIOConcurrencyHelpers
 
 /// A node's lists of the mentions of roles and `@everyone`, which all members of a guild share.
 package final class MentionCache: Sendable {
@@ -28,13 +28,13 @@ package final class MentionCache: Sendable {
         var size = 0
     }
 
-    private let state = Mutex(State())
+    private let state = NIOLockedValueBox(State())
 
     package init() {}
 
     /// The cached lists by target, and the keys of the others.
     package func find(_ keys: [Key]) -> (lists: [Snowflake: MentionList], missing: [Key]) {
-        state.withLock { state in
+        state.withLockedValue { state in
             var (lists, missing) = ([Snowflake: MentionList](), [Key]())
             for key in keys {
                 if let entry = state.entries[key.target], key.version.map(entry.version.covers) == true {
@@ -53,7 +53,7 @@ package final class MentionCache: Sendable {
         guard let version = key.version, list.incompleteFrom == nil || list.messages.count == MentionList.limit else {
             return
         }
-        state.withLock { state in
+        state.withLockedValue { state in
             guard state.entries[key.target]?.version.covers(version) != true else { return }
             if state.size > Self.capacity { state = State() }
             let former = state.entries.updateValue((version, list), forKey: key.target)
