@@ -29,9 +29,6 @@ enum ClusterFrame {
         var epoch: Epoch = 0
         /// The client's request that the call is made for. Sent since version 17.
         var request: RequestID?
-
-        /// The first version that sends `epoch`.
-        static let epochSince = WireVersion(rawValue: 5)
     }
 
     /// The method to call.
@@ -100,7 +97,7 @@ enum ClusterFrame {
                 writer.byte(2)
                 writer.string(name)
             }
-            if writer.version >= CallHead.epochSince { writer.signed(head.epoch) }
+            writer.signed(head.epoch)
             if writer.version >= .v17 { writer.optional(head.request) }
         case .reply(let head):
             writer.byte(2)
@@ -134,7 +131,7 @@ enum ClusterFrame {
             case let other: throw .unknownCase(UInt64(other))
             }
             var head = CallHead(reference: reference, address: address, timeout: timeout, method: method)
-            if version >= CallHead.epochSince { head.epoch = try reader.signed() }
+            head.epoch = try reader.signed()
             if version >= .v17 { head.request = try reader.optional() }
             return (.call(head), reader)
         case 2:
