@@ -18,6 +18,7 @@ struct GatewayState {
     private static let resumeLimit = 3
     /// Failed connections in a row that make a lasting failure. By then the first address has failed too.
     private static let lastingFailures = 6
+    private static let backoff = Backoff(first: .milliseconds(200), longest: .milliseconds(25_600))
 
     /// Whether it resumes at the address that READY names.
     var followsResumeURL = false
@@ -98,8 +99,8 @@ struct GatewayState {
         // 4007: the sequence number is invalid. 4009: the session has timed out.
         if failedResumes >= Self.resumeLimit || code == 4_007 || code == 4_009 { forgetSession() }
         isResuming = false
-        failures = min(failures + 1, 8)
-        return .milliseconds(100 << failures)
+        failures += 1
+        return Self.backoff.delay(after: failures)
     }
 
     private mutating func forgetSession() {

@@ -17,11 +17,9 @@ public final class S3Storage: ObjectStorage {
     private let signature: SignatureV4
     private let tls: TLSContext?
     private let group: any EventLoopGroup
-    private let firstBackoff: Duration
+    private let backoff: Backoff
     private let pool = ConnectionPool()
     private static let attempts = 8
-    /// The longest pause, as a multiple of the first one.
-    private static let longestBackoff = 30.0
     private static let pieceBytes = 128 << 10
     public let isShared = true
 
@@ -31,7 +29,7 @@ public final class S3Storage: ObjectStorage {
         _ configuration: S3Configuration, group: any EventLoopGroup, firstBackoff: Duration = .milliseconds(100)
     ) throws {
         self.configuration = configuration
-        self.firstBackoff = firstBackoff
+        backoff = Backoff(first: firstBackoff, longest: firstBackoff * 30)
         signature = SignatureV4(credentials: configuration.credentials, region: configuration.region)
         self.group = group
         tls =
@@ -127,10 +125,8 @@ public final class S3Storage: ObjectStorage {
                         "\(method) \(key?.description ?? "bucket"): \(ConnectionFailure.reason(of: error))")
                 }
             }
-            // Twice as long each time, each between half and whole: nodes that failed together do not come back together.
-            let backoff = min(Double(1 << (attempt - 1)), Self.longestBackoff) * Double.random(in: 0.5...1)
             do {
-                try await Task.sleep(for: firstBackoff * backoff)
+                try await Task.sleep(for: backoff.delay(after: attempt, jitter: .random(in: 0...1)))
             } catch {
                 throw .unavailable("cancelled")
             }

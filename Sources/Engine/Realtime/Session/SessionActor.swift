@@ -28,8 +28,8 @@ distributed actor SessionActor: KeyedActor {
 
     /// How long an owner is waited for, in milliseconds.
     private static let timeout = ClientTimeout.total
-    /// How long a guild is left alone that could not be had, in milliseconds: at first, and after many times at most.
-    private static let backoffs = (first: 250, longest: 4_000)
+    /// How long a guild is left alone that could not be had.
+    private static let backoff = Backoff(first: .milliseconds(250), longest: .seconds(4))
 
     /// How often a guild may refuse a session whose user is a member, as they say themselves: an owner that has lost the guild and
     /// does not know it yet knows nothing of those who have joined since.
@@ -81,7 +81,7 @@ distributed actor SessionActor: KeyedActor {
             var check = check
             while true {
                 let stored = try? await self.settledMark(in: check.channelID)
-                if stored == nil { try? await Task.sleep(for: .milliseconds(Self.backoffs.longest)) }
+                if stored == nil { try? await Task.sleep(for: Self.backoff.longest) }
                 guard loop.sessions[key] === session else { return }
                 guard !check.follow(session.ring, of: session.userID), let stored else { continue }
                 session.uncheckedMarks.remove(check.channelID)
@@ -147,15 +147,16 @@ distributed actor SessionActor: KeyedActor {
     private func openGuild(_ id: GuildID, hasBeenAsked: Bool = false) async {
         guard loop.sessions[key] === session, let subscription = session.subscriptions[.guild(id)] else { return }
         let (userID, isPaced) = (session.userID, session.unavailableGuilds.contains(id))
-        var backoff = Self.backoffs.first
+        var failures = 0
         var mayAsk = !hasBeenAsked
         var refusals = 0
         while true {
             subscription.isPaused = isPaced
             if !mayAsk {
+                failures += 1
                 // Sessions that wait for the same guild do not ask all at once.
-                try? await Task.sleep(for: .milliseconds(Int.random(in: backoff / 2...backoff)))
-                backoff = min(backoff * 2, Self.backoffs.longest)
+                let longest = Self.backoff.delay(after: failures).wholeMilliseconds
+                try? await Task.sleep(for: .milliseconds(Int64.random(in: longest / 2...longest)))
             }
             mayAsk = false
             guard wants(id, subscription) else { return }
@@ -216,7 +217,7 @@ distributed actor SessionActor: KeyedActor {
         while !(await loop.isFollowed(.user(session.userID))) {
             guard session.phase == .opening else { return nil }
             guard loop.now < end else { throw APIError.notCommitted }
-            try? await Task.sleep(for: .milliseconds(Self.backoffs.first))
+            try? await Task.sleep(for: Self.backoff.first)
         }
         return try await Self.withTimeout {
             try await self.loop.services.user(self.session.userID).open(

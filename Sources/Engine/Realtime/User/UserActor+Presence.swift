@@ -11,6 +11,7 @@ extension UserActor {
     /// How long a new owner waits before it asks the friends, whose owners may have changed too.
     static var friendsDelay: TimeAmount { .seconds(2) }
     private static var retryDelay: TimeAmount { .seconds(5) }
+    private static let presenceBackoff = Backoff(first: .seconds(5), longest: .seconds(40))
 
     /// Takes over what the user chose for all sessions, as far as it holds now.
     func refreshChosenPresence() {
@@ -50,7 +51,7 @@ extension UserActor {
 
     private func retryPresence(in guildID: GuildID, after attempt: Int) {
         guard isCurrent, untoldGuilds.insert(guildID).inserted else { return }
-        let longest = Self.retryDelay.nanoseconds << min(attempt, 3)
+        let longest = TimeAmount(Self.presenceBackoff.delay(after: attempt + 1)).nanoseconds
         loop.executor.eventLoop.scheduleTask(in: .nanoseconds(.random(in: longest / 2...longest))) { [weak self] in
             self?.assumeIsolated { user in
                 user.untoldGuilds.remove(guildID)

@@ -1,4 +1,5 @@
 import DequeModule
+import FluxCore
 
 /// The pool's bookkeeping, without I/O: which worker does what, and which calls wait.
 ///
@@ -48,8 +49,7 @@ struct PoolState<Job> {
     private var failures: [Int]
     private var waiting: Deque<Waiting> = []
     private let waitingLimit: Int
-    private let shortestBackoff: Duration
-    private let longestBackoff: Duration
+    private let backoff: Backoff
     private var isClosed = false
     /// Why the last attempt to connect failed; nil while a connection lives.
     private(set) var lastFailure: String?
@@ -58,8 +58,7 @@ struct PoolState<Job> {
         self.workers = Array(repeating: .unconnected, count: workers)
         self.failures = Array(repeating: 0, count: workers)
         self.waitingLimit = waitingLimit
-        self.shortestBackoff = shortestBackoff
-        self.longestBackoff = longestBackoff
+        backoff = Backoff(first: shortestBackoff, longest: longestBackoff)
     }
 
     /// Calls that wait for a connection.
@@ -143,8 +142,7 @@ struct PoolState<Job> {
             workers[worker] = .unconnected
             return
         }
-        let doubled = shortestBackoff * (1 << min(failures[worker], 16))
-        workers[worker] = .backingOff(until: now + min(longestBackoff, doubled) * (0.5 + jitter / 2))
+        workers[worker] = .backingOff(until: now + backoff.delay(after: failures[worker] + 1, jitter: jitter))
     }
 
     /// Takes out the calls whose time is up.

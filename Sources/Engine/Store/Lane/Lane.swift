@@ -368,8 +368,7 @@ public struct Lane: ~Copyable {
 
     private mutating func backoff(_ jitter: Double) -> Duration {
         failures += 1
-        let doubled = Duration.milliseconds(25) * (1 << min(failures, 12))
-        return min(.seconds(2), doubled) * (0.5 + jitter / 2)
+        return Backoff(first: .milliseconds(50), longest: .seconds(2)).delay(after: failures, jitter: jitter)
     }
 
     private mutating func resolve(_ batch: LaneBatch?) -> Action {

@@ -1,3 +1,4 @@
+import FluxCore
 import Logging
 
 /// Brings the schema of a database to what this version needs, or refuses to touch it.
@@ -7,6 +8,8 @@ import Logging
 /// program holds. Steps that this program does not know were applied by a newer one; they are accepted when they say that a
 /// program which knows no more than this one works beside them (I10), and refused otherwise (`StoreError.schema`).
 public struct Migrator: Sendable {
+    private static let backoff = Backoff(first: .seconds(1), longest: .seconds(30))
+
     private let migrations: [Migration]
 
     public init() { self.init(migrations: Migration.all) }
@@ -19,7 +22,7 @@ public struct Migrator: Sendable {
     /// the way. It does not queue for their locks, because the running nodes' queries would queue behind it.
     @discardableResult
     public func migrate(_ database: Database, logger: Logger) async throws(StoreError) -> [Int] {
-        var pause = Duration.seconds(1)
+        var failures = 0
         while true {
             do throws(StoreError) {
                 return try await applyMissing(database, logger: logger)
@@ -27,11 +30,12 @@ public struct Migrator: Sendable {
                 guard error.isLockConflict else { throw error }
             }
             repeat {
+                failures += 1
+                let pause = Self.backoff.delay(after: failures)
                 logger.warning(
                     "schema: the upgrade waits for a backup or another long transaction to end",
                     metadata: ["retry_in": "\(pause)"])
                 do { try await Task.sleep(for: pause) } catch { throw .closed }
-                pause = min(pause * 2, .seconds(30))
             } while try await !database.run(Statement(Migrator.runningDumps)).isEmpty
         }
     }

@@ -1,3 +1,4 @@
+import FluxCore
 import Foundation
 import Glibc
 import Logging
@@ -366,7 +367,8 @@ public final class PrivatePostgres: Sendable {
 
     /// Starts the server again whenever it has died, until `stop`.
     private func supervise() {
-        var backoff = Duration.milliseconds(250)
+        let backoff = Backoff(first: .milliseconds(250), longest: .seconds(10))
+        var failedLaunches = 0
         var nextFill = ContinuousClock.now
         while !supervision.withLock({ $0.isStopping }) {
             LogFile(path: place.log).rotate()
@@ -376,11 +378,12 @@ public final class PrivatePostgres: Sendable {
             }
             // Without a server or a way to watch it, this polls.
             let watch = process.flatMap { ServerProcess($0).watch() }
-            wakeup.wait(orReadable: watch, for: watch == nil ? backoff : Self.checkInterval)
+            let timeout = watch == nil ? backoff.delay(after: failedLaunches + 1) : Self.checkInterval
+            wakeup.wait(orReadable: watch, for: timeout)
             if let watch { close(watch) }
             if configuration.adoptsOrphans { Orphans.reap() }
             if process != nil {
-                backoff = .milliseconds(250)
+                failedLaunches = 0
                 continue
             }
             guard !supervision.withLock({ $0.isStopping }) else { return }
@@ -391,7 +394,7 @@ public final class PrivatePostgres: Sendable {
                 try launch()
             } catch {
                 logger.error("\(error)")
-                backoff = min(.seconds(10), backoff * 2)
+                failedLaunches += 1
             }
         }
     }

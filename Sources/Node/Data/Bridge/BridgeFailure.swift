@@ -56,7 +56,7 @@ struct BridgeFailure: Equatable {
 
     /// The pause after so many failures in a row. Too many refusals ban the address, so theirs grows to a minute.
     func backoff(after failures: Int) -> Duration {
-        .milliseconds(min(60_000, 250 << min(failures, isRefusal ? 8 : 6)))
+        Backoff(first: .milliseconds(500), longest: .seconds(isRefusal ? 60 : 16)).delay(after: failures)
     }
 
     private static func scope(status: Int, code: Int, of request: Request) -> Scope {

@@ -125,7 +125,7 @@ struct DiscordBridge: Sendable {
                 failures = .now - began > .seconds(300) ? 1 : failures + 1
                 await reportGateway(failure.text)
             }
-            try await Task.sleep(for: .seconds(min(300, 1 << min(failures, 9))))
+            try await Task.sleep(for: MoveRunner.backoff.delay(after: failures))
         }
     }
 

@@ -173,7 +173,7 @@ struct ChannelReader: Sendable {
             guard let last = try await client.get("\(path)?limit=1").arrayValue?.first?["id"]?.snowflakeValue,
                 last > cursor
             else { break }
-            try await Task.sleep(for: .milliseconds(250 << attempt))
+            try await Task.sleep(for: Backoff(first: .milliseconds(500), longest: .seconds(4)).delay(after: attempt))
             page = try await self.page()
             if page.isEmpty, attempt == 4 {
                 problem = "messages skipped: Discord keeps answering an empty page; move again later"

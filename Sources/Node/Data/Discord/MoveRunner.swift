@@ -8,6 +8,8 @@ import Logging
 
 /// Runs the moves and bridges of the cluster while this node owns slot 0. After its death the next owner takes them over.
 package struct MoveRunner: Sendable {
+    static let backoff = Backoff(first: .seconds(2), longest: .seconds(300))
+
     let services: Services
     let database: Database
     /// For the long transactions of moves.
@@ -61,7 +63,7 @@ package struct MoveRunner: Sendable {
                     "a \(work.isBridge ? "bridge" : "move") is interrupted",
                     metadata: ["guild": "\(work.guild)", "error": "\(error)"])
             }
-            try? await Task.sleep(for: .seconds(min(300, 1 << min(failures, 9))))
+            try? await Task.sleep(for: Self.backoff.delay(after: failures))
         }
     }
 

@@ -73,13 +73,13 @@ package struct ACMEOrder {
     /// Sends the certificate request. After a failure, the order's status says whether it has arrived.
     private mutating func submit(_ request: JSON) async throws {
         var order = try await poll(url, until: "ready")
-        var backoff = Backoff(deadline: deadline)
+        var retries = Retries(deadline: deadline)
         while order["status"] == "ready" {
             do {
                 _ = try await post(order.required("finalize"), request)
                 return
             } catch let error as ACMEError where error.isTransient || error.type == "orderNotReady" {
-                try await backoff.wait(atLeast: error.retryAfter, orThrow: error)
+                try await retries.wait(atLeast: error.retryAfter, orThrow: error)
                 order = try await poll(url, until: "ready", "processing", "valid")
             }
         }
@@ -87,7 +87,7 @@ package struct ACMEOrder {
 
     /// Waits for an order or an authorization to reach one of these statuses.
     private mutating func poll(_ url: String, until wanted: String...) async throws -> JSON {
-        var backoff = Backoff(deadline: deadline)
+        var retries = Retries(deadline: deadline)
         while true {
             let response = try await read(url)
             let resource = response.json
@@ -96,18 +96,18 @@ package struct ACMEOrder {
             let problem = resource["error"] ?? resource.challenge?["error"]
             let error = ACMEError(problem: problem ?? ["detail": .string("its status is \(status)")], domain: domain)
             guard ["pending", "ready", "processing"].contains(status) else { throw error }
-            try await backoff.wait(atLeast: response.retryAfter, orThrow: error)
+            try await retries.wait(atLeast: response.retryAfter, orThrow: error)
         }
     }
 
     /// Retries until the deadline, because a new order would count against the authority's rate limits.
     private mutating func read(_ url: String) async throws -> OutgoingResponse {
-        var backoff = Backoff(deadline: deadline)
+        var retries = Retries(deadline: deadline)
         while true {
             do {
                 return try await post(url)
             } catch let error as ACMEError where error.isTransient {
-                try await backoff.wait(atLeast: error.retryAfter, orThrow: error)
+                try await retries.wait(atLeast: error.retryAfter, orThrow: error)
             }
         }
     }
@@ -163,17 +163,19 @@ package struct ACMEOrder {
     }
 }
 
-/// Pauses between requests, which double from 250 ms to 4 s.
-private struct Backoff {
+/// Pauses between the attempts of a request, until a deadline.
+private struct Retries {
+    private static let backoff = Backoff(first: .milliseconds(250), longest: .seconds(4))
+
     let deadline: ContinuousClock.Instant
-    var pause = Duration.milliseconds(250)
+    var failures = 0
 
     /// Throws `error` if the pause would pass the deadline.
     mutating func wait(atLeast seconds: Int64?, orThrow error: ACMEError) async throws {
-        let next = ContinuousClock.now + max(pause, .seconds(seconds ?? 0))
+        failures += 1
+        let next = ContinuousClock.now + max(Self.backoff.delay(after: failures), .seconds(seconds ?? 0))
         guard next < deadline else { throw error }
         try await Task.sleep(until: next)
-        pause = min(pause * 2, .seconds(4))
     }
 }
 

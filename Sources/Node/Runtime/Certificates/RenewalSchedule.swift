@@ -18,7 +18,8 @@ struct RenewalSchedule {
     /// Seconds until the next order, after so many failures in a row. It doubles from a minute.
     func backoff(failures: Int, retryAfter: Int64?) -> Int64 {
         let limit = lifetime.map { min($0 / 30, 6 * 3_600) } ?? 3_600
-        return max(min(Int64(30) << min(failures, 16), limit), retryAfter ?? 0)
+        let delay = Backoff(first: .seconds(60), longest: .seconds(limit)).delay(after: failures)
+        return max(delay.components.seconds, retryAfter ?? 0)
     }
 
     /// Seconds without an order after a success. Otherwise a wrong clock would use up the authority's rate limit.

@@ -1,9 +1,10 @@
+import FluxCore
 import NIOCore
 
 /// Waiting for this node's relays: what a session has seen on one node is compared with what has come to another.
 extension RealtimeLoop {
-    /// How long it takes, at first and at most, until is looked again, in milliseconds.
-    private static let backoffs = (first: Int64(5), longest: Int64(100))
+    /// The delays between looks at a relay that is behind.
+    private static let relayBackoff = Backoff(first: .milliseconds(5), longest: .milliseconds(100))
 
     /// Calls back on this loop, with true, when the relays of streams have handed everything up to these positions to the loops that
     /// listen; with false if that is not so at `end`, in milliseconds of the node's clock.
@@ -16,7 +17,7 @@ extension RealtimeLoop {
         let left = LoopConfined((count: heads.count, isReached: true))
         for head in heads {
             services.run(onLoopOf: head.key) { source in
-                source.whenHandedOver(head, before: end, after: Self.backoffs.first) { isReached in
+                source.whenHandedOver(head, before: end, attempt: 1) { isReached in
                     services.run(on: home) { _ in
                         left.value.count -= 1
                         left.value.isReached = left.value.isReached && isReached
@@ -28,12 +29,12 @@ extension RealtimeLoop {
     }
 
     private func whenHandedOver(
-        _ head: StreamHead, before end: UInt64, after backoff: Int64, _ completion: @escaping @Sendable (Bool) -> Void
+        _ head: StreamHead, before end: UInt64, attempt: Int, _ completion: @escaping @Sendable (Bool) -> Void
     ) {
         if relays.hasHandedOver(head.key, head.position) { return completion(true) }
         guard now < end else { return completion(false) }
-        executor.eventLoop.scheduleTask(in: .milliseconds(backoff)) { [self] in
-            whenHandedOver(head, before: end, after: min(backoff * 2, Self.backoffs.longest), completion)
+        executor.eventLoop.scheduleTask(in: TimeAmount(Self.relayBackoff.delay(after: attempt))) { [self] in
+            whenHandedOver(head, before: end, attempt: attempt + 1, completion)
         }
     }
 }

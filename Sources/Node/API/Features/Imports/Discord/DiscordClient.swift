@@ -20,6 +20,7 @@ package final class DiscordClient: Sendable {
     /// A page of 1,000 members or 100 messages is far below it.
     private static let responseLimit = 32 << 20
     private static let retries = 6
+    private static let backoff = Backoff(first: .seconds(1), longest: .seconds(32))
 
     package let addresses: DiscordAddresses
     private let http: OutgoingHTTP
@@ -81,7 +82,7 @@ package final class DiscordClient: Sendable {
             guard method == .GET, patience == .long, failures <= Self.retries else {
                 throw DiscordError.unreachable(reason)
             }
-            try await Task.sleep(for: .milliseconds(500 << failures))
+            try await Task.sleep(for: Self.backoff.delay(after: failures))
         }
     }
 
@@ -113,7 +114,7 @@ package final class DiscordClient: Sendable {
             }
             failures += 1
             guard failures <= Self.retries / 2 else { throw DiscordError.unreachable(reason) }
-            try await Task.sleep(for: .milliseconds(500 << failures))
+            try await Task.sleep(for: Self.backoff.delay(after: failures))
         }
     }
 
