@@ -294,6 +294,8 @@ let package = Package(
             name: "FluxTestSupport", dependencies: ["FluxCore", "FluxStore", logging], path: "Tests/Support",
             swiftSettings: strict),
         .target(name: "FluxFuzzing", dependencies: ["FluxCore"], path: "Tests/Fuzzing", swiftSettings: strict),
+        .target(
+            name: "FluxTestWebSocket", dependencies: ["CZlib", nioCore], path: "Tests/WebSocket", swiftSettings: strict),
         .testTarget(
             name: "CoreTests", dependencies: ["FluxCore", "FluxFuzzing"], path: "Tests/CoreTests", swiftSettings: strict
         ),
@@ -333,7 +335,8 @@ let package = Package(
             name: "GatewayTests",
             dependencies: [
                 "FluxGateway", "FluxCore", "FluxCluster", "FluxRealtime", "FluxSecurity", "FluxFuzzing",
-                "FluxTestSupport", "CZlib", hummingbird, lifecycle, nioCore, nioPosix, nioEmbedded, nioHTTP1, logging,
+                "FluxTestSupport", "FluxTestWebSocket", hummingbird, lifecycle, nioCore, nioPosix, nioEmbedded,
+                nioHTTP1, logging,
             ],
             path: "Tests/GatewayTests", swiftSettings: strict),
         .testTarget(
@@ -374,8 +377,8 @@ let package = Package(
         .testTarget(
             name: "SystemTests",
             dependencies: [
-                "FluxCore", "FluxCluster", "FluxFuzzing", "FluxTestSupport", "CZlib", nioCore, nioPosix, nioHTTP1,
-                concurrencyHelpers,
+                "FluxCore", "FluxCluster", "FluxFuzzing", "FluxTestSupport", "FluxTestWebSocket", nioCore, nioPosix,
+                nioHTTP1, concurrencyHelpers,
                 .target(name: "flux"),
                 .target(name: "flux-bench"),
             ],

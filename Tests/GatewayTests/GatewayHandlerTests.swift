@@ -1,5 +1,6 @@
 import FluxCore
 import FluxRealtime
+import FluxTestWebSocket
 import NIOCore
 import Testing
 

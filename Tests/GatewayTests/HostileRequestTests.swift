@@ -1,4 +1,5 @@
 import FluxFuzzing
+import FluxTestWebSocket
 import NIOCore
 import NIOPosix
 import Testing

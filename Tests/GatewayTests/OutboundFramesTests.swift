@@ -1,6 +1,7 @@
 import FluxCore
 import FluxFuzzing
 import FluxRealtime
+import FluxTestWebSocket
 import NIOCore
 import Testing
 

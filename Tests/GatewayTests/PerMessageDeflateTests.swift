@@ -1,4 +1,5 @@
 import FluxFuzzing
+import FluxTestWebSocket
 import NIOCore
 import NIOHTTP1
 import Testing

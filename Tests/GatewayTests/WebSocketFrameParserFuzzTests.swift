@@ -1,4 +1,5 @@
 import FluxFuzzing
+import FluxTestWebSocket
 import Foundation
 import NIOCore
 import Testing

@@ -1,4 +1,5 @@
 import FluxRealtime
+import FluxTestWebSocket
 import NIOCore
 import Testing
 

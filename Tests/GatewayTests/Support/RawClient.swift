@@ -1,4 +1,5 @@
 import FluxSecurity
+import FluxTestWebSocket
 import NIOConcurrencyHelpers
 import NIOCore
 import NIOPosix
@@ -177,4 +178,8 @@ final class RawClient: Sendable {
         try await send(.text(#"{"op":2,"d":{"token":"person"}}"#))
         _ = try await payload()
     }
+}
+
+extension ByteBuffer {
+    var text: String { String(buffer: self) }
 }

@@ -1,5 +1,5 @@
-import CZlib
 import FluxCore
+import FluxTestWebSocket
 import Foundation
 import NIOCore
 
@@ -77,24 +77,16 @@ final class GatewayWire: ChannelInboundHandler {
     }
 
     private func readFrame(_ context: ChannelHandlerContext) -> Bool {
-        var copy = received
-        guard let first = copy.readInteger(as: UInt8.self), let second = copy.readInteger(as: UInt8.self) else {
+        let frame: ServerFrame?
+        do {
+            frame = try ServerFrame.read(from: &received)
+        } catch {
+            report(.violation("\(error)"))
+            context.close(promise: nil)
             return false
         }
-        var length = Int(second & 0x7F)
-        if length == 126 {
-            guard let wide = copy.readInteger(as: UInt16.self) else { return false }
-            length = Int(wide)
-            if length < 126 { report(.violation("a length of \(length) in long form")) }
-        } else if length == 127 {
-            guard let wide = copy.readInteger(as: UInt64.self) else { return false }
-            length = Int(wide)
-            if length <= 0xFFFF { report(.violation("a length of \(length) in the longest form")) }
-        }
-        if first & 0xF0 != 0x80 || second & 0x80 != 0 { report(.violation("a frame that begins \(first) \(second)")) }
-        guard let payload = copy.readBytes(length: length) else { return false }
-        received = copy
-        take(context, opcode: first & 0x0F, payload)
+        guard let frame else { return false }
+        take(context, opcode: frame.opcode, frame.payload)
         return true
     }
 
@@ -133,61 +125,11 @@ extension GatewayWire {
     /// Writes one masked frame.
     static func write(_ channel: any NIOCore.Channel, opcode: UInt8, _ payload: [UInt8]) {
         let key: [UInt8] = (0..<4).map { _ in UInt8.random(in: 0...255) }
-        var frame = ByteBuffer()
-        frame.writeInteger(0x80 | opcode)
-        switch payload.count {
-        case ..<126: frame.writeInteger(0x80 | UInt8(payload.count))
-        case ...0xFFFF:
-            frame.writeInteger(UInt8(0x80 | 126))
-            frame.writeInteger(UInt16(payload.count))
-        default:
-            frame.writeInteger(UInt8(0x80 | 127))
-            frame.writeInteger(UInt64(payload.count))
-        }
-        frame.writeBytes(key)
-        frame.writeBytes(payload.enumerated().map { $1 ^ key[$0 & 3] })
+        let frame = ByteBuffer(bytes: ClientFrame(opcode: opcode, payload: payload, key: key).bytes)
         channel.writeAndFlush(frame, promise: nil)
     }
 
     private func write(_ channel: any NIOCore.Channel, opcode: UInt8, _ payload: [UInt8]) {
         Self.write(channel, opcode: opcode, payload)
-    }
-}
-
-/// The reading end of a zlib stream.
-final class InflateStream {
-    private let stream = UnsafeMutablePointer<z_stream>.allocate(capacity: 1)
-
-    init() {
-        stream.initialize(to: z_stream())
-        precondition(inflateInit_(stream, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size)) == Z_OK)
-    }
-
-    deinit {
-        inflateEnd(stream)
-        stream.deallocate()
-    }
-
-    /// Nil if the bytes do not go on with the stream.
-    func read(_ bytes: [UInt8]) -> [UInt8]? {
-        var input = bytes
-        var output: [UInt8] = []
-        var chunk = [UInt8](repeating: 0, count: 16 * 1024)
-        return input.withUnsafeMutableBufferPointer { input -> [UInt8]? in
-            stream.pointee.next_in = input.baseAddress
-            stream.pointee.avail_in = UInt32(input.count)
-            while true {
-                let produced = chunk.withUnsafeMutableBufferPointer { chunk -> Int? in
-                    stream.pointee.next_out = chunk.baseAddress
-                    stream.pointee.avail_out = UInt32(chunk.count)
-                    let status = inflate(stream, Z_SYNC_FLUSH)
-                    guard status == Z_OK || status == Z_BUF_ERROR else { return nil }
-                    return chunk.count - Int(stream.pointee.avail_out)
-                }
-                guard let produced else { return nil }
-                output += chunk[..<produced]
-                if produced < chunk.count { return output }
-            }
-        }
     }
 }

@@ -2,18 +2,25 @@ import CZlib
 import NIOCore
 
 /// A frame of the server, read strictly: final, unmasked, no reserved bits, shortest length.
-struct ServerFrame: Equatable {
-    struct Malformed: Error {
-        var reason: String
+package struct ServerFrame: Equatable, Sendable {
+    package struct Malformed: Error {
+        package var reason: String
+
+        package init(reason: String) { self.reason = reason }
     }
 
-    var opcode: UInt8
-    var payload: [UInt8]
+    package var opcode: UInt8
+    package var payload: [UInt8]
 
-    var text: String { String(decoding: payload, as: UTF8.self) }
+    package init(opcode: UInt8, payload: [UInt8]) {
+        self.opcode = opcode
+        self.payload = payload
+    }
+
+    package var text: String { String(decoding: payload, as: UTF8.self) }
 
     /// Takes the next whole frame from the front of `buffer`; nil if there is none.
-    static func read(from buffer: inout ByteBuffer) throws -> ServerFrame? {
+    package static func read(from buffer: inout ByteBuffer) throws -> ServerFrame? {
         var copy = buffer
         guard let first = copy.readInteger(as: UInt8.self), let second = copy.readInteger(as: UInt8.self) else {
             return nil
@@ -36,7 +43,7 @@ struct ServerFrame: Equatable {
     }
 
     /// All frames of a buffer, which must hold nothing else.
-    static func all(in buffer: ByteBuffer) throws -> [ServerFrame] {
+    package static func all(in buffer: ByteBuffer) throws -> [ServerFrame] {
         var buffer = buffer
         var frames: [ServerFrame] = []
         while let frame = try read(from: &buffer) { frames.append(frame) }
@@ -46,10 +53,10 @@ struct ServerFrame: Equatable {
 }
 
 /// The reading end of a zlib stream, as a gateway client has it.
-final class InflateStream {
+package final class InflateStream {
     private let stream = UnsafeMutablePointer<z_stream>.allocate(capacity: 1)
 
-    init() {
+    package init() {
         stream.initialize(to: z_stream())
         precondition(inflateInit_(stream, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size)) == Z_OK)
     }
@@ -60,7 +67,7 @@ final class InflateStream {
     }
 
     /// Nil if the bytes do not go on with the stream.
-    func read(_ bytes: [UInt8]) -> [UInt8]? {
+    package func read(_ bytes: [UInt8]) -> [UInt8]? {
         var input = bytes
         var output: [UInt8] = []
         var chunk = [UInt8](repeating: 0, count: 16 * 1024)
