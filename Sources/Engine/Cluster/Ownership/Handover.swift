@@ -10,7 +10,7 @@ struct Handover: Sendable {
     enum Phase: Sendable, Equatable {
         /// The successor was asked.
         case offered
-        /// The state is being copied while the slot works.
+        /// State may be copied while the slot works. A node copies none, so only the simulator spends time here.
         case copying
         /// The slot is paused; what it has decided is being committed.
         case flushing
