@@ -37,7 +37,7 @@ public enum UserOperation: Sendable, Equatable {
     /// Body: the partial settings of a guild.
     case updateGuildSettings(GuildID)
     case note(UserID)
-    /// Body: `note`. It is `setEntry` for the notes, in the form that nodes before wire version 18 know.
+    /// Body: `note`. It is `setEntry` for the notes, in the form that nodes before wire version 19 know.
     case setNote(UserID)
     /// Sets or removes an entry of the `PersonalTable` with this raw value. The table's `UserSubject` reads the body.
     case setEntry(table: UInt8, Snowflake)
@@ -136,7 +136,7 @@ extension UserOperation: WireCodable {
         case .reminder(let operation): writer.variant(Tag.reminder, operation)
         case .expectDirectMessage(let id, let senderID): writer.variant(Tag.expectDirectMessage, id, senderID)
         case .acceptMessageRequest(let id): writer.variant(Tag.acceptMessageRequest, id)
-        case .setEntry(let table, let id): writer.variant(Tag.setEntry, table, id, since: .v18)
+        case .setEntry(let table, let id): writer.variant(Tag.setEntry, table, id, since: .v19)
         }
     }
 
