@@ -117,6 +117,17 @@ import Testing
         }
     }
 
+    @Test func onlyThePageOfAClientWithWebAssemblyMayCompileIt() async throws {
+        try await Self.run(["index.html": "", "sw.js": "", "assets/rnnoise-7A.wasm": ""]) { client in
+            for path in ["/", "/index.html", "/channels/@me"] {
+                let policy = try #require(try await client.send("GET", path, as: nil)["content-security-policy"])
+                #expect(policy.contains("; script-src 'self' 'wasm-unsafe-eval';"))
+            }
+            let worker = try #require(try await client.send("GET", "/sw.js", as: nil)["content-security-policy"])
+            #expect(worker.contains("; script-src 'self';"))
+        }
+    }
+
     @Test func aServerWithoutClientSaysSo() async throws {
         try await Self.run([:]) { client in
             for path in ["/", "/invite/abc"] {

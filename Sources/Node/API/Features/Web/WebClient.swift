@@ -25,12 +25,16 @@ public struct WebClient: Sendable {
     /// Describes invites in their pages; nil: they get the plain page.
     public var invites: InviteTags?
     private let protection: HTTPFields
+    private let pageProtection: HTTPFields
 
     /// Makes the client that a node serves; without files it says that there is none.
     /// - Parameter publicOrigin: the origin by which clients reach the server, such as `https://chat.example`.
     init(files: [String: WebFile], publicOrigin: String) {
         self.files = files
-        protection = Self.protection(publicOrigin: publicOrigin)
+        protection = Self.protection(publicOrigin: publicOrigin, allowsWebAssembly: false)
+        // Noise suppression runs in an audio worklet, which has the policy of its page.
+        pageProtection = Self.protection(
+            publicOrigin: publicOrigin, allowsWebAssembly: files.keys.contains { $0.hasSuffix(".wasm") })
     }
 
     /// Whether there is a client.
@@ -71,7 +75,7 @@ public struct WebClient: Sendable {
 
     private func answer(to request: HTTPRequest, with file: WebFile) -> APIResponse {
         guard let form = file.form(for: request.headerFields) else { return .refusal(.notFound) }
-        var headers = protection
+        var headers = file.type.hasPrefix("text/html") ? pageProtection : protection
         headers[.eTag] = form.tag
         headers[.cacheControl] = file.isHashed ? "public, max-age=31536000, immutable" : "no-cache"
         if file.isPacked { headers[.vary] = "Accept-Encoding" }
@@ -98,12 +102,13 @@ public struct WebClient: Sendable {
     ///
     /// `'self'` is the origin by which the page was loaded. Files and the gateway carry the public one, which is another where
     /// somebody opened `localhost` instead of `127.0.0.1`; and not every browser takes `'self'` for WebSockets, too.
-    private static func protection(publicOrigin: String) -> HTTPFields {
+    private static func protection(publicOrigin: String, allowsWebAssembly: Bool) -> HTTPFields {
         let origin = PublicOrigin(url: publicOrigin).text
         let gateway = "ws" + origin.dropFirst("http".count)
+        let scripts = allowsWebAssembly ? "'self' 'wasm-unsafe-eval'" : "'self'"
         return [
             .contentSecurityPolicy: [
-                "default-src 'none'", "script-src 'self'", "style-src 'self'", "font-src 'self'",
+                "default-src 'none'", "script-src \(scripts)", "style-src 'self'", "font-src 'self'",
                 "img-src 'self' \(origin) blob: data:", "media-src 'self' \(origin) blob:",
                 "connect-src 'self' \(origin) \(gateway) \(talkKey)", "worker-src 'self'", "manifest-src 'self'",
                 "base-uri 'none'", "form-action 'none'", "frame-ancestors 'none'",
