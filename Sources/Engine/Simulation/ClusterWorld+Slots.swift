@@ -222,7 +222,7 @@ extension ClusterWorld {
             case .giveUp(let slots):
                 slotCounts.givenUp += slots.count
                 note(.givenUp(slots), of: id)
-            case .copy(let slot, let epoch, let target): answer(.copied(slot, epoch, to: target), to: id, within: 30)
+            case .copy: break
             case .pauseAndFlush(let slot, let epoch):
                 if carriesMessages {
                     note(.paused(slot, epoch), of: id)

@@ -206,9 +206,7 @@ import Testing
         let offers = actions.filter { if case .send(.offer, _) = $0 { true } else { false } }
         #expect(offers.count == 8)
         #expect(actions.contains(.send(.offer(slot, 1), to: node(2))))
-        actions = keeper.received(.accept(slot, 1), from: node(2), at: .milliseconds(1))
-        #expect(actions.contains(.copy(slot, 1, to: node(2))))
-        actions = keeper.copied(slot, 1, succeeded: true, at: .milliseconds(2))
+        actions = keeper.received(.accept(slot, 1), from: node(2), at: .milliseconds(2))
         #expect(actions.contains(.pauseAndFlush(slot, 1)))
         actions = keeper.flushed(slot, 1, succeeded: true, at: .milliseconds(3))
         #expect(actions.contains(.sendDifference(slot, 1, to: node(2))))
@@ -228,8 +226,7 @@ import Testing
     @Test func aPauseThatLastsTooLongIsCalledOff() throws {
         var (keeper, _) = keeper(view(others: 2...2), leases: leases(of: 1))
         let slot = try misplaced(keeper)
-        _ = keeper.received(.accept(slot, 1), from: node(2), at: .milliseconds(1))
-        _ = keeper.copied(slot, 1, succeeded: true, at: .milliseconds(2))
+        _ = keeper.received(.accept(slot, 1), from: node(2), at: .milliseconds(2))
         #expect(!keeper.advance(to: .milliseconds(501)).contains(.resume(slot, 1)))
         let actions = keeper.advance(to: .milliseconds(502))
         #expect(actions.contains(.resume(slot, 1)))
@@ -252,7 +249,7 @@ import Testing
                 switch actions.removeFirst() {
                 case .send(.offer(let slot, let epoch), let successor):
                     actions += keeper.received(.accept(slot, epoch), from: successor, at: now)
-                case .copy(let slot, let epoch, _), .sendDifference(let slot, let epoch, _):
+                case .sendDifference(let slot, let epoch, _):
                     actions += keeper.copied(slot, epoch, succeeded: true, at: now)
                 case .pauseAndFlush(let slot, _): pauses[slot] = now
                 case .resume(let slot, _):
@@ -304,14 +301,12 @@ import Testing
         _ = keeper.drain(at: .zero)
         #expect(keeper.handovers.count == batch)
         _ = keeper.received(.accept(slot, 1), from: node(2), at: .zero)
-        _ = keeper.copied(slot, 1, succeeded: true, at: .zero)
         #expect(keeper.handovers[slot]?.deadline == .milliseconds(limit))
     }
 
     @Test func aHandOverThatHasLostItsAimIsCalledOff() throws {
         var (keeper, _) = keeper(view(others: 2...2), leases: leases(of: 1))
         let slot = try misplaced(keeper)
-        _ = keeper.received(.accept(slot, 1), from: node(2), at: .milliseconds(1))
         #expect(!keeper.advance(to: .milliseconds(2)).contains(.send(.callOff(slot, 1), to: node(2))))
         // Node 2 gives its slots away by now: this one should stay.
         let actions = keeper.changed(view(others: 2...2, draining: [2]), at: .milliseconds(3))
@@ -323,8 +318,7 @@ import Testing
     @Test func aPausedHandOverGoesOnUnlessItsSuccessorIsGone() throws {
         var (keeper, _) = keeper(view(others: 2...2), leases: leases(of: 1))
         let slot = try misplaced(keeper)
-        _ = keeper.received(.accept(slot, 1), from: node(2), at: .milliseconds(1))
-        _ = keeper.copied(slot, 1, succeeded: true, at: .milliseconds(2))
+        _ = keeper.received(.accept(slot, 1), from: node(2), at: .milliseconds(2))
         var actions = keeper.changed(view(others: 2...2, draining: [2]), at: .milliseconds(3))
         #expect(!actions.contains(.send(.callOff(slot, 1), to: node(2))))
         actions = keeper.changed(view(others: 2...2, dead: [2]), at: .milliseconds(4))
@@ -335,8 +329,7 @@ import Testing
     func aReleaseWithoutAnAnswerIsSettledByTheLease(wasReleased: Bool) throws {
         var (keeper, _) = keeper(view(others: 2...2), leases: leases(of: 1))
         let slot = try misplaced(keeper)
-        _ = keeper.received(.accept(slot, 1), from: node(2), at: .milliseconds(1))
-        _ = keeper.copied(slot, 1, succeeded: true, at: .milliseconds(2))
+        _ = keeper.received(.accept(slot, 1), from: node(2), at: .milliseconds(2))
         _ = keeper.flushed(slot, 1, succeeded: true, at: .milliseconds(3))
         _ = keeper.copied(slot, 1, succeeded: true, at: .milliseconds(4))
         // From here on time alone does not call it off.
@@ -462,8 +455,7 @@ import Testing
         #expect(last.changed(view(others: 2...3, draining: [2, 3]), at: .milliseconds(3)).contains(.drained(true)))
         var (keeper, _) = keeper(view(others: 2...2), leases: [lease(slot, of: 1)])
         #expect(!keeper.drain(at: .milliseconds(1)).contains(.drained(true)))
-        _ = keeper.received(.accept(slot, 1), from: node(2), at: .milliseconds(1))
-        _ = keeper.copied(slot, 1, succeeded: true, at: .milliseconds(2))
+        _ = keeper.received(.accept(slot, 1), from: node(2), at: .milliseconds(2))
         _ = keeper.flushed(slot, 1, succeeded: true, at: .milliseconds(3))
         _ = keeper.copied(slot, 1, succeeded: true, at: .milliseconds(4))
         #expect(keeper.released(slot, 1, .released(2), at: .milliseconds(5)).contains(.drained(true)))

@@ -2,7 +2,7 @@ import FluxCore
 
 /// One slot on its planned way to another node, as the owner sees it.
 ///
-///     offered → copying → flushing → sending the difference → releasing → gone
+///     offered → flushing → sending its state → releasing → gone
 ///
 /// The slot is paused from `flushing` on. Until `releasing` the hand-over can be called off, and is when its time is over;
 /// from then on only Postgres can tell whose the slot is.
@@ -10,19 +10,17 @@ struct Handover: Sendable {
     enum Phase: Sendable, Equatable {
         /// The successor was asked.
         case offered
-        /// State may be copied while the slot works. A node copies none, so only the simulator spends time here.
-        case copying
         /// The slot is paused; what it has decided is being committed.
         case flushing
-        /// The changes made since the copy are being sent.
-        case sendingDifference
+        /// The state that is not in Postgres is being sent.
+        case sendingState
         /// Postgres is being told.
         case releasing
         /// Postgres did not answer: the lease has to be read.
         case uncertain
 
         /// Whether the slot's callers wait.
-        var isPaused: Bool { self != .offered && self != .copying }
+        var isPaused: Bool { self != .offered }
         /// Whether the owner can go on as if nothing had been.
         var canBeCalledOff: Bool { self != .releasing && self != .uncertain }
     }

@@ -63,8 +63,10 @@ extension SlotKeeper {
         case .offer(let slot, let epoch): hearOffer(of: slot, epoch, from: sender)
         case .accept(let slot, let epoch):
             guard moves(slot, epoch, to: sender, in: .offered) else { break }
-            handovers[slot]?.phase = .copying
-            actions.append(.copy(slot, epoch, to: sender))
+            handovers[slot]?.phase = .flushing
+            handovers[slot]?.deadline = now + pace.pauseLimit(configuration, doublings: pauseDoublings)
+            handovers[slot]?.doublings = pauseDoublings
+            actions.append(.pauseAndFlush(slot, epoch))
         case .decline(let slot, let epoch):
             guard moves(slot, epoch, to: sender, in: .offered) else { break }
             callOff(slot)
@@ -84,21 +86,17 @@ extension SlotKeeper {
         return finish()
     }
 
-    /// The state, or the difference since, has arrived at the successor; or could not be sent.
+    /// The state has arrived at the successor; or could not be sent.
     public mutating func copied(_ slot: Slot, _ epoch: Epoch, succeeded: Bool, at now: Duration) -> [Action] {
         begin(at: now)
-        guard let handover = handovers[slot], handover.epoch == epoch else { return finish() }
-        switch handover.phase {
-        case .copying where succeeded:
-            handovers[slot]?.phase = .flushing
-            handovers[slot]?.deadline = now + pace.pauseLimit(configuration, doublings: pauseDoublings)
-            handovers[slot]?.doublings = pauseDoublings
-            actions.append(.pauseAndFlush(slot, epoch))
-        case .sendingDifference where succeeded && handover.deadline > now:
+        guard let handover = handovers[slot], handover.epoch == epoch, handover.phase == .sendingState else {
+            return finish()
+        }
+        if succeeded, handover.deadline > now {
             handovers[slot]?.phase = .releasing
             actions.append(.release(slot, epoch, to: handover.successor))
-        case .copying, .sendingDifference: callOff(slot)
-        case .offered, .flushing, .releasing, .uncertain: break
+        } else {
+            callOff(slot)
         }
         return finish()
     }
@@ -110,7 +108,7 @@ extension SlotKeeper {
             return finish()
         }
         if succeeded {
-            handovers[slot]?.phase = .sendingDifference
+            handovers[slot]?.phase = .sendingState
             actions.append(.sendDifference(slot, epoch, to: handover.successor.id))
         } else {
             callOff(slot)

@@ -8,8 +8,8 @@ import FluxCore
 ///
 /// - **Unplanned**: this node writes down at once whom it holds dead, and asks for the slots that should be its own,
 ///   those included whose owner's heartbeats reach Postgres no more. Postgres decides; a refusal is repeated.
-/// - **Planned**: the owner offers a slot, copies its state while it works, then pauses it, commits, sends what has changed
-///   since, and has the lease moved. Bounded in number and in the length of the pause; called off when anything fails.
+/// - **Planned**: the owner offers a slot, pauses it once the offer is accepted, commits, sends the state that is not in
+///   Postgres, and has the lease moved. Bounded in number and in the length of the pause; called off when anything fails.
 /// - **Unfit**: a node that is cut off says so, owns nothing for long, and sends its clients elsewhere. One without Postgres goes on
 ///   until it hears that its slots were taken, so nothing changes while Postgres is away for all. Either returns after `RecoveryDelay`.
 ///
@@ -37,11 +37,11 @@ public struct SlotKeeper: Sendable {
         case takeUp([Slot: Epoch])
         /// The leases are gone: let the slots' actors go, without a word to Postgres.
         case giveUp([Slot: Epoch])
-        /// Copy the slot's state to the node while it works; report `copied`.
+        /// Never asked for. It stays for programs that match on it.
         case copy(Slot, Epoch, to: NodeID)
         /// Hold the slot's callers, and commit all that it has decided; report `flushed`.
         case pauseAndFlush(Slot, Epoch)
-        /// Send what has changed since the copy; report `copied`.
+        /// Send all of the slot's state that differs from what is stored; report `copied`.
         case sendDifference(Slot, Epoch, to: NodeID)
         /// The hand-over is off: let the slot's callers in again, if they were held.
         case resume(Slot, Epoch)

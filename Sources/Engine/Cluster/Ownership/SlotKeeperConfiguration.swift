@@ -8,7 +8,7 @@ public struct SlotKeeperConfiguration: Sendable {
     public var longestPause: Duration = .milliseconds(500)
     /// How often that and `handoverBackoff` are doubled when pauses exceed it. Otherwise no slot could leave a slow node.
     public var pauseDoublings = 3
-    /// How long the successor may take to answer, and the copy before the pause.
+    /// How long the successor may take to answer an offer.
     public var longestCopy: Duration = .seconds(10)
     /// A slot whose hand-over failed stays this long.
     public var handoverBackoff: Duration = .seconds(2)

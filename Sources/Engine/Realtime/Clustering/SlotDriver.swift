@@ -149,9 +149,7 @@ final class SlotDriver: @unchecked Sendable {
             services.system.giveUp(slots)
             // The others took this node for dead, so it has missed changes of accounts.
             services.users.forgetAll()
-        case .copy(let slot, let epoch, _):
-            // The successor reads what is stored; the rest is small and goes when it has come to rest.
-            happen { $0.copied(slot, epoch, succeeded: true, at: $1) }
+        case .copy: break
         case .sendDifference(let slot, let epoch, let node):
             let pause = pauses[slot]?.number
             transfers.send(slot, epoch, to: node) { [loop] succeeded in
