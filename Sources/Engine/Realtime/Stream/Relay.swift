@@ -137,6 +137,7 @@ package struct Relay {
             if held.count < Self.maximumHeld { held.append(event) } else { hasDroppedHeld = true }
             return .nothing
         }
+        assert(held.isEmpty && !hasDroppedHeld, "I6: an event overtakes held ones")
         guard let position, event.position > position else { return .nothing }
         guard standing == .home || event.position.directlyFollows(position) else { return .gap }
         take(event)
@@ -159,6 +160,10 @@ package struct Relay {
     }
 
     private mutating func take(_ event: StreamEvent) {
+        assert(
+            position.map { standing == .home ? event.position > $0 : event.position.directlyFollows($0) } == true,
+            "I2, I6: an event is passed on twice, out of order or after a gap")
+        assert((idleSince == nil) == hasListeners, "I6, I8: a relay is dropped as idle only without listeners")
         position = event.position
         ring.append(event)
         view.saw(event.mark)
@@ -202,6 +207,7 @@ package struct Relay {
 
     /// The owner has answered the latest registration. - Parameter isHere: whether it lives on this node.
     package mutating func welcomed(_ welcome: RelayWelcome, isHere: Bool) -> Welcomed {
+        assert(standing == .registering, "I6: a late answer would move a relay that has gone on")
         var result = Welcomed()
         let isNew = position == nil
         switch welcome.continuation {

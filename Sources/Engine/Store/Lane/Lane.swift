@@ -385,14 +385,30 @@ public struct Lane: ~Copyable {
         if let until = delayedUntil, now < until { return wait(until: until) }
         let entries = gather(at: now)
         if !entries.isEmpty {
+            assert(entries.allSatisfy { ownership.standing(of: $0.mutation) == .owned }, "I1: a write without a lease")
+            assert(isInOrder(entries), "I2: a write overtakes an earlier one")
             let batch = LaneBatch(number: batchNumber + 1, generation: generation, entries: entries)
             state = .committing(batch)
             delay.began(batch, at: now)
             return .commit(batch)
         }
         if needsResolution { return resolve(nil) }
+        assert(!isEmpty || isSettled, "I3, I8: a write has no outcome, has two, or still takes room")
         if isClosed, isEmpty { return .finish }
         return wait(until: counters.nextDue)
+    }
+
+    /// Whether the batch keeps the order of admission, and is older than all that waits. Coalesced values have no order.
+    private func isInOrder(_ batch: [LaneEntry]) -> Bool {
+        let serials = (batch + Array(retries.joined()) + [voids.first, pending.first].compactMap { $0 })
+            .filter { if case .counter = $0.mutation.change { false } else { true } }.map(\.serial)
+        return zip(serials, serials.dropFirst()).allSatisfy { $0 < $1 }
+    }
+
+    /// Whether there were as many outcomes as admissions, and nothing counts towards the limits.
+    private var isSettled: Bool {
+        let ended = statistics.committed + statistics.refused + statistics.withdrawn + statistics.lost
+        return ended == Int(admitted) && rowCount == 0 && byteCount == 0
     }
 
     /// Takes what the next batch is made of, within the bounds of a batch. Stops before what needs a resolution.
