@@ -1,4 +1,3 @@
-import DequeModule
 import FluxCore
 import FluxSecurity
 import HummingbirdCore
@@ -33,16 +32,6 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
         case connectionClosing
     }
 
-    private static let overloaded: (head: HTTPResponseHead, body: ByteBuffer) = {
-        let error = APIError.overloaded
-        let body = ByteBuffer(bytes: error.encoded())
-        let headers: HTTPHeaders = [
-            "content-type": "application/json", "content-length": String(body.readableBytes),
-            "retry-after": String(Int(error.retryAfter ?? 1)), "via": "1.1 flux",
-        ]
-        return (HTTPResponseHead(version: .http1_1, status: .serviceUnavailable, headers: headers), body)
-    }()
-
     private let trustedProxies: TrustedProxies
     private let limits: HTTPConnectionState.Limits
     private let isSecure: Bool
@@ -64,10 +53,7 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
     private var isRemoved = false
     /// The id of the request that is being received or answered.
     private var requestID: RequestID?
-    private var waiting: Deque<HTTPServerRequestPart> = []
-    private var waitingRequests = 0
-    /// The status for a malformed request queued behind the current one, sent when its turn comes.
-    private var waitingRefusal: HTTPResponseStatus?
+    private var waiting = PipelinedRequests()
     private var isReadHeldBack = false
     private var isInputClosed = false
     private var unwrittenResponses = 0
@@ -143,7 +129,7 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
         let status: HTTPResponseStatus =
             if case .headerOverflow = error { .requestHeaderFieldsTooLarge } else { .badRequest }
         if state.isBusy || !waiting.isEmpty {
-            waitingRefusal = status
+            waiting.refusal = status
         } else {
             refuse(context, status)
         }
@@ -166,12 +152,7 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
             process(context, part)
             return
         }
-        if case .head = part { waitingRequests += 1 }
-        if waitingRequests > limits.pipelinedRequests {
-            waitingRefusal = waitingRefusal ?? .badRequest
-        } else if waitingRefusal == nil {
-            waiting.append(part)
-        }
+        waiting.append(part, limit: limits.pipelinedRequests)
     }
 
     func channelReadComplete(context: ChannelHandlerContext) {
@@ -273,13 +254,12 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
     private func processWaiting(_ context: ChannelHandlerContext) {
         var hasProcessed = false
         while !state.isBusy, !state.isFinished, !isUpgraded, let part = waiting.popFirst() {
-            if case .head = part { waitingRequests -= 1 }
             process(context, part)
             hasProcessed = true
         }
         // The router's end takes up what it was given when it hears that reading is complete.
         if hasProcessed, !isUpgraded { context.fireChannelReadComplete() }
-        if waiting.isEmpty, !state.isBusy, !state.isFinished, !isUpgraded, let status = waitingRefusal {
+        if waiting.isEmpty, !state.isBusy, !state.isFinished, !isUpgraded, let status = waiting.refusal {
             refuse(context, status)
         }
         if waiting.isEmpty, isInputClosed, !isUpgraded, state.finishAfterExchange() { finish(context) }
@@ -395,10 +375,9 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
     }
 
     private func answerOverloaded(_ context: ChannelHandlerContext) {
-        var head = Self.overloaded.head
-        head.headers.add(name: RequestID.header, value: (requestID ?? RequestID()).description)
-        write(context: context, data: wrapOutboundOut(.head(head)), promise: nil)
-        write(context: context, data: wrapOutboundOut(.body(.byteBuffer(Self.overloaded.body))), promise: nil)
+        let refusal = HTTPRefusal.overloaded(requestID ?? RequestID())
+        write(context: context, data: wrapOutboundOut(.head(refusal.head)), promise: nil)
+        write(context: context, data: wrapOutboundOut(.body(.byteBuffer(refusal.body))), promise: nil)
         write(context: context, data: wrapOutboundOut(.end(nil)), promise: nil)
     }
 
@@ -413,19 +392,9 @@ final class HTTPConnectionHandler: ChannelDuplexHandler, RemovableChannelHandler
         // From now on nothing is taken in, also of what the channel reads inside the writes below.
         isClosingWhenWritten = true
         if state.isReceiving { context.fireErrorCaught(ChannelError.inputClosed) }
-        var body = context.channel.allocator.buffer(capacity: 64)
-        body.writeString("{\"message\": \"\(status.code): \(status.reasonPhrase)\", \"code\": 0}")
-        var headers: HTTPHeaders = [
-            "content-type": "application/json", "content-length": String(body.readableBytes), "connection": "close",
-            "via": "1.1 flux", RequestID.header: (requestID ?? RequestID()).description,
-        ]
-        if status == .upgradeRequired {
-            headers.add(name: "upgrade", value: "websocket")
-            headers.add(name: "sec-websocket-version", value: WebSocketHandshake.version)
-        }
-        context.write(
-            wrapOutboundOut(.head(HTTPResponseHead(version: .http1_1, status: status, headers: headers))), promise: nil)
-        context.write(wrapOutboundOut(.body(.byteBuffer(body))), promise: nil)
+        let refusal = HTTPRefusal.closing(status, requestID ?? RequestID())
+        context.write(wrapOutboundOut(.head(refusal.head)), promise: nil)
+        context.write(wrapOutboundOut(.body(.byteBuffer(refusal.body))), promise: nil)
         writeEnd(context, wrapOutboundOut(.end(nil)), context.eventLoop.makePromise())
         finish(context)
     }
