@@ -109,6 +109,7 @@ import Testing
         case .sendsOutliveOwner: talkative
         case .readWithoutLease: reading
         case .missedAcksNotSent: marking
+        case .returningSessionRefused, .droppedCopyHidesSession: resuming
         case .watchListLostInMove, .recountBeforeCommit, .acksBypassRouter: watched
         default: eventful
         }
@@ -157,6 +158,14 @@ import Testing
         return configuration
     }()
 
+    /// The races between loops need many RESUMEs, and no fault.
+    private static let resuming: SimulationConfiguration = {
+        var configuration = eventful
+        (configuration.seconds, configuration.faultInterval) = (10, 3_600)
+        (configuration.guilds, configuration.operationsPerSecond) = (1, 400)
+        return configuration
+    }()
+
     /// Votes count for something only where a few nodes can outvote the rest, and the dead vote only where many die.
     private static let deadly: SimulationConfiguration = {
         var configuration = SimulationConfiguration(seconds: 30)
@@ -188,6 +197,7 @@ extension PlantedBug {
         case .votesOfTheDead: "I9"
         case .outboxForgotten, .outboxUnswept: "I11"
         case .missedAcksNotSent: "I12"
+        case .returningSessionRefused, .droppedCopyHidesSession: "sessions"
         case .lostCommitsUnnoticed, .oldPrimaryKept: "I13"
         case .machineClockBelieved, .purgedByTime, .futureIDsSpread: "clocks"
         }
@@ -204,6 +214,7 @@ extension PlantedBug {
         case .sendsOvertake, .staleUserViewKept, .outboxUnswept: 2
         case .conversationGapIgnored: 3
         case .noFencing: 6
+        case .returningSessionRefused, .droppedCopyHidesSession: 1
         case .frozenTooEarly: 9
         case .deliveryWithoutLease: 20
         case .readWithoutLease: 34

@@ -216,7 +216,7 @@ public final class Realtime: SessionService, Sendable {
         completion: @escaping (Result<any SessionHandle, SessionRefusal>) -> Void
     ) {
         guard let loop = RealtimeLoop.current else { return completion(.failure(.close(.unknownError))) }
-        loop.sessions.identify(request, as: identity, over: transport, completion: completion)
+        loop.openings.identify(request, as: identity, over: transport, completion: completion)
     }
 
     public func resume(
@@ -292,7 +292,7 @@ public final class Realtime: SessionService, Sendable {
                 let (nodes, bytes) = (await takers(), Self.offeredBytes / loops.count)
                 for loop in loops {
                     services.run(on: loop.index) {
-                        $0.sessions.offer(to: nodes, atMost: Self.offersAtOnce, bytes: bytes)
+                        $0.departures.offer(to: nodes, atMost: Self.offersAtOnce, bytes: bytes)
                     }
                 }
             }

@@ -19,9 +19,9 @@ public struct RealtimeCensus: Sendable {
     public init() {}
 
     init(_ loop: RealtimeLoop) {
-        sessions = loop.sessions.count
-        detachedSessions = loop.sessions.detachedCount
-        watchingSessions = loop.sessions.watchingCount
+        sessions = loop.sessions.all.count
+        detachedSessions = loop.sessions.all.count { !$0.life.isConnected }
+        watchingSessions = loop.sessions.all.count { $0.watchList != nil }
         waitingForLanes = loop.gate.waitingCount
         deliveries = loop.registry.deliveries
         batches = loop.relays.batchesHandedOver

@@ -26,7 +26,7 @@ import Testing
             // The session hears that its user has joined before the guild's owner does.
             await withCheckedContinuation { continuation in
                 node.realtime.services.run(on: client.loop) { loop in
-                    if let session = loop.sessions[key] { loop.sessions.joinGuild(guild.id, in: session) }
+                    loop.sessions[key]?.joinGuild(guild.id)
                     continuation.resume()
                 }
             }
@@ -110,7 +110,7 @@ import Testing
             // The guild was asked, or the user's own stream has said it: neither is told again.
             try await eventually("nothing is in doubt any more") {
                 try await onSession(of: client, at: node) { _, session in
-                    session.doubtedLosses.isEmpty && session.subscriptions[.guild(guild.id)] == nil
+                    session.unconfirmedLosses.isEmpty && session.subscriptions[.guild(guild.id)] == nil
                 } == true
             }
             let second = try await node.guild(of: owner)

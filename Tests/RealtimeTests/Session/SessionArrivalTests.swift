@@ -191,29 +191,19 @@ import Testing
 
     // MARK: The holder
 
-    private static func standing(
-        isReady: Bool = true, isClaimed: Bool = false, reachesBack: Bool = true
-    ) -> SessionDeparture.Standing {
-        SessionDeparture.Standing(isReady: isReady, isClaimed: isClaimed, userID: user, reachesBack: reachesBack)
-    }
-
     @Test func onlyAWholeSessionIsGivenAndOnlyToItsUser() {
-        func refusal(_ standing: SessionDeparture.Standing, by userID: UserID = Self.user) -> SessionMoveRefusal? {
-            switch SessionDeparture.begin(standing, by: userID, after: 5, ticket: 1, to: Self.second) {
-            case .success: nil
-            case .failure(let refusal): refusal
-            }
-        }
-        #expect(refusal(Self.standing()) == nil)
-        #expect(refusal(Self.standing(), by: UserID(8)) == .impossible)
-        #expect(refusal(Self.standing(isReady: false)) == .impossible)
-        #expect(refusal(Self.standing(reachesBack: false)) == .impossible)
-        #expect(refusal(Self.standing(isClaimed: true)) == .notNow)
+        var (ready, arriving) = (SessionLife.opening, SessionLife.expected)
+        for event in [SessionLife.Event.announced, .ready] { _ = ready.handle(event, at: 0) }
+        _ = arriving.handle(.installed(ticket: 1, countsAsOffline: false), at: 0)
+        #expect(ready.refusal(isSameUser: true, reachesBack: true) == nil)
+        #expect(ready.refusal(isSameUser: false, reachesBack: true) == .impossible)
+        #expect(SessionLife.opening.refusal(isSameUser: true, reachesBack: true) == .impossible)
+        #expect(ready.refusal(isSameUser: true, reachesBack: false) == .impossible)
+        #expect(arriving.refusal(isSameUser: true, reachesBack: true) == .notNow)
     }
 
-    @Test func aSessionIsFrozenWhenAllItListensToIsFollowed() throws {
-        var departure = try SessionDeparture.begin(Self.standing(), by: Self.user, after: 5, ticket: 1, to: Self.second)
-            .get()
+    @Test func aSessionIsFrozenWhenAllItListensToIsFollowed() {
+        var departure = SessionDeparture(ticket: 1, node: Self.second, sequence: 5)
         #expect(departure.isFor(1, Self.second) && !departure.isFor(2, Self.second) && !departure.isFor(1, Self.third))
         #expect(departure.freeze([Self.guild, Self.other], reached: [Self.guild: Self.position(1)]) == .describe)
         #expect(!departure.isFrozen)

@@ -148,10 +148,9 @@ import Testing
             let first = try await node.connect(owner, loop: 0)
             await first.drop()
             let (key, last) = (try #require(SessionKey(first.sessionID)), first.lastSequence)
-            let identity = GatewayIdentity(userID: owner.userID, isBot: false, loginID: nil)
             let moving = await withCheckedContinuation { continuation in
                 node.mesh.run(on: 0) { loop in
-                    let moving = loop.sessions.release(key, for: identity, after: last, to: 0)
+                    let moving = loop.sessions[key].map { loop.sessions.release($0, to: 0) }
                     continuation.resume(returning: moving.map(LoopConfined.init))
                 }
             }
@@ -173,20 +172,21 @@ import Testing
             let first = try await node.connect(owner, loop: 1)
             await first.drop()
             let key = try #require(SessionKey(first.sessionID))
-            let found: Int? = await withCheckedContinuation { continuation in
-                node.mesh.run(on: 1) { home in
-                    guard let summary = home.sessions[key]?.summary else { return continuation.resume(returning: nil) }
-                    if copyComesFirst { home.directory.remove(key) }
-                    node.mesh.run(on: 0) { other in
-                        let copy = other.makeSession(key, summary)
-                        other.sessions.takeIn(copy)
-                        other.drop(copy)
-                        node.mesh.run(on: 1) { home in
-                            if copyComesFirst, let session = home.sessions[key] { home.moveCompleted(session) }
-                            continuation.resume(returning: home.directory.loop(of: key))
-                        }
-                    }
-                }
+            let last = first.lastSequence
+            let frozen = await node.run(on: 1) { home -> (SessionDescription, SessionState)? in
+                guard let session = home.sessions[key] else { return nil }
+                defer { home.sessions.drop(session) }
+                return (session.summary, SessionState(of: session, after: last))
+            }
+            let (summary, state) = try #require(frozen)
+            for index in copyComesFirst ? [0, 1] : [1, 0] {
+                await node.run(on: index) { $0.sessions.install($0.makeSession(key, summary), state, [], ticket: 0) }
+            }
+            if !copyComesFirst { await node.run(on: 1) { loop in loop.sessions[key].map(loop.sessions.settle) ?? () } }
+            await node.run(on: 0) { loop in loop.sessions[key].map(loop.sessions.drop) ?? () }
+            let found = await node.run(on: 1) { home in
+                if copyComesFirst, let session = home.sessions[key] { home.sessions.settle(session) }
+                return home.directory.loop(of: key)
             }
             #expect(found == 1)
             try await TestClient(node: node, caller: owner, loop: 0).resume(first.sessionID, after: first.lastSequence)

@@ -40,7 +40,7 @@ import Testing
             journey.rest()
             let key = try #require(SessionKey(journey.identifier))
             holder.realtime.services.run(on: 0) { loop in
-                loop.sessions.offer(to: [taker.id], atMost: 1, bytes: 1)
+                loop.departures.offer(to: [taker.id], atMost: 1, bytes: 1)
                 loop.sessions[key]?.receive(StreamEvent(kind: .userSettingsUpdate, body: Array("{}".utf8)))
             }
             try await eventually("the session has moved") { holder.realtime.services.sessions.count == 0 }
@@ -77,8 +77,8 @@ import Testing
             for left in [1, 0] {
                 let offered = await withCheckedContinuation { continuation in
                     services.run(on: 0) { loop in
-                        for _ in 0..<2 { loop.sessions.offer(to: [taker.id], atMost: 2, bytes: 1) }
-                        continuation.resume(returning: keys.count { loop.sessions[$0]?.offeredAt != nil })
+                        for _ in 0..<2 { loop.departures.offer(to: [taker.id], atMost: 2, bytes: 1) }
+                        continuation.resume(returning: keys.count { loop.sessions[$0]?.life.offeredAt != nil })
                     }
                 }
                 #expect(offered == 1)

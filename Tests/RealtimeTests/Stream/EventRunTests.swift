@@ -12,7 +12,7 @@ import Testing
         init(_ number: UInt64) { userID = UserID(number) }
 
         func receive(_ event: StreamEvent) { heard.append(event) }
-        func subscriptionEnded(_ key: StreamKey, isInDoubt: Bool) {}
+        func subscriptionEnded(_ key: StreamKey, isUnconfirmed: Bool) {}
         func perform(_ control: StreamControl) {}
         func subscriptionBroken(_ key: StreamKey) {}
     }

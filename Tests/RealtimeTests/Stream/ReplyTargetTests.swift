@@ -14,7 +14,7 @@ import Testing
         init(_ id: UInt64) { userID = UserID(id) }
 
         func receive(_ event: StreamEvent) { received.append(event) }
-        func subscriptionEnded(_ key: StreamKey, isInDoubt: Bool) {}
+        func subscriptionEnded(_ key: StreamKey, isUnconfirmed: Bool) {}
         func perform(_ control: StreamControl) {}
         func subscriptionBroken(_ key: StreamKey) {}
     }

@@ -10,16 +10,16 @@ import Testing
         let userID: UserID
         var received: [UInt64] = []
         var isEnded = false
-        var isInDoubt = false
+        var isUnconfirmed = false
         var isBroken = false
         var onEnd: () -> Void = {}
 
         init(_ id: UInt64) { userID = UserID(id) }
 
         func receive(_ event: StreamEvent) { received.append(event.position.number) }
-        func subscriptionEnded(_ key: StreamKey, isInDoubt: Bool) {
+        func subscriptionEnded(_ key: StreamKey, isUnconfirmed: Bool) {
             isEnded = true
-            self.isInDoubt = isInDoubt
+            self.isUnconfirmed = isUnconfirmed
             onEnd()
         }
         func perform(_ control: StreamControl) {}
@@ -165,7 +165,7 @@ import Testing
                 position: StreamPosition(epoch: epoch, number: 3), kind: .guildDelete, body: [], audience: .nobody,
                 control: .memberRemoved(member.userID))
             registry.deliver(removal, of: Self.key)
-            #expect(member.isEnded && member.isInDoubt == (epoch > 1))
+            #expect(member.isEnded && member.isUnconfirmed == (epoch > 1))
         }
     }
 

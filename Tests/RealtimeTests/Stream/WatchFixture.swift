@@ -28,7 +28,7 @@ final class Watcher: StreamSubscriber {
         }
         received.append("\(event.kind) \(number ?? id?.description ?? "")")
     }
-    func subscriptionEnded(_ key: StreamKey, isInDoubt: Bool) {}
+    func subscriptionEnded(_ key: StreamKey, isUnconfirmed: Bool) {}
     func perform(_ control: StreamControl) {}
     func subscriptionBroken(_ key: StreamKey) {}
 

@@ -27,7 +27,8 @@ final class RealtimeLoop: @unchecked Sendable {
     let registry = SubscriptionRegistry()
     /// Changes that wait until other nodes have applied them.
     var confirmations = PendingConfirmations<StreamHead>()
-    private(set) lazy var sessions = LoopSessions(loop: self)
+    private(set) lazy var sessions = LoopSessions(host: self)
+    private(set) lazy var openings = LoopOpenings(loop: self)
     private(set) lazy var users = SessionAnnouncer(loop: self)
     private(set) lazy var load = LoopLoad(loop: self)
     private(set) lazy var sends = SendRouter(loop: self)
@@ -355,6 +356,7 @@ final class RealtimeLoop: @unchecked Sendable {
 
     /// Once a second.
     func tick() {
+        openings.sweep(at: now)
         sessions.sweep(at: now)
         guildOpenings.expire(at: now)
         arrivals.sweep(at: now)

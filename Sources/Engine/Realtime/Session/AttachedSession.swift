@@ -22,7 +22,7 @@ final class AttachedSession: SessionHandle {
     }
 
     func heartbeat(acknowledged: UInt64?) {
-        if let acknowledged { held?.acknowledge(acknowledged) }
+        if let acknowledged { held?.ring.acknowledge(acknowledged) }
     }
 
     func updatePresence(_ body: JSON) -> Bool {
@@ -41,7 +41,7 @@ final class AttachedSession: SessionHandle {
     func requestMembers(_ body: JSON) -> Bool {
         guard let request = MemberRequest(json: body) else { return false }
         if let session = held, !session.loop.requestMembers(request, for: session) {
-            session.loop.sessions.letGoOfClient(of: session, with: .rateLimited)
+            session.loop.sessions.detach(session)?.close(.rateLimited)
         }
         return true
     }
@@ -88,6 +88,9 @@ final class AttachedSession: SessionHandle {
     func following(_ sequence: UInt64) -> FollowingDispatch { held?.following(sequence) ?? .none }
 
     func detach(closeCode: UInt16?) {
-        if let session = held { session.loop.sessions.detach(session, closeCode: closeCode) }
+        guard let session = held else { return }
+        let isFinal = closeCode == GatewayCloseCode.normal.rawValue || closeCode == GatewayCloseCode.goingAway.rawValue
+        session.releaseTransport()
+        session.loop.sessions.handle(isFinal ? .closed : .disconnected, in: session)
     }
 }

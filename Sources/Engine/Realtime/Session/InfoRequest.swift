@@ -25,9 +25,10 @@ enum InfoRequest: Sendable, Equatable {
 extension Session {
     /// A guild that the session does not follow gets no answer, as on Discord.
     func answer(_ request: InfoRequest) {
-        guard phase == .ready else {
+        guard life.isReady else {
             guard earlyRequests.count < InfoRequest.waitingLimit else {
-                return loop.sessions.letGoOfClient(of: self, with: .rateLimited)
+                loop.sessions.detach(self)?.close(.rateLimited)
+                return
             }
             return earlyRequests.append(request)
         }

@@ -29,7 +29,9 @@ distributed actor OnlineList: KeyedActor {
         var users: Set<UserID> = []
         for index in 0..<services.mesh.count {
             let found: [UserID] = await withCheckedContinuation { answer in
-                services.run(on: index) { answer.resume(returning: $0.sessions.connectedUsers) }
+                services.run(on: index) {
+                    answer.resume(returning: $0.sessions.all.filter(\.life.isConnected).map(\.userID))
+                }
             }
             users.formUnion(found.lazy.filter { $0 < before })
         }

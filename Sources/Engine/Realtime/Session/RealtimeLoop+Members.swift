@@ -17,7 +17,7 @@ extension RealtimeLoop {
 
     /// Asks for the next chunk when the client has taken everything so far. Without a client it waits for one.
     func answerMembers(of session: Session) {
-        guard session.members.isDue, session.phase == .ready, let transport = session.transport else { return }
+        guard session.members.isDue, session.life.isReady, let transport = session.transport else { return }
         transport.whenTaken { [weak session, weak transport] in
             guard let session, let transport, session.transport === transport else { return }
             session.loop.askForMembers(session)

@@ -100,7 +100,7 @@ final class SendRouter {
         for ready in session.acknowledgements.finish(ticket, of: channel, with: answer) {
             session.transport?.acknowledge(ready)
         }
-        if let departure = session.departure, departure.isFrozen {
+        if let departure = session.life.departure, departure.isFrozen {
             // The node that takes the session was sent it without this answer.
             let answer = ForwardedResponse(send: ticket, channelID: channel, body: answer)
             loop.services.moves.forward(answer, of: key, ticket: departure.ticket, to: departure.node)

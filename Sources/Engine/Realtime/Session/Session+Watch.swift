@@ -29,7 +29,7 @@ extension Session {
     /// Answers op 102. Nothing may precede READY, so until then the last request waits.
     func watch(_ request: WatchRequest) {
         guard let watchList else { return }
-        if phase == .opening {
+        if life.isOpening {
             earlyWatch = request
         } else {
             dispatch(loop.registry.watching.watch(request.channels, nonce: request.nonce, for: watchList))

@@ -68,7 +68,7 @@ distributed actor SessionActor: KeyedActor {
     /// then how the user was removed, and of how they joined again READY knew already: nothing would bring the guild back (I6).
     func beginAskingAgain(_ guildID: GuildID) {
         Task {
-            guard loop.sessions[key] === session, session.actor === self, session.doubtedLosses.contains(guildID),
+            guard loop.sessions[key] === session, session.actor === self, session.unconfirmedLosses.contains(guildID),
                 session.subscribe(to: .guild(guildID)) != nil
             else { return }
             await self.openGuild(guildID)
@@ -104,13 +104,13 @@ distributed actor SessionActor: KeyedActor {
 
     /// Opens the session: subscribes first, then takes the snapshots, then READY, then what came meanwhile (I6).
     private func open() async {
-        defer { loop.sessions.openingFinished(session.key) }
+        defer { loop.openings.finished(session.key) }
         do {
             guard let ownEvents = session.subscribe(to: .user(session.userID)) else { return }
             session.presence = initialPresence
             guard var opening = try await openUser() else { return }
-            session.isAnnounced = true
-            guard session.phase == .opening else { return loop.users.sessionEnded(session, watching: []) }
+            loop.sessions.handle(.announced, in: session)
+            guard session.life.isOpening else { return }
             let guildIDs = opening.guildIDs.filter(session.serves)
             for id in guildIDs { session.subscribe(to: .guild(id)) }
             // A bot's READY shows no guild, and it may have thousands. So only its first ones are fetched beforehand.
@@ -120,7 +120,7 @@ distributed actor SessionActor: KeyedActor {
             defer { for id in guilds.keys { loop.users.stopWatching(id, as: session.userID) } }
             let badges = try await completeReadStates(of: &opening, guilds)
             let tailHeads = await addDeletedTails(to: &opening, guilds, badges)
-            guard session.phase == .opening else { return }
+            guard session.life.isOpening else { return }
             sendReady(opening, guilds: guildIDs.map { ($0, guilds[$0]?.body) })
             session.readNotificationSettings(in: opening)
             loop.registry.becomeLive(ownEvents, at: opening.position, visibility: nil)
@@ -170,7 +170,7 @@ distributed actor SessionActor: KeyedActor {
             guard let guild = answer else {
                 guard wants(id, subscription) else { return }
                 refusals += 1
-                if refusals <= Self.toleratedRefusals, !session.doubtedLosses.contains(id) { continue }
+                if refusals <= Self.toleratedRefusals, !session.unconfirmedLosses.contains(id) { continue }
                 return session.leaveGuild(id)
             }
             var (shown, badges) = (shownMarks[id], OpeningBadges?.none)
@@ -215,7 +215,7 @@ distributed actor SessionActor: KeyedActor {
     private func openUser() async throws -> UserOpening? {
         let end = loop.now + Self.timeout
         while !(await loop.isFollowed(.user(session.userID))) {
-            guard session.phase == .opening else { return nil }
+            guard session.life.isOpening else { return nil }
             guard loop.now < end else { throw APIError.notCommitted }
             try? await Task.sleep(for: Self.backoff.first)
         }
@@ -264,7 +264,7 @@ distributed actor SessionActor: KeyedActor {
             }
             for await (id, answer) in group {
                 answers[id] = try? answer.get()
-                if session.phase == .opening, let next = remaining.next() {
+                if session.life.isOpening, let next = remaining.next() {
                     group.addTask { (next, await self.ask(next, request: request, until: deadline)) }
                 }
             }
@@ -339,17 +339,17 @@ distributed actor SessionActor: KeyedActor {
             hasMergedMembers: session.request.wantsMergedMembers,
             announcement: session.transport?.wantsServerInfo == true ? loop.sessions.announcement : .none)
         session.unavailableGuilds = Set(guilds.lazy.filter { isBot || $0.body == nil }.map(\.id))
-        session.becameReady()
+        loop.sessions.handle(.ready, in: session)
         session.dispatch(StreamEvent(kind: .ready, body: ready.encoded()))
         // Only READY tells the session's id, so no client that resumes can lack it.
-        session.acknowledge(ReadyBody.sequence)
+        session.ring.acknowledge(ReadyBody.sequence)
         loop.answerMembers(of: session)
     }
 
     /// Shows the client a guild, unless READY has, and lets its events follow.
     private func takeIn(_ guild: GuildOpening, of id: GuildID, _ badges: OpeningBadges?, _ when: WatchOpening.Arrival) {
         guard let subscription = session.subscriptions[.guild(id)] else { return }
-        session.doubtedLosses.remove(id)
+        session.unconfirmedLosses.remove(id)
         if guild.hasLazyMembers { session.lazyMembers.guilds.insert(id) } else { session.lazyMembers.guilds.remove(id) }
         if session.unavailableGuilds.remove(id) != nil {
             dispatchGuild(ReadyBody.becameAvailable(guild.body))

@@ -9,15 +9,15 @@ final class SessionAnnouncer {
 
     func presenceChanged(_ presence: SessionPresence, of session: Session) {
         let rule = loop.services.settings.rules().presenceChanges
-        guard session.isAnnounced, session.presenceBudget.take(rule, at: loop.now).isAllowed else { return }
+        guard session.life.isAnnounced, session.presenceBudget.take(rule, at: loop.now).isAllowed else { return }
         session.presence = presence
         tell(.presence(presence), of: session)
     }
 
-    /// The session is over.
-    func sessionEnded(_ session: Session, watching guilds: [GuildID]) {
-        tell(.ended, of: session)
-        for guild in guilds { stopWatching(guild, as: session.userID) }
+    func report(_ report: SessionLife.Report, of session: Session) {
+        if report == .arrival { tell(.presence(session.presence), of: session) }
+        // Unlike a presence, a status cannot revive a session whose end has overtaken it.
+        tell(report == .end ? .ended : session.life.countsAsOffline ? .absent : .returned, of: session)
     }
 
     /// A session that the guild counts listens to it no longer.
@@ -28,22 +28,8 @@ final class SessionAnnouncer {
         ) { _ in }
     }
 
-    /// The session has waited so long for its client that its user may be offline.
-    func sessionAbsent(_ session: Session) { tell(.absent, of: session) }
-
-    /// A session has come from another node, which says no more of it.
-    func sessionMoved(_ session: Session) { tellAll(of: session) }
-
     /// The user may have a new owner, who knows nothing of the session, or one that could not be told of it for a while.
-    func ownerIsBack(for session: Session) { if session.isAnnounced { tellAll(of: session) } }
-
-    private func tellAll(of session: Session) {
-        tell(.presence(session.presence), of: session)
-        tellAddress(of: session)
-    }
-
-    /// Reports where the session's actor is now. Unlike a presence, this cannot revive a session whose end has overtaken it.
-    func tellAddress(of session: Session) { tell(session.countsAsOffline ? .absent : .returned, of: session) }
+    func ownerIsBack(for session: Session) { if session.life.isAnnounced { report(.arrival, of: session) } }
 
     /// A session that has moved listens to a guild here. - Parameter completion: on this loop, whether the guild knows.
     func startWatching(
@@ -56,9 +42,6 @@ final class SessionAnnouncer {
             if case .success = result { completion(true) } else { completion(false) }
         }
     }
-
-    /// The client of an absent session is back.
-    func sessionReturned(_ session: Session) { tell(.returned, of: session) }
 
     private func tell(_ news: SessionUpdate.News, of session: Session) {
         let reference = session.actor.map { SessionReference(address: $0.id, loginID: session.loginID) }

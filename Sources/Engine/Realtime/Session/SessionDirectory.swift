@@ -28,14 +28,12 @@ package final class SessionDirectory: Sendable {
         }
     }
 
-    package func remove(_ key: SessionKey) { state.withLockedValue { $0.loops[key] = nil } }
-
-    /// As above, if it is on this loop.
+    /// Forgets a session, if it is on this loop.
     func remove(_ key: SessionKey, from loop: Int) {
         state.withLockedValue { if $0.loops[key] == loop { $0.loops[key] = nil } }
     }
 
-    func loop(of key: SessionKey) -> Int? { state.withLockedValue { $0.loops[key] } }
+    package func loop(of key: SessionKey) -> Int? { state.withLockedValue { $0.loops[key] } }
     var count: Int { state.withLockedValue { $0.loops.count } }
 
     /// A session has left for another node.

@@ -14,9 +14,9 @@ package protocol StreamSubscriber: AnyObject {
     /// A subscriber without that list has just got a manual ack in a guild.
     func checkMark(after ack: ReadAck)
     /// The subscription is over: the member was removed or the stream ended.
-    /// - Parameter isInDoubt: a later owner says that the member was removed than the one that gave the snapshot. That one may have lost
+    /// - Parameter isUnconfirmed: a later owner says that the member was removed than the one that gave the snapshot. That one may have lost
     ///   the stream and not known it: what the subscriber knows from elsewhere may be newer than the removal.
-    func subscriptionEnded(_ key: StreamKey, isInDoubt: Bool)
+    func subscriptionEnded(_ key: StreamKey, isUnconfirmed: Bool)
     /// A control that the session itself acts on.
     func perform(_ control: StreamControl)
     /// Events were lost, or more than the bound gathered before the snapshot came: the session cannot go on (I6).

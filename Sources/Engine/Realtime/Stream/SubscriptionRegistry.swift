@@ -373,6 +373,6 @@ package final class SubscriptionRegistry {
         var isRemoval = false
         if case .memberRemoved? = event.control { isRemoval = true }
         subscription.subscriber.subscriptionEnded(
-            subscription.key, isInDoubt: isRemoval && event.position.epoch > subscription.snapshotEpoch)
+            subscription.key, isUnconfirmed: isRemoval && event.position.epoch > subscription.snapshotEpoch)
     }
 }

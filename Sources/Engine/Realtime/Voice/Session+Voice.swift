@@ -14,7 +14,7 @@ extension Session {
     }
 
     private func refuse(_ wish: VoiceStateRequest, _ error: APIError) {
-        if !identity.isBot, phase == .ready { dispatch(StreamEvent(kind: .voiceRefusal, body: wish.refusal(error))) }
+        if !identity.isBot, life.isReady { dispatch(StreamEvent(kind: .voiceRefusal, body: wish.refusal(error))) }
     }
 
     /// Dispatches an event unless it names another session.

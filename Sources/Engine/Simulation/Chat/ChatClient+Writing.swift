@@ -108,7 +108,7 @@ extension ChatClient {
     /// Tells its node what it has.
     func heartbeat() {
         let sequence = lastSequence
-        say { $0.acknowledge(sequence) }
+        say { $0.ring.acknowledge(sequence) }
     }
 
     /// Leaves the session for a new one.

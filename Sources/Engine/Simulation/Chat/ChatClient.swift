@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 import FluxRealtime
 import FluxStore
@@ -17,7 +18,7 @@ final class ChatClient {
     let directs: [ChannelID]
     /// Nil for a client that gets the events of all its channels.
     let watch: ClientWatch?
-    @exclusivity(unchecked) private(set) var session: ChatSession?
+    @exclusivity(unchecked) var session: ChatSession?
     private var sessionKey: SessionKey?
     /// The node that the session was on when it was seen last.
     private var sessionNode: ChatNode?
@@ -53,6 +54,8 @@ final class ChatClient {
     static func userID(_ number: Int) -> UserID { UserID(UInt64(10 + number)) }
 
     static func number(of userID: UserID) -> Int { Int(userID.rawValue) - 10 }
+
+    var identity: GatewayIdentity { GatewayIdentity(userID: userID, isBot: false, loginID: nil) }
 
     /// Whether it has heard all it asked for and is in no state between two.
     var isSettled: Bool {
@@ -101,7 +104,7 @@ final class ChatClient {
         let connection = connection
         lastSaid = max(world.now + world.milliseconds(0.1...1.5), lastSaid)
         world.after(lastSaid - world.now, on: session.node) { [self] in
-            if self.connection == connection, session.phase != .ended { body(session) }
+            if self.connection == connection, session.connection?.number == connection { body(session) }
         }
     }
 
@@ -128,8 +131,16 @@ final class ChatClient {
         onThisConnection(after: .seconds(8)) { if !$0.isReady { $0.connectionLost() } }
         let ready = world.nodes.all.filter { $0.isRunning && world.cluster.nodes.isReady($0.id) }
         if let key = sessionKey, let node = nodeToResumeOn(ready) {
-            let client = ChatNode.ArrivingClient(client: self, connection: connection, sequence: lastSequence)
-            return world.after(world.milliseconds(0.2...2), on: node) { node.resume(key, for: client) }
+            // Now and then the RESUMEs of connections that it has given up arrive around this one.
+            let abandoned =
+                world.chance(0.25) ? (0..<4).map { _ in -Int.random(in: 1...Int.max, using: &world.random) } : []
+            for number in [connection] + abandoned {
+                let (loop, sequence) = (world.pick(node.loops), lastSequence)
+                world.after(world.milliseconds(abandoned.isEmpty ? 0.2...2 : 0.2...50), on: node) { [self] in
+                    loop.resume(key, after: sequence, over: ChatConnection(self, number: number))
+                }
+            }
+            return
         }
         forgetSession()
         guard !ready.isEmpty else { return connectLater() }
@@ -139,9 +150,10 @@ final class ChatClient {
             lastSequence = 0
             world.lastSession += 1
             let key = SessionKey(nodeID: node.id.rawValue, random: world.lastSession)
-            let session = ChatSession(key, client: self, connection: connection, node: node)
-            self.session = session
-            node.arrivals.admission.identified()
+            let session = ChatSession(.opening, key: key, of: self, on: world.pick(node.loops))
+            (self.session, session.connection) = (session, ChatConnection(self, number: connection))
+            session.loop.sessions.add(session)
+            session.loop.arrivals.admission.identified()
             session.open()
         }
     }
@@ -160,7 +172,7 @@ final class ChatClient {
     func connectionLost() {
         if let session, session.node.isRunning {
             let connection = connection
-            session.node.perform { session.detach(connection) }
+            session.node.perform { session.lose(connection) }
         }
         disconnect()
         connectLater()
@@ -181,9 +193,6 @@ final class ChatClient {
         }
     }
 
-    /// Its session was found.
-    func attached(to session: ChatSession) { self.session = session }
-
     /// Its session cannot be had now, or not at all.
     func refused(resumable: Bool) {
         guard resumable else { return invalidated() }
@@ -200,7 +209,7 @@ final class ChatClient {
 
     private func forgetSession() {
         if let node = sessionNode, let key = sessionKey, node.isRunning {
-            node.perform { node.sessions[key]?.end(tellingClient: false) }
+            node.perform { node.loops[0].sessions.reach(key) { $0.loop.sessions.end($0, with: .normal) } }
         }
         sessionNode = nil
         sessionKey = nil

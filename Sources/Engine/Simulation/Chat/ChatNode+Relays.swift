@@ -12,7 +12,7 @@ extension ChatNode {
         let request = world.cluster.wire.carry(
             RelayRegistration(
                 node: id, number: relay.registration, position: relay.position, view: relay.view,
-                listeners: registry.users(of: key)), from: id)
+                listeners: loops.flatMap { $0.registry.users(of: key) }), from: id)
         let asked = now
         call(key.slot, deadline: .seconds(5)) { (owner: ChatNode, respond: @escaping (RelayWelcome?) -> Void) in
             owner.welcome(request, to: key, respond)
@@ -58,34 +58,4 @@ extension ChatNode {
             relays.mistrust(peer)
         }
     }
-
-    /// Events of a stream were lost: its sessions begin anew.
-    func breakStream(_ key: StreamKey) {
-        let broken = BrokenSessions()
-        self.broken = broken
-        registry.breakStream(key)
-        self.broken = nil
-        for session in broken.sessions.sorted(by: { $0.number < $1.number }) { session.end(tellingClient: true) }
-    }
-
-    // MARK: Subscribing
-
-    func subscribe(_ session: ChatSession, to key: StreamKey) -> Subscription {
-        let (subscription, isFirst) = registry.register(session, to: key)
-        if isFirst {
-            let position = owners[key.id]?.position ?? people.users[key.id]?.position
-            relays.subscribe(loop: 0, to: key, at: now, position: position)
-        }
-        return subscription
-    }
-
-    func unsubscribe(_ subscription: Subscription) {
-        guard registry.remove(subscription) else { return }
-        relays.unsubscribe(loop: 0, from: subscription.key, at: now)
-    }
-}
-
-/// Gathers the sessions of a broken stream, which the registry names in no order.
-final class BrokenSessions {
-    var sessions: [ChatSession] = []
 }

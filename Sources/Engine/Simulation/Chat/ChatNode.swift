@@ -41,25 +41,18 @@ final class ChatNode {
 
     // Relaying.
     let relays: RelayHub
-    let registry = SubscriptionRegistry()
     @exclusivity(unchecked) var leases = RelayLeases()
     @exclusivity(unchecked) var confirmations = PendingConfirmations<StreamHead>()
     /// When an owner last answered each stream's relay.
     var answeredAt: [StreamKey: Duration] = [:]
     private let outbox: NodeOutbox
-    var broken: BrokenSessions?
-    /// Whether recounts of mentions are queued or in flight.
-    var isRecounting = false
-    /// Where each channel's log stood when it was last recounted.
-    var recountedHeads: [ChannelID: ChannelHead] = [:]
     let mentionCache = MentionCache()
 
     // Serving.
-    var sessions: [SessionKey: ChatSession] = [:]
+    private(set) lazy var loops = (0..<ChatLoop.count).map { ChatLoop($0, of: self) }
     let directory = SessionDirectory()
-    private(set) lazy var arrivals = LoopArrivals(host: self)
-    private(set) lazy var departures = LoopDepartures(host: self)
-    var lastTicket: UInt64 = 0
+    /// For the checks: every session, also those on no loop, oldest first. Ended ones leave at the next tick.
+    var sessions: [ChatSession] = []
 
     // Calling.
     @exclusivity(unchecked) var calls: [UInt64: PendingCall] = [:]
@@ -78,12 +71,12 @@ final class ChatNode {
         lane = Lane(limits: world.configuration.laneLimits)
         let outbox = NodeOutbox()
         self.outbox = outbox
-        relays = RelayHub(loopCount: 1, node: identity.id, ways: outbox.ways(world: world))
+        relays = RelayHub(loopCount: ChatLoop.count, node: identity.id, ways: outbox.ways(world: world))
         outbox.node = self
-        registry.watching.recounts.onWork = { [unowned self] in recountMentions() }
     }
 
     var id: NodeID { identity.id }
+    var isReady: Bool { world.cluster.nodes.isReady(id) }
     var process: LeaseDatabase.Process { LeaseDatabase.Process(node: id, incarnation: identity.incarnation) }
     /// The engine's clock, in milliseconds.
     var now: UInt64 { world.now.inMilliseconds + 1 }
@@ -107,6 +100,10 @@ final class ChatNode {
     func perform(_ work: @escaping (ChatNode) -> Void) {
         guard isRunning else { return }
         if isPaused { backlog.append { [self] in work(self) } } else { work(self) }
+    }
+
+    func schedule(in milliseconds: Int64, _ work: @escaping () -> Void) {
+        world.after(.milliseconds(milliseconds), on: self, work)
     }
 
     func goOn() {
@@ -136,7 +133,7 @@ final class ChatNode {
     /// Lets go of all that refers back to it.
     func dismantle() {
         end()
-        for session in sessions.values + arrivals.buffering { session.end() }
+        for session in sessions { session.loop.sessions.drop(session) }
         relays.close()
         for owner in former + owners.values {
             owner.forget()
@@ -146,7 +143,7 @@ final class ChatNode {
         for owner in people.users.values { owner.forget() }
         confirmations = PendingConfirmations<StreamHead>()
         (owners, activations, people, held, calls) = ([:], [:], OwnedPeople(), SlotArray(), [:])
-        (arrivals, former) = (LoopArrivals(host: self), [])
+        (sessions, former) = ([], [])
         (sends, links) = ([:], NodeMap())
         stalledSends = StalledCalls(maximumCount: 0, maximumBytes: 0)
     }
@@ -160,9 +157,15 @@ final class ChatNode {
         }
         checkBounds()
         relays.sweep(at: now, mayDeliver: mayDeliver)
-        arrivals.admission.tick(lag: 0, at: now)
-        arrivals.sweep(at: now)
-        for session in sessions.values.sorted(by: { $0.number < $1.number }) { session.sweep() }
+        for loop in loops {
+            loop.arrivals.admission.tick(lag: 0, at: now)
+            loop.arrivals.sweep(at: now)
+            loop.sessions.sweep(at: now)
+        }
+        sessions.removeAll(where: \.life.hasEnded)
+        for session in sessions where session.life.isSettled && directory.loop(of: session.key) != session.loop.index {
+            world.auditor.violate(world.now, "sessions: the directory of node \(id) does not lead to \(session.key)")
+        }
         for (peer, heads) in relays.takeHeads().sorted(by: { $0.key < $1.key }) {
             let sorted = heads.sorted { $0.key.id < $1.key.id }
             world.send(from: self, to: peer) { [id] target in target.relays.receive(sorted, from: id) }
@@ -180,7 +183,7 @@ final class ChatNode {
             world.auditor.violate(
                 world.now, "I8: the lane of node \(id) holds \(lane.rowCount) rows, \(lane.byteCount) bytes")
         }
-        for session in sessions.values where session.ring.count > world.configuration.replayEvents {
+        for session in sessions where session.ring.count > world.configuration.replayEvents {
             world.auditor.violate(world.now, "I8: session \(session.key) keeps \(session.ring.count) dispatches")
         }
     }
@@ -241,7 +244,7 @@ final class ChatNode {
         relays.mistrust(peer)
         failCalls(to: peer)
         loseSends(to: peer)
-        arrivals.linkLost(to: peer)
+        for loop in loops { loop.run(on: loop.index) { $0.arrivals.linkLost(to: peer) } }
     }
 
     // MARK: Slots
@@ -330,13 +333,10 @@ final class ChatNode {
 
     /// Its clients are told to go elsewhere, and other nodes are offered the sessions whose clients are away.
     func sendClientsAway() {
-        for session in sessions.values.sorted(by: { $0.number < $1.number }) where session.client != nil {
-            let client = session.client
-            session.detach()
-            client?.toldToReconnect(after: world.milliseconds(0.2...3))
-        }
+        for session in sessions { session.loop.sessions.detach(session)?.reconnect() }
         world.after(Self.ownTime, on: self) { [unowned self] in
-            if !world.cluster.nodes.isReady(id) { offerSessions() }
+            let peers = world.nodes.all.filter(\.isReady).map(\.id)
+            for loop in loops where !isReady { loop.departures.offer(to: peers, atMost: .max, bytes: .max) }
         }
     }
 

@@ -6,7 +6,7 @@ import FluxStore
 /// A whole cluster with its clients, on virtual time: nodes that share slots out (`ClusterWorld`) and own users, their
 /// conversations, and guilds whose channels are written to, read, fanned out and followed through production's `Lane`,
 /// `ChannelState`, `NonceTable`, `SnowflakeMinter`, `StreamPublisher`, `StreamSuccession`, `RelayHub`, `RelayLeases`,
-/// `SubscriptionRegistry`, `WatchRouter` and `ReplayRing`; who may see what comes from `GuildState`.
+/// `SubscriptionRegistry`, `WatchRouter` and `LoopSessions`; who may see what comes from `GuildState`.
 /// Only their production surroundings are reimplemented here: threads, sockets, SQL.
 ///
 /// The seed decides everything: the same world makes the same history, event by event.

@@ -20,12 +20,18 @@ final class NodeOutbox {
     func ways(world: ChatWorld) -> RelayHub.Ways {
         RelayHub.Ways(
             atEndOfTurn: { [unowned world] work in world.atEndOfTurn(work) },
-            handOver: { [unowned self] _, events in
-                guard let node else { return }
-                for entry in events { node.registry.deliver(entry.event, of: entry.key) }
+            handOver: { [unowned self] loop, events in
+                guard let registry = node?.loops[loop].registry else { return }
+                for entry in events { registry.deliver(entry.event, of: entry.key) }
             },
-            breakOff: { [unowned self] _, key in node?.breakStream(key) },
-            succeed: { [unowned self] _, key, succession in node?.registry.succeed(key, succession) },
+            breakOff: { [unowned self] loop, key in
+                // The registry would take them in the order of a hash table.
+                let subscribers = node?.loops[loop].registry.subscribers(of: key) ?? []
+                for subscriber in subscribers.sorted(by: { $0.userID < $1.userID }) {
+                    subscriber.subscriptionBroken(key)
+                }
+            },
+            succeed: { [unowned self] loop, key, succession in node?.loops[loop].registry.succeed(key, succession) },
             whenWritten: { [unowned world] _, completion in world.atEndOfTurn(completion) },
             send: { [unowned self] peer, events in
                 if let index = frames.firstIndex(where: { $0.peer == peer }) {

@@ -44,6 +44,10 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     case gapFilledAcrossEpochs
     /// A session is sent to another node before it has seen all that this one will not be told.
     case frozenTooEarly
+    /// A RESUME is refused for good if its session has left a loop and is on its way back there.
+    case returningSessionRefused
+    /// A session's unsettled copy overwrites the entry in the node's directory, and removes it when it is dropped.
+    case droppedCopyHidesSession
     /// All guilds wait in one line and share one allowance of sends.
     case guildsShareQueue
     /// Reads wait for their turn however long it takes.

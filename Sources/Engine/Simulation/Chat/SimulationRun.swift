@@ -65,8 +65,8 @@ extension ChatWorld {
         clients.allSatisfy(\.isSettled) && moderation.isSettled
             && nodes.all.allSatisfy {
                 $0.isRunning && !$0.isPaused && $0.lane.rowCount == 0 && $0.held.isEmpty && $0.calls.isEmpty
-                    && $0.sends.isEmpty && !$0.isRecounting
-                    && $0.people.isAtRest && $0.arrivals.count == 0
+                    && $0.sends.isEmpty && $0.people.isAtRest
+                    && $0.loops.allSatisfy { !$0.isRecounting && $0.arrivals.count == 0 }
             } && messages.people.outbox.isEmpty
     }
 
@@ -77,7 +77,7 @@ extension ChatWorld {
             let waiting = clients.filter { !$0.isSettled }.map { "client \($0.number): \($0.state)" }
             let busy =
                 nodes.all.map {
-                    "\($0.state), calls \($0.calls.count), recounting \($0.isRecounting), people at rest \($0.people.isAtRest), arrivals \($0.arrivals.count)"
+                    "\($0.state), calls \($0.calls.count), recounting \($0.loops.map(\.isRecounting)), people at rest \($0.people.isAtRest), arrivals \($0.loops.map(\.arrivals.count))"
                 } + ["moderation settled \(moderation.isSettled), outbox \(messages.people.outbox.count)"]
             return auditor.violate(now, "it does not come to rest: \(waiting), \(busy)")
         }

@@ -2,27 +2,32 @@ import FluxCommands
 import FluxCore
 
 /// A connection whose client wants its session back.
-struct ArrivingClient: ResumingClient {
+package struct ArrivingClient {
+    package typealias Completion = (Result<any SessionHandle, SessionRefusal>) -> Void
+
     /// The last dispatch that the client has.
-    let sequence: UInt64
+    package let sequence: UInt64
     let identity: GatewayIdentity
-    let transport: any SessionTransport
-    let completion: LoopSessions.Completion
+    package let transport: any SessionTransport
+    let completion: Completion
 
-    var userID: UserID { identity.userID }
-    var skipsSearch: Bool { transport.canIdentify }
-    var waited: UInt64 { transport.openingMilliseconds }
+    package init(
+        sequence: UInt64, identity: GatewayIdentity, transport: any SessionTransport, completion: @escaping Completion
+    ) {
+        (self.sequence, self.identity, self.transport, self.completion) = (sequence, identity, transport, completion)
+    }
 
-    func mayResume(from loginID: LoginID?) -> Bool { identity.mayResume(from: loginID) }
-    func sendQueued() -> Bool { transport.sendQueued() }
-    func refuse(resumable: Bool) { completion(.failure(.invalidSession(resumable: resumable))) }
+    /// Tells the client that its session cannot be had. - Parameter resumable: whether it may try again.
+    package func refuse(resumable: Bool) { completion(.failure(.invalidSession(resumable: resumable))) }
 }
 
 extension GatewayIdentity {
     /// A token that only reads gets no session of another login, which may be in a call.
-    fileprivate func mayResume(from holder: LoginID?) -> Bool { tokenLimits.access > .read || loginID == holder }
+    func mayResume(from holder: LoginID?) -> Bool { tokenLimits.access > .read || loginID == holder }
 }
 
-extension Session {
-    func mayBeResumed(by other: GatewayIdentity) -> Bool { other.userID == userID && other.mayResume(from: loginID) }
+extension HostedSession {
+    func mayBeResumed(by client: GatewayIdentity, after sequence: UInt64) -> Bool {
+        life.isReady && client.userID == userID && client.mayResume(from: loginID) && ring.resumable.contains(sequence)
+    }
 }

@@ -13,8 +13,8 @@ import FluxCore
 ///    asked to let go. Only when it has, the client gets anything.
 ///
 /// Any failure before that leaves the session where it was, and the client is told to try again.
-package final class LoopArrivals<Host: SessionMoveHost> {
-    package typealias Session = Host.HostedSession
+package final class LoopArrivals<Host: SessionHost> {
+    package typealias Session = Host.Session
 
     /// How many sessions may be on their way to one loop; beyond, clients are told to try again.
     static var maximum: Int { 4_096 }
@@ -24,13 +24,13 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     static var concurrentSearches: Int { 128 }
 
     /// A waiting client, and when it last heard from this node.
-    private typealias Stranded = (key: SessionKey, client: Host.Client, since: UInt64)
+    private typealias Stranded = (key: SessionKey, client: ArrivingClient, since: UInt64)
 
     /// A session on its way.
     private struct Arriving {
         var way: SessionArrival
         /// Who waits for it; nil for a session whose node ends and whose client has not come back yet.
-        let client: Host.Client?
+        let client: ArrivingClient?
         /// The local session to be. It buffers events until the holder has sent the session's state.
         var session: Session?
         var state: SessionState?
@@ -40,8 +40,9 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     /// A session that is here, while its former holder has not said that it has let go.
     private struct Claimed {
         let session: Session
+        var claim: SessionClaim
         /// Who waits for it; nil once the client was told to try again.
-        var client: Host.Client?
+        var client: ArrivingClient?
     }
 
     private unowned let host: Host
@@ -59,20 +60,19 @@ package final class LoopArrivals<Host: SessionMoveHost> {
 
     package var count: Int { arrivals.count + claims.count }
     var strandedCount: Int { stranded.count + lost.count }
-    /// The sessions that buffer events until their state arrives, by ticket.
-    package var buffering: [Session] { arrivals.keys.sorted().compactMap { arrivals[$0]?.session } }
 
     // MARK: Finding it
 
     /// A client wants a session that is not on this node.
-    package func bring(_ key: SessionKey, for client: Host.Client) {
+    package func bring(_ key: SessionKey, for client: ArrivingClient) {
         guard let holder = holder(of: key), !host.reaches(holder) else { return begin(key, for: client) }
-        enqueue(key, client, isLost: client.skipsSearch)
+        // Where a new session is cheap, one on an unreachable node is not worth a search.
+        enqueue(key, client, isLost: client.transport.canIdentify)
     }
 
-    private func enqueue(_ key: SessionKey, _ client: Host.Client, isLost: Bool) {
+    private func enqueue(_ key: SessionKey, _ client: ArrivingClient, isLost: Bool) {
         guard strandedCount < host.limits.waitingOpenings else { return client.refuse(resumable: true) }
-        let waiter = (key, client, host.now - min(host.now, client.waited))
+        let waiter = (key, client, host.now - min(host.now, client.transport.openingMilliseconds))
         if isLost { lost.append(waiter) } else { stranded.append(waiter) }
         beginStranded()
     }
@@ -102,14 +102,14 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     /// Answers a client that has heard nothing for long. - Returns: nil if it was sent away.
     private func keep(_ waiter: Stranded) -> Stranded? {
         guard host.isDraining || host.now > waiter.since + ClientTimeout.answer else { return waiter }
-        if !host.isDraining, waiter.client.sendQueued() { return (waiter.key, waiter.client, host.now) }
+        if !host.isDraining, waiter.client.transport.sendQueued() { return (waiter.key, waiter.client, host.now) }
         waiter.client.refuse(resumable: true)
         return nil
     }
 
-    private func begin(_ key: SessionKey, for client: Host.Client) {
+    private func begin(_ key: SessionKey, for client: ArrivingClient) {
         guard count < Self.maximum, !host.isDraining else { return client.refuse(resumable: true) }
-        begin(key, of: client.userID, after: client.sequence, at: holder(of: key), for: client)
+        begin(key, of: client.identity.userID, after: client.sequence, at: holder(of: key), for: client)
     }
 
     /// A node that ends offers a session whose client is away.
@@ -119,10 +119,10 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     }
 
     private func begin(
-        _ key: SessionKey, of userID: UserID, after sequence: UInt64, at holder: NodeID?, for client: Host.Client?
+        _ key: SessionKey, of userID: UserID, after sequence: UInt64, at holder: NodeID?, for client: ArrivingClient?
     ) {
-        var way = SessionArrival(
-            key, of: userID, after: sequence, to: host.nodeID, ticket: host.makeTicket(), at: host.now)
+        let ticket = host.random() << 8 | UInt64(host.index & 0xFF)
+        var way = SessionArrival(key, of: userID, after: sequence, to: host.nodeID, ticket: ticket, at: host.now)
         let first = way.begin(at: holder)
         arrivals[way.ticket] = Arriving(way: way, client: client)
         perform(first, way.ticket)
@@ -145,7 +145,7 @@ package final class LoopArrivals<Host: SessionMoveHost> {
         case .askUser: askUser(way)
         case .takeUpHere:
             arrivals[ticket] = nil
-            if let client = arriving.client { host.resume(way.key, for: client) }
+            if let client = arriving.client { host.sessions.resume(way.key, for: client) }
         case .follow(let streams): for key in streams { follow(key, ticket, as: way.userID) }
         case .take(let heads):
             if let holder = way.holder { send(.take(ticket: ticket, key: way.key, heads), to: holder, ticket) }
@@ -190,7 +190,9 @@ package final class LoopArrivals<Host: SessionMoveHost> {
             return
         }
         // The next step would close the session's connection.
-        if let arriving = arrivals[ticket], arriving.client?.mayResume(from: description.identity.loginID) == false {
+        if let arriving = arrivals[ticket],
+            arriving.client?.identity.mayResume(from: description.identity.loginID) == false
+        {
             return fail(arriving, resumable: false)
         }
         if arrivals[ticket]?.session == nil { arrivals[ticket]?.session = host.makeSession(way.key, description) }
@@ -209,7 +211,7 @@ package final class LoopArrivals<Host: SessionMoveHost> {
             if position != nil { host.stopWatching(key, as: userID) }
             return
         }
-        guard arriving.session?.isReady == true else { return fail(arriving, resumable: true) }
+        guard arriving.session?.life.isReady == true else { return fail(arriving, resumable: true) }
         guard let position else {
             // Its owner cannot be asked now.
             return host.schedule(in: Self.backoff) { [self] in follow(key, ticket, as: userID) }
@@ -237,21 +239,21 @@ package final class LoopArrivals<Host: SessionMoveHost> {
 
     private func install(_ arriving: Arriving) {
         let way = arriving.way
-        guard let state = arriving.state, let session = arriving.session, session.isReady,
+        guard let state = arriving.state, let session = arriving.session, session.life.isReady,
             let holder = way.holder
         else { return fail(arriving, resumable: true) }
-        if let other = host.session(way.key) {
+        if let other = host.sessions[way.key] {
             // Of an earlier move, which the holder does not let come to its end any more; or settled meanwhile.
-            guard let claim = other.claim else { return fail(arriving, resumable: true) }
-            abandon(claim, resumable: true)
+            guard let ticket = other.life.ticket else { return fail(arriving, resumable: true) }
+            abandon(ticket, resumable: true)
         }
         arrivals[way.ticket] = nil
-        session.claim = SessionClaim(ticket: way.ticket, holder: holder, since: host.now)
-        claims[way.ticket] = Claimed(session: session, client: arriving.client)
-        host.takeIn(session, state, arriving.dispatches)
+        let claim = SessionClaim(ticket: way.ticket, holder: holder, since: host.now)
+        claims[way.ticket] = Claimed(session: session, claim: claim, client: arriving.client)
+        host.sessions.install(session, state, arriving.dispatches, ticket: way.ticket)
         goOn(session, from: state)
         // The buffered events may have ended the session.
-        guard session.isReady else { return }
+        guard session.life.isReady else { return }
         let seen = state.places.compactMap { place in place.position.map { StreamHead(key: place.key, position: $0) } }
         host.whenHandedOver(seen, before: host.now + host.limits.settlingMilliseconds) { [self] _ in reached(way.ticket)
         }
@@ -267,56 +269,47 @@ package final class LoopArrivals<Host: SessionMoveHost> {
         }
         for place in state.places {
             guard let position = place.position, let subscription = session.subscriptions[place.key] else { continue }
-            session.continueStream(subscription, after: position, visibility: place.visibility)
+            host.registry.becomeLive(subscription, at: position, visibility: place.visibility)
         }
+        for place in state.places where place.position == nil { session.joinGuild(place.key.id) }
         host.reopenRequests(of: session, state)
     }
 
     // MARK: Settling
 
     private func reached(_ ticket: UInt64) {
-        guard let session = claims[ticket]?.session else { return }
-        session.claim?.reached()
-        askToSettle(session)
+        claims[ticket]?.claim.reached()
+        askToSettle(ticket)
     }
 
-    private func askToSettle(_ session: Session) {
-        guard let claim = session.claim, claim.isReached else { return }
-        host.send(.settle(ticket: claim.ticket, key: session.key), to: claim.holder)
+    private func askToSettle(_ ticket: UInt64) {
+        guard let claimed = claims[ticket], claimed.claim.isReached else { return }
+        host.send(.settle(ticket: ticket, key: claimed.session.key), to: claimed.claim.holder)
     }
 
     package func settled(_ ticket: UInt64, isYours: Bool, by peer: NodeID) {
-        guard let claimed = claims[ticket], let claim = claimed.session.claim, claim.holder == peer else { return }
-        guard isYours else { return abandon(claim, resumable: true) }
+        guard let claimed = claims[ticket], claimed.claim.holder == peer else { return }
+        guard isYours else { return abandon(ticket, resumable: true) }
         claims[ticket] = nil
-        let session = claimed.session
-        session.claim = nil
-        host.moveCompleted(session)
-        if let client = claimed.client { host.resume(session.key, for: client) }
+        host.sessions.settle(claimed.session)
+        if let client = claimed.client { host.sessions.resume(claimed.session.key, for: client) }
     }
 
     /// A client comes for a session that is here and not settled. It takes the place of one that came before.
-    package func wait(_ client: Host.Client, for session: Session) {
-        guard let claim = session.claim, claims[claim.ticket] != nil else { return client.refuse(resumable: true) }
-        claims[claim.ticket]?.client?.refuse(resumable: true)
-        claims[claim.ticket]?.client = client
-        session.claim?.since = host.now
-        askToSettle(session)
+    func wait(_ client: ArrivingClient, for ticket: UInt64) {
+        assert(claims[ticket] != nil, "an arriving session has no claim")
+        let former = claims[ticket]?.client
+        claims[ticket]?.client = client
+        claims[ticket]?.claim.since = host.now
+        former?.refuse(resumable: true)
+        askToSettle(ticket)
     }
 
-    /// The session is the holder's, or somebody else's.
-    private func abandon(_ claim: SessionClaim, resumable: Bool) {
-        guard let claimed = claims.removeValue(forKey: claim.ticket) else { return }
-        claimed.session.claim = nil
-        host.drop(claimed.session)
+    /// Gives up a session that is not settled. It may live on at its holder.
+    func abandon(_ ticket: UInt64, resumable: Bool) {
+        guard let claimed = claims.removeValue(forKey: ticket) else { return }
+        host.sessions.drop(claimed.session)
         claimed.client?.refuse(resumable: resumable)
-    }
-
-    /// A session that was not settled has ended: its streams broke, or it has waited for too long.
-    package func ended(_ session: Session) {
-        guard let claim = session.claim else { return }
-        session.claim = nil
-        claims.removeValue(forKey: claim.ticket)?.client?.refuse(resumable: true)
     }
 
     // MARK: Failing
@@ -325,7 +318,7 @@ package final class LoopArrivals<Host: SessionMoveHost> {
         let way = arriving.way
         host.moveFailed(way, resumable: resumable)
         arrivals[way.ticket] = nil
-        arriving.session?.end()
+        if let session = arriving.session { host.sessions.drop(session) }
         for key in way.heads.keys.sorted(by: { $0.id < $1.id }) { host.stopWatching(key, as: way.userID) }
         guard let client = arriving.client else { return }
         if resumable { client.refuse(resumable: true) } else { enqueue(way.key, client, isLost: true) }
@@ -334,7 +327,7 @@ package final class LoopArrivals<Host: SessionMoveHost> {
     package func linkLost(to peer: NodeID) {
         for ticket in arrivals.keys.sorted() { advance(ticket) { $0.linkLost(to: peer) } }
         // A session that has arrived stays until it is known which node owns it.
-        for ticket in claims.keys.sorted() where claims[ticket]?.session.claim?.holder == peer {
+        for ticket in claims.keys.sorted() where claims[ticket]?.claim.holder == peer {
             claims[ticket]?.client?.refuse(resumable: true)
             claims[ticket]?.client = nil
         }
@@ -346,12 +339,12 @@ package final class LoopArrivals<Host: SessionMoveHost> {
         (stranded, lost) = (Deque(stranded.compactMap(keep)), Deque(lost.compactMap(keep)))
         for ticket in arrivals.keys.sorted() { advance(ticket) { $0.timedOut(at: now) } }
         for ticket in claims.keys.sorted() {
-            guard let claimed = claims[ticket], let claim = claimed.session.claim else { continue }
-            switch claim.step(at: now, isOver: host.isOver(claim.holder)) {
-            case .abandon: abandon(claim, resumable: false)
+            guard let claimed = claims[ticket] else { continue }
+            switch claimed.claim.step(at: now, isOver: host.isOver(claimed.claim.holder)) {
+            case .abandon: abandon(ticket, resumable: false)
             case .wait: break
             case .askAgain(let keepsClient):
-                askToSettle(claimed.session)
+                askToSettle(ticket)
                 guard !keepsClient else { continue }
                 claimed.client?.refuse(resumable: true)
                 claims[ticket]?.client = nil

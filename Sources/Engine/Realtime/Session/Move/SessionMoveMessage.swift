@@ -33,6 +33,17 @@ package enum SessionMoveMessage: WireCodable {
     /// All that was said before `confirm` is read.
     case heard(ticket: UInt64)
 
+    /// The loop that handles the message: at the holder the session's, and at the taker the one in the ticket's last byte.
+    package func loop(of count: Int, _ directory: SessionDirectory) -> Int {
+        switch self {
+        case .ask(_, let key, _, _), .take(_, let key, _), .settle(_, let key): directory.loop(of: key) ?? 0
+        case .refused(let ticket, _), .described(let ticket, _), .state(let ticket, _), .dispatches(let ticket, _),
+            .settled(let ticket, _), .answer(let ticket, _, _), .offer(let ticket, _, _, _), .confirm(let ticket),
+            .heard(let ticket):
+            Int(ticket & 0xFF) % count
+        }
+    }
+
     package func encode(to writer: inout WireWriter) {
         writer.record { fields in
             switch self {

@@ -11,9 +11,6 @@ final class SessionMoves: Sendable {
         static let move: ClusterEvent = 20
     }
 
-    /// Bytes of dispatches after which a frame is closed and another one begun.
-    static let frameBytes = 512 << 10
-
     private let system: ClusterActorSystem
     private let mesh: LoopMesh
     private let sessions: SessionDirectory
@@ -45,13 +42,6 @@ final class SessionMoves: Sendable {
         system.send(event: Frame.move, to: peer) { $0.value(message) }
     }
 
-    /// Sends the dispatches of a ring, in frames of bounded size. - Returns: false if some could not be sent.
-    func send(_ dispatches: [StreamEvent], ticket: UInt64, to peer: NodeID) -> Bool {
-        dispatches.chunks(upTo: Self.frameBytes, cost: \.cost).allSatisfy { part in
-            send(.dispatches(ticket: ticket, part.map(MovedDispatch.init)), to: peer)
-        }
-    }
-
     /// Returns when these nodes have read all that was said to them, or are not reached any more; or after a time.
     func awaitHearing(by nodes: Set<NodeID>, atMost limit: Duration) async {
         guard !nodes.isEmpty else { return }
@@ -76,9 +66,6 @@ final class SessionMoves: Sendable {
         send(.answer(ticket: ticket, key: key, answer), to: peer)
     }
 
-    /// A ticket whose answers come to this loop.
-    static func ticket(onLoop index: Int) -> UInt64 { UInt64.random(in: 0...UInt64.max) << 8 | UInt64(index & 0xFF) }
-
     // MARK: Receiving
 
     /// Called every few seconds and at the memory limit, so that the cache does not keep events that no session needs.
@@ -90,49 +77,19 @@ final class SessionMoves: Sendable {
             logger.error("what node \(peer) says of a session that moves cannot be read: \(error)")
             return
         }
+        let loop = message.loop(of: mesh.count, sessions)
         switch message {
-        case .ask(let ticket, let key, let userID, let sequence):
-            atHolder(of: key) { $0.departures.asked(for: key, by: userID, after: sequence, ticket, from: peer) }
-        case .take(let ticket, let key, let heads):
-            atHolder(of: key) { $0.departures.take(key, heads, ticket, from: peer) }
-        case .settle(let ticket, let key):
-            atHolder(of: key) { $0.departures.settle(key, ticket, from: peer) }
-        case .offer(let ticket, let key, let userID, let sequence):
-            atTaker(ticket % UInt64(mesh.count)) { $0.arrivals.offered(key, of: userID, after: sequence, by: peer) }
-        case .refused(let ticket, let refusal):
-            atTaker(ticket) { $0.arrivals.refused(ticket, refusal, by: peer) }
-        case .described(let ticket, let description):
-            atTaker(ticket) { $0.arrivals.described(ticket, description, by: peer) }
-        case .state(let ticket, let state):
-            atTaker(ticket) { $0.arrivals.frozen(ticket, state, by: peer) }
         case .dispatches(let ticket, let dispatches):
-            let events = cache.withLockedValue { cache in dispatches.map { cache.intern($0.event) } }
-            atTaker(ticket) { $0.arrivals.received(ticket, events, by: peer) }
-        case .settled(let ticket, let isYours):
-            atTaker(ticket) { $0.arrivals.settled(ticket, isYours: isYours, by: peer) }
-        case .answer(let ticket, let key, let answer):
-            atTaker(ticket) { loop in
+            let shared = cache.withLockedValue { cache in dispatches.map { MovedDispatch(cache.intern($0.event)) } }
+            mesh.run(on: loop) { $0.receive(.dispatches(ticket: ticket, shared), from: peer) }
+        case .answer(_, let key, let answer):
+            mesh.run(on: loop) { loop in
                 loop.sends.answered(answer.body, ticket: answer.send, channel: answer.channelID, session: key)
             }
         // Earlier messages have been passed to their loops.
         case .confirm(let ticket): send(.heard(ticket: ticket), to: peer)
         case .heard(let ticket): hearings.withLockedValue { $0.confirmed(ticket, by: peer) }?()
+        default: mesh.run(on: loop) { $0.receive(message, from: peer) }
         }
-    }
-
-    /// On the loop of a session; on any if it is not here.
-    private func atHolder(of key: SessionKey, _ body: @escaping @Sendable (RealtimeLoop) -> Void) {
-        let home = sessions.loop(of: key) ?? 0
-        mesh.run(on: home) { [sessions] loop in
-            guard loop.sessions[key] == nil, sessions.loop(of: key) == home else { return body(loop) }
-            // On its way from another loop.
-            loop.sessions.onArrival(of: key) { _ in body(loop) }
-        }
-    }
-
-    private func atTaker(_ ticket: UInt64, _ body: @escaping @Sendable (RealtimeLoop) -> Void) {
-        let index = Int(ticket & 0xFF)
-        guard index < mesh.count else { return }
-        mesh.run(on: index, body)
     }
 }

@@ -11,10 +11,8 @@ package struct SessionState: Sendable {
         /// The channels that the member may view there; nil for a user's stream.
         package var visibility: ChannelVisibility?
 
-        package init(key: StreamKey, position: StreamPosition?, visibility: ChannelVisibility?) {
-            self.key = key
-            self.position = position
-            self.visibility = visibility
+        init(key: StreamKey, position: StreamPosition?, visibility: ChannelVisibility?) {
+            (self.key, self.position, self.visibility) = (key, position, visibility)
         }
 
         package func encode(to writer: inout WireWriter) {
@@ -25,10 +23,9 @@ package struct SessionState: Sendable {
         }
 
         package init(from reader: inout WireReader) throws(WireError) {
-            let key = try reader.value(StreamKey.self)
-            let position = try reader.optional(StreamPosition.self)
-            let visibility = try reader.bool() ? try reader.visibility() : nil
-            self.init(key: key, position: position, visibility: visibility)
+            key = try reader.value()
+            position = try reader.optional(StreamPosition.self)
+            visibility = try reader.bool() ? try reader.visibility() : nil
         }
     }
 
@@ -79,12 +76,14 @@ package struct SessionState: Sendable {
 }
 
 extension SessionState: WireCodable {
-    /// A session that has nothing but streams and dispatches.
-    package init(lastSequence: UInt64, dispatchCount: UInt64, places: [Place]) {
+    /// The state of a session without the dispatches after `sequence`, and without what only its host knows.
+    init(of session: some HostedSession, after sequence: UInt64) {
+        let last = session.ring.lastSequence
         self.init(
-            moves: 0, lastSequence: lastSequence, dispatchCount: dispatchCount, countsAsOffline: false,
-            unavailableGuilds: [], presence: SessionPresence(), places: places,
-            acknowledgements: PendingAcknowledgements(), unroutedSends: [], memberRequests: [])
+            moves: 0, lastSequence: last, dispatchCount: last - sequence, countsAsOffline: session.life.countsAsOffline,
+            unavailableGuilds: Array(session.unavailableGuilds), presence: SessionPresence(), places: session.places,
+            acknowledgements: PendingAcknowledgements(), unroutedSends: [], memberRequests: [],
+            watch: session.watchList?.state)
     }
 
     package func encode(to writer: inout WireWriter) {

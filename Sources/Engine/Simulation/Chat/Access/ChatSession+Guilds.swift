@@ -8,50 +8,38 @@ extension ChatSession {
     /// How often a guild may refuse a session whose user is a member, as they say themselves.
     private static let toleratedRefusals = 8
 
-    /// The session's user has joined a guild.
-    func join(_ guild: ChatGuild) {
-        guard phase != .ended else { return }
-        guard phase == .ready, !isOnItsWay else { return lateNews.append { $0.join(guild) } }
-        doubtedLosses.remove(guild.id)
-        if let subscription = subscribe(to: guild.key) { openGuild(guild, subscription) }
+    /// The user's stream says that they have joined or left a guild.
+    func hear(_ control: StreamControl) {
+        news.append(control)
+        hearNews()
     }
 
-    /// The session's user is no member any more. The guild's own stream says so first, as long as its owner lives.
-    func leave(_ guild: ChatGuild) {
-        guard phase != .ended else { return }
-        guard phase == .ready, !isOnItsWay else { return lateNews.append { $0.leave(guild) } }
-        let wasTold = doubtedLosses.remove(guild.id) != nil
-        guard subscriptions[guild.key] != nil else { return }
-        unsubscribe(from: guild.key)
-        guard !wasTold else { return }
-        let body: JSON = ["id": JSON(guild.id)]
-        receive(StreamEvent(kind: .guildDelete, body: body.encoded()))
+    func hearNews() {
+        while life.isSettled, !news.isEmpty { perform(news.removeFirst()) }
     }
 
-    /// Asks a guild whether it is gone for the session, which was told so.
-    func askAgain(_ guild: ChatGuild) {
-        guard phase == .ready, doubtedLosses.contains(guild.id), let subscription = subscribe(to: guild.key)
-        else { return }
+    func openGuild(_ id: GuildID) {
+        guard let guild = world.guilds.first(where: { $0.id == id }), let subscription = subscriptions[guild.key] else {
+            return
+        }
         openGuild(guild, subscription)
+    }
+
+    func confirmLoss(of id: GuildID) {
+        world.after(.zero, on: node) { [self] in
+            guard life.phase != .switchingLoops, unconfirmedLosses.contains(id) else { return }
+            if subscribe(to: .guild(id)) != nil { openGuild(id) }
+        }
     }
 
     /// The guilds whose member the user is, as they say themselves.
     var guilds: [ChatGuild] { world.guilds.filter { world.moderation.isMember(userID, of: $0) } }
 
-    /// READY has left, or the session has come: what came meanwhile follows.
-    func hearLateNews() {
-        for item in exchange(&lateNews, with: []) { item(self) }
-    }
-
     /// A session that has come from another node has heard there what its user has joined and left since it was frozen. In production
     /// that is in the user's stream, which goes on here from where it stood there.
     func compareGuilds() {
         for guild in world.guilds {
-            switch (subscriptions[guild.key], world.moderation.isMember(userID, of: guild)) {
-            case (nil, true): join(guild)
-            case (.some, false): leave(guild)
-            default: break
-            }
+            hear(world.moderation.isMember(userID, of: guild) ? .guildJoined(guild.id) : .guildLeft(guild.id))
         }
     }
 
@@ -60,21 +48,21 @@ extension ChatSession {
             guard isReady else { return openLater(guild, subscription, refusals: refusals) }
             ask(guild) { [self] answer in
                 guard wants(guild, subscription) else {
-                    if case .opened? = answer { stopWatching(guild.key) }
+                    if case .opened? = answer { loop.stopWatching(guild.key, as: userID) }
                     return
                 }
                 switch answer {
                 case nil: openLater(guild, subscription, refusals: refusals)
-                case .refused? where refusals < Self.toleratedRefusals && !doubtedLosses.contains(guild.id):
+                case .refused? where refusals < Self.toleratedRefusals && !unconfirmedLosses.contains(guild.id):
                     openLater(guild, subscription, refusals: refusals + 1)
-                case .refused?: leave(guild)
+                case .refused?: leaveGuild(guild.id)
                 case .opened(let snapshot)?:
                     countBadges(in: [guild.id: snapshot]) { [self] badges in
                         guard wants(guild, subscription), badges != nil || watchList == nil else {
-                            stopWatching(guild.key)
+                            loop.stopWatching(guild.key, as: userID)
                             return openLater(guild, subscription, refusals: refusals)
                         }
-                        doubtedLosses.remove(guild.id)
+                        unconfirmedLosses.remove(guild.id)
                         receive(StreamEvent(kind: .guildCreate, body: Self.body(of: guild, snapshot)))
                         follow(subscription, from: snapshot, badges, .later(shownMarks: nil))
                     }
@@ -85,7 +73,7 @@ extension ChatSession {
 
     /// Whether the session listens to the guild as it did: it may have left and joined again since.
     private func wants(_ guild: ChatGuild, _ subscription: Subscription) -> Bool {
-        phase == .ready && subscriptions[guild.key] === subscription
+        subscriptions[guild.key] === subscription
     }
 
     /// Lets a guild's events follow what the client was told of it.
@@ -95,9 +83,9 @@ extension ChatSession {
     ) {
         if let watchList, let badges {
             let id = subscription.key.id
-            node.registry.watching.open(id, WatchOpening(id, snapshot.opening, badges, arrival), for: watchList)
+            loop.registry.watching.open(id, WatchOpening(id, snapshot.opening, badges, arrival), for: watchList)
         }
-        continueStream(subscription, after: snapshot.position, visibility: snapshot.visibility)
+        loop.registry.becomeLive(subscription, at: snapshot.position, visibility: snapshot.visibility)
     }
 
     /// Asks again for a guild that could not be had, or did not know its member.
@@ -117,9 +105,6 @@ extension ChatSession {
         }
     }
 
-    /// The guild counts the session no longer.
-    func stopWatching(_ key: StreamKey) { node.stopWatching(key, as: userID) }
-
     /// Builds the part of a GUILD_CREATE that the simulation reads.
     private static func body(of guild: ChatGuild, _ snapshot: GuildSnapshot) -> [UInt8] {
         let channels = guild.channels.filter(snapshot.visibility.contains).map { id -> JSON in
@@ -133,19 +118,16 @@ extension ChatSession {
     ///
     /// Of an owner that has lost the slot and does not know it yet, whatever it shows commits nowhere. And what was decided before
     /// the change may come after the answer where the change comes behind it for certain: from a relay that had no lease
-    /// meanwhile and has asked the owner anew since, and to a session that has gathered both while it was opened.
+    /// meanwhile and has asked the owner anew since, and to a session that catches up after its opening or a move.
     func checkMayBeSeen(_ event: StreamEvent) {
         guard world.access.hasLost(userID), case .viewers(let channel) = event.audience,
             let taken = world.access.taken(channel, from: userID),
             event.position.epoch >= taken.position.epoch
         else { return }
         let isLater = event.position > taken.position
-        if !isLater, let guild = world.guilds.first(where: { $0.channels.contains(channel) }),
-            [node.answeredAt[guild.key], liveSince[guild.key]].contains(where: {
-                $0.map { $0 >= taken.publishedAt } ?? false
-            })
-        {
-            return
+        if !isLater, let guild = world.guilds.first(where: { $0.channels.contains(channel) }) {
+            if case .ahead? = subscriptions[guild.key]?.phase { return }
+            if let answered = node.answeredAt[guild.key], answered >= taken.publishedAt { return }
         }
         world.auditor.violate(
             world.now,

@@ -1,4 +1,5 @@
 import FluxCore
+import FluxRealtime
 
 /// Who takes access from members and gives it back, as people do by requests to any node: each is repeated until it has an
 /// answer.
@@ -122,10 +123,10 @@ final class Moderation {
     /// certain, and in order.
     private func tellSessions(_ request: AccessRequest) {
         let guild = request.guild
-        let tell: (ChatSession) -> Void
+        let news: StreamControl
         switch request.kind {
-        case .admit: tell = { $0.join(guild) }
-        case .remove: tell = { $0.leave(guild) }
+        case .admit: news = .guildJoined(guild.id)
+        case .remove: news = .guildLeft(guild.id)
         case .hide, .show: return
         }
         let place = Place(guild: guild.id, userID: request.userID)
@@ -133,11 +134,10 @@ final class Moderation {
         let earliest = toldAt[place].map { max($0 - world.now, .zero) } ?? .zero
         var latest = earliest
         for node in world.nodes.all where node.isRunning {
-            for session in node.sessions.values.sorted(by: { $0.number < $1.number }) + node.arrivals.buffering
-            where session.userID == request.userID {
+            for session in node.sessions where session.userID == request.userID {
                 let wait = max(earliest, world.milliseconds(0.2...20))
                 latest = max(latest, wait)
-                world.after(wait, on: node) { tell(session) }
+                world.after(wait, on: node) { session.hear(news) }
             }
         }
         toldAt[place] = world.now + latest

@@ -6,7 +6,7 @@ import FluxStore
 extension ChatSession {
     /// Op 102.
     func watch(_ channels: [ChannelID], nonce: String) {
-        if let watchList { receive(node.registry.watching.watch(channels, nonce: nonce, for: watchList)) }
+        if let watchList { receive(loop.registry.watching.watch(channels, nonce: nonce, for: watchList)) }
     }
 
     /// Passes an ack to the user's owner.
@@ -20,7 +20,7 @@ extension ChatSession {
         let settings: JSON = [
             "guild_id": JSON(guild), "channel_overrides": [["channel_id": JSON(channel), "message_notifications": 0]],
         ]
-        node.registry.watching.setNotifications(settings, for: watchList)
+        loop.registry.watching.setNotifications(settings, for: watchList)
     }
 
     /// As `RealtimeServices.badges`; nil if Postgres could not be asked, or the session does not watch.
@@ -47,14 +47,6 @@ extension ChatSession {
         }
     }
 
-    /// Takes over what the session watched on another node.
-    func restore(_ state: WatchState?) {
-        guard let state, let watchList else { return }
-        world.auditor.watch.moves += 1
-        guard world.bug != .watchListLostInMove else { return }
-        node.registry.watching.restore(world.cluster.wire.read(state, spokenIn: .next), into: watchList)
-    }
-
     /// Says so if a CHANNEL_UNREAD or a MENTIONS_UPDATE tells of what happened in a channel after it was taken (I7).
     func checkBadgeMayBeSeen(_ event: StreamEvent) {
         guard event.kind == .channelUnread || event.kind == .mentionsUpdate, world.access.hasLost(userID),
@@ -69,7 +61,7 @@ extension ChatSession {
             world.now, "I7: user \(userID) is told \(event.kind) of channel \(channel), as it is after it was taken")
     }
 
-    /// The newest decision that the node's last recount of a channel has read.
+    /// The newest decision that the loop's last recount of a channel has read.
     private func lastCounted(in channel: ChannelID) -> Int? {
         // A count that comes with its guild is as of the snapshot.
         if case .guild(let guild)? = world.places[channel],
@@ -77,7 +69,7 @@ extension ChatSession {
         {
             return nil
         }
-        let head = node.recountedHeads[channel]?.sequence ?? 0
+        let head = loop.recountedHeads[channel]?.sequence ?? 0
         return world.messages.log(of: channel).entries.last { $0.sequence <= head && $0.decision != nil }?.decision
     }
 }

@@ -3,14 +3,14 @@ import FluxRealtime
 import FluxStore
 
 /// The shell around production's `RecountQueue`: one query at a time.
-extension ChatNode {
+extension ChatLoop {
     func recountMentions(in milliseconds: Int64 = RecountQueue.delay) {
         isRecounting = true
         schedule(in: milliseconds) { [unowned self] in
             let batch = registry.watching.recounts.take()
             isRecounting = !batch.isEmpty
             guard isRecounting else { return }
-            world.read(for: self) {
+            world.read(for: node) {
                 batch.map(\.question).map($0.count)
             } _: { [self] in
                 var answers = $0

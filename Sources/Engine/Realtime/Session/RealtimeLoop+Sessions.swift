@@ -3,16 +3,18 @@ import FluxCommands
 import FluxCore
 import NIOCore
 
-/// Production's host for moves. A completion that passes through other loops is `LoopConfined`, and is called on this one.
-extension RealtimeLoop: SessionMoveHost {
+/// Production's host for sessions. A completion that passes through other loops is `LoopConfined`, and is called on this one.
+extension RealtimeLoop: SessionHost {
     var nodeID: NodeID { services.system.identity.id }
     var limits: SessionLimits { services.limits }
     var directory: SessionDirectory { services.sessions }
     var isDraining: Bool { services.isDraining }
-    var unfinishedOpenings: Int { sessions.unfinishedOpenings }
+    var unfinishedOpenings: Int { openings.unfinishedCount }
     var isGuildLoading: Bool { services.loadingGuilds.load(ordering: .relaxed) > 0 }
 
-    func makeTicket() -> UInt64 { SessionMoves.ticket(onLoop: index) }
+    func random() -> UInt64 { UInt64.random(in: 0...UInt64.max) }
+    func index(of slot: Slot) -> Int { services.mesh.index(of: slot) }
+    func run(on loop: Int, _ body: @escaping @Sendable (RealtimeLoop) -> Void) { services.run(on: loop, body) }
 
     func schedule(in milliseconds: Int64, _ work: @escaping () -> Void) {
         let work = onThisLoop { (_: Void) in work() }
@@ -30,10 +32,6 @@ extension RealtimeLoop: SessionMoveHost {
     func hasDied(_ node: NodeID) -> Bool { services.hasDied(node) }
     func isUnfit(_ node: NodeID) -> Bool { services.isUnfit(node) }
     func send(_ message: SessionMoveMessage, to peer: NodeID) -> Bool { services.moves.send(message, to: peer) }
-
-    func send(_ state: SessionState, _ dispatches: [StreamEvent], ticket: UInt64, to peer: NodeID) -> Bool {
-        send(.state(ticket: ticket, state), to: peer) && services.moves.send(dispatches, ticket: ticket, to: peer)
-    }
 
     func locate(_ key: SessionKey, of userID: UserID, _ completion: @escaping (Result<NodeID?, CallError>) -> Void) {
         let finished = onThisLoop(completion)
@@ -65,53 +63,46 @@ extension RealtimeLoop: SessionMoveHost {
         if key.kind == .guild { users.stopWatching(key.id, as: userID) }
     }
 
-    func session(_ key: SessionKey) -> Session? { sessions[key] }
-
     func makeSession(_ key: SessionKey, _ description: SessionDescription) -> Session {
-        let session = Session(
-            key: key, identity: description.identity, request: description.request, loop: self, limits: limits)
-        session.becameReady()
-        return session
+        Session(.expected, key: key, identity: description.identity, request: description.request, loop: self)
     }
 
-    func takeIn(_ session: Session, _ state: SessionState, _ dispatches: [StreamEvent]) {
-        session.restore(state, dispatches, at: nodeID)
-        sessions.takeIn(session)
+    /// Gives the session its actor, through which the cluster speaks to it.
+    func activate(_ session: Session) {
+        let address = ActorAddress(session: session.key, on: services.nodeID, loop: index, of: services.mesh)
+        session.actor = services.system.host(at: address) { SessionActor(session, loop: self, system: services.system) }
+    }
+
+    func deactivate(_ session: Session) {
+        guard let actor = session.actor.take() else { return }
+        actor.assumeIsolated { $0.stopWaitingForRoom() }
+        services.system.release(actor.id)
+    }
+
+    func report(_ report: SessionLife.Report, of session: Session) { users.report(report, of: session) }
+
+    func save(_ session: Session, to state: inout SessionState) {
+        (state.moves, state.presence) = (session.home?.moves ?? 0, session.presence)
+        (state.acknowledgements, state.lazyMembers) = (session.acknowledgements, session.lazyMembers)
+        state.memberRequests = session.members.requests
+        state.unroutedSends = session.unroutedSends.flatMap { channel, sends in
+            sends.map { SessionState.UnroutedSend(channelID: channel, ticket: $0.ticket, body: $0.body) }
+        }
+    }
+
+    func restore(_ session: Session, from state: SessionState) {
+        (session.home, session.presence) = (SessionHome(node: nodeID, moves: state.moves &+ 1), state.presence)
+        (session.acknowledgements, session.lazyMembers) = (state.acknowledgements, state.lazyMembers)
     }
 
     func reopenRequests(of session: Session, _ state: SessionState) {
-        for place in state.places where place.position == nil { sessions.joinGuild(place.key.id, in: session) }
         for send in state.unroutedSends { sends.route(send, from: session) }
         for request in state.memberRequests { _ = requestMembers(request, for: session) }
-    }
-
-    func moveCompleted(_ session: Session) {
-        directory.set(session.key, loop: index)
-        session.isAnnounced = true
-        users.sessionMoved(session)
     }
 
     func moveFailed(_ way: SessionArrival, resumable: Bool) {
         services.logger.debug(
             "a session does not come here",
             metadata: ["session": "\(way.key)", "holder": "\(way.holder?.description ?? "")", "again": "\(resumable)"])
-    }
-
-    func resume(_ key: SessionKey, for client: ArrivingClient) { sessions.resume(key, for: client) }
-    func disconnect(_ session: Session) { sessions.letGoOfClient(of: session) }
-    func drop(_ session: Session) { sessions.drop(session) }
-}
-
-extension Session: MovableSession {
-    var isReady: Bool { phase == .ready }
-
-    var summary: SessionDescription {
-        SessionDescription(
-            identity: GatewayIdentity(userID: userID, isBot: identity.isBot, loginID: loginID), request: request,
-            streams: places.filter { $0.position != nil }.map(\.key))
-    }
-
-    func continueStream(_ subscription: Subscription, after position: StreamPosition, visibility: ChannelVisibility?) {
-        loop.registry.becomeLive(subscription, at: position, visibility: visibility)
     }
 }
