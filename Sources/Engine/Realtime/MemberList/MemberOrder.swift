@@ -118,19 +118,8 @@ struct MemberOrder {
     /// Where an entry stands, or would stand, in a group that is not empty.
     private func place(for entry: Entry) -> (block: Int, index: Int) {
         let blocks = groups[entry.group]
-        let block = Self.firstIndex(below: blocks.count - 1) { entry.precedes(blocks[$0 + 1].entries[0]) }
-        let entries = blocks[block].entries
-        return (block, Self.firstIndex(below: entries.count) { !entries[$0].precedes(entry) })
-    }
-
-    /// A binary search. Returns `end` if no index passes.
-    private static func firstIndex(below end: Int, where passes: (Int) -> Bool) -> Int {
-        var (low, high) = (0, end)
-        while low < high {
-            let middle = (low + high) / 2
-            if passes(middle) { high = middle } else { low = middle + 1 }
-        }
-        return low
+        let block = (0..<blocks.count - 1).partitionPoint { entry.precedes(blocks[$0 + 1].entries[0]) }
+        return (block, blocks[block].entries.partitionPoint { !$0.precedes(entry) })
     }
 
     // MARK: Reading

@@ -1,4 +1,5 @@
 import DequeModule
+import FluxCore
 
 /// The newest events of a stream, for those that come back after a short absence. Bounded by count, bytes and age, oldest dropped first.
 package struct EventRing {
@@ -47,13 +48,6 @@ package struct EventRing {
     /// The events after `position` in order, or nil if some of them are no longer held.
     package func events(after position: StreamPosition) -> ArraySlice<StreamEvent>? {
         guard position >= start else { return nil }
-        // Positions ascend, so the first later one is found by bisection.
-        var low = 0
-        var high = events.count
-        while low < high {
-            let middle = (low + high) / 2
-            if events[middle].position <= position { low = middle + 1 } else { high = middle }
-        }
-        return ArraySlice(events[low...])
+        return ArraySlice(events[events.partitionPoint { $0.position > position }...])
     }
 }
