@@ -78,6 +78,13 @@ extension JSONWriter {
         permissions(value)
     }
 
+    /// A user. Without one the member is left out.
+    package mutating func field(_ name: StaticString, ifKnown user: User?) {
+        guard let user else { return }
+        key(name)
+        user.write(to: &self)
+    }
+
     /// Any JSON value.
     public mutating func field(_ name: StaticString, _ value: JSON) {
         key(name)

@@ -85,9 +85,6 @@ public struct Application: Sendable, Equatable {
         writer.field("flags_new", String(Self.flags))
         writer.emptyListField("rpc_origins")
         writer.field("tags", tags)
-        if let bot {
-            writer.key("bot")
-            bot.write(to: &writer)
-        }
+        writer.field("bot", ifKnown: bot)
     }
 }

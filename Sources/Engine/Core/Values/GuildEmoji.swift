@@ -35,10 +35,7 @@ public struct GuildEmoji: Sendable, Equatable {
         writer.field("managed", false)
         writer.field("animated", animated)
         writer.field("available", true)
-        if let creator {
-            writer.key("user")
-            creator.write(to: &writer)
-        }
+        writer.field("user", ifKnown: creator)
         writer.endObject()
     }
 }

@@ -55,10 +55,7 @@ public struct Invite: Sendable, Equatable {
         channel.writeBrief(to: &writer)
         writer.key("guild")
         guild.writeBrief(to: &writer)
-        if let inviter {
-            writer.key("inviter")
-            inviter.write(to: &writer)
-        }
+        writer.field("inviter", ifKnown: inviter)
         writer.field("expires_at", expiresAt)
         if let memberCount { writer.field("approximate_member_count", memberCount) }
         if let presenceCount { writer.field("approximate_presence_count", presenceCount) }

@@ -56,10 +56,7 @@ public struct Member: Sendable, Equatable {
     public func write(to writer: inout JSONWriter, user: User?, withGuildID: Bool = false) {
         writer.beginObject()
         if withGuildID { writer.field("guild_id", guildID) }
-        if let user {
-            writer.key("user")
-            user.write(to: &writer)
-        }
+        writer.field("user", ifKnown: user)
         writer.field("nick", nick)
         writer.field("avatar", avatar)
         writer.field("banner", banner)

@@ -50,10 +50,7 @@ package struct SoundboardSound: Sendable, Equatable {
         writer.field("volume", JSON.number(.double(volume)))
         ForumEmoji.writeFields(of: emoji, to: &writer)
         writer.field("available", true)
-        if let creator {
-            writer.key("user")
-            creator.write(to: &writer)
-        }
+        writer.field("user", ifKnown: creator)
         writer.endObject()
     }
 }

@@ -74,10 +74,7 @@ public struct Sticker: Sendable, Equatable {
         writer.field("format_type", format.rawValue)
         writer.field("available", true)
         writer.field("guild_id", guildID)
-        if let creator {
-            writer.key("user")
-            creator.write(to: &writer)
-        }
+        writer.field("user", ifKnown: creator)
         writer.endObject()
     }
 }

@@ -164,10 +164,7 @@ struct GuildInvites {
             writer.field("channel_id", invite.channelID)
             writer.field("guild_id", invite.guildID)
             writer.field("code", invite.code)
-            if let inviter {
-                writer.key("inviter")
-                inviter.write(to: &writer)
-            }
+            writer.field("inviter", ifKnown: inviter)
             writer.field("uses", invite.uses)
             writer.field("max_uses", invite.maxUses)
             writer.field("max_age", invite.maxAge)

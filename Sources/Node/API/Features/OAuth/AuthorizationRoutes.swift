@@ -60,10 +60,7 @@ struct AuthorizationRoutes: Sendable {
         let application = try await shown(entry, to: caller, withCounts: !asked.wantsCode)
         return APIResponse.object { writer in
             writer.field("application", application)
-            if let bot = entry.bot {
-                writer.key("bot")
-                bot.write(to: &writer)
-            }
+            writer.field("bot", ifKnown: entry.bot)
             writer.key("user")
             user.write(to: &writer)
             writer.list("guilds", of: guilds.filter { !$0.isEmpty }) { $1.raw($0) }
