@@ -19,11 +19,21 @@ import Testing
         let kinds = EventKind.allCases.map { "EventKind.\($0.name) v\($0.since.rawValue) \($0.rawValue)" }
         let lines = Set(WireSample.all.flatMap(\.recording) + kinds + (try Self.declarations().map(\.line)))
         if ProcessInfo.processInfo.environment["FLUX_RECORD_WIRE"] != nil {
+            let backdated = Self.backdated(lines, after: recorded)
+            try #require(backdated.isEmpty, "Older nodes lack these, so their `since` must be the current version")
             recorded.formUnion(lines)
             try (recorded.sorted().joined(separator: "\n") + "\n").write(to: file, atomically: true, encoding: .utf8)
         }
         for line in recorded.subtracting(lines).sorted() { Issue.record("Older nodes expect \(line)") }
         for line in lines.subtracting(recorded).sorted() { Issue.record("Record with FLUX_RECORD_WIRE=1: \(line)") }
+    }
+
+    @Test func whatIsNewIsNotRecordedUnderAnOlderVersion() {
+        let recorded: Set = ["Op.get v15 0x01", "EventKind.A v1 1", "call Actor.a 1", "event a 1", "func Actor.a 1"]
+        let wrong: Set = ["Op.set v15 0x02", "EventKind.B v14 2", "call Actor.b 2", "event b 2 since: .v16"]
+        let now = "v\(WireVersion.current.rawValue)"
+        let right: Set = ["Op.put \(now) 0x03", "call Actor.c 3 since: .\(now)", "func Actor.d 4", "Argument v15 0x00"]
+        #expect(Self.backdated(recorded.union(wrong).union(right), after: recorded) == wrong)
     }
 
     @Test func eachVersionReadsWhatItWrites() throws {
@@ -55,6 +65,14 @@ import Testing
     @Test func everyCallHasSamples() throws {
         let sampled = Set(WireSample.all.map { "\(type(of: $0.value))" })
         for call in try Self.declarations() { #expect(sampled.isSuperset(of: call.types), "\(call.line)") }
+    }
+
+    /// The new lines that claim an older version. A func has none, and a new type gets its own from what carries it.
+    private static func backdated(_ lines: Set<String>, after recorded: Set<String>) -> Set<String> {
+        let versioned = Set(recorded.map { $0.prefix(while: \.isLetter) }).subtracting(["func"])
+        return lines.subtracting(recorded).filter {
+            versioned.contains($0.prefix(while: \.isLetter)) && !$0.contains("v\(WireVersion.current.rawValue)")
+        }
     }
 
     /// The calls, distributed funcs and events, from the source: each actor declares its own, and some are private.

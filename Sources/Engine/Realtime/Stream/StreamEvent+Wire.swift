@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 // How streams cross from the owner's node to the others. The body crosses as the bytes that were encoded once.
@@ -151,27 +152,15 @@ extension StreamControl: WireCodable {
 
     public func encode(to writer: inout WireWriter) {
         switch self {
-        case .access(let changes):
-            writer.byte(Tag.access.rawValue)
-            writer.value(SharedAccessChanges(changes: changes))
-        case .forgotten(let userIDs):
-            writer.byte(Tag.forgotten.rawValue)
-            writer.list(userIDs)
-        case .memberRemoved(let userID):
-            writer.byte(Tag.memberRemoved.rawValue)
-            writer.value(userID)
-        case .streamEnded: writer.byte(Tag.streamEnded.rawValue)
-        case .guildJoined(let guildID):
-            writer.byte(Tag.guildJoined.rawValue)
-            writer.value(guildID)
-        case .loginEnded(let loginID):
-            writer.byte(Tag.loginEnded.rawValue)
-            writer.value(loginID)
-        case .credentialsRevoked: writer.byte(Tag.credentialsRevoked.rawValue)
-        case .broken: writer.byte(Tag.broken.rawValue)
-        case .guildLeft(let guildID):
-            writer.byte(Tag.guildLeft.rawValue)
-            writer.value(guildID)
+        case .access(let changes): writer.variant(Tag.access, SharedAccessChanges(changes: changes), since: .oldest)
+        case .forgotten(let userIDs): writer.variant(Tag.forgotten, userIDs, since: .oldest)
+        case .memberRemoved(let userID): writer.variant(Tag.memberRemoved, userID, since: .oldest)
+        case .streamEnded: writer.variant(Tag.streamEnded, since: .oldest)
+        case .guildJoined(let guildID): writer.variant(Tag.guildJoined, guildID, since: .oldest)
+        case .loginEnded(let loginID): writer.variant(Tag.loginEnded, loginID, since: .oldest)
+        case .credentialsRevoked: writer.variant(Tag.credentialsRevoked, since: .oldest)
+        case .broken: writer.variant(Tag.broken, since: .oldest)
+        case .guildLeft(let guildID): writer.variant(Tag.guildLeft, guildID, since: .oldest)
         }
     }
 
