@@ -5,7 +5,7 @@ import FluxCore
 /// A guild's parts are read one after the other. They belong together all the same: the new owner reads after its acquisition has
 /// committed, and nobody else can commit a change of the guild from then on.
 public struct GuildLoading: Sendable {
-    private typealias RowsByPart = [String: [Row]]
+    private typealias RowsByPart = [GuildPart: [Row]]
 
     /// A small guild has fewer rows than this in each part.
     static let smallLimit = 250
@@ -16,12 +16,12 @@ public struct GuildLoading: Sendable {
 
     /// The guild, in one round trip whatever its size; nil if there is none, or none any more.
     public func load(_ id: GuildID) async throws(StoreError) -> LoadedGuild? {
-        let parts = LoadedGuild.parts.filter { $0.name != GuildPart.members.name }
+        let parts = GuildPart.allCases.filter { $0 != .members }
         let answers = try await database.transaction(
             [Statement(Self.members, [.id(id)]), Statement(Database.lookUpSettings)]
                 + parts.map { $0.statement(of: [id], limit: .max) })
-        var rows = Dictionary(uniqueKeysWithValues: zip(parts.map(\.name), answers.dropFirst(2).map { Array($0) }))
-        rows[GuildPart.members.name] = Array(answers[0])
+        var rows = Dictionary(uniqueKeysWithValues: zip(parts, answers.dropFirst(2).map { Array($0) }))
+        rows[.members] = Array(answers[0])
         return try Self.read(rows)
     }
 
@@ -69,10 +69,10 @@ public struct GuildLoading: Sendable {
 
     /// Returns the rows of these guilds, at most `limit` for each part.
     private func rows(of ids: [GuildID], limit: Int) async throws(StoreError) -> [GuildID: RowsByPart] {
-        let answers = try await database.lookUp(LoadedGuild.parts.map { $0.statement(of: ids, limit: limit) })
+        let answers = try await database.lookUp(GuildPart.allCases.map { $0.statement(of: ids, limit: limit) })
         var guilds: [GuildID: RowsByPart] = [:]
-        for (part, answer) in zip(LoadedGuild.parts, answers) {
-            for (id, rows) in try answer.byWanted() { guilds[id, default: [:]][part.name] = rows }
+        for (part, answer) in zip(GuildPart.allCases, answers) {
+            for (id, rows) in try answer.byWanted() { guilds[id, default: [:]][part] = rows }
         }
         return guilds
     }
@@ -83,12 +83,12 @@ public struct GuildLoading: Sendable {
     }
 
     private static func read(_ rows: RowsByPart) throws(StoreError) -> LoadedGuild? {
-        guard let row = rows[GuildPart.guild.name]?.first else { return nil }
+        guard let row = rows[.guild]?.first else { return nil }
         let (guild, invites, bans, version) = try columns.read(row)
         var loaded = LoadedGuild(
             guild: guild, roles: [], channels: [], members: [], inviteCount: invites, banCount: bans,
             version: UInt64(bitPattern: version))
-        for part in LoadedGuild.parts { try part.read(rows[part.name] ?? [], &loaded) }
+        for part in GuildPart.allCases { try part.read(rows[part] ?? [], into: &loaded) }
         return loaded
     }
 }

@@ -39,13 +39,6 @@ public struct LoadedGuild: Sendable, Equatable {
     /// The channels and threads that have voids among their newest entries, whether answered or not.
     public var channelsWithVoids: [ChannelID] = []
 
-    /// They are read in this order, so a part may add to the channels or threads before it.
-    static let parts: [GuildPart] = [
-        .guild, .roles, .channels, .overwrites, .members, .emojis, .timeOuts, .threads, .threadMembers,
-        .rules, .safety, .stages, .voiceStates, .voids, .absentMutes, .stickers, .scheduledEvents, .newMembers,
-        .publications, .sounds, .retentions, .deletedTails, .voiceStatuses, .pluginRoles,
-    ]
-
     public init(
         guild: Guild, roles: [Role], channels: [Channel], members: [GuildMember], emojis: [GuildEmoji] = [],
         inviteCount: Int, banCount: Int, version: UInt64 = 0

@@ -39,20 +39,3 @@ extension Statement {
     private static let deletePluginRoles = PreparedQuery(
         "pluginRoles.delete", "DELETE FROM plugin_roles WHERE guild_id = $1 AND plugin_id = $2", [.int8, .text])
 }
-
-extension GuildPart {
-    static let pluginRoles = GuildPart(
-        "pluginRoles",
-        "SELECT plugin_id, bot_id, source, offered, given, staff FROM plugin_roles WHERE guild_id = wanted.id"
-    ) { rows, loaded throws(StoreError) in
-        for row in rows {
-            var roles = StoredPluginRoles()
-            roles.botID = try row.optionalID(1)
-            roles.source = try row.text(2)
-            roles.offered = Set(try row.ids(3))
-            roles.given = Set(try row.ids(4))
-            if try !row.isNull(5) { roles.staff = Set(try row.ids(5)) }
-            loaded.pluginRoles[try row.text(0)] = roles
-        }
-    }
-}

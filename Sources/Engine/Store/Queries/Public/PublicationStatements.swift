@@ -29,18 +29,3 @@ extension Statement {
     private static let deletePublication = PreparedQuery(
         "publications.delete", "DELETE FROM publications WHERE channel_id = $1", [.int8])
 }
-
-extension GuildPart {
-    static let publications = GuildPart(
-        "publications", limit: 2_000,
-        "SELECT channel_id, published_at, includes_past, invite_code FROM publications WHERE guild_id = wanted.id"
-    ) { rows, loaded throws(StoreError) in
-        for row in rows {
-            let id = try row.id(0)
-            guard let index = loaded.channels.firstIndex(where: { $0.id == id }) else { continue }
-            loaded.channels[index].publication = Publication(
-                publishedAt: try row.timestamp(1), includesPast: try row.bool(2),
-                inviteCode: try row.optionalSecretText(3, of: .publishedInvite))
-        }
-    }
-}

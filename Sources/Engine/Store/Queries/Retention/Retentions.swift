@@ -85,15 +85,3 @@ package struct Retentions: Sendable {
             "retentions.restart", "UPDATE retentions SET \(startOver) WHERE guild_id = $1 AND channel_id = 0", [.int8])
     }
 }
-
-extension GuildPart {
-    static let retentions = GuildPart(
-        "retentions", limit: 2_000,
-        "SELECT \(Retentions.columns), channel_id FROM retentions WHERE guild_id = wanted.id"
-    ) { rows, loaded throws(StoreError) in
-        var policies: [ChannelID: Retention] = [:]
-        for row in rows { policies[try row.id("channel_id")] = try Retentions.columns.read(row) }
-        loaded.guild.retention = policies[ChannelID(0)]
-        for index in loaded.channels.indices { loaded.channels[index].retention = policies[loaded.channels[index].id] }
-    }
-}

@@ -26,14 +26,3 @@ extension Statement {
     private static let deleteVoiceStatus = PreparedQuery(
         "voiceStatuses.delete", "DELETE FROM voice_statuses WHERE channel_id = $1", [.int8])
 }
-
-extension GuildPart {
-    static let voiceStatuses = GuildPart(
-        "voiceStatuses", limit: 2_000,
-        "SELECT channel_id, status, was_occupied FROM voice_statuses WHERE guild_id = wanted.id"
-    ) { rows, loaded throws(StoreError) in
-        for row in rows {
-            loaded.voiceStatuses[try row.id(0)] = VoiceStatus(text: try row.text(1), wasOccupied: try row.bool(2))
-        }
-    }
-}
