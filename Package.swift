@@ -124,8 +124,11 @@ let package = Package(
         // Runs the program of `flux bot run`. It is C because it forks and has a signal handler.
         .target(name: "CChild", path: "Sources/C/CChild"),
 
-        // The migrations and three other text files. SwiftPM's `.embedInCode` takes a minute to compile them.
+        // Three text files. SwiftPM's `.embedInCode` is slow to compile.
         .target(name: "CEmbedded", path: "Sources/C/CEmbedded"),
+
+        .plugin(
+            name: "EmbedMigrations", capability: .buildTool(), path: "Sources/Build", exclude: ["embed-migrations"]),
 
         // The engine.
         .target(name: "FluxCore", dependencies: [], path: "Sources/Engine/Core", swiftSettings: strict),
@@ -152,10 +155,10 @@ let package = Package(
         .target(
             name: "FluxStore",
             dependencies: [
-                "FluxCore", "CEmbedded", "CPostgres", concurrencyHelpers, deque, orderedCollections,
+                "FluxCore", "CPostgres", concurrencyHelpers, deque, orderedCollections,
                 .product(name: "HeapModule", package: "swift-collections"), logging, metrics,
             ],
-            path: "Sources/Engine/Store", exclude: ["Migrations"], swiftSettings: strict),
+            path: "Sources/Engine/Store", swiftSettings: strict, plugins: ["EmbedMigrations"]),
         .target(
             name: "FluxOutgoing",
             dependencies: [

@@ -14,9 +14,8 @@ import Testing
         let files = try FileManager.default.contentsOfDirectory(atPath: sources.appending(path: folder).path).sorted()
         #expect(files == Migration.all.map { String(format: "%04d_", $0.number) + $0.name + ".sql" })
         for (file, migration) in zip(files, Migration.all) {
-            #expect(try bytes(folder + file) == migration.sql, "embedded.c must list \(file) in its place")
+            #expect(try bytes(folder + file) == migration.sql, "\(file)")
         }
-        for number in [0, files.count + 1, files.count + 2] { #expect(String(cString: flux_migration(number)) == "") }
     }
 
     @Test func theOtherTextsHaveTheBytesOfTheirFiles() throws {

@@ -7,7 +7,7 @@ import Testing
 /// The schema is brought forward once, and versions that may run side by side do (I10).
 @Suite struct MigratorTests {
     private static func step(_ number: Int, _ sql: String, oldestReader: Int? = nil) -> Migration {
-        Migration(number, "step\(number)", Array(sql.utf8), oldestReader: oldestReader)
+        Migration(number, "step\(number)", oldestReader: oldestReader ?? number - 1, sql: sql)
     }
 
     private static let first = step(1, "CREATE TABLE one (id bigint)")
