@@ -53,7 +53,7 @@ extension ChannelActor {
     ) async throws -> CommandReply {
         // A viewer without history waits too, which `MarkCheck` relies on.
         try require([], of: command.caller)
-        try await settleForReading()
+        if !isFinal(page) { try await settleForReading() }
         try requireHistory(of: command.caller)
         let reader = command.caller.userID
         if case .newest = page {
@@ -72,8 +72,7 @@ extension ChannelActor {
     func beginOlderPage(
         _ page: ChannelOperation.Page, limit: Int, _ command: ChannelCommand, _ respond: Responder<CommandReply>
     ) -> Bool {
-        guard !isOver, !writer.hasCorrections, !state.hasUnsettled, (try? requireHistory(of: command.caller)) != nil
-        else { return false }
+        guard !isOver, isFinal(page), (try? requireHistory(of: command.caller)) != nil else { return false }
         services.measurements.historyRead(.miss)
         let (mesh, home, trace) = (services.mesh, loop.index, RequestTrace.current)
         services.messages.page(
@@ -87,6 +86,13 @@ extension ChannelActor {
             }
         }
         return true
+    }
+
+    /// A busy channel nearly always has uncommitted messages, but they are newer than the page that somebody scrolls back to.
+    private func isFinal(_ page: ChannelOperation.Page) -> Bool {
+        guard !writer.hasCorrections else { return false }
+        guard case .before(let cursor) = page else { return !state.hasUnsettled }
+        return !state.settlement.mayAlterMessages(before: cursor)
     }
 
     private func finishOlderPage(_ found: HistoryPage?, _ command: ChannelCommand, _ respond: Responder<CommandReply>) {

@@ -83,6 +83,7 @@ package struct ChannelState {
         precondition(lastMessageID.map { $0 < message.id } ?? true, "ids of a channel grow with its seqs")
         lastMessageID = message.id
         tail.append(message)
+        settlement.markNewMessage(message.id, message.seq)
         if let nonce { nonces.record(nonce, messageID: message.id, sentBy: message.createdAt.milliseconds) }
         if let key { nonces.record(key, messageID: message.id, sentBy: message.createdAt.milliseconds) }
         pending.decided(message.id, message.seq, from: nil)

@@ -5,7 +5,15 @@ import FluxCore
 ///
 /// Reads wait here, so that no answer shows what may still be taken back (I5).
 package struct SettlementQueue {
-    private var unsettled: Deque<(sequence: SequenceNumber, isSettled: Bool, isCorrection: Bool)> = []
+    private struct Change {
+        let sequence: SequenceNumber
+        var isSettled = false
+        var isCorrection = false
+        /// No message before this one is altered by it.
+        var firstMessage = MessageID(0)
+    }
+
+    private var unsettled: Deque<Change> = []
     private var waiters: Deque<(sequence: SequenceNumber, resume: () -> Void)> = []
     /// Every change up to here is final: committed, or a void.
     package private(set) var finalSequence: SequenceNumber
@@ -19,7 +27,7 @@ package struct SettlementQueue {
     package mutating func began(_ sequence: SequenceNumber) {
         precondition(
             sequence == (unsettled.last?.sequence ?? finalSequence) + 1, "seqs of a channel are dense")
-        unsettled.append((sequence, false, false))
+        unsettled.append(Change(sequence: sequence))
     }
 
     /// The change of this number only announces what stands, so its fate alters no message.
@@ -27,6 +35,15 @@ package struct SettlementQueue {
         guard let index = unsettled.lastIndex(where: { $0.sequence == sequence }) else { return }
         unsettled[index].isCorrection = true
     }
+
+    /// The change of this number only adds a message.
+    package mutating func markNewMessage(_ id: MessageID, _ sequence: SequenceNumber) {
+        guard let index = unsettled.lastIndex(where: { $0.sequence == sequence }) else { return }
+        unsettled[index].firstMessage = id
+    }
+
+    /// Whether a change that is not final may alter the messages before this one.
+    package func mayAlterMessages(before id: MessageID) -> Bool { unsettled.contains { $0.firstMessage < id } }
 
     /// Whether a change up to this number, other than a correction, has no outcome yet.
     package func hasOpenChange(upTo sequence: SequenceNumber) -> Bool {
