@@ -88,6 +88,15 @@ extension StoreError {
         if case .constraint("outbox_applied_once", _) = self { true } else { false }
     }
 
+    /// Whether the data, the disk or this program is at fault: SQLSTATE classes 58 (system error) and XX (internal error).
+    var isDamage: Bool {
+        switch self {
+        case .corrupt, .invalid: true
+        case .refused(let state, _): state.hasPrefix("58") || state.hasPrefix("XX")
+        default: false
+        }
+    }
+
     /// Whether the server has no room for the change.
     var isFullDisk: Bool {
         if case .refused("53100", _) = self { true } else { false }

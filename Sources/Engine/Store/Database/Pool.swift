@@ -21,6 +21,7 @@ final class Pool: Sendable {
         var isClosing = false
         /// Why the first worker last had no connection.
         var lastReason: String?
+        var lastDamage: StoreError?
         /// When the timekeeper looks next. Each look goes through all waiting calls, so it is woken only for an earlier deadline.
         var nextLook: Duration?
         var whenEnded: [@Sendable () -> Void] = []
@@ -170,10 +171,17 @@ final class Pool: Sendable {
             if error.isFromReadOnlyServer || error.isUnavailable && job.isRepeatable && !connection.isUsable {
                 resubmit(job)
             } else {
+                if job.isRepeatable, error.isDamage { noteDamage(error) }
                 job.fail(error)
             }
             return false
         }
+    }
+
+    /// A reader is only told to try again, so the cause is logged here. Its retries would repeat the line.
+    private func noteDamage(_ error: StoreError) {
+        guard shared.withLock({ exchange(&$0.lastDamage, with: error) }) != error else { return }
+        logger.error("a read has failed", metadata: ["error": "\(error)"])
     }
 
     /// Returns whether all reads have their results. Otherwise each waits again and then runs alone, so that none gets another's error.
