@@ -1,5 +1,6 @@
 import Dispatch
 import FluxTestSupport
+import Logging
 import Testing
 
 @testable import FluxStore
@@ -114,4 +115,39 @@ import Testing
         #expect(try await database.run(Statement(one))[0].integer("n", as: Int.self) == 1)
         await database.close()
     }
+
+    @Test func aReadOfDamagedDataLogsItsCauseOnce() async throws {
+        let test = try await TestPostgres.shared.database()
+        defer { test.drop() }
+        let log = ErrorLog()
+        let database = try Database(
+            configuration: test.configuration(connections: 1), logger: Logger(label: "test") { _ in log })
+        let function = """
+            CREATE FUNCTION fail(state text) RETURNS int LANGUAGE plpgsql AS
+            $$ BEGIN RAISE 'invalid page' USING ERRCODE = state; END $$
+            """
+        try await database.run(Statement(PreparedQuery("test.function", function)))
+        let read = PreparedQuery("test.fail", "SELECT fail($1)", [.text])
+        // Damaged data, a division by zero, and an I/O error.
+        for state in ["XX001", "XX001", "22012", "XX001", "58030"] {
+            let error = await storeError { _ = try await database.run(Statement(read, [.text(state)])) }
+            #expect(error == .refused(sqlState: state, message: "invalid page"))
+        }
+        let causes = ["XX001", "58030"].map { "Postgres refused the statement (\($0)): invalid page" }
+        #expect(log.errors.withLock { $0 } == causes)
+        await database.close()
+    }
+}
+
+private struct ErrorLog: LogHandler {
+    let errors = Locked<[String]>([])
+    var metadata: Logger.Metadata = [:]
+    var logLevel = Logger.Level.error
+
+    subscript(metadataKey key: String) -> Logger.Metadata.Value? {
+        get { metadata[key] }
+        set { metadata[key] = newValue }
+    }
+
+    func log(event: LogEvent) { errors.withLock { $0.append("\(event.metadata?["error"] ?? "")") } }
 }
