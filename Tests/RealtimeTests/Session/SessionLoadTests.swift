@@ -193,6 +193,29 @@ import Testing
         }
     }
 
+    /// Without an actor, a session would never be shown a guild that its user joins.
+    @Test(arguments: [false, true]) func aSessionThatReplacesACopyGetsAnActor(comesFromLoop: Bool) async throws {
+        try await TestNode.run { node in
+            let first = try await node.connect(try await node.person("owner"), loop: 0)
+            await first.drop()
+            let (key, last) = (try #require(SessionKey(first.sessionID)), first.lastSequence)
+            let outcome = await node.run(on: 0) { loop -> [Bool] in
+                guard let session = loop.sessions[key] else { return [] }
+                let (summary, state) = (session.summary, SessionState(of: session, after: last))
+                let moving = loop.sessions.release(session, to: 0)
+                let copy = loop.makeSession(key, summary)
+                loop.sessions.install(copy, state, [], ticket: 1)
+                if comesFromLoop {
+                    loop.sessions.adopt(moving)
+                } else {
+                    loop.sessions.install(loop.makeSession(key, summary), state, [], ticket: 2)
+                }
+                return [copy.life.hasEnded, loop.sessions[key]?.actor != nil, loop.directory.loop(of: key) == 0]
+            }
+            #expect(outcome == [true, true, true])
+        }
+    }
+
     @Test(arguments: [0, 1])
     func theLaterConnectionWinsUnderLoad(onLoop loop: Int) async throws {
         try await TestNode.run { node in

@@ -83,6 +83,9 @@ extension ClusterActorSystem {
         return loop(of: address).host(actor) ? actor : nil
     }
 
+    /// Undoes `host`, and frees the address at once. Must be called on the same loop.
+    package func unhost(_ address: ActorAddress) { loop(of: address).release(address, reason: .released) }
+
     /// Lets go of one actor, on the loop of its address's slot.
     public func release(_ address: ActorAddress) {
         loop(of: address).post { $0.release(address, reason: .released) }

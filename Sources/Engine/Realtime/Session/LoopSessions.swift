@@ -51,6 +51,13 @@ package final class LoopSessions<Host: SessionHost> {
         host.directory.set(session.key, loop: host.index)
     }
 
+    /// Takes in a session from another loop or node. It replaces a copy whose move can no longer be settled.
+    private func insert(_ session: Session) {
+        guard let copy = sessions.updateValue(session, forKey: session.key) else { return }
+        assert(copy.life.ticket != nil, "a second session replaces one that is \(copy.life.phase)")
+        handle(.closed, in: copy)
+    }
+
     // MARK: Resuming
 
     /// Takes a session up again, wherever it lives.
@@ -126,8 +133,10 @@ package final class LoopSessions<Host: SessionHost> {
         let session = moving.session
         assert(session.subscriptions.isEmpty)
         session.loop = host
-        sessions[session.key] = session
         handle(.adopted, in: session)
+        insert(session)
+        // A copy that was dropped here meanwhile has taken the entry with it.
+        host.directory.set(session.key, loop: host.index)
         host.activate(session)
         host.report(.status, of: session)
         for place in moving.places { session.subscribe(to: place.key) }
@@ -184,10 +193,10 @@ package final class LoopSessions<Host: SessionHost> {
         session.unavailableGuilds = Set(state.unavailableGuilds)
         host.restore(session, from: state)
         session.restore(state.watch)
-        sessions[session.key] = session
+        handle(.installed(ticket: ticket, countsAsOffline: state.countsAsOffline), in: session)
+        insert(session)
         // Two RESUMEs can fetch a session to two loops, and the other loop may have the copy that lives on.
         host.directory.setIfAbsent(session.key, loop: host.index)
-        handle(.installed(ticket: ticket, countsAsOffline: state.countsAsOffline), in: session)
         host.activate(session)
     }
 

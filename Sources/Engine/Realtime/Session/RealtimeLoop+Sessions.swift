@@ -76,7 +76,7 @@ extension RealtimeLoop: SessionHost {
     func deactivate(_ session: Session) {
         guard let actor = session.actor.take() else { return }
         actor.assumeIsolated { $0.stopWaitingForRoom() }
-        services.system.release(actor.id)
+        services.system.unhost(actor.id)
     }
 
     func report(_ report: SessionLife.Report, of session: Session) { users.report(report, of: session) }

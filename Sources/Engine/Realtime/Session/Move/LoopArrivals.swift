@@ -242,11 +242,8 @@ package final class LoopArrivals<Host: SessionHost> {
         guard let state = arriving.state, let session = arriving.session, session.life.isReady,
             let holder = way.holder
         else { return fail(arriving, resumable: true) }
-        if let other = host.sessions[way.key] {
-            // Of an earlier move, which the holder does not let come to its end any more; or settled meanwhile.
-            guard let ticket = other.life.ticket else { return fail(arriving, resumable: true) }
-            abandon(ticket, resumable: true)
-        }
+        // Another move has brought it meanwhile.
+        if let other = host.sessions[way.key], other.life.ticket == nil { return fail(arriving, resumable: true) }
         arrivals[way.ticket] = nil
         let claim = SessionClaim(ticket: way.ticket, holder: holder, since: host.now)
         claims[way.ticket] = Claimed(session: session, claim: claim, client: arriving.client)
