@@ -33,8 +33,8 @@ final class AttachedSession: SessionHandle {
 
     func updateVoiceState(_ body: JSON) -> Bool {
         guard let session = held else { return true }
-        guard let wish = VoiceStateRequest(body, of: session.userID, session: key) else { return false }
-        session.send(wish)
+        guard let request = VoiceStateRequest(body, of: session.userID, session: key) else { return false }
+        session.send(request)
         return true
     }
 

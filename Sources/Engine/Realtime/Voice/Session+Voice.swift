@@ -3,18 +3,20 @@ import FluxCore
 
 extension Session {
     /// Sends an op 4 to the user's owner.
-    func send(_ wish: VoiceStateRequest) {
+    func send(_ request: VoiceStateRequest) {
         let (services, key, home) = (loop.services, key, loop.index)
-        services.system.invoke(VoiceCalls.wish, on: .user(userID), wish, replyOn: home, deadline: VoiceCalls.deadline) {
+        services.system.invoke(
+            VoiceCalls.update, on: .user(userID), request, replyOn: home, deadline: VoiceCalls.deadline
+        ) {
             result in
             if case .failure(let error) = result {
-                services.reach(key, from: home) { $0.refuse(wish, APIError(error)) }
+                services.reach(key, from: home) { $0.refuse(request, APIError(error)) }
             }
         }
     }
 
-    private func refuse(_ wish: VoiceStateRequest, _ error: APIError) {
-        if !identity.isBot, life.isReady { dispatch(StreamEvent(kind: .voiceRefusal, body: wish.refusal(error))) }
+    private func refuse(_ request: VoiceStateRequest, _ error: APIError) {
+        if !identity.isBot, life.isReady { dispatch(StreamEvent(kind: .voiceRefusal, body: request.refusal(error))) }
     }
 
     /// Dispatches an event unless it names another session.

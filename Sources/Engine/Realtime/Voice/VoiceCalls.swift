@@ -6,20 +6,20 @@ import NIOCore
 enum VoiceCalls {
     static let guild = ActorCall<GuildActor, VoiceRequest, Nothing>(number: 130, isIdempotent: true)
     static let direct = ActorCall<ChannelActor, VoiceRequest, Nothing>(number: 131, isIdempotent: true)
-    static let wish = ActorCall<UserActor, VoiceStateRequest, Nothing>(
+    static let update = ActorCall<UserActor, VoiceStateRequest, Nothing>(
         number: 132, isIdempotent: true, keepsOrder: true)
     static let claim = ActorCall<UserActor, VoiceClaim, SessionStanding>(number: 133, isIdempotent: true)
     static let callNews = ActorCall<UserActor, CallUpdate, Nothing>(number: 134, isIdempotent: true)
 
-    /// Long enough for any change of owners: a lost wish to leave would keep its user in the channel.
+    /// Long enough for any change of owners: a lost request to leave would keep its user in the channel.
     static let deadline = TimeAmount.seconds(30)
 
     /// Tells the actor system what each call does.
     static func register(in system: ClusterActorSystem) {
         system.register(guild) { guild, request, respond in guild.home.voiceCoordinator.take(request, respond) }
         system.register(direct) { channel, request, respond in Task { await channel.take(request, respond) } }
-        system.register(wish) { user, wish, respond in
-            user.pass(wish)
+        system.register(update) { user, request, respond in
+            user.pass(request)
             respond(Nothing())
         }
         system.register(claim) { user, claim, respond in respond(user.answer(claim)) }
