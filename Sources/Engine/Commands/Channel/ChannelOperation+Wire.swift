@@ -79,7 +79,8 @@ extension ChannelOperation: WireCodable {
         case .showPreviews(let id, let editedAt, let links):
             writer.variant(Tag.showPreviews, id, editedAt, links, since: .oldest)
         case .createPost(let id, let attachments): writer.variant(Tag.createPost, id, attachments, since: .oldest)
-        case .imports(let operation, let id): writer.variant(Tag.imports, operation.rawValue, id, since: .oldest)
+        case .imports(let operation, let id):
+            writer.variant(Tag.imports, operation.rawValue, id, since: operation.since)
         case .posts(let ids): writer.variant(Tag.posts, ids, since: .oldest)
         }
     }

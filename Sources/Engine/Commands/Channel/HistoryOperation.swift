@@ -11,4 +11,10 @@ public enum HistoryOperation: UInt8, Sendable, CaseIterable {
     case send = 3
     /// Gives a message the text, embeds and files that it has on the bridge's other side. Body: `Message.stored`.
     case edit = 4
+
+    var since: WireVersion {
+        switch self {
+        case .announce, .forget, .send, .edit: .oldest
+        }
+    }
 }

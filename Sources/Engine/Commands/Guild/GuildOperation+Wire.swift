@@ -64,11 +64,12 @@ extension GuildOperation: WireCodable {
         case .deleteEmoji(let id): writer.variant(Tag.deleteEmoji, id, since: .oldest)
         case .access(let scope): writer.variant(Tag.access, scope, since: .oldest)
         case .publish(let kind, let needed, let channelID):
-            writer.variant(Tag.publish, kind.rawValue, needed.rawValue, channelID, since: .oldest)
+            writer.variant(Tag.publish, kind.rawValue, needed.rawValue, channelID, since: kind.since)
         case .thread(let operation, let id, let target):
-            writer.variant(Tag.thread, operation.rawValue, id, target, since: .oldest)
-        case .safety(let operation, let rule): writer.variant(Tag.safety, operation.rawValue, rule, since: .oldest)
-        case .voice(let operation, let id): writer.variant(Tag.voice, operation.rawValue, id, since: .oldest)
+            writer.variant(Tag.thread, operation.rawValue, id, target, since: operation.since)
+        case .safety(let operation, let rule):
+            writer.variant(Tag.safety, operation.rawValue, rule, since: operation.since)
+        case .voice(let operation, let id): writer.variant(Tag.voice, operation.rawValue, id, since: operation.since)
         case .integration(let operation): writer.variant(Tag.integration, operation, since: .oldest)
         case .sticker(let operation): writer.variant(Tag.sticker, operation, since: .oldest)
         case .addMember(let id): writer.variant(Tag.addMember, id, since: .oldest)
@@ -82,15 +83,16 @@ extension GuildOperation: WireCodable {
         case .listIntegrations: writer.variant(Tag.listIntegrations, since: .oldest)
         case .deleteIntegration(let id): writer.variant(Tag.deleteIntegration, id, since: .oldest)
         case .scheduledEvent(let operation, let id, let exception):
-            writer.variant(Tag.scheduledEvent, operation.rawValue, id, exception, since: .oldest)
+            writer.variant(Tag.scheduledEvent, operation.rawValue, id, exception, since: operation.since)
         case .newMembers(let operation, let id):
-            writer.variant(Tag.newMembers, operation.rawValue, id, since: .oldest)
+            writer.variant(Tag.newMembers, operation.rawValue, id, since: operation.since)
         case .setPublished(let id, let isPublished): writer.variant(Tag.setPublished, id, isPublished, since: .oldest)
-        case .sound(let operation, let id): writer.variant(Tag.sound, operation.rawValue, id, since: .oldest)
-        case .imports(let operation, let id): writer.variant(Tag.imports, operation.rawValue, id, since: .oldest)
+        case .sound(let operation, let id): writer.variant(Tag.sound, operation.rawValue, id, since: operation.since)
+        case .imports(let operation, let id):
+            writer.variant(Tag.imports, operation.rawValue, id, since: operation.since)
         case .setRetention(let id): writer.variant(Tag.setRetention, id, since: .oldest)
         case .permissions(let operation, let id, let member):
-            writer.variant(Tag.permissions, operation.rawValue, id, member, since: .oldest)
+            writer.variant(Tag.permissions, operation.rawValue, id, member, since: operation.since)
         }
     }
 

@@ -11,6 +11,12 @@ public enum ImportOperation: UInt8, Sendable, CaseIterable {
     case grantProven = 3
     /// An administrator takes back what a claim gave. Body: the reply of its grant.
     case revoke = 4
+
+    var since: WireVersion {
+        switch self {
+        case .add, .grant, .grantProven, .revoke: .oldest
+        }
+    }
 }
 
 extension APIError {

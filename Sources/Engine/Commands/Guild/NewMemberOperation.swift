@@ -18,6 +18,14 @@ public enum NewMemberOperation: UInt8, Sendable, CaseIterable {
     case welcomeScreen = 9
     case updateWelcomeScreen = 10
 
+    var since: WireVersion {
+        switch self {
+        case .screening, .updateScreening, .submitRequest, .withdrawRequest, .reviewRequest, .onboarding,
+            .updateOnboarding, .answerOnboarding, .welcomeScreen, .updateWelcomeScreen:
+            .oldest
+        }
+    }
+
     package var isRead: Bool { self == .screening || self == .onboarding || self == .welcomeScreen }
 }
 

@@ -8,4 +8,10 @@ public enum PermissionOperation: UInt8, Sendable, CaseIterable {
     case viewAsRoles = 2
     /// Who would gain or lose channels. Body: one of `role`, `deleted_role_id`, `channel` and `moves`.
     case preview = 3
+
+    var since: WireVersion {
+        switch self {
+        case .explain, .viewAsRoles, .preview: .oldest
+        }
+    }
 }

@@ -26,5 +26,13 @@ public enum ScheduledEventOperation: UInt8, Sendable, CaseIterable {
     /// Does what is due. No permission is checked. Body: `now`, by Postgres's clock.
     case advance = 13
 
+    var since: WireVersion {
+        switch self {
+        case .list, .get, .create, .update, .delete, .setException, .deleteException, .addInterest, .removeInterest,
+            .users, .countUsers, .calendar, .advance:
+            .oldest
+        }
+    }
+
     var isRead: Bool { [.list, .get, .users, .countUsers, .calendar].contains(self) }
 }

@@ -14,5 +14,11 @@ public enum SoundOperation: UInt8, Sendable, CaseIterable {
     /// Of a voice channel. Body: `sound_id`, or in `external` the sound of another guild as the edge has read it for the caller.
     case play = 6
 
+    var since: WireVersion {
+        switch self {
+        case .list, .get, .create, .update, .delete, .play: .oldest
+        }
+    }
+
     var isRead: Bool { self == .list || self == .get || self == .play }
 }

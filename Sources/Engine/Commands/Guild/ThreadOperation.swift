@@ -32,6 +32,14 @@ public enum ThreadOperation: UInt8, Sendable, CaseIterable {
     /// From retention, which has found it empty. Answered with a `DeletedCount`.
     case expire = 15
 
+    var since: WireVersion {
+        switch self {
+        case .start, .addMember, .removeMember, .member, .listMembers, .listActive, .listPublic, .listPrivate,
+            .listJoined, .reopen, .gather, .archiveIdle, .setAnswer, .forgetAnswer, .expire:
+            .oldest
+        }
+    }
+
     package var isRead: Bool {
         switch self {
         case .member, .listMembers, .listActive, .listPublic, .listPrivate, .listJoined: true

@@ -18,5 +18,13 @@ public enum VoiceOperation: UInt8, Sendable, CaseIterable {
     /// Of the guild, by itself: clears the statuses of channels that everybody has left.
     case reviewStatuses = 9
 
+    var since: WireVersion {
+        switch self {
+        case .state, .updateState, .stage, .openStage, .updateStage, .closeStage, .channelInfo, .setStatus,
+            .reviewStatuses:
+            .oldest
+        }
+    }
+
     package var isRead: Bool { self == .state || self == .stage || self == .channelInfo }
 }
