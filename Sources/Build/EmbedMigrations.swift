@@ -9,7 +9,8 @@ import PackagePlugin
         return [
             .buildCommand(
                 displayName: "Embedding the migrations", executable: script,
-                arguments: [output.path] + files.map(\.path).sorted(), inputFiles: files, outputFiles: [output])
+                arguments: [output.path] + files.map(\.path).sorted(), inputFiles: files + [script],
+                outputFiles: [output])
         ]
     }
 }
