@@ -163,6 +163,10 @@ extension EventKind {
         case onlyInGuilds(Intents)
         /// The event needs the first intent in a guild, and the second in a direct conversation.
         case byPlace(Intents, Intents)
+
+        static let messages = byPlace(.guildMessages, .directMessages)
+        static let reactions = byPlace(.guildMessageReactions, .directMessageReactions)
+        static let polls = byPlace(.guildMessagePolls, .directMessagePolls)
     }
 
     /// What every event must state. Nothing has a default, so no event reaches bots or older nodes by omission.
@@ -197,23 +201,14 @@ extension EventKind {
         case .channelUpdate: Traits("CHANNEL_UPDATE", since: 1, bots: .onlyInGuilds(.guilds))
         case .channelDelete: Traits("CHANNEL_DELETE", since: 1, bots: .onlyInGuilds(.guilds))
         case .channelPinsUpdate: Traits("CHANNEL_PINS_UPDATE", since: 1, bots: .byPlace(.guilds, .directMessages))
-        case .messageCreate: Traits("MESSAGE_CREATE", since: 1, bots: .byPlace(.guildMessages, .directMessages))
-        case .messageUpdate: Traits("MESSAGE_UPDATE", since: 1, bots: .byPlace(.guildMessages, .directMessages))
-        case .messageDelete: Traits("MESSAGE_DELETE", since: 1, bots: .byPlace(.guildMessages, .directMessages))
-        case .messageDeleteBulk:
-            Traits("MESSAGE_DELETE_BULK", since: 1, bots: .byPlace(.guildMessages, .directMessages))
-        case .messageReactionAdd:
-            Traits("MESSAGE_REACTION_ADD", since: 1, bots: .byPlace(.guildMessageReactions, .directMessageReactions))
-        case .messageReactionRemove:
-            Traits("MESSAGE_REACTION_REMOVE", since: 1, bots: .byPlace(.guildMessageReactions, .directMessageReactions))
-        case .messageReactionRemoveAll:
-            Traits(
-                "MESSAGE_REACTION_REMOVE_ALL", since: 1, bots: .byPlace(.guildMessageReactions, .directMessageReactions)
-            )
-        case .messageReactionRemoveEmoji:
-            Traits(
-                "MESSAGE_REACTION_REMOVE_EMOJI", since: 1,
-                bots: .byPlace(.guildMessageReactions, .directMessageReactions))
+        case .messageCreate: Traits("MESSAGE_CREATE", since: 1, bots: .messages)
+        case .messageUpdate: Traits("MESSAGE_UPDATE", since: 1, bots: .messages)
+        case .messageDelete: Traits("MESSAGE_DELETE", since: 1, bots: .messages)
+        case .messageDeleteBulk: Traits("MESSAGE_DELETE_BULK", since: 1, bots: .messages)
+        case .messageReactionAdd: Traits("MESSAGE_REACTION_ADD", since: 1, bots: .reactions)
+        case .messageReactionRemove: Traits("MESSAGE_REACTION_REMOVE", since: 1, bots: .reactions)
+        case .messageReactionRemoveAll: Traits("MESSAGE_REACTION_REMOVE_ALL", since: 1, bots: .reactions)
+        case .messageReactionRemoveEmoji: Traits("MESSAGE_REACTION_REMOVE_EMOJI", since: 1, bots: .reactions)
         case .typingStart: Traits("TYPING_START", since: 1, bots: .byPlace(.guildMessageTyping, .directMessageTyping))
         case .presenceUpdate: Traits("PRESENCE_UPDATE", since: 1, bots: .with(.guildPresences))
         case .userUpdate: Traits("USER_UPDATE", since: 1, bots: .always)
@@ -243,10 +238,8 @@ extension EventKind {
         case .threadListSync: Traits("THREAD_LIST_SYNC", since: 3, bots: .with(.guilds))
         case .threadMemberUpdate: Traits("THREAD_MEMBER_UPDATE", since: 3, bots: .with(.guilds))
         case .threadMembersUpdate: Traits("THREAD_MEMBERS_UPDATE", since: 3, bots: .with(.guilds))
-        case .messagePollVoteAdd:
-            Traits("MESSAGE_POLL_VOTE_ADD", since: 3, bots: .byPlace(.guildMessagePolls, .directMessagePolls))
-        case .messagePollVoteRemove:
-            Traits("MESSAGE_POLL_VOTE_REMOVE", since: 3, bots: .byPlace(.guildMessagePolls, .directMessagePolls))
+        case .messagePollVoteAdd: Traits("MESSAGE_POLL_VOTE_ADD", since: 3, bots: .polls)
+        case .messagePollVoteRemove: Traits("MESSAGE_POLL_VOTE_REMOVE", since: 3, bots: .polls)
         case .autoModerationRuleCreate:
             Traits("AUTO_MODERATION_RULE_CREATE", since: 3, bots: .with(.autoModerationConfiguration))
         case .autoModerationRuleUpdate:
