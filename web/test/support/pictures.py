@@ -3,20 +3,11 @@
 import base64
 import runpy
 import struct
-import zlib
 
 from .nodes import ROOT
 
-HEIC = runpy.run_path(str(ROOT / "Tests/System/python/harness/pictures.py"))["HEIC"]
-
-
-def png(width: int, height: int) -> bytes:
-    def chunk(kind: bytes, data: bytes) -> bytes:
-        return struct.pack(">I", len(data)) + kind + data + struct.pack(">I", zlib.crc32(kind + data))
-
-    lines = b"".join(b"\0" + bytes((200, 120 * y // height, 90)) * width for y in range(height))
-    header = struct.pack(">IIBBBBB", width, height, 8, 2, 0, 0, 0)
-    return b"\x89PNG\r\n\x1a\n" + chunk(b"IHDR", header) + chunk(b"IDAT", zlib.compress(lines)) + chunk(b"IEND", b"")
+SHARED = runpy.run_path(str(ROOT / "Tests/System/python/harness/pictures.py"))
+HEIC, png = SHARED["HEIC"], SHARED["png"]
 
 
 def as_from_a_camera(jpeg: bytes, secret: bytes) -> bytes:

@@ -11,7 +11,7 @@ from collections import defaultdict
 from datetime import datetime, timedelta, timezone
 
 import httpx
-from access_table import DM, FORUM, GROUP, GUILD, HISTORY, LOSSES, POST, PRIVATE_THREAD, STAFF, STAGE, TEXT, THREAD, VIEW, VOICE
+from entries.places import DM, FORUM, GROUP, GUILD, HISTORY, LOSSES, POST, PRIVATE_THREAD, STAFF, STAGE, TEXT, THREAD, VIEW, VOICE
 from harness.client import TIMEOUT, Client, Gateway, until
 from harness.conversations import befriend
 from harness.dashboard import Dashboard

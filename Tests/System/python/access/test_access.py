@@ -1,4 +1,4 @@
-"""Each way of losing access against each route, opcode and event. The entries are in access_table.py.
+"""Each way of losing access against each route, opcode and event. The entries are in routes_*.py and access_table.py.
 
 One run serves all tests. The members lose their access and try every request. Then the member who has kept it makes the same requests,
 while the others listen.
@@ -6,14 +6,17 @@ while the others listen.
 import json
 import re
 from collections import defaultdict
-from fnmatch import fnmatchcase
 from pathlib import Path
 from types import SimpleNamespace
 
 import httpx
 import pytest
 from access_scene import KEEPER, Names, Scene
-from access_table import ANYWHERE, DM, ENTRIES, EVENTS, EXEMPT, GROUP, GUILD, GUILD_CHATS, HISTORY, LAST_ENTRIES, LOSSES, SCOPES, TEXT, VIEW
+from access_table import EVENTS, EXEMPT, OPCODES, SCOPES, TRIES
+from entries import AFTER_EVENTS
+from entries.places import ANYWHERE, DM, GROUP, GUILD, GUILD_CHATS, HISTORY, LOSSES, TEXT, VIEW
+from entries.reasons import ADMINISTRATORS
+from entries.table import ENTRIES, check_entries, operations_of
 from harness.client import Client
 from harness.dashboard import Dashboard
 from harness.visitor import Visitor, public_pages
@@ -25,20 +28,17 @@ EVENT_NEEDS = {name: (places, need) for places, need, names in EVENTS for name i
 
 @pytest.fixture(scope="module")
 def operations(cluster):
-    paths = Client(cluster.nodes[0].url).get("/openapi.json")["paths"]
-    return {f"{method.upper()} {path}": operation for path, item in paths.items() for method, operation in item.items()}
+    return operations_of(Client(cluster.nodes[0].url).get("/openapi.json"))
 
 
 def test_everything_has_an_entry(operations):
+    check_entries(operations)
     opcodes = re.findall(r"case \w+ = (\d+)", next(SOURCES.rglob("GatewayOpcode.swift")).read_text())
     events = re.findall(r'Traits\(\s*"([A-Z_]+)"', next(SOURCES.rglob("EventKind.swift")).read_text())
-    existing = {route.replace(" ", ":") for route in operations} | {f"op:{number}" for number in opcodes} | set(events)
-    entered = {f"op:{one.route}" if isinstance(one.route, int) else one.route.replace(" ", ":") for one in ENTRIES + LAST_ENTRIES}
-    entered |= set(EVENT_NEEDS)
-    exempt = {pattern: {one for one in existing if fnmatchcase(one, f"*:{pattern}" if pattern[0] == "/" else pattern)}
-              for patterns in EXEMPT.values() for pattern in patterns.split()}
-    assert existing - entered.union(*exempt.values()) == set(), "these need an entry in access_table.py"
-    assert (entered - existing) | {pattern for pattern, found in exempt.items() if not found} == set(), "these do not exist"
+    existing = {f"op:{number}" for number in opcodes} | set(events)
+    entered = {f"op:{number}" for number in OPCODES} | set(EVENT_NEEDS) | set(" ".join(EXEMPT.values()).split())
+    assert existing - entered == set(), "these need an entry in access/access_table.py"
+    assert entered - existing == set(), "these do not exist, so remove them from access/access_table.py"
 
 
 class Request:
@@ -74,8 +74,7 @@ class Run:
     def __init__(self, scene):
         self.scene, self.faults, self.seen_with_access = scene, defaultdict(list), ""
         self.losers = [one for one in scene.members.values() if one.loss != KEEPER]
-        requests = [Request(scene, entry, place, member)
-                    for entry in ENTRIES + LAST_ENTRIES for place in entry.places for member in scene.members_of(place)]
+        requests = [Request(scene, entry, place, member) for entry in TRIES for place in entry.places for member in scene.members_of(place)]
         self.visit()
         scene.connect()
         self.lose_access_while_away()
@@ -83,10 +82,10 @@ class Run:
         self.try_without_access([one for one in requests if one.loss != KEEPER])
         scene.cause_events()
         kept = [one for one in requests if one.loss == KEEPER]
-        self.make_with_access([one for one in kept if one.entry in ENTRIES])
+        self.make_with_access([one for one in kept if one.entry.turn != AFTER_EVENTS])
         scene.drain()
         self.check_events(sessions, requests)
-        self.make_with_access([one for one in kept if one.entry in LAST_ENTRIES])
+        self.make_with_access([one for one in kept if one.entry.turn == AFTER_EVENTS])
         scene.owner.session.wait("GUILD_DELETE")
 
     def check_secrets(self, loss, text, source):
@@ -259,7 +258,8 @@ def test_a_deleted_account_is_refused_everywhere(run, operations):
 
 
 def test_a_guilds_owner_is_no_administrator(run, operations):
-    for method, path in (re.sub(r"\{\w+\}", "1", route).split() for route in operations if " /admin/" in route):
+    routes = [route for route in operations if " /admin/" in route or route in ENTRIES and ENTRIES[route].access is ADMINISTRATORS]
+    for method, path in (re.sub(r"\{\w+\}", "1", route).split() for route in routes):
         assert run.scene.owner.refusal(method, path) == (403, 50013), path
 
 

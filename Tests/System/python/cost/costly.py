@@ -1,16 +1,22 @@
-"""Costly inputs, built from the valid ones of costly_routes.py, and the ways to send them. The limits are those of protocol 3.7."""
+"""Costly inputs, built from the valid ones of the routes' entries, and the ways to send them. The limits are those of protocol 3.7."""
 import contextlib
 import copy
 import json
 from dataclasses import dataclass
 
-from costly_routes import BODIES, GATEWAY, VOICE, Valid
+from costly_world import GATEWAY, VOICE
+from entries import NO_BODY, Form, Valid
+from entries.table import ENTRIES
 from harness.client import TIMEOUT, Client
 from harness.voice import Talker, VoiceSocket
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import connect
 
-MARKS, LONG_MARKS, KEYS, DEPTH, VALUES, FRAME_VALUES = 256, 16_384, 5_000, 64, 100_000, 10_000
+BODIES = {name: entry.cost for name, entry in ENTRIES.items() if callable(entry.cost)}
+FORMS = {name: entry.cost for name, entry in ENTRIES.items() if isinstance(entry.cost, Form)}
+WITHOUT_BODY = {name for name, entry in ENTRIES.items() if entry.cost is NO_BODY}
+
+MARKS, LONG_MARKS, KEYS, DEPTH, VALUES, FRAME_VALUES = 256, 16_384, 5_000, 64, Valid.values, 10_000
 # One mark of each of 16 combining classes, highest first: the order that takes longest to sort.
 DESCENDING = "\u0345\u035d\u035c\u0315\u0301\u0316\u031b\u0321\u0670\u0652\u0651\u0650\u064f\u064e\u064d\u0334"
 
@@ -194,7 +200,6 @@ class Route:
         self.world, self.name, (self.method, self.path) = world, route, route.split()
         schema = document["paths"][self.path][self.method.lower()]["requestBody"]["content"]["application/json"]["schema"]
         self.places = set(places_of_schema(schema, document))
-        self.values = 5 * VALUES if route.endswith("/github") else VALUES
         self.example = self.valid()
 
     def valid(self):
@@ -202,7 +207,7 @@ class Route:
         return valid if isinstance(valid, Valid) else Valid(valid)
 
     def whole_inputs(self):
-        return whole_inputs(self.example.body, self.values)
+        return whole_inputs(self.example.body, self.example.values)
 
     def field_inputs(self):
         return field_inputs(self.example.body, self.places)

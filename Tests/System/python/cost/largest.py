@@ -5,7 +5,8 @@ import struct
 import zlib
 
 from costly import encoded
-from costly_routes import MESSAGES, fresh, offer
+from costly_world import MESSAGES, offer
+from entries.samples import fresh
 from harness.voice import Talker, VoiceSocket
 
 FACE = "\N{GRINNING FACE}"

@@ -7,8 +7,8 @@ import time
 from pathlib import Path
 
 import largest
-from costly import OPCODES, Opcode, Route
-from costly_routes import BODIES, World
+from costly import BODIES, OPCODES, Opcode, Route
+from costly_world import World
 from harness.client import TIMEOUT, Client
 from websockets.sync.client import connect
 

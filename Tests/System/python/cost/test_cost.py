@@ -14,8 +14,10 @@ from urllib.parse import quote
 
 import largest
 import pytest
-from costly import KEYS, MARKS, OPCODES, TEXTS, Opcode, Route, character, encoded
-from costly_routes import BODIES, FORMS, GATEWAY, GATEWAY_DOWN, MESSAGES, VOICE, VOICE_DOWN, WITHOUT_BODY, World, fresh
+from costly import BODIES, FORMS, KEYS, MARKS, OPCODES, TEXTS, WITHOUT_BODY, Opcode, Route, character, encoded
+from costly_world import GATEWAY, GATEWAY_DOWN, MESSAGES, VOICE, VOICE_DOWN, World
+from entries.samples import fresh
+from entries.table import check_entries, operations_of
 from harness.client import TIMEOUT, Client
 from harness.settings import OPTIONS
 from mocks.discord_api import Discord
@@ -26,9 +28,6 @@ SOURCES = Path(__file__).parents[4] / "Sources"
 FACTOR = 8
 GROWTH = 400 << 20
 LIMIT_CODES = re.compile(r"MAX_(?:VALUES|KEYS|DEPTH|COMBINING_MARKS)_EXCEEDED")
-# These read at most 4 KiB and 16 KiB.
-SMALL_BODIES = {"POST /auth/forgot", "POST /auth/oidc/finish", "POST /oauth2/remote/token", "POST /oauth2/remote/unread",
-                *(f"POST /auth/home/{name}" for name in ("start", "finish", "counts", "revoke", "logout"))}
 
 
 def memory(node, name):
@@ -112,7 +111,7 @@ def check_route(route, inputs):
 
 def check_refusal(route, one):
     answer = route.prepare(one.body("beyond"))()
-    if route.name in SMALL_BODIES and answer.status_code == 413:
+    if route.example.is_small and answer.status_code == 413:
         return
     assert answer.status_code == 400 and one.shape.code in answer.text, f"{one.name}: {answer.status_code} {answer.text[:300]}"
 
@@ -129,11 +128,9 @@ def cases_of(path):
 
 
 def test_every_route_and_opcode_has_an_entry(document):
-    operations = {f"{method.upper()} {path}": one for path, item in document["paths"].items() for method, one in item.items()}
-    assert {name for name, one in operations.items() if "requestBody" in one} == {*BODIES, *FORMS}
-    assert {name for name, one in operations.items() if "requestBody" not in one} == WITHOUT_BODY
-    assert cases_of("Node/Gateway/Connection/GatewayOpcode.swift") == {*GATEWAY, *GATEWAY_DOWN}
-    assert cases_of("Engine/Media/Signalling/MediaRequest.swift") == {*VOICE, *VOICE_DOWN} - {"heartbeat"}
+    check_entries(operations_of(document))
+    assert cases_of("Node/Gateway/Connection/GatewayOpcode.swift") == {*GATEWAY, *GATEWAY_DOWN}, "edit cost/costly_world.py"
+    assert cases_of("Engine/Media/Signalling/MediaRequest.swift") == {*VOICE, *VOICE_DOWN} - {"heartbeat"}, "edit cost/costly_world.py"
 
 
 @pytest.mark.parametrize("name", BODIES)

@@ -1,43 +1,33 @@
 """The answers of all GET routes, which must be the same once the actors were loaded again."""
-import re
 import time
 
-from compare import differences
-from exempt import UNSTABLE, matches
+from driver.compare import differences
+from driver.rest import HANG
+from driver.world import Draw, Nothing
+from entries import Read
+from entries.table import ENTRIES
 from harness.machine import sql
 from nodes import wait_for
-from rest import HANG
-from world import CHANNELS, Draw, Nothing
 
 SAMPLES = 2
-# The routes that are asked for every channel or person, and not for a sample.
-WHOLE = {"/channels/{channel}", "/channels/{channel}/messages"}
-QUERIES = {"members": "?limit=100", "search": "?query=p&content=hello", "events": "?after_seq=0", "similar": "?name=n",
-           "authors": "?query=p"}
-# The kinds of things that a route is about, where the last parameter's name does not say it.
-KINDS = {"/invites/{code}": "invite", "/guilds/templates/": "template", "/polls/": "poll", "/thread-members": "thread post",
-         "/threads/s": "forum", "/threads/": "text forum", "/receipts": "dm group", "/stage-instances": "live", "/reactions/": "reaction",
-         "/bans/": "ban", "{token}/messages": "hooked"}
 IGNORED = {
     # It counts a channel's owners.
     "epoch",
 }
 
 
-def questions(world, routes, random):
+def questions(world, random):
     """Pairs of a person and a path."""
     found = []
-    for path in (route[4:] for route in routes if route.startswith("GET ") and not matches(route, UNSTABLE)):
-        names = [name for name in re.findall(r"{(\w+)}", path) if name not in ("user", "token")]
-        kinds = next((kinds for part, kinds in KINDS.items() if part in path), names[-1].replace("channel", CHANNELS) if names else "person")
-        things = world.all(kinds)
-        if path not in WHOLE and not path.startswith("/users/@me"):
-            things = random.sample(things, min(len(things), SAMPLES if names else 1))
+    for path, read in ((name[4:], entry.driver) for name, entry in ENTRIES.items() if isinstance(entry.driver, Read)):
+        things = world.all(read.on)
+        if not read.every and not path.startswith("/users/@me"):
+            things = random.sample(things, min(len(things), 1 if read.on == "person" else SAMPLES))
         for thing in things:
             try:
-                draw = Draw(world, random, thing)
+                draw = Draw(world, random, thing | read.values)
                 who = draw.administrator if path.startswith("/admin") else thing.get("person") or draw.owner
-                found.append((who, draw.fill(path) + QUERIES.get(path.rpartition("/")[2], "")))
+                found.append((who, draw.fill(path) + read.query))
             except Nothing:
                 pass
     return list(dict.fromkeys(found))

@@ -2,11 +2,11 @@
 import json
 import time
 
-from bot import Bot
+from driver.bot import Bot
+from driver.rest import HANG
+from driver.tabs import Tab
 from harness.homes import counts_of
 from nodes import wait_for
-from rest import HANG
-from tabs import Tab
 
 
 def differences(old, new, path=""):

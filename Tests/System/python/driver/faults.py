@@ -5,9 +5,9 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 import httpx
+from driver.rest import HANG
 from harness.machine import run, sql
 from nodes import wait_for
-from rest import HANG
 
 # Seconds after which the nodes drop an idle actor.
 PASSIVATION = 3

@@ -11,18 +11,20 @@ from contextlib import ExitStack
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[4]
+# This folder's modules are imported by their full names, as the routes' entries do, so that none is loaded twice.
+del sys.path[0]
 sys.path += map(str, [ROOT / "scripts", ROOT / "Tests/System/python", ROOT / "web/test",
                       *ROOT.glob(".build/venv-discord/lib/*/site-packages"), *ROOT.glob("web/.venv/lib/*/site-packages")])
 
-from exempt import check_table
-from faults import FAULTS, PASSIVATION
+from driver.faults import FAULTS, PASSIVATION
+from driver.play import Play
+from driver.tabs import BrowserHost, NodeHost, bundle
+from driver.tally import Tally
+from entries.table import check_entries, operations_of
 from harness.client import Client
 from harness.homes import OtherServer
 from nodes import Cluster, memory_directory
-from play import Play
 from support.nodes import ORIGIN
-from tabs import BrowserHost, NodeHost, bundle
-from tally import Tally
 
 SETTINGS = ["rate_limits.enabled=off", "loops=2", f"public_url={ORIGIN}", f"limits.passivation={PASSIVATION}s",
             "auth.homes.enabled=on", "outgoing.allowed_networks=127.0.0.1"]
@@ -54,14 +56,12 @@ def main():
         cluster = Cluster(3, [word for one in SETTINGS for word in ("--set", one)], program=options.flux)
         stack.callback(cluster.stop)
         cluster.other = stack.enter_context(OtherServer())
-        paths = Client(cluster.nodes[0].url).get("/openapi.json")["paths"]
-        routes = [f"{method.upper()} {path}" for path, item in paths.items() for method in item]
-        check_table(routes)
+        check_entries(operations_of(Client(cluster.nodes[0].url).get("/openapi.json")))
         host = (BrowserHost if options.browser else NodeHost)(bundle(cluster.home))
         stack.callback(host.stop)
         end = time.monotonic() + (options.seconds or float("inf"))
         for seed in itertools.islice(itertools.count(options.seed), options.seeds or (None if options.seconds else 1)):
-            play = Play(seed, cluster, host, routes, options, tally)
+            play = Play(seed, cluster, host, options, tally)
             try:
                 play.run(end)
             except (Exception, KeyboardInterrupt) as error:

@@ -5,16 +5,16 @@ import time
 from contextlib import contextmanager, suppress
 from random import Random
 
-import answers
-from bot import Bot
-from compare import compare_once, lasting
-from faults import FAULTS, metrics
+from driver import answers
+from driver.bot import Bot
+from driver.compare import compare_once, lasting
+from driver.faults import FAULTS, metrics
+from driver.operations import OPERATIONS
+from driver.rest import HANG
+from driver.scene import populate
+from driver.tabs import Tab
+from driver.world import ANY_CHAT, Nothing, World
 from nodes import wait_for
-from operations import OPERATIONS
-from rest import HANG
-from scene import populate
-from tabs import Tab
-from world import CHATS, Nothing, World
 
 # The counters that grow when nodes get too little of a crowded machine.
 STRAIN = "slot_takeovers", "link_losses", "postgres_connections_lost", "shed", "slot_handovers"
@@ -27,8 +27,8 @@ def shuffled(random, items):
 
 
 class Play:
-    def __init__(self, seed, cluster, host, routes, options, tally):
-        self.seed, self.cluster, self.host, self.routes, self.options, self.tally = seed, cluster, host, routes, options, tally
+    def __init__(self, seed, cluster, host, options, tally):
+        self.seed, self.cluster, self.host, self.options, self.tally = seed, cluster, host, options, tally
         self.world, self.random = World(cluster, host), Random(seed)
         self.deck = enumerate(shuffled(Random(seed), [one for one in OPERATIONS for _ in range(one.weight)]))
         self.count, self.fault, self.turns = 0, None, itertools.count()
@@ -90,7 +90,7 @@ class Play:
         for index, person in enumerate(world.regulars):
             if not person.tab:
                 person.tab = Tab(self.host, person, world.serving[index % len(world.serving)])
-                person.tab.ask("show", Random(f"{self.seed} {self.count} {index}").choice(world.all(CHATS))["id"])
+                person.tab.ask("show", Random(f"{self.seed} {self.count} {index}").choice(world.all(ANY_CHAT))["id"])
         world.cache = world.cache or Bot.open(world, self.seed)
         self.wait_for_clients()
 
@@ -149,7 +149,7 @@ class Play:
         self.open_clients()
         self.compare(is_strict=True)
         answers.wait_for_jobs(self.cluster)
-        questions = answers.questions(world, self.routes, Random(f"{self.seed} {self.count}"))
+        questions = answers.questions(world, Random(f"{self.seed} {self.count}"))
         answers.wait_for_empty_calls(world, questions)
         before = answers.ask(world, questions)
         yield

@@ -1,13 +1,13 @@
 """The world at the start of a seed: five people and a bot, in a new guild and an imported one."""
 from contextlib import suppress
 
-from faults import administer
+from driver.faults import administer
+from driver.operations import OPERATIONS
+from driver.rest import HANG, RetryingClient
+from driver.world import PASSWORD, Nothing, User
 from harness.moving import flux
 from mocks import discord_export as export
 from nodes import wait_for
-from operations import OPERATIONS
-from rest import HANG, RetryingClient
-from world import PASSWORD, Nothing, User
 
 
 def populate(world, random):

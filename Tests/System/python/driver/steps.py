@@ -1,9 +1,9 @@
-"""How an entry of the table becomes a step, and what the world learns from its answer."""
+"""How an operation becomes a step, and what the world learns from its answer."""
 import json
 import re
 
 import httpx
-from world import CHANNELS, Draw, Nothing
+from driver.world import ANY_CHANNEL, Draw, Nothing
 
 # The fewest and the most things of a kind. A small world makes operations meet.
 COUNTS = {"guild": (2, 3), "text": (3, 6), "role": (2, 7), "thread": (2, 7), "post": (1, 5), "forum": (1, 2), "news": (1, 2),
@@ -11,14 +11,14 @@ COUNTS = {"guild": (2, 3), "text": (3, 6), "role": (2, 7), "thread": (2, 7), "po
 # Of these, the oldest is forgotten instead.
 RECENT = {"message": 40, "dm": 6, **dict.fromkeys("poll reaction pin overwrite invite hooked saved report request claim file".split(), 6)}
 # The error codes that say that a thing is gone.
-UNKNOWN = {10003: CHANNELS, 10004: "guild", 10008: "message poll hooked", 10011: "role", 10006: "invite", 10015: "webhook", 10070: "event",
+UNKNOWN = {10003: ANY_CHANNEL, 10004: "guild", 10008: "message poll hooked", 10011: "role", 10006: "invite", 10015: "webhook", 10070: "event",
            10067: "live", 10002: "application", 10063: "command"}
 
 
 class Operation:
-    """An entry of the table.
+    """What the driver does with a route, which `entries.route` fills in.
 
-    route   A route of the OpenAPI description.
+    weight  How often it is drawn.
     on      The kinds of which it takes one thing.
     by      The attribute of `Draw` that makes the request.
     body    A value, or a function of the `Draw`.
@@ -28,8 +28,8 @@ class Operation:
     values  Parameters of the path, as values or functions of the `Draw`.
     """
 
-    def __init__(self, weight, route, on="", by="staff", body=None, *, query="", makes=None, keeps=None, ends=False, moves=False, **values):
-        self.weight, self.route, self.on, self.by, self.body, self.query = weight, route, on, by, body, query
+    def __init__(self, weight, on="", by="staff", body=None, *, query="", makes=None, keeps=None, ends=False, moves=False, **values):
+        self.weight, self.route, self.on, self.by, self.body, self.query = weight, None, on, by, body, query
         self.makes, self.keeps, self.ends, self.moves, self.values = makes, keeps, ends, moves, values
 
     def choose(self, world, random, thing):
@@ -88,7 +88,7 @@ class Request:
 
     def remember(self, data):
         draw, kind, keeps = self.draw, self.operation.makes, self.operation.keeps
-        values = keeps(data) if keeps else {"channel" if kind in CHANNELS.split() else kind: data["id"]} if data else {}
+        values = keeps(data) if keeps else {"channel" if kind in ANY_CHANNEL.split() else kind: data["id"]} if data else {}
         named = {name: getattr(draw, name) for name in re.findall(r"{(\w+)}", self.route)}
         within = (*draw.thing["within"], draw.thing) if draw.thing else ()
         thing = {**draw.thing, **named, **values, "kind": kind, "id": next(iter(values.values()), ""), "author": draw.by, "within": within}
@@ -100,6 +100,10 @@ class Request:
 
 class TabOperation(Operation):
     """Something that a person does in their tab. `body` does it, and returns whether that was possible."""
+
+    def __init__(self, weight, name, on, by, body):
+        super().__init__(weight, on, by, body)
+        self.route = name
 
     def draw(self, world, random):
         return TabStep(self, self.choose(world, random, None))

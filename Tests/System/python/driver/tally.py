@@ -1,7 +1,7 @@
 """Counts what a run has done, so that it cannot pass by being refused."""
 from collections import Counter, defaultdict
 
-from operations import OPERATIONS
+from driver.operations import OPERATIONS
 
 # A route that was refused this often and never worked has a wrong entry.
 ENOUGH_TRIES = 25

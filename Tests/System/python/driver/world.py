@@ -6,13 +6,13 @@ from contextlib import suppress
 from datetime import datetime, timezone
 
 import httpx
-from rest import Client, RetryingClient
+from driver.rest import Client, RetryingClient
 
 PASSWORD = "correct horse"
 LISTED = "text news voice stage category forum"
-GUILD_CHATS = "text news thread post"
-CHATS = f"{GUILD_CHATS} voice dm group"
-CHANNELS = f"{LISTED} thread post dm group"
+ANY_GUILD_CHAT = "text news thread post"
+ANY_CHAT = f"{ANY_GUILD_CHAT} voice dm group"
+ANY_CHANNEL = f"{LISTED} thread post dm group"
 
 
 class Nothing(Exception):

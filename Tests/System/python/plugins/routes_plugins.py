@@ -1,0 +1,35 @@
+"""The routes of plugins."""
+from entries import NO_BODY, Op, Read, Try, Valid, route
+from entries.places import GUILD, HISTORY, STAFF, TEXT, VIEW
+from entries.reasons import ADMINISTRATORS, NOT_MADE
+from harness.plugins import files
+
+
+def plugin_code(d):
+    """It does nothing, so only its bot, role and overwrites change."""
+    settings = [{"key": "channel", "type": "channel", "label": "Channel"}, {"key": "roles", "type": "list", "of": "role", "label": "Roles"}]
+    return {"files": files(d.plugin, permissions=d.some(["VIEW_CHANNEL", "SEND_MESSAGES", "MANAGE_ROLES"], 3), settings=settings)}
+
+
+def installed_plugin(d):
+    return d.one(*(one["id"] for one in d.call(d.administrator, "GET", "/admin/plugins")["plugins"] if not one["bundled"]))
+
+
+def plugin_change(d):
+    consent = d.one(*(one["consent"] for one in d.call(d.owner, "GET", "/guilds/{guild}/plugins") if one["id"] == d.plugin))
+    return {"enabled": d.chance(0.8), "consent": consent, "settings": {"channel": d.channel, "roles": d.some(d.ids("role"))}}
+
+
+route("GET /guilds/{guild}/plugins", access=Try(GUILD, STAFF), cost=NO_BODY, driver=Read("guild"))
+route("GET /guilds/{guild}/plugins/{plugin}/log", access=Try(TEXT, VIEW, by="owner"), cost=NO_BODY, driver=NOT_MADE)
+route("PATCH /guilds/{guild}/plugins/{plugin}",
+      access=Try(TEXT, STAFF | HISTORY, {"settings": {}}),
+      cost=lambda w: {"settings": {"rows": [{"text": "Hello", "number": 1, "emoji": "👍", "channel": w.channel}]}},
+      driver=Op(4, "text", body=plugin_change, plugin=installed_plugin))
+route("DELETE /guilds/{guild}/plugins/{plugin}", access=Try(TEXT, STAFF | HISTORY), cost=NO_BODY, driver=Op(1, "guild", plugin=installed_plugin))
+route("GET /admin/plugins", access=ADMINISTRATORS, cost=NO_BODY, driver=Read("person"))
+route("PUT /admin/plugins/{plugin}",
+      access=ADMINISTRATORS,
+      cost=lambda w: Valid({"files": files("costly")}, path={"plugin": "costly"}),
+      driver=Op(2, "", "administrator", plugin_code, makes="installed", plugin=lambda d: d.one("first", "second")))
+route("DELETE /admin/plugins/{plugin}", access=ADMINISTRATORS, cost=NO_BODY, driver=Op(1, "installed", "administrator", ends=True))
