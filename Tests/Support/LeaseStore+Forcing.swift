@@ -3,6 +3,12 @@ import FluxStore
 
 /// A change of owners that a test forces. Nodes use `takeOver`, which asks first whether the owner is gone; the fence is the same.
 extension LeaseStore {
+    /// Sets the state of any node that is not removed. Returns whether there was one.
+    @discardableResult
+    public func setState(_ state: NodeState, ofNode node: UInt16) async throws(StoreError) -> Bool {
+        try await database.run(Statement(LeaseStore.changeState, [.int(node), .text(state.rawValue)])).affectedCount > 0
+    }
+
     /// Takes `slots`, whoever held them, and returns their new epochs. After it has returned the losers cannot commit.
     ///
     /// `losersAreDead`: their lanes' connections are ended, so that one which stalls inside a transaction cannot hold the

@@ -91,12 +91,15 @@ extension ClusterWorld {
     /// Begins, or ends, to move all slots away from the node.
     public mutating func drain(_ id: NodeID, _ isDraining: Bool = true) {
         guard nodes.isRunning(id) else { return }
-        let now = now
-        perform(nodes.tellKeeper(of: id) { $0.drain(isDraining, at: now) }, of: id)
-        wakeUpKeeper(id)
+        report(to: id) { $0.drain(isDraining, at: $1) }
     }
 
     // MARK: Machinery
+
+    private mutating func report(to id: NodeID, _ event: (inout SlotKeeper, Duration) -> [SlotKeeper.Action]) {
+        perform(nodes.tellKeeper(of: id) { [now] in event(&$0, now) }, of: id)
+        wakeUpKeeper(id)
+    }
 
     private mutating func note(_ event: NodeNews.Event, of id: NodeID) {
         if carriesMessages { news.append(NodeNews(node: id, event: event)) }
@@ -104,9 +107,7 @@ extension ClusterWorld {
 
     /// The slot's next owner has what is not stored.
     mutating func left(_ slot: Slot, _ epoch: Epoch, of id: NodeID) {
-        let now = now
-        perform(nodes.tellKeeper(of: id) { $0.copied(slot, epoch, succeeded: true, at: now) }, of: id)
-        wakeUpKeeper(id)
+        report(to: id) { $0.copied(slot, epoch, succeeded: true, at: $1) }
     }
 
     /// There is nothing to be told of the slot.
@@ -116,16 +117,12 @@ extension ClusterWorld {
 
     /// All that a paused slot has decided is committed; or could not be.
     mutating func flushed(_ slot: Slot, _ epoch: Epoch, succeeded: Bool, of id: NodeID) {
-        let now = now
-        perform(nodes.tellKeeper(of: id) { $0.flushed(slot, epoch, succeeded: succeeded, at: now) }, of: id)
-        wakeUpKeeper(id)
+        report(to: id) { $0.flushed(slot, epoch, succeeded: succeeded, at: $1) }
     }
 
     /// A lane has found that leases are gone.
     mutating func lost(_ slots: [Slot: Epoch], of id: NodeID) {
-        let now = now
-        perform(nodes.tellKeeper(of: id) { $0.lost(slots, at: now) }, of: id)
-        wakeUpKeeper(id)
+        report(to: id) { $0.lost(slots, at: $1) }
     }
 
     mutating func startKeeper(of id: NodeID) {
@@ -143,9 +140,7 @@ extension ClusterWorld {
 
     mutating func tellKeeper(of id: NodeID) {
         guard nodes.isRunning(id), let view = nodes[id]?.machine.view else { return }
-        let now = now
-        perform(nodes.tellKeeper(of: id) { $0.changed(view, at: now) }, of: id)
-        wakeUpKeeper(id)
+        report(to: id) { $0.changed(view, at: $1) }
     }
 
     mutating func happenToKeeper(_ event: Event, of id: NodeID) {

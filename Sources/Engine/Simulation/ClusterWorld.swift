@@ -152,15 +152,7 @@ public struct ClusterWorld: Sendable {
 
     /// `count` nodes, numbered from 1, that have just started.
     public init(
-        nodes count: Int, seed: UInt64, ownsSlots: Bool = false,
-        configuration: MembershipConfiguration = MembershipConfiguration()
-    ) {
-        self.init(
-            nodes: count, seed: seed, ownsSlots: ownsSlots, carriesMessages: false, configuration: configuration)
-    }
-
-    init(
-        nodes count: Int, seed: UInt64, ownsSlots: Bool, carriesMessages: Bool,
+        nodes count: Int, seed: UInt64, ownsSlots: Bool = false, carriesMessages: Bool = false,
         configuration: MembershipConfiguration = MembershipConfiguration()
     ) {
         self.ownsSlots = ownsSlots
@@ -223,9 +215,6 @@ public struct ClusterWorld: Sendable {
             happen(event)
         }
     }
-
-    /// When the next event happens.
-    var nextTime: Duration? { queue.nextTime }
 
     /// Lets the next event happen, if there is one up to then; false if not.
     mutating func step(until end: Duration) -> Bool {

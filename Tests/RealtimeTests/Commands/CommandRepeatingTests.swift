@@ -230,9 +230,9 @@ import Testing
             let open = try await DirectMessages(node.database).list(of: ada.userID).map(\.channel)
             #expect(open.count { $0.kind == .groupDirectMessage } == 1)
             #expect(open.contains { $0.id == direct })
-            let sides = try await Relationships(node.database).list(of: ada.userID)
-            #expect(sides.first { $0.peerID == bob.userID }?.kind == .incoming)
-            #expect(sides.first { $0.peerID == eve.userID }?.kind == .blocked)
+            let relationships = Relationships(node.database)
+            #expect(try await relationships.find(of: ada.userID, with: bob.userID)?.kind == .incoming)
+            #expect(try await relationships.find(of: ada.userID, with: eve.userID)?.kind == .blocked)
         }
     }
 

@@ -76,7 +76,9 @@ import Testing
             #expect(loaded.relationships.isEmpty && loaded.directMessages.isEmpty && loaded.readStates.isEmpty)
             #expect(loaded.entries.isEmpty && loaded.guildIDs.isEmpty)
             #expect(try await Accounts(node.database).passwordHash(of: ada.userID) == nil)
-            #expect(try await Memberships(node.database).member(ada.userID, guildID: guild.id) == nil)
+            let member = PreparedQuery(
+                "test.member", "SELECT FROM members WHERE guild_id = $1 AND user_id = $2", [.int8, .int8])
+            #expect(try await node.database.run(Statement(member, [.id(guild.id), .id(ada.userID)])).isEmpty)
             _ = try await node.person("ada")
         }
     }

@@ -10,7 +10,7 @@ struct PlanTests {
     private static let hot: [PreparedQuery] = [
         Messages.Queries.before, Messages.Queries.from, Messages.Queries.batch, Messages.Queries.sequences,
         Messages.Queries.sizes, Messages.Queries.stored, ChannelEvents.Queries.after, Channels.Queries.batch,
-        Channels.Queries.place, Channels.Queries.find, Channels.Queries.tail, Channels.Queries.nonces,
+        Channels.Queries.place, Channels.Queries.tail, Channels.Queries.nonces,
         MessageReactions.Queries.counts, MessageReactions.Queries.users, MessageReactions.Queries.all,
         MessageReactions.Queries.standing, MessageReactions.Queries.userIDs,
         Channels.VoidQueries.sinceFirst, GuildPart.voids.query, Pins.Queries.list, ReadStates.Queries.list,
@@ -18,10 +18,10 @@ struct PlanTests {
         Users.Queries.named,
         Accounts.Queries.byUsername, Accounts.Queries.byEmail, Logins.Queries.rotate, Logins.Queries.ended,
         Logins.Queries.current, Memberships.Queries.guildIDs, Memberships.Queries.guildsForward,
-        Memberships.Queries.member, GuildPart.channels.query,
+        GuildPart.channels.query,
         GuildPart.guild.query, GuildPart.members.query, Outbox.Queries.pending, Outbox.Queries.pendingForKey,
         Relationships.Queries.list, DirectMessages.Queries.list, Bans.Queries.forward,
-        Invites.Queries.find, Applications.Queries.token, PerformedCommands.Queries.find, OAuthTokens.Queries.access,
+        Applications.Queries.token, PerformedCommands.Queries.find, OAuthTokens.Queries.access,
         OAuthTokens.Queries.family, OAuthTokens.Queries.rotate, OAuthTokens.Queries.trim,
         OAuthTokens.Queries.grant,
     ]

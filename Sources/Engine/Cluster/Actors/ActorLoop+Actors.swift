@@ -60,12 +60,6 @@ extension ActorLoop {
         return directory.residents { $0.slot == slot && routing.isPlacedBySlot($0.kind) }
     }
 
-    /// The active actor at the address.
-    func resident(at address: ActorAddress) -> (any KeyedActor)? {
-        executor.eventLoop.assertInEventLoop()
-        return directory.resident(at: address)
-    }
-
     /// How many actors are here or being made.
     var actorCount: Int { directory.count }
 

@@ -54,16 +54,8 @@ public struct Rendezvous: Sendable {
 
     /// Hashes a slot and a node to a number strictly between 0 and 1.
     private static func fraction(_ slot: Slot, _ node: NodeID) -> Double {
-        let hash = mix(UInt64(slot.rawValue) << 16 | UInt64(node.rawValue))
+        var random = SplitMix64(seed: UInt64(slot.rawValue) << 16 | UInt64(node.rawValue))
         // 53 bits, moved by a half so that the logarithm of 0 is never asked for.
-        return (Double(hash >> 11) + 0.5) / 9_007_199_254_740_992
-    }
-
-    /// The finaliser of SplitMix64: every bit of the input changes half of the output's.
-    private static func mix(_ value: UInt64) -> UInt64 {
-        var mixed = value &+ 0x9E37_79B9_7F4A_7C15
-        mixed = (mixed ^ (mixed >> 30)) &* 0xBF58_476D_1CE4_E5B9
-        mixed = (mixed ^ (mixed >> 27)) &* 0x94D0_49BB_1331_11EB
-        return mixed ^ (mixed >> 31)
+        return (Double(random.next() >> 11) + 0.5) / 9_007_199_254_740_992
     }
 }

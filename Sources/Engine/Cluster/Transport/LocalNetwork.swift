@@ -56,10 +56,6 @@ public final class LocalNetwork: Sendable {
         state.withLockedValue { $0.systems[node] = system }
     }
 
-    func detach(_ node: NodeID) {
-        state.withLockedValue { $0.systems[node] = nil }
-    }
-
     func isSilent(from source: NodeID, to target: NodeID) -> Bool {
         state.withLockedValue { $0.silentLinks.contains(Link(source: source, target: target)) }
     }

@@ -11,12 +11,7 @@ public struct Slot: Hashable, Comparable, Sendable {
 
     /// The slot of a key. Neighbouring ids, which differ in their counter alone, land in unrelated slots.
     public init(of key: Snowflake) {
-        // The finaliser of SplitMix64: every bit of the id reaches the ten that are kept.
-        var mixed = key.rawValue
-        mixed = (mixed ^ (mixed >> 30)) &* 0xBF58_476D_1CE4_E5B9
-        mixed = (mixed ^ (mixed >> 27)) &* 0x94D0_49BB_1331_11EB
-        mixed ^= mixed >> 31
-        rawValue = UInt16(truncatingIfNeeded: mixed & UInt64(Self.count - 1))
+        rawValue = UInt16(truncatingIfNeeded: SplitMix64.mix(key.rawValue) & UInt64(Self.count - 1))
     }
 
     /// The slot with this number, or nil from 1024 on.

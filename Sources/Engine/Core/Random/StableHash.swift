@@ -23,10 +23,5 @@ public struct StableHash: Sendable {
     }
 
     /// The hash of what was added.
-    public var value: UInt64 {
-        var mixed = state
-        mixed = (mixed ^ (mixed >> 30)) &* 0xBF58_476D_1CE4_E5B9
-        mixed = (mixed ^ (mixed >> 27)) &* 0x94D0_49BB_1331_11EB
-        return mixed ^ (mixed >> 31)
-    }
+    public var value: UInt64 { SplitMix64.mix(state) }
 }

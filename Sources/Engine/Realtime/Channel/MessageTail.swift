@@ -18,8 +18,6 @@ package struct MessageTail {
         self.hasOlder = hasOlder || messages.count > Self.capacity
     }
 
-    package var count: Int { messages.count }
-
     package subscript(id: MessageID) -> Message? { index(of: id).map { messages[$0] } }
 
     /// The newest `limit` messages, newest first; nil if the tail does not reach back so far.

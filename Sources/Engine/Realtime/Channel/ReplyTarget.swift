@@ -38,11 +38,4 @@ extension StreamEvent {
         }
         return with(body: body)
     }
-
-    /// The same event with another body.
-    func with(body: [UInt8]) -> StreamEvent {
-        StreamEvent(
-            position: position, kind: kind, body: body, audience: audience, intents: intents, subject: subject,
-            control: control, mark: mark, mentioned: mentioned)
-    }
 }

@@ -21,7 +21,6 @@ package struct SettlementQueue {
     package init(finalSequence: SequenceNumber) { self.finalSequence = finalSequence }
 
     package var isEmpty: Bool { unsettled.isEmpty }
-    package var count: Int { unsettled.count }
 
     /// A change was given the next seq.
     package mutating func began(_ sequence: SequenceNumber) {

@@ -7,8 +7,6 @@ package struct HandoverState: WireCodable, Equatable {
     package var users: [UserHandoverState] = []
     package var guilds: [GuildHandoverState] = []
 
-    var isEmpty: Bool { users.isEmpty && guilds.isEmpty }
-
     package init() {}
 
     package func encode(to writer: inout WireWriter) {

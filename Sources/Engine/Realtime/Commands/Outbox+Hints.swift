@@ -39,6 +39,9 @@ extension RealtimeServices {
         }
     }
 
+    /// Gives the hints without waiting for them, because a target may be waiting for the caller.
+    func hintLater(_ targets: [StreamKey]) { Task.detached { await self.hint(targets) } }
+
     private func hint(_ target: StreamKey) async {
         do {
             switch target.kind {

@@ -32,8 +32,7 @@ extension UserActor {
             [.insertChannel(channel), .openDirectMessage(channel.id, userID: userID), .insertOutbox(notices)],
             record(of: command, answered: reply))
         show(channel, faces)
-        let (services, targets) = (services, notices.compactMap(\.target))
-        Task.detached { await services.hint(targets) }
+        services.hintLater(notices.compactMap(\.target))
         return reply
     }
 
@@ -106,7 +105,7 @@ extension UserActor {
         try await commit(
             [.takeFromOutbox(entry), .forgetGroup(channelID, userID: userID)]
                 + (notices.isEmpty ? [] : [.insertOutbox(notices)]))
-        Task.detached { [services] in await services.hint(notices.compactMap(\.target)) }
+        services.hintLater(notices.compactMap(\.target))
         let group = directs.removeValue(forKey: channelID) ?? Channel(id: channelID, kind: .groupDirectMessage)
         conversations.forget(channelID)
         shownReceipts[channelID] = nil

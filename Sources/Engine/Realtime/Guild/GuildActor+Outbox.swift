@@ -44,9 +44,7 @@ extension GuildActor: OutboxReader {
         try await commit(taken + home.statements(for: plan) + (notices.isEmpty ? [] : [.insertOutbox(notices)]))
         home.apply(plan)
         guard !notices.isEmpty else { return }
-        let services = services
-        // Not waited for: they may be waiting for this guild.
-        Task.detached { await services.hint(Array(Set(notices.compactMap(\.target)))) }
+        services.hintLater(Array(Set(notices.compactMap(\.target))))
     }
 
     /// The outbox entries that are written with a plan's changes. A large guild's deletion has one for each batch of members.

@@ -272,8 +272,7 @@ distributed actor GuildActor: KeyedActor {
     /// find it in the outbox. That takes several round trips, so it does not hold the turn.
     private func settle(_ outcome: GuildOutcome) async {
         if outcome.people.count > Self.awaitedNotices {
-            let services = services
-            Task.detached { await services.hint(outcome.people) }
+            services.hintLater(outcome.people)
         } else if !outcome.people.isEmpty {
             await services.hint(outcome.people)
         }

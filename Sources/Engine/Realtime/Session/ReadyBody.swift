@@ -88,11 +88,4 @@ struct ReadyBody {
         precondition(guild.last == UInt8(ascii: "}"), "a guild is a JSON object")
         return guild.dropLast() + Array(#","unavailable":false}"#.utf8)
     }
-
-    /// The GUILD_DELETE of a guild that cannot be had now.
-    static func unavailable(_ id: GuildID) -> [UInt8] {
-        var writer = JSONWriter()
-        writeUnavailable(id, to: &writer)
-        return writer.bytes
-    }
 }

@@ -260,7 +260,7 @@ package struct Relay {
             guard let retracted = retractions(in: channel) else { return nil }
             for event in retracted + channel.missed {
                 last.number += 1
-                shown.append(event.moved(to: last))
+                shown.append(event.with(position: last))
             }
         }
         for event in shown { take(event) }
@@ -297,13 +297,6 @@ package struct Relay {
 }
 
 extension StreamEvent {
-    /// The same event at another place of its stream.
-    func moved(to position: StreamPosition) -> StreamEvent {
-        StreamEvent(
-            position: position, kind: kind, body: body, audience: audience, intents: intents, subject: subject,
-            control: control, mark: mark, mentioned: mentioned)
-    }
-
     /// The MESSAGE_DELETE that takes back a message of this event's channel.
     fileprivate func retracting(_ messageID: MessageID, of channelID: ChannelID) -> StreamEvent {
         let guildID = (try? JSON.parse(body))?["guild_id"]?.snowflakeValue

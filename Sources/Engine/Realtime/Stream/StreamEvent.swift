@@ -23,19 +23,10 @@ public final class StreamEvent: Sendable {
     /// Whom a message's event concerns beyond its channel's watchers; nil if its owner did not say, and for other events.
     package let mentioned: Mentioned?
 
-    public convenience init(
-        position: StreamPosition = .none, kind: EventKind, body: [UInt8], audience: Audience = .everyone,
-        intents: Intents = [], subject: UserID? = nil, control: StreamControl? = nil, mark: StreamMark? = nil
-    ) {
-        self.init(
-            position: position, kind: kind, body: body, audience: audience, intents: intents, subject: subject,
-            control: control, mark: mark, mentioned: nil)
-    }
-
     package init(
         position: StreamPosition = .none, kind: EventKind, body: [UInt8], audience: Audience = .everyone,
         intents: Intents = [], subject: UserID? = nil, control: StreamControl? = nil, mark: StreamMark? = nil,
-        mentioned: Mentioned?
+        mentioned: Mentioned? = nil
     ) {
         self.position = position
         self.kind = kind
@@ -51,6 +42,13 @@ public final class StreamEvent: Sendable {
     }
 
     deinit { HeldEvents.removed(cost) }
+
+    /// The same event at another place of its stream, or with another body.
+    func with(position: StreamPosition? = nil, body: [UInt8]? = nil) -> StreamEvent {
+        StreamEvent(
+            position: position ?? self.position, kind: kind, body: body ?? self.body, audience: audience,
+            intents: intents, subject: subject, control: control, mark: mark, mentioned: mentioned)
+    }
 
     /// Whether it happens in a direct conversation: of a sharded bot the first session alone gets it.
     public var isOfDirectConversation: Bool { !intents.isDisjoint(with: .direct) }

@@ -38,21 +38,17 @@ extension RelationshipSide {
     }
 
     /// Withdraws, declines, ends the friendship, or lifts the block: nothing that either said before counts any more.
-    func ending(version: Snowflake, at now: Timestamp) -> RelationshipSide {
+    func ending(blocks: Bool = false, version: Snowflake, at now: Timestamp) -> RelationshipSide {
         saying(version, at: now) { half in
             half.want = Snowflake(0)
             half.dismissed = peer.version
-            half.blocks = false
+            half.blocks = blocks
         }
     }
 
     /// Blocks the other one.
     func blocking(version: Snowflake, at now: Timestamp) -> RelationshipSide {
-        saying(version, at: now) { half in
-            half.want = Snowflake(0)
-            half.dismissed = peer.version
-            half.blocks = true
-        }
+        ending(blocks: true, version: version, at: now)
     }
 
     /// The other side said something; nil where it is no news.

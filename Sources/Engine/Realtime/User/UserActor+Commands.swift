@@ -110,11 +110,7 @@ extension UserActor {
         for peerID in outcome.newFriends { exchangePresence(with: peerID) }
         setAlarm()
         let targets = plan.notices.compactMap(\.target)
-        if !targets.isEmpty {
-            let services = services
-            // Not waited for: the other one's actor may be waiting for this one's turn.
-            Task.detached { await services.hint(targets) }
-        }
+        if !targets.isEmpty { services.hintLater(targets) }
     }
 
     // MARK: What planning needs

@@ -35,8 +35,7 @@ extension UserActor {
         notices += try await withdrawReceipts(from: channels.map(\.id))
         let left = try await commitDeletion(notices, record(of: command, answered: .nothing))
         await vanish(into: left)
-        let (services, targets) = (services, notices.compactMap(\.target))
-        Task.detached { await services.hint(targets) }
+        services.hintLater(notices.compactMap(\.target))
         await showDeletion(in: channels)
         try await services.clearOlderNodesAdmissions(of: [userID])
         return .nothing

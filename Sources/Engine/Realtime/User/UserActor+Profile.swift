@@ -29,8 +29,7 @@ extension UserActor {
             showProfile(changed)
             profileChangedAt = services.clock.milliseconds
             services.announceChanged(changed)
-            let (services, targets) = (services, notices.compactMap(\.target))
-            Task.detached { await services.hint(targets) }
+            services.hintLater(notices.compactMap(\.target))
         } else {
             try await commitNothing()
         }
@@ -92,8 +91,7 @@ extension UserActor {
         if toPeers { notices += try await peerNotices() }
         guard !notices.isEmpty else { return }
         try await commit([.insertOutbox(notices)])
-        let (services, targets) = (services, notices.compactMap(\.target))
-        Task.detached { await services.hint(targets) }
+        services.hintLater(notices.compactMap(\.target))
     }
 
     var hasNewProfile: Bool {

@@ -29,8 +29,7 @@ extension UserActor {
         switch command.operation {
         case .requestFriend(let id), .setRelationship(let id), .removeRelationship(let id):
             // Who carried it out may have had no time to tell them.
-            let services = services
-            Task.detached { await services.hint([.user(id)]) }
+            services.hintLater([.user(id)])
         default: break
         }
         return reply

@@ -26,19 +26,11 @@ public struct TLSIdentity: Sendable, Equatable {
     }
 
     /// SHA-256 of the own certificate in DER, by which a cluster knows its members.
-    public func fingerprint() throws(TLSError) -> [UInt8] {
-        guard let fingerprint = PEM.certificates(in: certificateChainPEM)?.first?.fingerprint else {
-            throw .configuration("the certificate cannot be read")
-        }
-        return fingerprint
-    }
+    public func fingerprint() throws(TLSError) -> [UInt8] { try ownCertificate { $0.fingerprint } }
 
     /// The node that the own certificate is for, if it is one of a node.
     public func nodeCertificate() throws(TLSError) -> NodeCertificate? {
-        guard let certificate = PEM.certificates(in: certificateChainPEM)?.first else {
-            throw .configuration("the certificate cannot be read")
-        }
-        return NodeCertificate(hostNames: certificate.hostNames)
+        NodeCertificate(hostNames: try ownCertificate { $0.hostNames })
     }
 
     /// The host names of the own certificate; none if it cannot be read.
@@ -46,10 +38,14 @@ public struct TLSIdentity: Sendable, Equatable {
 
     /// From when until when the own certificate is good.
     public func validity() throws(TLSError) -> (from: Timestamp, until: Timestamp) {
-        guard let validity = PEM.certificates(in: certificateChainPEM)?.first?.validity else {
+        try ownCertificate { $0.validity }
+    }
+
+    private func ownCertificate<Part>(_ read: (CertificateHandle) -> Part?) throws(TLSError) -> Part {
+        guard let part = PEM.certificates(in: certificateChainPEM)?.first.flatMap(read) else {
             throw .configuration("the certificate cannot be read")
         }
-        return validity
+        return part
     }
 
     private static func contents(of path: String) throws(TLSError) -> [UInt8] {

@@ -48,9 +48,6 @@ struct Ledger {
         return place
     }
 
-    /// Where the message stands; nil for one about which nothing was decided.
-    func place(of message: MessageID) -> Int? { placesOfMessages[message] }
-
     /// The decision that created a message; nil if there is no such message in the channel.
     func creation(of message: MessageID, in channel: ChannelID) -> Int? {
         creations[message].flatMap { decisions[$0].channel == channel ? $0 : nil }

@@ -72,24 +72,20 @@ struct MessageDatabase {
 
     /// Whether the entry is in, with this message.
     func holds(_ sequence: SequenceNumber, of channel: ChannelID, message: MessageID) -> Bool {
-        guard let entries = logs[channel]?.entries, sequence >= 1, sequence <= Int64(entries.count) else {
-            return false
-        }
-        return entries[Int(sequence) - 1].message == message
+        entry(sequence, in: channel)?.message == message
     }
 
     /// Whether the number is a committed void.
     func isVoid(_ sequence: SequenceNumber, in channel: ChannelID) -> Bool {
-        guard let entries = logs[channel]?.entries, sequence >= 1, sequence <= Int64(entries.count) else {
-            return false
-        }
-        return entries[Int(sequence) - 1].decision == nil
+        entry(sequence, in: channel).map { $0.decision == nil } ?? false
     }
 
     /// The epoch of a committed entry; 0 where there is none.
-    func epoch(of sequence: SequenceNumber, in channel: ChannelID) -> Epoch {
-        guard let entries = logs[channel]?.entries, sequence >= 1, sequence <= Int64(entries.count) else { return 0 }
-        return entries[Int(sequence) - 1].epoch
+    func epoch(of sequence: SequenceNumber, in channel: ChannelID) -> Epoch { entry(sequence, in: channel)?.epoch ?? 0 }
+
+    func entry(_ sequence: SequenceNumber, in channel: ChannelID) -> Entry? {
+        guard let entries = logs[channel]?.entries, sequence >= 1, sequence <= Int64(entries.count) else { return nil }
+        return entries[Int(sequence) - 1]
     }
 
     // MARK: Committing

@@ -87,13 +87,7 @@ public struct Row: Sendable {
     }
 
     /// Integers of any width; a NULL element is corrupt.
-    public func ints(_ column: Column) throws(StoreError) -> [Int64] {
-        try required(
-            column,
-            decode(column) { type, bytes in
-                BinaryFormat.array(bytes, as: type) { BinaryFormat.integer($1, as: $0) }
-            })
-    }
+    public func ints(_ column: Column) throws(StoreError) -> [Int64] { try array(column, of: BinaryFormat.integer) }
 
     /// Ids; a NULL element is corrupt.
     public func ids(_ column: Column) throws(StoreError) -> [Snowflake] {
@@ -101,15 +95,15 @@ public struct Row: Sendable {
     }
 
     /// Texts; a NULL element is corrupt.
-    public func texts(_ column: Column) throws(StoreError) -> [String] {
-        try required(
-            column,
-            decode(column) { type, bytes in
-                BinaryFormat.array(bytes, as: type) { BinaryFormat.text($1, as: $0) }
-            })
-    }
+    public func texts(_ column: Column) throws(StoreError) -> [String] { try array(column, of: BinaryFormat.text) }
 
     // MARK: Machinery
+
+    private func array<Element>(_ column: Column, of element: (UnsafeRawBufferPointer, SQLType) -> Element?)
+        throws(StoreError) -> [Element]
+    {
+        try required(column, decode(column) { type, bytes in BinaryFormat.array(bytes, as: type) { element($1, $0) } })
+    }
 
     private func position(of column: Column) throws(StoreError) -> Int {
         switch column {

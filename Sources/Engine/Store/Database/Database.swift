@@ -80,9 +80,6 @@ public final class Database: Sendable {
     /// Connections that are alive at this moment; 0 means that Postgres is away.
     public var connectedCount: Int { pool.connectedCount }
 
-    /// Calls that wait for a connection.
-    public var waitingCount: Int { pool.waitingCount }
-
     /// Refuses new calls, lets those in flight finish, closes the connections, and returns when the threads have ended.
     public func close() async {
         pool.close()

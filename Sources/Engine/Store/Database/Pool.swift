@@ -43,7 +43,6 @@ final class Pool: Sendable {
     }
 
     var connectedCount: Int { shared.withLock { $0.state.connectedCount } }
-    var waitingCount: Int { shared.withLock { $0.state.waitingCount } }
 
     /// Starts the threads; to be called once.
     func start() {

@@ -30,15 +30,7 @@ extension LeaseStore {
         guard rows.affectedCount > 0 else { throw .fenced }
     }
 
-    /// Says what the node's place is from now on. A removed one stays removed. Whether there was such a node.
-    @discardableResult
-    public func setState(_ state: NodeState, ofNode node: UInt16) async throws(StoreError) -> Bool {
-        let rows = try await database.run(
-            Statement(LeaseStore.changeState, [.int(node), .text(state.rawValue)]))
-        return rows.affectedCount > 0
-    }
-
-    /// As above, by the node itself: nothing if a newer incarnation of it runs.
+    /// Stores a node's own state, unless it is removed or a newer incarnation of it runs. Returns whether it did.
     @discardableResult
     public func setState(_ state: NodeState, of identity: NodeRun) async throws(StoreError) -> Bool {
         let rows = try await database.run(
@@ -78,7 +70,7 @@ extension LeaseStore {
         """,
         [.int2, .int8, .text, .float8])
 
-    static let changeState = PreparedQuery(
+    package static let changeState = PreparedQuery(
         "leases.changeState", "UPDATE nodes SET state = $2 WHERE id = $1 AND state <> 'removed'", [.int2, .text])
 
     static let changeOwnState = PreparedQuery(

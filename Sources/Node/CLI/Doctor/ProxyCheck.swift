@@ -1,5 +1,4 @@
 import FluxConfiguration
-import FluxOutgoing
 import FluxRuntime
 
 /// Tries the outgoing proxy, if there is one. Its login and rules show only with a request to another server, so the log reports those.

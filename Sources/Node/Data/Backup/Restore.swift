@@ -33,19 +33,10 @@ package struct Restore {
     package func run() async throws -> [String] {
         let directory = try DataDirectory(installation.dataDirectory)
         let owner = ServiceUser(owning: directory.path)
-        defer {
-            for path in [directory.path, installation.configuration.storage.directory].compactMap(\.self) {
-                do { try owner?.take(path) } catch { installation.logger.error("\(error)") }
-            }
-            withExtendedLifetime(directory) {}
-        }
+        defer { installation.give(directory, to: owner) }
         let identity = try installation.identity() ?? backup.identity
         try requireOurs(identity.cluster.bytes, in: directory.path)
-        if let name = installation.configuration.name, name != identity.name {
-            throw CommandFailure(
-                .configuration,
-                "name: the restored node is called \(identity.name), not \(name); remove `name` from the configuration")
-        }
+        try installation.requireName(of: identity)
         if let url = installation.configuration.database.url ?? identity.databaseURL {
             return try await restore(identity, in: directory, url: url.exposed, server: nil)
         }
@@ -135,5 +126,22 @@ package struct Restore {
                 throw .unavailable(CommandFailure(explaining: error).message)
             }
         }
+    }
+}
+
+extension Installation {
+    func requireName(of identity: MemberIdentity) throws(CommandFailure) {
+        guard let name = configuration.name, name != identity.name else { return }
+        throw CommandFailure(
+            .configuration,
+            "name: the restored node is called \(identity.name), not \(name); remove `name` from the configuration")
+    }
+
+    /// Gives the service's user what root has restored. The directory stays locked until then.
+    func give(_ directory: DataDirectory, to owner: ServiceUser?) {
+        for path in [directory.path, configuration.storage.directory].compactMap(\.self) {
+            do { try owner?.take(path) } catch { logger.error("\(error)") }
+        }
+        withExtendedLifetime(directory) {}
     }
 }

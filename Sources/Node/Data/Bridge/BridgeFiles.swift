@@ -87,8 +87,6 @@ final class BridgeFiles: MediaSource {
         if isDone { try await retries.remove(id) }
     }
 
-    func name(of file: String) -> String { file }
-
     func locate(_ address: String, from file: String) -> String? { (try? files[address]?.get()) == nil ? nil : address }
 
     func content(_ address: String, from file: String, limit: Int) async throws -> UploadedContent {

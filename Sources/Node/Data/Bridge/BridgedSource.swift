@@ -1,4 +1,3 @@
-import FluxAPI
 import FluxCore
 
 /// A message of Discord's, and what the bridge takes of it. It does no I/O.

@@ -250,7 +250,7 @@ final class IncomingBridge {
             knownPreviews = knownPreviews.filter { $0.key.timestamp > oldest }
         }
         var statements = conversion.statements
-        if let avatar = message.face?.avatar { statements.append(ImportRun.keepWebhookPicture(avatar, in: channel.id)) }
+        if let avatar = message.face?.avatar { statements.append(Statement.keepWebhookPicture(avatar, in: channel.id)) }
         if !statements.isEmpty { try await database.transaction(statements) }
         if author != nil || !mentioned.isEmpty {
             try await pairs.noteClaims(in: exported.id, author: author, mentions: mentioned)

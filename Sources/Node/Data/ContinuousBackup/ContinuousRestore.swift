@@ -110,12 +110,7 @@ package struct ContinuousRestore: Sendable {
     {
         let (directory, configuration) = (try DataDirectory(installation.dataDirectory), installation.configuration)
         let owner = ServiceUser(owning: directory.path)
-        defer {
-            for path in [directory.path, configuration.storage.directory].compactMap(\.self) {
-                do { try owner?.take(path) } catch { installation.logger.error("\(error)") }
-            }
-            withExtendedLifetime(directory) {}
-        }
+        defer { installation.give(directory, to: owner) }
         // The private server runs as the owner of its directory.
         try owner?.take(directory.directory("postgres"))
         let destination = try ServerDirectory(below: directory.path)
@@ -197,11 +192,7 @@ package struct ContinuousRestore: Sendable {
             throw CommandFailure(
                 .configuration, "a continuous backup restores only a private Postgres; remove database.url")
         }
-        if let name = installation.configuration.name, name != identity.name {
-            throw CommandFailure(
-                .configuration,
-                "name: the restored node is called \(identity.name), not \(name); remove `name` from the configuration")
-        }
+        try installation.requireName(of: identity)
         guard replaces || !FileManager.default.fileExists(atPath: destination.data) else {
             throw CommandFailure(.configuration, "the server has data; add --replace to put the backup in its place")
         }

@@ -1,4 +1,3 @@
-import FluxAPI
 import FluxCore
 import FluxStore
 import Foundation

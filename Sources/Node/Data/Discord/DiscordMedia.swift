@@ -95,8 +95,6 @@ final class DiscordMedia: MediaSource {
         return kept.removeValue(forKey: file)
     }
 
-    func name(of file: String) -> String { file }
-
     func locate(_ address: String, from file: String) -> String? { (try? files[address]?.get()) == nil ? nil : address }
 
     func content(_ address: String, from file: String, limit: Int) async throws -> UploadedContent {

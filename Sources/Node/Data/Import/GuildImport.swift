@@ -100,7 +100,7 @@ final class GuildImport {
         let channels = later.map { Array($0.channels) } ?? Array(survey.layout.channels.keys)
         rows += try await parts.foreignEmojis(in: channels, of: database)
         let pictures = try await run.webhookPictures(in: channels)
-        rows += pictures.map { ImportRun.keepWebhookPicture($0.hash, in: $0.channel) }
+        rows += pictures.map { Statement.keepWebhookPicture($0.hash, in: $0.channel) }
         let authors = survey.authorIDs
         // In batches, because a copy of a large guild's people takes tens of megabytes.
         for start in stride(from: 0, to: authors.count, by: 2_000) {

@@ -31,6 +31,8 @@ protocol MediaSource {
 extension MediaSource {
     func has(_ address: String?, from file: String) -> Bool { address.flatMap { locate($0, from: file) } != nil }
 
+    func name(of file: String) -> String { file }
+
     func prepare(_ addresses: [String]) async throws {}
 
     func keep(_ file: NamedFile, in channel: ChannelID, by store: AttachmentStore) async throws -> Attachment? { nil }

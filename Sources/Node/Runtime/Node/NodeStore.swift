@@ -1,4 +1,3 @@
-import FluxAPI
 import FluxCommands
 import FluxConfiguration
 import FluxCore

@@ -17,10 +17,7 @@ extension MessageDatabase {
     }
 
     /// Which decision a committed entry comes from; nil for a void, and where there is none.
-    func decision(of sequence: SequenceNumber, in channel: ChannelID) -> Int? {
-        guard let entries = logs[channel]?.entries, sequence >= 1, sequence <= Int64(entries.count) else { return nil }
-        return entries[Int(sequence) - 1].decision
-    }
+    func decision(of sequence: SequenceNumber, in channel: ChannelID) -> Int? { entry(sequence, in: channel)?.decision }
 
     /// The newest messages of a channel, as `ChannelActor` reads them for a page of history.
     func newest(of channel: ChannelID) -> NewestPage {

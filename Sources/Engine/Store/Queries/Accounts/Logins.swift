@@ -16,6 +16,14 @@ public struct Login: Sendable, Equatable {
 public enum FirstFactor: Sendable {
     case password(hash: String)
     case identity(ProviderIdentity)
+
+    /// The hash, the issuer and the subject.
+    var values: [SQLValue] {
+        switch self {
+        case .password(let hash): [.text(hash), .null, .null]
+        case .identity(let identity): [.null, .text(identity.issuer), .text(identity.subject)]
+        }
+    }
 }
 
 /// Logins and their families of refresh tokens (protocol 10.1). Tokens come and lie here as hashes only.
@@ -46,12 +54,7 @@ public struct Logins: Sendable {
         at now: Timestamp,
         clientInfo: String, address: String? = nil, onlyFactor: FirstFactor? = nil
     ) async throws(StoreError) -> Bool {
-        let factor: [SQLValue] =
-            switch onlyFactor {
-            case nil: [.null, .null, .null]
-            case .password(let hash): [.text(hash), .null, .null]
-            case .identity(let identity): [.null, .text(identity.issuer), .text(identity.subject)]
-            }
+        let factor = onlyFactor?.values ?? [.null, .null, .null]
         let login: [SQLValue] = [.id(loginID), .id(userID), .timestamp(now), .text(clientInfo), .text(address)]
         let family: SQLValue = familyHash.map { .bytes($0) } ?? .null
         let token: [SQLValue] = [.bytes(tokenHash), .timestamp(expiresAt)]

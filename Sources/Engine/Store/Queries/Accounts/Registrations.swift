@@ -2,12 +2,6 @@ import FluxCore
 
 /// Registrations that wait for an administrator. One expires after 30 days; a rejection is remembered for 7.
 package struct Registrations: Sendable {
-    /// How an applicant logs in.
-    package enum Login: Sendable {
-        case password(hash: String)
-        case identity(ProviderIdentity)
-    }
-
     /// The most that wait, in all and from one network address.
     package static let limit = 1_000
     package static let limitPerAddress = 50
@@ -28,21 +22,18 @@ package struct Registrations: Sendable {
 
     /// Queues a registration in place of a rejected one. False without room. What another applicant has violates
     /// `registrations_username_key`, `registrations_email_key` or `registrations_identity_key`.
-    package func add(_ user: User, _ login: Login, reason: String, invite: String?, address: String, network: [UInt8])
+    package func add(
+        _ user: User, _ login: FirstFactor, reason: String, invite: String?, address: String, network: [UInt8]
+    )
         async throws(StoreError) -> Bool
     {
-        let credentials: [SQLValue] =
-            switch login {
-            case .password(let hash): [.text(hash), .null, .null]
-            case .identity(let identity): [.null, .text(identity.issuer), .text(identity.subject)]
-            }
         let values: [SQLValue] = [
             .bytes(network), .id(user.id), .text(user.username), .text(user.globalName), .text(user.email),
             .text(reason), .secret(invite, in: .applicantInvite), .text(address),
         ]
         return try await database.transaction([
             Statement(Queries.lock), Statement(Queries.forgetRejected, [.text(user.username), .text(user.email)]),
-            Statement(Queries.insert, values + credentials),
+            Statement(Queries.insert, values + login.values),
         ])[2].affectedCount > 0
     }
 

@@ -71,11 +71,6 @@ public struct Channels: Sendable {
         return ChannelPlace(id: id, guildID: try row.optionalID(0), kind: kind)
     }
 
-    /// A channel with its head, without overwrites.
-    public func find(_ id: ChannelID) async throws(StoreError) -> Channel? {
-        try await database.lookUp(Statement(Queries.find, [.id(id)])).first.map(ChannelRow.columns.read)
-    }
-
     /// Channels by their ids, with their heads, without overwrites; those that do not exist are missing in the answer. At
     /// most `batchLimit` ids count.
     public func batch(_ ids: [ChannelID]) async throws(StoreError) -> [ChannelID: Channel] {
@@ -165,9 +160,6 @@ public struct Channels: Sendable {
 
         static let place = PreparedQuery(
             "channels.place", "SELECT c.guild_id, c.kind FROM channels c WHERE \(alive)", [.int8])
-
-        static let find = PreparedQuery(
-            "channels.find", "SELECT \(ChannelRow.columns) FROM channels c \(ChannelRow.heads) WHERE \(alive)", [.int8])
 
         static let findWithoutMessages = PreparedQuery(
             "channels.findWithoutMessages",

@@ -25,15 +25,9 @@ public struct DirectMessages: Sendable {
     ///
     /// Both may ask at once, on two nodes, and neither's actor owns the pair: hence not through a lane. The pair's row
     /// decides, and who comes second waits for the first and gets the same id. The channel is in nobody's list yet.
-    public func channel(
-        of userID: UserID, and peerID: UserID, proposed: ChannelID
-    ) async throws(StoreError) -> ChannelID {
-        try await channel(of: userID, and: peerID, proposed: proposed, skipsRequest: false)
-    }
-
     /// - Parameter skipsRequest: whether only a shared guild keeps it from being a message request.
     package func channel(
-        of userID: UserID, and peerID: UserID, proposed: ChannelID, skipsRequest: Bool
+        of userID: UserID, and peerID: UserID, proposed: ChannelID, skipsRequest: Bool = false
     ) async throws(StoreError) -> ChannelID {
         let (low, high) = userID < peerID ? (userID, peerID) : (peerID, userID)
         if let known = try await existing(low, high) { return known }

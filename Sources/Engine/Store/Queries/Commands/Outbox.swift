@@ -21,12 +21,10 @@ public struct Outbox: Sendable {
     }
 
     /// Returns the pending entries for one key, in id order. An actor asks when it is activated.
-    public func pending(
-        for key: Snowflake, kind: UInt8, slot: Slot? = nil, limit: Int = pageLimit
-    ) async throws(StoreError) -> [OutboxEntry] {
-        let values: [SQLValue] = [
-            .int((slot ?? Slot(of: key)).rawValue), .id(key), .int(kind), .int(Self.clamp(limit)),
-        ]
+    public func pending(for key: Snowflake, kind: UInt8, limit: Int = pageLimit) async throws(StoreError)
+        -> [OutboxEntry]
+    {
+        let values: [SQLValue] = [.int(Slot(of: key).rawValue), .id(key), .int(kind), .int(Self.clamp(limit))]
         return try await database.run(Statement(Queries.pendingForKey, values)).map(Self.columns.read)
     }
 

@@ -5,15 +5,9 @@ public struct Invites: Sendable {
     /// The most invites that one call returns.
     public static let pageLimit = 1_000
 
-    private let database: Database
+    let database: Database
 
     public init(_ database: Database) { self.database = database }
-
-    /// The invite of a code, spent or not, unless its guild is gone.
-    public func find(_ code: String) async throws(StoreError) -> Invite? {
-        let rows = try await database.run(Statement(Queries.find, [.storedForms(of: code, in: .inviteCode)]))
-        return try rows.first.map(Self.columns.read)
-    }
 
     /// The guild of an invite, spent or not. Nil also for the invite of a public page that the operator's setting hides.
     package func guild(of code: String) async throws(StoreError) -> GuildID? {
@@ -35,13 +29,6 @@ public struct Invites: Sendable {
     }
 
     enum Queries {
-        static let find = PreparedQuery(
-            "invites.find",
-            """
-            SELECT \(columns) FROM invites i JOIN guilds g ON g.id = i.guild_id AND g.deleted_at IS NULL
-            WHERE i.code = ANY ($1)
-            """, [.textArray])
-
         /// Whether the invite `i` is suspended.
         static let isSuspended = """
             (EXISTS (SELECT FROM publications WHERE channel_id = i.channel_id AND invite_code = i.code)

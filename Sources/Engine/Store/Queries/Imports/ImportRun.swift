@@ -170,11 +170,6 @@ public struct ImportRun: Sendable {
         Statement(Queries.leave, [.textArray(files.map(\.description))])
     }
 
-    /// Keeps a webhook's avatar as long as the channel whose messages show it.
-    public static func keepWebhookPicture(_ hash: String, in channel: ChannelID) -> Statement {
-        Statement(Webhooks.Queries.keepPicture, [.id(channel), .text(hash)])
-    }
-
     /// The avatars that the webhooks' messages in these channels show.
     package func webhookPictures(in channels: [ChannelID]) async throws(StoreError) -> [(
         hash: String, channel: ChannelID

@@ -15,11 +15,11 @@ public struct Polls: Sendable {
             await database.run(Statement(Queries.tallies, [.id(channelID), .ids(ids), .id(viewer)])))
     }
 
-    static func tallies(_ rows: some Sequence<Row>, from start: Int = 0) throws(StoreError) -> [MessageID: PollTally] {
+    static func tallies(_ rows: some Sequence<Row>) throws(StoreError) -> [MessageID: PollTally] {
         var tallies: [MessageID: PollTally] = [:]
         for row in rows {
-            let (counts, own) = (try row.ints(.position(start + 1)), try row.ints(.position(start + 2)))
-            tallies[try row.id(.position(start))] = PollTally(
+            let (counts, own) = (try row.ints(1), try row.ints(2))
+            tallies[try row.id(0)] = PollTally(
                 counts: counts.map { Int($0) }, own: Set(own.map { Int($0) }))
         }
         return tallies

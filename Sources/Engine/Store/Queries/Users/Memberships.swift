@@ -9,7 +9,7 @@ public struct Memberships: Sendable {
     /// The most guilds of a bot.
     public static let botLimit = 2_500
 
-    private let database: Database
+    let database: Database
 
     public init(_ database: Database) { self.database = database }
 
@@ -88,13 +88,6 @@ public struct Memberships: Sendable {
         Set(try await database.run(Statement(Queries.deniedEmojis, [.ids(ids), .id(userID)])).first?.ids(0) ?? [])
     }
 
-    /// One member with the account.
-    public func member(_ userID: UserID, guildID: GuildID) async throws(StoreError) -> GuildMember? {
-        guard let row = try await database.run(Statement(Queries.member, [.id(guildID), .id(userID)])).first
-        else { return nil }
-        return try GuildMember.columns.read(row)
-    }
-
     private static func clamp(_ limit: Int) -> Int { max(0, min(limit, pageLimit)) }
 
     enum Queries {
@@ -162,12 +155,5 @@ public struct Memberships: Sendable {
                     SELECT FROM members m WHERE m.guild_id = e.guild_id AND m.user_id = $2 AND \(GuildEmoji.usableCondition))
                 UNION ALL SELECT id FROM application_emojis WHERE id = ANY ($1) AND application_id <> $2)
             """, [.int8Array, .int8])
-
-        static let member = PreparedQuery(
-            "memberships.member",
-            """
-            SELECT \(GuildMember.columns) FROM members m JOIN users u ON u.id = m.user_id
-            WHERE m.guild_id = $1 AND m.user_id = $2
-            """, [.int8, .int8])
     }
 }

@@ -13,12 +13,7 @@ public struct ReadStates: Sendable {
 
     public init(_ database: Database) { self.database = database }
 
-    /// All of a person's read states with their mention counts, and one for each open DM that was never read.
-    public func list(of userID: UserID) async throws(StoreError) -> [StoredReadState] {
-        try await list(of: [userID])[userID] ?? []
-    }
-
-    /// The same for many people. Those without any are missing.
+    /// People's read states with their mention counts, and one for each open DM that was never read. People without any are missing.
     public func list(of userIDs: [UserID]) async throws(StoreError) -> [UserID: [StoredReadState]] {
         let states = try await database.lookUp(Self.statement(of: userIDs)).map(Self.columns.read)
         return Dictionary(grouping: states, by: \.state.userID)

@@ -6,14 +6,9 @@ public struct Relationships: Sendable {
     /// have 1,000 friends and as many of the others.
     public static let pageLimit = 5_000
 
-    private let database: Database
+    let database: Database
 
     public init(_ database: Database) { self.database = database }
-
-    /// All of a person's relationships, by the other one's id, those that are over among them.
-    public func list(of userID: UserID) async throws(StoreError) -> [RelationshipSide] {
-        try await database.run(Self.statement(of: [userID])).map(Self.columns.read)
-    }
 
     /// Returns a person's side of their relationship with a peer.
     public func find(of userID: UserID, with peerID: UserID) async throws(StoreError) -> RelationshipSide? {

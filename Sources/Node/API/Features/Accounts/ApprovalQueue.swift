@@ -22,7 +22,7 @@ struct ApprovalQueue: Sendable {
         guard try await store.hasRoom(for: address.limitingPrefix) else { throw APIError.tooManyRegistrations }
         // A proof from Discord comes in the same field, and is of no use later.
         let invite = form.invite?.hasPrefix(ProofLinks.prefix) == true ? nil : form.invite
-        let login: Registrations.Login
+        let login: FirstFactor
         if let identity {
             login = .identity(identity)
         } else {
