@@ -41,7 +41,7 @@ enum UserNotice: WireCodable, Equatable {
         case .peer(let notice): writer.variant(Tag.peer, notice, since: .oldest)
         case .membership(let guildID): writer.variant(Tag.membership, guildID, since: .oldest)
         case .conversation(let channelID): writer.variant(Tag.conversation, channelID, since: .oldest)
-        case .joinRequest(let kind, let body): writer.variant(Tag.joinRequest, kind.rawValue, body, since: kind.since)
+        case .joinRequest(let kind, let body): writer.variant(Tag.joinRequest, kind.rawValue, body, since: .oldest)
         case .peerChanged(let peerID, let channelIDs):
             writer.variant(Tag.peerChanged, peerID, channelIDs, since: .oldest)
         case .receiptsWithdrawn(let channelIDs): writer.variant(Tag.receiptsWithdrawn, channelIDs, since: .oldest)
