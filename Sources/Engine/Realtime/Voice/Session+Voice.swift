@@ -6,7 +6,7 @@ extension Session {
     func send(_ request: VoiceStateRequest) {
         let (services, key, home) = (loop.services, key, loop.index)
         services.system.invoke(
-            VoiceCalls.update, on: .user(userID), request, replyOn: home, deadline: VoiceCalls.deadline
+            VoiceCalls.wish, on: .user(userID), request, replyOn: home, deadline: VoiceCalls.deadline
         ) {
             result in
             if case .failure(let error) = result {

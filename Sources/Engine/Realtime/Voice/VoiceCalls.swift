@@ -6,7 +6,7 @@ import NIOCore
 enum VoiceCalls {
     static let guild = ActorCall<GuildActor, VoiceRequest, Nothing>(number: 130, isIdempotent: true)
     static let direct = ActorCall<ChannelActor, VoiceRequest, Nothing>(number: 131, isIdempotent: true)
-    static let update = ActorCall<UserActor, VoiceStateRequest, Nothing>(
+    static let wish = ActorCall<UserActor, VoiceStateRequest, Nothing>(
         number: 132, isIdempotent: true, keepsOrder: true)
     static let claim = ActorCall<UserActor, VoiceClaim, SessionStanding>(number: 133, isIdempotent: true)
     static let callNews = ActorCall<UserActor, CallUpdate, Nothing>(number: 134, isIdempotent: true)
@@ -18,7 +18,7 @@ enum VoiceCalls {
     static func register(in system: ClusterActorSystem) {
         system.register(guild) { guild, request, respond in guild.home.voiceCoordinator.take(request, respond) }
         system.register(direct) { channel, request, respond in Task { await channel.take(request, respond) } }
-        system.register(update) { user, request, respond in
+        system.register(wish) { user, request, respond in
             user.pass(request)
             respond(Nothing())
         }
