@@ -159,9 +159,10 @@ def test_ones_own_switches_by_keyboard(two):
     keys.press(panel(ada).get_by_role("link", name="Voice settings"))
     page.get_by_label("Microphone", exact=True).select_option(label="Fake Audio Input 2")
     keys.press(page.get_by_role("switch", name="Noise suppression"))
-    sent = "(({ track }) => [track?.label, track?.getSettings().noiseSuppression])(peers.at(-1).getSenders()[0])"
-    ada.until(lambda: page.evaluate(sent), ["Fake Audio Input 2", True])
+    opened = "captures.filter((one) => one.kind === 'audio' && one.readyState === 'live').map((one) => [one.label, one.getSettings().noiseSuppression])"
+    ada.until(lambda: page.evaluate(opened), [["Fake Audio Input 2", True]])
     page.keyboard.press("Space")
+    ada.until(lambda: page.evaluate("peers.at(-1).getSenders()[0].track?.label"), "Fake Audio Input 2")
     keys.press(page.get_by_role("switch", name="Push to talk"))
     page.get_by_label("Shortcut").press("t")
     keys.press(page.get_by_role("button", name="Test microphone"))

@@ -1,13 +1,12 @@
-"""The default gate: its network against the makers' runtime, its figures on recordings, and in a call."""
+"""The default gate and the denoiser: the network against the makers' runtime, their figures on recordings, and in a call."""
 
 import pytest
 from playwright.sync_api import expect
 from support.nodes import ROOT
 from support.people import CHROMIUM
 from support.themes import look
-from voices import button, gather, hears, hears_nothing_for_ten_seconds, join, room, speech
+from voices import DEFAULTS, LOUDNESS, PLAYERS, button, gather, hears, hears_nothing_for_ten_seconds, join, room, speech
 
-DEFAULTS = dict.fromkeys(["autoSensitivity", "noiseSuppression", "echoCancellation", "autoGainControl"], True)
 MODEL = "**/speech-model-*.bin"
 
 
@@ -23,6 +22,13 @@ def test_the_gate_passes_voices_and_no_typing():
     for talk, least in (found["speech_after_silence"], 0.99), (found["speech_after_typing"], 0.9):
         assert talk["utterances"] > 20 and talk["delay_ms"] <= 60
         assert talk["least_of_a_first_syllable"] > least and talk["least_of_an_utterance"] > 0.98
+
+
+def test_the_denoiser_removes_typing_from_speech():
+    found = speech("noise")
+    for path in found["denoiser_and_gate"], found["denoiser"]:
+        assert path["typing"]["stoi"] >= 0.89 and path["clean"]["stoi"] >= 0.99
+    assert found["denoiser"]["delay_ms"] <= 30 and found["denoiser_and_gate"]["delay_ms"] <= found["gate"]["delay_ms"] + 30
 
 
 @pytest.fixture(scope="module")
@@ -54,8 +60,39 @@ def test_typing_is_not_sent(two):
         join(ada)
     hears_nothing_for_ten_seconds(ben)
     ada.page.get_by_role("link", name="Voice settings").click()
+    ada.page.get_by_role("switch", name="Noise suppression").uncheck()
     ada.page.get_by_role("switch", name="Automatic input sensitivity").uncheck()
     hears(ben)
+
+
+@pytest.mark.parametrize("model", ["whole", "missing", "damaged"])
+def test_the_microphone_test_plays_the_denoiser_or_says_that_it_is_missing(server, people, model):
+    ada = people("ada", server.nodes[0], service_workers="block")
+    ada.context.add_init_script(PLAYERS)
+    # The browser does not process this microphone, so every difference is the denoiser's.
+    gather(ada, sound="hiss")
+    page = ada.page
+    assert "noise-model" not in (ROOT / "web/dist/sw.js").read_text()
+    assert not page.evaluate("performance.getEntriesByType('resource').some((one) => one.name.includes('noise-model'))")
+    if model != "whole":
+        page.route("**/noise-model-*.wasm", lambda route: route.fulfill(status=404 if model == "missing" else 200, body="no program"))
+    join(ada)
+    page.get_by_role("link", name="Voice settings").click()
+    page.get_by_role("button", name="Test microphone").click()
+    ada.until(lambda: page.evaluate(LOUDNESS) > 0.01, True)
+    page.get_by_role("switch", name="Noise suppression").check()
+    fallback = page.get_by_text("Only your browser’s basic filter is running")
+    if model == "whole":
+        ada.until(lambda: 0 < page.evaluate(LOUDNESS) < 0.003, True)
+        expect(fallback).to_have_count(0)
+    else:
+        expect(fallback).to_be_visible()
+        ada.until(lambda: page.evaluate(LOUDNESS) > 0.01, True)
+    look(ada, f"voice-noise-{model}")
+    page.get_by_role("switch", name="Noise suppression").uncheck()
+    expect(fallback).to_have_count(0)
+    ada.until(lambda: page.evaluate(LOUDNESS) > 0.01, True)
+    ada.problems[:] = [one for one in ada.problems if model == "whole" or not ("noise model was not loaded" in one or "CompileError" in one)]
 
 
 @pytest.mark.parametrize("sound", ["speech"])

@@ -88,6 +88,8 @@ LOUDNESS = """async () => {
 PLAIN_AND_SMALL = {"cameraHeight": 180, "noiseSuppression": False, "echoCancellation": False, "autoGainControl": False}
 # The default gate passes no beep either.
 PLAIN_AND_SMALL |= {"autoSensitivity": False, "threshold": -60}
+# The client's own defaults for the microphone.
+DEFAULTS = dict.fromkeys(["autoSensitivity", "noiseSuppression", "echoCancellation", "autoGainControl"], True)
 # One beep brings much more energy than this, and silence much less.
 AUDIBLE = 0.001
 

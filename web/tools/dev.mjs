@@ -1,6 +1,6 @@
 // The development server of `web/dev`: esbuild in watch mode, and a proxy to a node.
 import { execFileSync } from "node:child_process";
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { createServer, request } from "node:http";
 import { connect } from "node:net";
 import { extname, relative, resolve } from "node:path";
@@ -17,6 +17,8 @@ if (!nodeUrl.startsWith("http://")) {
 const node = { host: new URL(nodeUrl).hostname.replace(/[[\]]/g, ""), port: new URL(nodeUrl).port || 80 };
 const types = { ".js": "text/javascript", ".css": "text/css", ".html": "text/html", ".svg": "image/svg+xml" };
 const reloadScript = '<script>new EventSource("/dev/reload").onmessage = () => location.reload();</script>';
+
+const hasRNNoise = existsSync("node_modules/rnnoise/noise-model.wasm");
 
 /** The files of the last build without errors, by their address. */
 let files = new Map();
@@ -37,6 +39,7 @@ function publish({ errors, outputFiles }) {
     ...filesIn("public", "/"),
     ...filesIn(".cache/strings", "/assets/"),
     ...filesIn("node_modules/silero-vad", "/assets/"),
+    ...(hasRNNoise ? filesIn("node_modules/rnnoise", "/assets/") : []),
     ...outputFiles.map(({ path, contents }) => [`/${relative(".", path)}`, contents]),
   ]);
   for (const response of pages) response.write("data: reload\n\n");
@@ -104,6 +107,7 @@ const context = await esbuild.context({
     "process.env.NODE_ENV": '"development"',
     GATE_WORKLET: '"/assets/gate-worklet.js"',
     SPEECH_MODEL: '"/assets/speech-model.bin"',
+    NOISE_MODEL: hasRNNoise ? '"/assets/noise-model.wasm"' : '""',
   },
   sourcemap: true,
   outdir: "assets",

@@ -16,6 +16,7 @@ NOTICES = {
 }
 TITLES = {
     "silero-vad": "The weights of Silero VAD",
+    "rnnoise": "RNNoise, with the parts of wasi-libc that it uses",
     "fonts": "Hanken Grotesk, reduced to its Latin letters",
     "emoji-names": "Names of emoji, selected and rearranged from Unicode's data and the Python packages emoji and PyMdown Extensions",
 }

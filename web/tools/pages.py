@@ -49,12 +49,12 @@ if sys.argv[1] == "html":
     (dist / "index.html").write_text(page)
     found = sorted(p for p in dist.rglob("*") if p.is_file() and p.suffix != ".map")
     version = hashlib.sha256(b"".join(p.read_bytes() for p in found)).hexdigest()[:8]
-    # The browser itself asks for the icons, once. The speech model is large, and only a call needs it.
-    files = ["/" + str(p.relative_to(dist)).replace("index.html", "") for p in found if p.suffix not in {".png", ".bin"}]
+    # The browser itself asks for the icons, once. The models are large, and only a call needs them.
+    files = ["/" + str(p.relative_to(dist)).replace("index.html", "") for p in found if p.suffix not in {".png", ".bin", ".wasm"}]
     print(f"--define:FILES={json.dumps(files, separators=(',', ':'))}", f'--define:VERSION="{version}"', sep="\n")
 else:
     page = (dist / "index.html").read_text()
-    paths = sorted(p for p in dist.rglob("*") if p.suffix in {".js", ".json", ".css", ".html", ".svg", ".webmanifest"})
+    paths = sorted(p for p in dist.rglob("*") if p.suffix in {".js", ".json", ".css", ".html", ".svg", ".webmanifest", ".wasm"})
     with ThreadPoolExecutor() as workers:
         sizes = dict(zip(paths, workers.map(pack, paths)))
     for path, (gzip, brotli) in sizes.items():

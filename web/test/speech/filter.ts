@@ -1,6 +1,7 @@
 // Runs the client's code over the floats of standard input, and writes floats. The last one is the processor time in seconds.
 import { readFileSync } from "node:fs";
 import { NoiseGate } from "../../src/features/voice/gate";
+import { Denoiser, loadRNNoise } from "../../src/features/voice/speech/denoiser";
 import { Silero, stepLength, windowLength } from "../../src/features/voice/speech/silero";
 import { SpeechDetector } from "../../src/features/voice/speech/speech-detector";
 
@@ -22,8 +23,10 @@ function probabilities(): Float32Array {
 
 function gated(): Float32Array {
   const gate = new NoiseGate(rate);
-  gate.options = { threshold: "automatic", volume: 1 };
-  if (mode === "model") gate.speech = new SpeechDetector(weights, rate);
+  gate.options = { threshold: mode === "denoiser" ? -Infinity : "automatic", volume: 1 };
+  if (mode === "model" || mode === "both") gate.speech = new SpeechDetector(weights, rate);
+  if (mode === "denoiser" || mode === "both")
+    gate.denoiser = new Denoiser(loadRNNoise(read("web/node_modules/rnnoise/noise-model.wasm")));
   const output = new Float32Array(input.length);
   for (let at = 0; at < input.length; at += 128)
     gate.process(input.subarray(at, at + 128), output.subarray(at, at + 128));

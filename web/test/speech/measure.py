@@ -2,30 +2,16 @@
 The gate's thresholds were tuned on these recordings, with seed 1."""
 
 import json
-import subprocess
 import sys
-import wave
 import zipfile
-from functools import cache
 from pathlib import Path
 
+import noise
 import numpy as np
-from recordings import RATE, SPEECH_LEVEL, fan, onset, resample, room, typing, utterances
+from client import client
+from recordings import RATE, SPEECH_LEVEL, fan, onset, resample, room, typing, utterances, write
 
 SYLLABLE = RATE // 5
-
-
-@cache
-def script():
-    command = ["web/node_modules/.bin/esbuild", "web/test/speech/filter.ts", "--bundle", "--platform=node", "--format=iife", "--target=es2022"]
-    return subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout
-
-
-def client(mode, samples, rate=RATE):
-    """The output of filter.ts, and the share of a core that it took."""
-    command = ["node", "-e", script(), "filter", mode, str(rate)]
-    floats = np.frombuffer(subprocess.run(command, input=samples.astype("f4").tobytes(), check=True, stdout=subprocess.PIPE).stdout, "f4")
-    return floats[:-1], float(floats[-1]) * rate / len(samples)
 
 
 def conversation(pause, random):
@@ -99,11 +85,10 @@ def compare():
 def files(folder):
     sounds = {"speech": np.concatenate([*utterances().values()][5:10]), "typing": typing(10, SPEECH_LEVEL, np.random.default_rng(1))}
     for name, samples in sounds.items():
-        with wave.open(f"{folder}/{name}.wav", "wb") as file:
-            file.setparams((1, 2, RATE, 0, "NONE", ""))
-            file.writeframes((samples.clip(-1, 1) * 32767).astype("<i2").tobytes())
+        write(f"{folder}/{name}.wav", samples)
     return {name: f"{folder}/{name}.wav" for name in sounds}
 
 
 if __name__ == "__main__":
-    print(json.dumps({"bench": bench, "compare": compare, "files": files}[sys.argv[1]](*sys.argv[2:]), indent=2))
+    commands = {"bench": bench, "noise": noise.offline, "call": noise.in_call, "compare": compare, "files": files}
+    print(json.dumps(commands[sys.argv[1]](*sys.argv[2:]), indent=2))

@@ -28,6 +28,12 @@ def read(path, rate=16_000):
     return resample(samples - samples.mean(), rate, RATE)
 
 
+def write(path, samples):
+    with wave.open(str(path), "wb") as file:
+        file.setparams((1, 2, RATE, 0, "NONE", ""))
+        file.writeframes((samples.clip(-1, 1) * 32767).astype("<i2").tobytes())
+
+
 def at_level(samples, decibels):
     return samples * 10 ** (decibels / 20) / np.sqrt(np.mean(samples**2))
 

@@ -32,6 +32,18 @@ const sources = {
     return player;
   },
 
+  /** Steady noise, like a fan's. */
+  hiss(audio) {
+    const buffer = new AudioBuffer({ length: 2 * audio.sampleRate, sampleRate: audio.sampleRate });
+    buffer.copyToChannel(
+      buffer.getChannelData(0).map(() => 0.3 * (Math.random() - 0.5)),
+      0,
+    );
+    const player = new AudioBufferSourceNode(audio, { buffer, loop: true });
+    player.start();
+    return player.connect(new BiquadFilterNode(audio, { frequency: 1500 }));
+  },
+
   /** Silent until a test gives `play` a sound file in Base64, which then repeats. */
   recording(audio) {
     const output = new GainNode(audio);

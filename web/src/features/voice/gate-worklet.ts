@@ -1,4 +1,6 @@
 import { type GateOptions, NoiseGate } from "./gate";
+import { LoadLimiter } from "./load-limiter";
+import { Denoiser, denoiserRate, loadRNNoise } from "./speech/denoiser";
 import { SpeechDetector } from "./speech/speech-detector";
 
 // Runs on the audio thread, whose clock a hidden tab does not slow down. TypeScript has no library for its globals.
@@ -6,32 +8,32 @@ declare const sampleRate: number;
 declare const AudioWorkletProcessor: new () => { readonly port: MessagePort };
 declare function registerProcessor(name: string, processor: new () => object): void;
 
-/** From the page. The buffer holds the speech model's weights. The worklet reports whether the gate is open. */
-export type GateMessage = GateOptions | ArrayBuffer | "close";
-
-/** A browser without a JIT compiler is too slow for the model. It is paused once it has exceeded this share of the time by `maxExcessMs`. */
-const maxLoad = 0.4;
-const maxExcessMs = 1000;
-/** A block counts as no longer than this, because the system may have paused the thread. */
-const maxBlockMs = 30;
-/** The machine may only have been busy, so the model gets another try. Each further pause is twice as long. */
-const firstPauseMs = 15_000;
+export type Model = "speech" | "noise";
+/** From the page. */
+export type GateMessage = GateOptions | { readonly model: Model; readonly file: ArrayBuffer } | "close";
+/** To the page, after each change. `isDenoising` is undefined until the noise model has arrived. */
+export interface GateReport {
+  readonly isOpen: boolean;
+  readonly isDenoising: boolean | undefined;
+}
 
 registerProcessor(
   "gate",
   class extends AudioWorkletProcessor {
     readonly #gate = new NoiseGate(sampleRate);
+    readonly #limiter = new LoadLimiter();
+    #speech: SpeechDetector | undefined;
+    #denoiser: Denoiser | undefined;
+    #hasNoiseFile = false;
+    #report: GateReport = { isOpen: false, isDenoising: undefined };
     #isClosed = false;
-    #excessMs = 0;
-    #pauseMs = firstPauseMs;
-    #paused: { readonly speech: SpeechDetector; readonly until: number } | undefined;
 
     constructor() {
       super();
       this.port.onmessage = ({ data }: MessageEvent<GateMessage>) => {
         if (data === "close") this.#isClosed = true;
         else if ("threshold" in data) this.#gate.options = data;
-        else this.#load(data);
+        else this.#load(data.model, data.file);
       };
     }
 
@@ -44,30 +46,32 @@ registerProcessor(
 
     #process(input: Float32Array, output: Float32Array): void {
       const gate = this.#gate;
-      const wasOpen = gate.isOpen;
+      const { maxModels } = this.#limiter;
+      // A slow device gives up the denoiser first, because the browser still suppresses steady noise.
+      gate.speech = maxModels > 0 ? this.#speech : undefined;
+      gate.denoiser = maxModels > (this.#speech ? 1 : 0) && gate.options.suppressesNoise ? this.#denoiser : undefined;
+      const models = (gate.speech ? 1 : 0) + (gate.denoiser ? 1 : 0);
       const start = Date.now();
       try {
         gate.process(input, output);
       } catch (error) {
-        if (!gate.speech) throw error;
-        gate.speech = undefined;
+        if (models === 0) throw error;
+        console.warn(error);
+        if (gate.denoiser) this.#denoiser = undefined;
+        else this.#speech = undefined;
       }
-      const allowedMs = (maxLoad * 1000 * input.length) / sampleRate;
-      this.#excessMs = Math.max(0, this.#excessMs + Math.min(maxBlockMs, Date.now() - start) - allowedMs);
-      if (gate.speech && this.#excessMs > maxExcessMs) {
-        this.#paused = { speech: gate.speech, until: start + this.#pauseMs };
-        this.#pauseMs *= 2;
-        gate.speech = undefined;
-      } else if (this.#paused && start > this.#paused.until) {
-        gate.speech = this.#paused.speech;
-        this.#paused = undefined;
-      }
-      if (gate.isOpen !== wasOpen) this.port.postMessage(gate.isOpen);
+      this.#limiter.record(models, (1000 * input.length) / sampleRate, Date.now() - start, start);
+      const isDenoising = this.#hasNoiseFile ? Boolean(gate.denoiser) : undefined;
+      if (gate.isOpen === this.#report.isOpen && isDenoising === this.#report.isDenoising) return;
+      this.#report = { isOpen: gate.isOpen, isDenoising };
+      this.port.postMessage(this.#report);
     }
 
-    #load(weights: ArrayBuffer): void {
+    #load(model: Model, file: ArrayBuffer): void {
+      this.#hasNoiseFile ||= model === "noise";
       try {
-        this.#gate.speech = new SpeechDetector(weights, sampleRate);
+        if (model === "speech") this.#speech = new SpeechDetector(file, sampleRate);
+        else if (sampleRate === denoiserRate) this.#denoiser = new Denoiser(loadRNNoise(file));
       } catch (error) {
         console.warn(error);
       }

@@ -1,3 +1,4 @@
+import { type Denoiser, denoiserDelay } from "./speech/denoiser";
 import { LevelDetector } from "./speech/level-detector";
 import type { SpeechDetector } from "./speech/speech-detector";
 
@@ -6,6 +7,8 @@ export interface GateOptions {
   readonly threshold: number | "automatic";
   /** 1 is 100 %. */
   readonly volume: number;
+  /** Whether to run the denoiser, on a device that can. */
+  readonly suppressesNoise?: boolean;
 }
 
 /** The gate stays open through the pauses between words. */
@@ -20,6 +23,8 @@ export class NoiseGate {
   options: GateOptions = { threshold: Infinity, volume: 1 };
   /** Without it, the automatic gate goes by the level. */
   speech: SpeechDetector | undefined;
+  /** The sound passes it first. The gate decides by the sound before it, because Silero takes the remains of a keystroke for speech. */
+  denoiser: Denoiser | undefined;
   readonly #rate: number;
   readonly #fallback: LevelDetector;
   readonly #delayed: Float32Array;
@@ -32,7 +37,7 @@ export class NoiseGate {
   constructor(sampleRate: number) {
     this.#rate = sampleRate;
     this.#fallback = new LevelDetector(sampleRate);
-    this.#delayed = new Float32Array(Math.round(sampleRate * lookaheadSeconds.automatic));
+    this.#delayed = new Float32Array(Math.round(sampleRate * lookaheadSeconds.automatic) + 1);
   }
 
   get isOpen(): boolean {
@@ -47,14 +52,19 @@ export class NoiseGate {
     const isHeard = isAutomatic ? (this.speech ?? this.#fallback).hears(input) : this.#levelAfter(input) > threshold;
     this.#held = isHeard ? rate * holdSeconds : Math.max(0, this.#held - input.length);
     const { length } = this.#delayed;
-    const skipped = isAutomatic ? 0 : length - Math.round(rate * lookaheadSeconds.manual);
+    // A gate that never closes need not look ahead.
+    const lookahead =
+      threshold === -Infinity ? 0 : Math.round(rate * lookaheadSeconds[isAutomatic ? "automatic" : "manual"]);
+    const delay = Math.max(0, lookahead - (this.denoiser ? denoiserDelay : 0));
+    this.denoiser?.process(input, output);
+    const sound = this.denoiser ? output : input;
     // A step would click.
     const change = 1 / (rate * (this.isOpen ? fadeInSeconds : -fadeOutSeconds));
     let gain = this.#gain;
     for (let index = 0; index < input.length; index += 1) {
       gain = Math.min(1, Math.max(0, gain + change));
-      output[index] = (this.#delayed[(this.#place + skipped) % length] as number) * gain * volume;
-      this.#delayed[this.#place] = input[index] as number;
+      this.#delayed[this.#place] = sound[index] as number;
+      output[index] = (this.#delayed[(this.#place + length - delay) % length] as number) * gain * volume;
       this.#place = (this.#place + 1) % length;
     }
     this.#gain = gain;

@@ -1,34 +1,38 @@
 import { batch, Cell } from "../../core/reactive";
 import { Effect } from "./effects";
 import type { GateOptions } from "./gate";
-import type { GateMessage } from "./gate-worklet";
+import type { GateMessage, GateReport, Model } from "./gate-worklet";
 
 /** Addresses from the build. */
 declare const GATE_WORKLET: string;
 declare const SPEECH_MODEL: string;
+/** Empty in a build without RNNoise. */
+declare const NOISE_MODEL: string;
 
 /** How long the browser may take to load the worklet and start its audio thread. */
 const startTimeoutMs = 5000;
 
 const retryMs = 15_000;
 
-let weights: Promise<ArrayBuffer | undefined> | undefined;
+const files: Partial<Record<Model, Promise<ArrayBuffer | undefined>>> = {};
 
-/** After a failure, the next attempt downloads them again. */
-function loadWeights(): Promise<ArrayBuffer | undefined> {
-  weights ??= fetch(SPEECH_MODEL)
+/** After a failure, the next attempt downloads it again. */
+function loadModel(model: Model): Promise<ArrayBuffer | undefined> {
+  files[model] ??= fetch(model === "speech" ? SPEECH_MODEL : NOISE_MODEL)
     .then((response) => (response.ok ? response.arrayBuffer() : Promise.reject(new Error(`HTTP ${response.status}`))))
     .catch((error) => {
-      console.warn("The speech model was not loaded", error);
-      weights = undefined;
+      console.warn(`The ${model} model was not loaded`, error);
+      delete files[model];
       return undefined;
     });
-  return weights;
+  return files[model];
 }
 
 /** The page's end of one gate on the audio thread. */
 class Gate extends Effect {
   readonly isOpen = new Cell(false);
+  /** Undefined while the noise model loads. */
+  readonly isDenoising = new Cell<boolean | undefined>(undefined);
   /** The worklet has failed, or the browser does not run its thread. */
   readonly isBroken = new Cell(false);
   readonly #started = this.#start();
@@ -38,8 +42,8 @@ class Gate extends Effect {
     this.context.resume().catch(() => {});
   };
   readonly #timer = setTimeout(this.#check, startTimeoutMs);
+  readonly #requested = new Set<Model>();
   #node: AudioWorkletNode | undefined;
-  #hasAskedForWeights = false;
 
   constructor(source: MediaStreamTrack) {
     super(source, 1);
@@ -47,9 +51,8 @@ class Gate extends Effect {
 
   configure(options: GateOptions): void {
     this.#post(options);
-    if (options.threshold !== "automatic" || this.#hasAskedForWeights) return;
-    this.#hasAskedForWeights = true;
-    void this.#sendWeights();
+    if (options.threshold === "automatic") this.#request("speech");
+    if (options.suppressesNoise && NOISE_MODEL) this.#request("noise");
   }
 
   override close(): void {
@@ -59,11 +62,17 @@ class Gate extends Effect {
     this.#post("close");
   }
 
-  async #sendWeights(): Promise<void> {
+  #request(model: Model): void {
+    if (!this.#requested.has(model)) void this.#send(model);
+    this.#requested.add(model);
+  }
+
+  async #send(model: Model): Promise<void> {
     if (this.track.readyState !== "live") return;
-    const file = await loadWeights();
-    if (file) this.#post(file);
-    else setTimeout(() => this.#sendWeights(), retryMs);
+    const file = await loadModel(model);
+    if (file) return this.#post({ model, file });
+    if (model === "noise") this.isDenoising.set(false);
+    setTimeout(() => this.#send(model), retryMs);
   }
 
   #post(message: GateMessage): void {
@@ -75,7 +84,10 @@ class Gate extends Effect {
       await this.context.audioWorklet.addModule(GATE_WORKLET);
       if (this.track.readyState !== "live") return;
       this.#node = new AudioWorkletNode(this.context, "gate", { channelCount: 1, channelCountMode: "explicit" });
-      this.#node.port.onmessage = ({ data }) => this.isOpen.set(data);
+      this.#node.port.onmessage = ({ data }: MessageEvent<GateReport>) => {
+        this.isOpen.set(data.isOpen);
+        if (data.isDenoising !== undefined) this.isDenoising.set(data.isDenoising);
+      };
       this.#node.onprocessorerror = () => {
         this.#node = undefined;
         this.#check();
@@ -90,7 +102,7 @@ class Gate extends Effect {
   }
 }
 
-/** A microphone after its gate and input volume. */
+/** A microphone after its denoiser, gate and input volume. */
 export class GatedTrack {
   readonly #source = new Cell<MediaStreamTrack | undefined>(undefined);
   readonly #gate = new Cell<Gate | undefined>(undefined);
@@ -103,6 +115,12 @@ export class GatedTrack {
 
   get isOpen(): boolean {
     return this.#gate.get()?.isOpen.get() ?? false;
+  }
+
+  /** The denoiser is missing from the build, has failed, or is too slow here. False while that is not yet known. */
+  get lacksDenoiser(): boolean {
+    const gate = this.#gate.get();
+    return !NOISE_MODEL || Boolean(gate?.isBroken.get()) || gate?.isDenoising.get() === false;
   }
 
   /** Without options, the microphone is passed on as it is. */

@@ -36,7 +36,8 @@ async function retry(): Promise<void> {
   if (microphone.error.get()) updateVoiceSettings({ isMuted: true });
 }
 
-const sent = new GatedTrack();
+/** The microphone of the call. */
+export const sent = new GatedTrack();
 
 // Muting silences the device's own track, so no failure of the gate after it can undo that.
 watch(

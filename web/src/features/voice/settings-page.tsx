@@ -11,7 +11,7 @@ import { icons } from "./icons";
 import { KeySettings } from "./key-settings";
 import { microphone } from "./local-media";
 import { Meter, meterIntervalMs } from "./meter";
-import { isTesting } from "./microphone";
+import { isTesting, sent } from "./microphone";
 import { elementFor, setSpeaker } from "./playback";
 import { updateVoiceSettings, voiceSettings } from "./preferences";
 import { cameraConstraints, gateOptions, microphoneConstraints, minThreshold, type VoiceSettings } from "./settings";
@@ -26,21 +26,15 @@ export function VoicePage() {
   const picture = useDeviceTest(cameraConstraints(chosen));
   const inCall = useValue(() => microphone.track.get(), []);
   const hasThreshold = !chosen.autoSensitivity && !chosen.pushToTalk;
-  useMonitor(sound.track, chosen);
+  const monitor = useMonitor(sound.track, chosen);
+  const lacksDenoiser = useValue(() => (sound.isOn ? monitor : sent).lacksDenoiser, [sound.isOn, monitor]);
   // Also while the test's microphone opens or has failed.
   useEffect(() => {
     isTesting.set(sound.isOn);
     return () => isTesting.set(false);
   }, [sound.isOn]);
   const toggle = (
-    name:
-      | "autoSensitivity"
-      | "noiseSuppression"
-      | "echoCancellation"
-      | "autoGainControl"
-      | "callSounds"
-      | "mediaKeys"
-      | "pushToTalk",
+    name: "autoSensitivity" | "echoCancellation" | "autoGainControl" | "callSounds" | "mediaKeys" | "pushToTalk",
   ) => (
     <Switch
       key={name}
@@ -75,14 +69,22 @@ export function VoicePage() {
           </div>
         </div>
         <p className="voice-note">{t.testMicrophoneHint}</p>
-        {!chosen.pushToTalk && <div className="options">{toggle("autoSensitivity")}</div>}
+        <div className="options">
+          <Switch
+            label={t.noiseSuppression}
+            hint={chosen.noiseSuppression && lacksDenoiser ? t.basicNoiseSuppressionHint : t.noiseSuppressionHint}
+            checked={chosen.noiseSuppression}
+            onChange={(noiseSuppression) => updateVoiceSettings({ noiseSuppression })}
+          />
+          {!chosen.pushToTalk && toggle("autoSensitivity")}
+        </div>
       </section>
       <section>
         <SpeakerOptions />
       </section>
       <div className="options">
         {toggle("callSounds")}
-        {(["noiseSuppression", "echoCancellation", "autoGainControl", "mediaKeys", "pushToTalk"] as const).map(toggle)}
+        {(["echoCancellation", "autoGainControl", "mediaKeys", "pushToTalk"] as const).map(toggle)}
       </div>
       <KeySettings />
       <TalkKeySettings />
@@ -133,7 +135,7 @@ function useDeviceTest(constraints: MediaStreamConstraints) {
 }
 
 /** Plays a microphone back as the others would hear it. */
-function useMonitor(source: MediaStreamTrack | undefined, chosen: VoiceSettings): void {
+function useMonitor(source: MediaStreamTrack | undefined, chosen: VoiceSettings): GatedTrack {
   const [gated] = useState(() => new GatedTrack());
   const track = useValue(() => gated.track, [gated]);
   useEffect(() => gated.update(source, gateOptions(chosen, chosen.pushToTalk)), [gated, source, chosen]);
@@ -147,6 +149,7 @@ function useMonitor(source: MediaStreamTrack | undefined, chosen: VoiceSettings)
       element.srcObject = null;
     };
   }, [track, chosen.speaker]);
+  return gated;
 }
 
 /** The bar changes its colour at the threshold, which is in decibels. */

@@ -73,10 +73,10 @@ export function parseVolumes(stored: unknown): Readonly<Record<string, number>> 
 
 /** Undefined if the microphone is sent as it is. */
 export function gateOptions(chosen: VoiceSettings, usesPushToTalk: boolean): GateOptions | undefined {
-  const { autoSensitivity, threshold, inputVolume: volume } = chosen;
+  const { autoSensitivity, threshold, inputVolume: volume, noiseSuppression: suppressesNoise } = chosen;
   const isGated = !usesPushToTalk && (autoSensitivity || threshold > minThreshold);
-  if (isGated) return { threshold: autoSensitivity ? "automatic" : threshold, volume };
-  return volume === 1 ? undefined : { threshold: -Infinity, volume };
+  if (isGated) return { threshold: autoSensitivity ? "automatic" : threshold, volume, suppressesNoise };
+  return volume === 1 && !suppressesNoise ? undefined : { threshold: -Infinity, volume, suppressesNoise };
 }
 
 /** Whether one of these devices should replace the open one, which is undefined if it was lost. */
@@ -93,6 +93,7 @@ export function shouldReopen(
   );
 }
 
+/** The browser's suppression stays on before the denoiser, so that falling back to it does not reopen the microphone. */
 export function microphoneConstraints({
   microphone,
   noiseSuppression,
