@@ -49,9 +49,6 @@ extension ClusterWorld {
 
     // MARK: Asking
 
-    /// Returns a node's slot keeper.
-    public func keeper(of node: NodeID) -> SlotKeeper? { nodes[node]?.keeper }
-
     /// Whether Postgres has given every slot to a running node that should have it, as that node knows, and nobody else
     /// believes that it owns any.
     public var isSharedOut: Bool {

@@ -1,8 +1,9 @@
 import FluxCluster
 import FluxCore
 import FluxFuzzing
-import FluxSimulation
 import Testing
+
+@testable import FluxSimulation
 
 /// The guarantees of slot ownership, on virtual time, for many seeds.
 @Suite(.tags(.compute)) struct SlotWorldTests {
@@ -312,4 +313,8 @@ import Testing
             try #require(shared, "seed \(seed)")
         }
     }
+}
+
+extension ClusterWorld {
+    fileprivate func keeper(of node: NodeID) -> SlotKeeper? { nodes[node]?.keeper }
 }
