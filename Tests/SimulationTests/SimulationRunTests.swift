@@ -205,23 +205,23 @@ extension PlantedBug {
     /// A seed of its world in which it is found.
     fileprivate var recordedSeed: UInt64 {
         switch self {
-        case .sequenceRestarts, .deliveredTwiceAfterResume, .acknowledgedBeforeCommit, .nonceForgotten, .noRetraction,
-            .outboxForgotten, .conversationNotRetracted, .snapshotBeforeRegistering, .accessTakenBeforeConfirmation:
-            1
-        case .outdatedFillCached, .guildsShareQueue, .readsNeverShed, .admissionCached: 1
-        case .watchListLostInMove, .acksBypassRouter, .lostCommitsUnnoticed, .oldPrimaryKept: 1
+        case .sequenceRestarts, .deliveredTwiceAfterResume, .acknowledgedBeforeCommit, .nonceForgotten: 1
+        case .outboxForgotten, .outdatedFillCached, .guildsShareQueue, .readsNeverShed, .admissionCached: 1
+        case .frozenTooEarly, .acksBypassRouter, .lostCommitsUnnoticed, .oldPrimaryKept: 1
         case .machineClockBelieved, .purgedByTime, .futureIDsSpread, .gapFilledAcrossEpochs, .votesOfTheDead: 1
-        case .sendsOvertake, .staleUserViewKept, .outboxUnswept: 2
-        case .conversationGapIgnored: 3
+        case .accessTakenBeforeConfirmation, .staleUserViewKept, .outboxUnswept: 2
+        case .snapshotBeforeRegistering, .watchListLostInMove: 3
+        case .conversationGapIgnored: 4
         case .noFencing: 6
-        case .returningSessionRefused, .droppedCopyHidesSession: 1
-        case .frozenTooEarly: 9
-        case .deliveryWithoutLease: 20
-        case .readWithoutLease: 34
-        case .sendsOutliveOwner: 46
-        case .missedAcksNotSent: 55
-        case .recountBeforeCommit: 70
-        case .reactionVoidsForgotten: 78
+        case .sendsOvertake: 8
+        case .noRetraction: 9
+        case .conversationNotRetracted, .deliveryWithoutLease: 14
+        case .returningSessionRefused: 17
+        case .droppedCopyHidesSession, .sendsOutliveOwner: 46
+        case .missedAcksNotSent: 56
+        case .readWithoutLease: 80
+        case .recountBeforeCommit: 204
+        case .reactionVoidsForgotten: 281
         }
     }
 }
