@@ -88,8 +88,8 @@ import Testing
         guard isFound(at: seed) else {
             var remedy = "For a new one, run: FLUX_FIND_SEEDS=1 scripts/test --filter aPlantedBugIsFound"
             if ProcessInfo.processInfo.environment["FLUX_FIND_SEEDS"] != nil {
-                let other = (UInt64(1)...1_000).first(where: isFound)
-                remedy = other.map { "Set its recordedSeed to \($0)." } ?? "Nor does any seed up to 1,000."
+                let other = (UInt64(1)...10_000).first(where: isFound)
+                remedy = other.map { "Set its recordedSeed to \($0)." } ?? "Nor does any seed up to 10,000."
             }
             Issue.record("Seed \(seed) does not find \(bug). \(remedy)")
             return
@@ -217,11 +217,12 @@ extension PlantedBug {
         case .noRetraction: 9
         case .conversationNotRetracted, .deliveryWithoutLease: 14
         case .returningSessionRefused: 17
-        case .droppedCopyHidesSession, .sendsOutliveOwner: 46
+        case .droppedCopyHidesSession: 46
         case .missedAcksNotSent: 56
         case .readWithoutLease: 80
         case .recountBeforeCommit: 204
         case .reactionVoidsForgotten: 281
+        case .sendsOutliveOwner: 6_582
         }
     }
 }
