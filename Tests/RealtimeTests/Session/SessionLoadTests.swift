@@ -165,6 +165,30 @@ import Testing
         }
     }
 
+    /// A relay names its listeners to a new owner, who tells only them of a loss of access (I7). Without any, it is dropped (I6).
+    @Test func aSessionStaysAListenerWhileItChangesLoops() async throws {
+        try await TestNode.run { node in
+            let owner = try await node.person("owner")
+            let stream = StreamKey.guild(try await node.guild(of: owner).id)
+            let client = try await node.connect(owner, loop: 0)
+            await client.drop()
+            let key = try #require(SessionKey(client.sessionID))
+            func listeners(on loop: Int) async -> [UserID] {
+                await node.run(on: loop) { $0.registry.users(of: stream) }
+            }
+
+            let moving = await node.run(on: 0) { loop in
+                loop.sessions[key].map { LoopConfined(loop.sessions.release($0, to: 1)) }
+            }
+            let arriving = try #require(moving)
+            #expect(await listeners(on: 0) == [owner.userID])
+
+            await node.run(on: 1) { $0.sessions.adopt(arriving.value) }
+            #expect(await listeners(on: 1) == [owner.userID])
+            try await eventually("the former loop lets go") { await listeners(on: 0).isEmpty }
+        }
+    }
+
     /// Two RESUMEs can fetch one session from another node to two loops. The copy that loses is dropped.
     @Test(arguments: [false, true]) func aDroppedCopyDoesNotHideItsSession(copyComesFirst: Bool) async throws {
         try await TestNode.run { node in

@@ -12,17 +12,6 @@ import Testing
         #expect(!pair.owner.hub.hasSubscribers(RelayPair.key))
     }
 
-    /// A session that changes loops is no listener for a moment, so its relay can be dropped and made again.
-    @Test func aNewRelayDoesNotClaimThatNothingWasMissed() {
-        var pair = RelayPair()
-        let (hub, before): (RelayHub, _) = (pair.follower.hub, pair.publisher.position)
-        hub.unsubscribe(loop: 0, from: RelayPair.key, at: 2)
-        hub.mistrust(RelayPair.ownerID)
-        pair.publish()
-        hub.subscribe(loop: 1, to: RelayPair.key, at: 3, position: nil)
-        #expect(hub.events(of: RelayPair.key, after: before) == nil)
-    }
-
     @Test func aNodeThatComesBackIsSentWhatItMissed() {
         var pair = RelayPair()
         pair.publish()

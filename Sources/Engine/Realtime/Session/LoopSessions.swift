@@ -90,7 +90,14 @@ package final class LoopSessions<Host: SessionHost> {
     // MARK: Moving between loops
 
     /// A session on its way to another loop, with its place in each stream.
-    typealias MovingSession = (session: Session, places: [SessionState.Place], watch: WatchState?)
+    struct MovingSession {
+        let session: Session
+        let source: Int
+        let places: [SessionState.Place]
+        let watch: WatchState?
+        /// The subscriptions of its `SessionPlaceholder`. Only the source loop may touch them.
+        var placeholders: [StreamKey: Subscription] = [:]
+    }
 
     /// Brings a session from another loop to that of its new connection.
     private func fetch(_ key: SessionKey, from home: Int, for client: ArrivingClient, retries: Int) {
@@ -117,14 +124,23 @@ package final class LoopSessions<Host: SessionHost> {
     }
 
     func release(_ session: Session, to target: Int) -> MovingSession {
-        let moving = (session: session, places: session.places, watch: session.watchList?.state)
+        var moving = MovingSession(
+            session: session, source: host.index, places: session.places, watch: session.watchList?.state)
         session.releaseTransport()?.close(.unknownError)
         handle(.released, in: session)
         sessions[session.key] = nil
         // From here on whoever looks for it is sent to where it goes, and waits there.
         host.directory.set(session.key, loop: target)
         host.deactivate(session)
-        for place in moving.places { session.unsubscribe(from: place.key) }
+        let placeholder = SessionPlaceholder(for: session)
+        for place in moving.places {
+            if place.position != nil {
+                let subscription = host.subscribe(placeholder, to: place.key)
+                subscription.isPaused = true
+                moving.placeholders[place.key] = subscription
+            }
+            session.unsubscribe(from: place.key)
+        }
         return moving
     }
 
@@ -142,11 +158,10 @@ package final class LoopSessions<Host: SessionHost> {
         for place in moving.places { session.subscribe(to: place.key) }
         session.restore(moving.watch)
         for place in moving.places {
-            guard let subscription = session.subscriptions[place.key] else { continue }
             if let position = place.position {
-                subscription.continuesFrom = position
-                subscription.visibility = place.visibility
-                fetchMissed(of: subscription, from: position, for: session.key)
+                session.subscriptions[place.key]?.continuesFrom = position
+                session.subscriptions[place.key]?.visibility = place.visibility
+                fetchMissed(of: place.key, from: position, for: moving)
             } else {
                 session.openGuild(place.key.id)
             }
@@ -156,15 +171,21 @@ package final class LoopSessions<Host: SessionHost> {
     }
 
     /// Fills the gap between where a session stood when it left its former loop and its registration here, from the relay.
-    private func fetchMissed(of subscription: Subscription, from position: StreamPosition, for key: SessionKey) {
-        let (stream, here, asked) = (subscription.key, host.index, LoopConfined(subscription))
+    private func fetchMissed(of stream: StreamKey, from position: StreamPosition, for moving: MovingSession) {
+        let (key, source, here) = (moving.session.key, moving.source, host.index)
+        let asked = LoopConfined(moving.session.subscriptions[stream])
+        let placeholder = LoopConfined(moving.placeholders[stream])
         host.run(on: host.index(of: stream.slot)) { home in
+            // The relay asks the loops for their listeners from here too, so it finds the placeholder or else the session.
+            if let placeholder = placeholder.value { home.unsubscribe(placeholder, on: source) }
             let missed = home.relays.events(of: stream, after: position)
             home.run(on: here) { here in
                 // The session may have ended or moved on meanwhile.
-                guard let session = here.sessions[key], session.subscriptions[stream] === asked.value else { return }
+                guard let session = here.sessions[key], let subscription = session.subscriptions[stream],
+                    subscription === asked.value
+                else { return }
                 guard let missed else { return session.subscriptionBroken(stream) }
-                here.registry.replay(missed, to: asked.value, from: position, visibility: asked.value.visibility)
+                here.registry.replay(missed, to: subscription, from: position, visibility: subscription.visibility)
             }
         }
     }

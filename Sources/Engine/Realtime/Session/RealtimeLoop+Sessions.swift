@@ -46,6 +46,10 @@ extension RealtimeLoop: SessionHost {
         }
     }
 
+    func unsubscribe(_ subscription: Subscription, on loop: Int) {
+        services.run(on: loop) { [subscription = LoopConfined(subscription)] in $0.unsubscribe(subscription.value) }
+    }
+
     func follow(_ key: StreamKey, as userID: UserID, _ completion: @escaping (StreamPosition?) -> Void) {
         let (services, home, finished) = (services, index, onThisLoop(completion))
         services.run(onLoopOf: key) { source in

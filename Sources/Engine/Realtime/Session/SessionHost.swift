@@ -45,6 +45,8 @@ package protocol SessionHost: AnyObject, SendableMetatype {
     func index(of slot: Slot) -> Int
     func subscribe(_ subscriber: any StreamSubscriber, to key: StreamKey) -> Subscription
     func unsubscribe(_ subscription: Subscription)
+    /// Ends a subscription of any loop, after all that this loop's relays have sent there.
+    func unsubscribe(_ subscription: Subscription, on loop: Int)
     /// Makes sure that every later event of a stream comes to this loop and, of a guild, that it counts the user's session here.
     /// - Parameter completion: gets the position after which that holds; nil if the stream's owner cannot be asked now.
     func follow(_ key: StreamKey, as userID: UserID, _ completion: @escaping (StreamPosition?) -> Void)

@@ -118,8 +118,10 @@ final class LoopRegistrations {
     private func announceListeners(of key: StreamKey) {
         for loop in 0..<services.mesh.count {
             services.run(on: loop) { loop in
-                for case let session as Session in loop.registry.subscribers(of: key) {
-                    loop.users.ownerIsBack(for: session)
+                let subscribers = loop.registry.subscribers(of: key)
+                for case let session as Session in subscribers { loop.users.ownerIsBack(for: session) }
+                for case let placeholder as SessionPlaceholder in subscribers {
+                    loop.sessions.reach(placeholder.sessionKey) { $0.loop.users.ownerIsBack(for: $0) }
                 }
             }
         }

@@ -99,9 +99,7 @@ package final class RelayHub {
 
     /// Returns the relay's events after `position`, for a session that moved; nil if it does not reach back so far.
     package func events(of key: StreamKey, after position: StreamPosition) -> [StreamEvent]? {
-        // A relay that its owner has not answered yet has an empty ring, whatever has happened before.
-        guard let relay = relays[key], relay.position != nil else { return nil }
-        return relay.ring.events(after: position).map(Array.init)
+        relays[key]?.ring.events(after: position).map(Array.init)
     }
 
     /// Whether anybody listens to the stream, here or on another node.

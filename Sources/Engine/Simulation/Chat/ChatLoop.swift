@@ -101,6 +101,8 @@ final class ChatLoop: SessionHost {
         if registry.remove(subscription) { relays.unsubscribe(loop: index, from: subscription.key, at: now) }
     }
 
+    func unsubscribe(_ subscription: Subscription, on loop: Int) { node.loops[loop].unsubscribe(subscription) }
+
     func follow(_ key: StreamKey, as userID: UserID, _ completion: @escaping (StreamPosition?) -> Void) {
         relays.whenReady(key) { [unowned self] isReady in
             guard isReady, let position = relays.position(of: key) else { return completion(nil) }
