@@ -12,6 +12,20 @@ import Testing
         #expect(!pair.owner.hub.hasSubscribers(RelayPair.key))
     }
 
+    /// A snapshot can be ahead of the relay. If the owner changes while that session is between loops, no registry sees it.
+    @Test func aMovedSessionThatSawMoreOfAFormerOwnerCannotGoOn() throws {
+        var pair = RelayPair()
+        let (hub, relayed): (RelayHub, _) = (pair.follower.hub, pair.publisher.position)
+        pair.publish()
+        hub.mistrust(RelayPair.ownerID)
+        let start = StreamPublisher(key: RelayPair.key, epoch: 4, at: 2).position
+        hub.answered(
+            RelayPair.key, registration: try #require(pair.follower.registrations.last),
+            RelayWelcome(owner: RelayPair.ownerID, continuation: .succeeds(start, RelayView(version: 0), [])))
+        let missed = [relayed, pair.publisher.position, start].map { hub.events(of: RelayPair.key, after: $0)?.count }
+        #expect(missed == [0, nil, 0])
+    }
+
     @Test func aNodeThatComesBackIsSentWhatItMissed() {
         var pair = RelayPair()
         pair.publish()

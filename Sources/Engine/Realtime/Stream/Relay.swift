@@ -71,6 +71,7 @@ package struct Relay {
     package private(set) var registration: UInt64 = 0
     /// When the last listener left, in milliseconds of the hub's clock; nil while there is one.
     package private(set) var idleSince: UInt64?
+    private(set) var lastOwnerChange: OwnerChange?
     private var held: [StreamEvent] = []
     private var hasDroppedHeld = false
 
@@ -220,6 +221,7 @@ package struct Relay {
             let from = position ?? .none
             if let events = correct(channels) {
                 result.succession = Succession(from: from, corrections: events, start: start)
+                lastOwnerChange = OwnerChange(from: from, start: start)
                 position = start
                 self.view = view
             } else {

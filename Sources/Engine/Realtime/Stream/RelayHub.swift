@@ -97,9 +97,10 @@ package final class RelayHub {
         return stored.compactMap { relays[key]?.head(reaching: $0.head, version: $0.version) }
     }
 
-    /// Returns the relay's events after `position`, for a session that moved; nil if it does not reach back so far.
+    /// Returns the relay's events after `position`, for a session that moved; nil if the session cannot go on from there.
     package func events(of key: StreamKey, after position: StreamPosition) -> [StreamEvent]? {
-        relays[key]?.ring.events(after: position).map(Array.init)
+        guard let relay = relays[key], relay.lastOwnerChange?.breaks(position) != true else { return nil }
+        return relay.ring.events(after: position).map(Array.init)
     }
 
     /// Whether anybody listens to the stream, here or on another node.

@@ -4,8 +4,7 @@ import FluxCore
 final class StreamSubscribers {
     /// The last event that reached this loop.
     var position = StreamPosition.none
-    /// Where the last change of owners was: how far the relay had come, and where the new owner's part begins.
-    var succession: (from: StreamPosition, start: StreamPosition)?
+    var lastOwnerChange: OwnerChange?
     private(set) var groups: [SubscriberGroup] = []
     /// Those that are not live yet.
     var waiting = ObjectList<Subscription>()

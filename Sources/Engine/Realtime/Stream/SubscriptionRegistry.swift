@@ -55,7 +55,7 @@ package final class SubscriptionRegistry {
         subscription.visibility = visibility
         subscription.snapshotEpoch = position.epoch
         subscription.phase = .ahead(of: position)
-        if let (from, start) = stream.succession, position > from, position.epoch < start.epoch {
+        if stream.lastOwnerChange?.breaks(position) == true {
             return subscription.subscriber.subscriptionBroken(subscription.key)
         }
         if let guild = subscription.watched { watching.takeEarlyAcks(of: guild) }
@@ -94,16 +94,13 @@ package final class SubscriptionRegistry {
         }
     }
 
-    /// A new owner of the stream goes on.
-    ///
-    /// Who is ahead of the relay has seen from elsewhere what the corrections may say again, or take back: it cannot go on.
+    /// A new owner of the stream goes on. Subscribers that are ahead of the relay cannot.
     package func succeed(_ key: StreamKey, _ succession: Relay.Succession) {
         guard let stream = streams[key] else { return }
-        stream.succession = (succession.from, succession.start)
+        let change = OwnerChange(from: succession.from, start: succession.start)
+        stream.lastOwnerChange = change
         for subscription in stream.waiting {
-            guard case .ahead(let position) = subscription.phase, position > succession.from,
-                position.epoch < succession.start.epoch
-            else { continue }
+            guard case .ahead(let position) = subscription.phase, change.breaks(position) else { continue }
             subscription.subscriber.subscriptionBroken(key)
         }
         for event in succession.corrections { deliver(event, of: key) }
