@@ -20,6 +20,8 @@ final class ChatLoop: SessionHost {
     var isRecounting = false
     /// Where each channel's log stood when it was last recounted.
     var recountedHeads: [ChannelID: ChannelHead] = [:]
+    /// Whether events come straight from a relay, and not from a buffer or a replay.
+    private(set) var isDelivering = false
     /// When the last work that was posted to it runs.
     private var busyUntil = Duration.zero
 
@@ -89,6 +91,12 @@ final class ChatLoop: SessionHost {
     // MARK: Streams
 
     func index(of slot: Slot) -> Int { Int(slot.rawValue) % Self.count }
+
+    func deliver(_ events: [RelayHub.Entry]) {
+        isDelivering = true
+        defer { isDelivering = false }
+        for entry in events { registry.deliver(entry.event, of: entry.key) }
+    }
 
     func subscribe(_ subscriber: any StreamSubscriber, to key: StreamKey) -> Subscription {
         let (subscription, isFirst) = registry.register(subscriber, to: key)

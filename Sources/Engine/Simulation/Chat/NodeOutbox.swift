@@ -20,10 +20,7 @@ final class NodeOutbox {
     func ways(world: ChatWorld) -> RelayHub.Ways {
         RelayHub.Ways(
             atEndOfTurn: { [unowned world] work in world.atEndOfTurn(work) },
-            handOver: { [unowned self] loop, events in
-                guard let registry = node?.loops[loop].registry else { return }
-                for entry in events { registry.deliver(entry.event, of: entry.key) }
-            },
+            handOver: { [unowned self] loop, events in node?.loops[loop].deliver(events) },
             breakOff: { [unowned self] loop, key in
                 // The registry would take them in the order of a hash table.
                 let subscribers = node?.loops[loop].registry.subscribers(of: key) ?? []

@@ -118,7 +118,7 @@ extension ChatSession {
     ///
     /// Of an owner that has lost the slot and does not know it yet, whatever it shows commits nowhere. And what was decided before
     /// the change may come after the answer where the change comes behind it for certain: from a relay that had no lease
-    /// meanwhile and has asked the owner anew since, and to a session that catches up after its opening or a move.
+    /// meanwhile and has asked the owner anew since, and among the events that gathered during a session's opening or move.
     func checkMayBeSeen(_ event: StreamEvent) {
         guard world.access.hasLost(userID), case .viewers(let channel) = event.audience,
             let taken = world.access.taken(channel, from: userID),
@@ -126,7 +126,7 @@ extension ChatSession {
         else { return }
         let isLater = event.position > taken.position
         if !isLater, let guild = world.guilds.first(where: { $0.channels.contains(channel) }) {
-            if case .ahead? = subscriptions[guild.key]?.phase { return }
+            if case .ahead? = subscriptions[guild.key]?.phase, !loop.isDelivering { return }
             if let answered = node.answeredAt[guild.key], answered >= taken.publishedAt { return }
         }
         world.auditor.violate(
