@@ -168,8 +168,13 @@ final class ChatLoop: SessionHost {
     }
 
     func activate(_ session: ChatSession) {
+        world.auditor.trace(world.now, "session \(session.key) comes to loop \(index) of node \(nodeID)")
         if world.bug == .droppedCopyHidesSession { directory.set(session.key, loop: index) }
         schedule(in: 0) { session.hearNews() }
+    }
+
+    func deactivate(_ session: ChatSession) {
+        world.auditor.trace(world.now, "session \(session.key) leaves loop \(index) of node \(nodeID)")
     }
 
     func report(_ report: SessionLife.Report, of session: ChatSession) {
@@ -184,8 +189,7 @@ final class ChatLoop: SessionHost {
         node.people.users[session.userID]?.compareIfDeferred()
     }
 
-    // Simulated sessions have no actor, presence or requests.
-    func deactivate(_ session: ChatSession) {}
+    // Simulated sessions have no presence or requests.
     func answerMembers(of session: ChatSession) {}
     func save(_ session: ChatSession, to state: inout SessionState) {}
     func restore(_ session: ChatSession, from state: SessionState) {}

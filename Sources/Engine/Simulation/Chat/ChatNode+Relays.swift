@@ -13,6 +13,7 @@ extension ChatNode {
             RelayRegistration(
                 node: id, number: relay.registration, position: relay.position, view: relay.view,
                 listeners: loops.flatMap { $0.registry.users(of: key) }), from: id)
+        world.auditor.trace(world.now, "node \(id) registers for \(key.id) with \(request.listeners.sorted())")
         let asked = now
         call(key.slot, deadline: .seconds(5)) { (owner: ChatNode, respond: @escaping (RelayWelcome?) -> Void) in
             owner.welcome(request, to: key, respond)
