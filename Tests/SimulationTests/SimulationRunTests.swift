@@ -108,7 +108,7 @@ import Testing
         case .sendsOvertake: restless
         case .sendsOutliveOwner: talkative
         case .readWithoutLease: reading
-        case .missedAcksNotSent: marking
+        case .missedAcksNotSent, .movingSessionUnlisted: marking
         case .returningSessionRefused, .droppedCopyHidesSession: resuming
         case .watchListLostInMove, .recountBeforeCommit, .acksBypassRouter: watched
         default: eventful
@@ -192,7 +192,7 @@ extension PlantedBug {
         case .snapshotBeforeRegistering, .frozenTooEarly, .conversationGapIgnored, .staleUserViewKept,
             .readWithoutLease, .watchListLostInMove, .acksBypassRouter:
             "I6"
-        case .accessTakenBeforeConfirmation, .deliveryWithoutLease, .admissionCached: "I7"
+        case .accessTakenBeforeConfirmation, .deliveryWithoutLease, .admissionCached, .movingSessionUnlisted: "I7"
         case .guildsShareQueue, .readsNeverShed: "I8"
         case .votesOfTheDead: "I9"
         case .outboxForgotten, .outboxUnswept: "I11"
@@ -215,6 +215,7 @@ extension PlantedBug {
         case .noFencing: 6
         case .sendsOvertake: 8
         case .noRetraction: 9
+        case .movingSessionUnlisted: 12
         case .conversationNotRetracted, .deliveryWithoutLease: 14
         case .returningSessionRefused: 17
         case .droppedCopyHidesSession: 46

@@ -9,10 +9,14 @@ extension ChatNode {
 
     /// Asks the owner of a stream to send it on from where the relay stands.
     func register(_ relay: Relay, of key: StreamKey) {
+        var listeners = loops.flatMap { $0.registry.users(of: key) }
+        if world.bug == .movingSessionUnlisted {
+            listeners = loops.flatMap { $0.registry.subscribers(of: key) }.compactMap { ($0 as? ChatSession)?.userID }
+        }
         let request = world.cluster.wire.carry(
             RelayRegistration(
                 node: id, number: relay.registration, position: relay.position, view: relay.view,
-                listeners: loops.flatMap { $0.registry.users(of: key) }), from: id)
+                listeners: listeners), from: id)
         world.auditor.trace(world.now, "node \(id) registers for \(key.id) with \(request.listeners.sorted())")
         let asked = now
         call(key.slot, deadline: .seconds(5)) { (owner: ChatNode, respond: @escaping (RelayWelcome?) -> Void) in

@@ -48,6 +48,8 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     case returningSessionRefused
     /// A session's unsettled copy overwrites the entry in the node's directory, and removes it when it is dropped.
     case droppedCopyHidesSession
+    /// A relay does not name to a new owner the sessions that are between two loops.
+    case movingSessionUnlisted
     /// All guilds wait in one line and share one allowance of sends.
     case guildsShareQueue
     /// Reads wait for their turn however long it takes.
