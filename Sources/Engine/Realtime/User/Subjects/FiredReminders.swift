@@ -8,7 +8,8 @@ extension UserSubject {
         event: { id, reminder, _ in
             guard let reminder else { return UserEvent(.reminderDelete) { $0.json(["id": JSON(id)]) } }
             return UserEvent(.reminderCreate) { $0.raw(reminder) }
-        })
+        },
+        ready: nil)
 }
 
 extension UserState {

@@ -12,13 +12,15 @@ extension UserSubject {
                 writer.field("save_data", raw: saved)
                 writer.endObject()
             }
-        })
+        },
+        ready: nil)
 
     /// The mentions that a person has removed from their inbox. Forgetting an old one is no news.
     static let dismissedMentions = UserSubject(
         event: { messageID, dismissedAt, _ in
             dismissedAt.map { _ in UserEvent(.recentMentionDelete) { $0.json(["message_id": JSON(messageID)]) } }
-        })
+        },
+        ready: nil)
 }
 
 extension UserState {

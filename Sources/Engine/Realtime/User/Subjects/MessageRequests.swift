@@ -5,7 +5,7 @@ import FluxStore
 extension UserSubject {
     /// The DMs that a stranger has begun and the person has not accepted, each with its sender's id (docs/api/message-requests.md).
     /// Only the recipient's actor knows of them, so nothing that the sender gets from the channel can give one away.
-    static let messageRequests = UserSubject(event: { _, _, _ in nil })
+    static let messageRequests = UserSubject(event: { _, _, _ in nil }, ready: nil)
 }
 
 extension UserState {

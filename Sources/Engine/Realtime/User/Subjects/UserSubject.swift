@@ -11,7 +11,7 @@ struct UserSubject: Sendable {
     /// The event for a new value, which is nil after a removal.
     let event: @Sendable (Snowflake, _ value: [UInt8]?, _ former: [UInt8]?) -> UserEvent?
     /// Writes the part of READY that bears the table's name. Nil leaves the table out of READY.
-    var ready: (@Sendable (PersonalTable.Entries, inout JSONWriter) -> Void)?
+    let ready: (@Sendable (PersonalTable.Entries, inout JSONWriter) -> Void)?
 }
 
 extension PersonalTable {
@@ -30,7 +30,8 @@ extension PersonalTable {
                     UserEvent(.userNoteUpdate) {
                         $0.json(["id": JSON(peerID), "note": .string(String(decoding: note ?? [], as: UTF8.self))])
                     }
-                })
+                },
+                ready: nil)
         case .guildSettings: .guildSettings
         case .savedMessages: .savedMessages
         case .dismissedMentions: .dismissedMentions
