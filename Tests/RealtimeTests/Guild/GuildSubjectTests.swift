@@ -1,4 +1,6 @@
 import FluxCore
+import FluxStore
+import Foundation
 import Testing
 
 @testable import FluxCommands
@@ -27,6 +29,19 @@ import Testing
         let started = try world.perform(.scheduledEvent(.update, event), ["status": 2])
         #expect(started.kinds == [.stageInstanceCreate, .guildScheduledEventUpdate])
         return (channel, event)
+    }
+
+    /// Without its `load` hook, a feature works until the next restart, and then seems to have lost its rows.
+    @Test func everythingThatIsLoadedIsRead() throws {
+        let folder = URL(fileURLWithPath: #filePath + "/../../../../Sources/Engine/Realtime").standardized.path
+        let sources = try FileManager.default.subpathsOfDirectory(atPath: folder).filter { $0.hasSuffix(".swift") }
+            .map { try String(contentsOfFile: "\(folder)/\($0)", encoding: .utf8) }
+        let read = sources.filter { $0.contains("GuildState") }
+            .flatMap { $0.components(separatedBy: "loaded.").dropFirst() }.map { String($0.prefix(while: \.isLetter)) }
+        let loaded = LoadedGuild(
+            guild: world.state.guild, roles: [], channels: [], members: [], inviteCount: 0, banCount: 0)
+        let unread = Set(Mirror(reflecting: loaded).children.compactMap(\.label)).subtracting(read)
+        #expect(unread.isEmpty, "Read `loaded.<field>` in the `load` hook of a GuildSubject")
     }
 
     @Test mutating func closingAStageCompletesItsEvent() throws {

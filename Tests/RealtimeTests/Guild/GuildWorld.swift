@@ -89,6 +89,7 @@ struct GuildWorld {
                 return Snowflake(counter)
             })
         let plan = try state.plan(command, planning)
+        #expect(!(operation.isRead && plan.isChange), "\(operation) is listed as a read, so a retry would repeat it")
         minted = counter
         let events = state.apply(plan.changes, at: now)
         return Outcome(plan: plan, events: events)
