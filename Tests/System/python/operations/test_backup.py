@@ -54,6 +54,7 @@ def test_an_empty_machine_becomes_the_same_server(taken):
     run("sha256sum", "--check", "SHA256SUMS", cwd=backup)
     assert backup.stat().st_mode & 0o077 == 0
     with Machine() as machine:
+        assert "not stranger" in machine.flux("restore", backup, "--name", "stranger", status=78).stderr
         machine.flux("restore", backup)
         same = Client(machine.start().url, person.token)
         assert all(file_of(same, message) == content for message, content in before)

@@ -66,6 +66,7 @@ def test_a_new_machine_goes_back_to_a_time_and_has_the_files_that_were_deleted_s
         assert "it covers" in directory.restore(new, "--to", "2001-01-01T00:00:00Z", status=78).stderr
         assert "with its zone" in directory.restore(new, "--to", "2001-01-01T00:00:00", status=64).stderr
         assert not list(new.home.iterdir())
+        assert "not stranger" in directory.restore(new, "--name", "stranger", status=78).stderr
         directory.restore(new, "--to", moment.isoformat())
         assert new.resume(old).texts() == ["before"]
         assert all(file_of(new.person, message) == content for message, content in sent)
