@@ -88,3 +88,16 @@ def test_the_retry_of_a_note_keeps_a_later_edit(pair):
     with page.expect_response(f"**{path}"):
         page.get_by_role("button", name="Try again").click()
     assert ada.call("GET", path)["note"] == "newer"
+
+
+def test_a_note_shows_a_failed_load_and_follows_another_tab(pair):
+    ada, lin, _ = pair
+    user = lin.call("GET", "/users/@me")["id"]
+    refuse_once(ada.page, f"**/users/@me/notes/{user}")
+    here = ada.go(f"/people/{user}").get_by_label("Note (only visible to you)")
+    expect(here).to_have_attribute("aria-invalid", "true")
+    there = ada.tab(f"/people/{user}").get_by_label("Note (only visible to you)")
+    for writer, reader, text in (here, there, "first"), (there, here, "second"):
+        writer.fill(text)
+        writer.blur()
+        expect(reader).to_have_value(text)

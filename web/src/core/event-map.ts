@@ -114,6 +114,7 @@ export interface GatewayEvents {
   THREAD_UPDATE: Channel;
   TYPING_START: OfChannel<{ guild_id?: Id; user_id: Id; member?: Member }>;
   USER_GUILD_SETTINGS_UPDATE: GuildSettings;
+  USER_NOTE_UPDATE: { id: Id; note: string };
   USER_REMOTES_UPDATE: { home?: { mentions: number; ringing: boolean; reachable: boolean } };
   USER_SETTINGS_UPDATE: Settings;
   USER_UPDATE: OwnUser;

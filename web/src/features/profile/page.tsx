@@ -1,6 +1,8 @@
 import { useState } from "react";
 import { profileStrings } from "strings/profile";
+import { ApiError } from "../../core/api/api";
 import { subscribe } from "../../core/event-bus";
+import { errorMessage } from "../../core/i18n/error-messages";
 import { formatLongDate } from "../../core/i18n/times";
 import { timeOf } from "../../core/model/ids";
 import type { Id } from "../../core/model/types";
@@ -125,24 +127,33 @@ function GuildLink({ guild: id }: { guild: Id }) {
 
 /** The last text that was typed for each user. A retry sends this, so that it cannot undo a later edit. */
 const latestNotes = new Map<Id, string>();
-subscribe({ LOGGED_OUT: () => latestNotes.clear() });
+subscribe({
+  LOGGED_OUT: () => latestNotes.clear(),
+  USER_NOTE_UPDATE: ({ id, note }) => client.queries.set(`notes/${id}`, { note }),
+});
 
 /** The person's own note about somebody. */
 function Note({ user }: { user: Id }) {
   const t = useStrings(profileStrings);
   const key = `notes/${user}`;
-  // Nobody has written one yet: the server says 404.
-  const load = () => client.api.get(`/users/@me/notes/${user}`).catch(() => ({ note: "" }));
-  const { data } = useQuery(key, load);
+  const load = () =>
+    client.api.get(`/users/@me/notes/${user}`).catch((error: unknown) => {
+      // The server says 404 until one is written.
+      if (error instanceof ApiError && error.status === 404) return { note: "" };
+      throw error;
+    });
+  const { data, error } = useQuery(key, load);
+  // The edit that is not saved yet. A saved one would hide later changes from elsewhere, and overwrite them.
   const [text, setText] = useState<string>();
   const save = () => {
     if (text === undefined) return;
     latestNotes.set(user, text);
-    if (text === data?.note) return;
+    if (text === data?.note) return setText(undefined);
     const send = async () => {
       const note = latestNotes.get(user) ?? text;
       await client.api.put(`/users/@me/notes/${user}`, { note });
       client.queries.set(key, { note });
+      setText((typed) => (typed === note ? undefined : typed));
     };
     tryOrToast(t.noteNotKept, send, { keepsRetry: true });
   };
@@ -150,6 +161,7 @@ function Note({ user }: { user: Id }) {
     <TextField
       label={t.note}
       hint={t.noteHint}
+      error={error && errorMessage(error)}
       value={text ?? data?.note ?? ""}
       onChange={setText}
       onBlur={save}
