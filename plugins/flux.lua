@@ -146,6 +146,10 @@ function flux.timer(name, handler) end
 ---@return flux.Message
 function flux.send(channel_id, message) end
 
+---Lists who is in the voice channels that the bot can view.
+---@return { user_id: flux.Id, channel_id: flux.Id }[]
+function flux.voice_states() end
+
 ---Answers an interaction, once and within 10 seconds.
 ---@param interaction flux.Interaction
 ---@param message string|flux.Raw|flux.NewMessage

@@ -20,7 +20,7 @@ import Testing
         "POST /invites/abc",
         "PATCH /users/@me", "POST /users/@me/channels", "PATCH /applications/@me", "POST /applications/2/bot/reset",
     ])
-    func refusesWhatLeavesTheGuildOrHasUnknownEffects(line: String) {
+    func refusesWhatLeavesTheGuildOrLosesItsCause(line: String) {
         #expect(throws: CallFailure.self) { try request(line) }
     }
 
@@ -42,18 +42,6 @@ import Testing
         #expect(try request("POST /interactions/8/t/callback", ["type": 4, "data": text]).body?["data"] == silent)
         let unchanged: [JSON] = [["content": "hi", "allowed_mentions": ["users": ["7"]]], ["flags": 4]]
         for body in unchanged { #expect(try request("PATCH /channels/5/messages/6", body).body == body) }
-    }
-
-    @Test func hidesOnlyTheEventsOfPlugins() throws {
-        var effects = PluginEffects(bots: [UserID(2)])
-        #expect(effects.includes(.messageCreate, ["author": ["id": "2"]]))
-        #expect(!effects.includes(.messageCreate, ["author": ["id": "7"]]))
-        let removal: JSON = ["message_id": "6", "user_id": "7"]
-        #expect(!effects.includes(.messageReactionRemove, removal))
-        effects.expected[UserID(2)] = try request("DELETE /channels/5/messages/6/reactions/x/7").effects
-        #expect(effects.includes(.messageReactionRemove, removal))
-        #expect(!effects.includes(.messageReactionAdd, removal))
-        #expect(!effects.includes(.messageReactionRemove, ["message_id": "6", "user_id": "8"]))
     }
 
     @Test func aRedirectTakesNoHeadersToAnotherOrigin() throws {

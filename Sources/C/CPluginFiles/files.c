@@ -44,6 +44,12 @@ static const struct flux_plugin_file files[] = {
     {"plugins/tickets", "plugin.yaml", TEXT{
 #embed "../../../plugins/tickets/plugin.yaml" suffix(, 0)
     }},
+    {"plugins/voice-rooms", "main.lua", TEXT{
+#embed "../../../plugins/voice-rooms/main.lua" suffix(, 0)
+    }},
+    {"plugins/voice-rooms", "plugin.yaml", TEXT{
+#embed "../../../plugins/voice-rooms/plugin.yaml" suffix(, 0)
+    }},
     {"plugins/warnings", "log.lua", TEXT{
 #embed "../../../plugins/warnings/log.lua" suffix(, 0)
     }},

@@ -153,6 +153,8 @@ local function as_message(value)
   return { content = tostring(value) }
 end
 
+function flux.voice_states() return call("voice_states", {}) end
+
 function flux.send(channel_id, message)
   return flux.post("/channels/" .. id(channel_id, "the channel's id") .. "/messages", as_message(message))
 end

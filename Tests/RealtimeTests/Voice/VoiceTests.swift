@@ -70,6 +70,16 @@ import Testing
         #expect(journal.takeBatch().news.contains(state(1)))
     }
 
+    @Test func aPluginsChangeKeepsItsCauseUnlessItWouldHideAPersons() {
+        let cause = EventCause(botID: UserID(9), depth: 1)
+        var journal = VoiceJournal()
+        journal.note(state(1))
+        for user in [state(1), state(2)] { journal.note(user, cause: cause) }
+        journal.noteQuietly(state(2))
+        journal.failed(journal.takeBatch())
+        #expect(journal.takeBatch().news.map(\.cause) == [nil, cause])
+    }
+
     @Test func theOlderOfAPersonsStatesYieldsInEitherOrder() {
         let claims = [1, 2].map { (number: Int64) in
             VoiceClaim(

@@ -17,14 +17,17 @@ public enum VoiceOperation: UInt8, Sendable, CaseIterable {
     case setStatus = 8
     /// Of the guild, by itself: clears the statuses of channels that everybody has left.
     case reviewStatuses = 9
+    /// Of the guild: who is in which of the channels that the caller may view.
+    case occupants = 10
 
     var since: WireVersion {
         switch self {
         case .state, .updateState, .stage, .openStage, .updateStage, .closeStage, .channelInfo, .setStatus,
             .reviewStatuses:
             .oldest
+        case .occupants: .v19
         }
     }
 
-    package var isRead: Bool { self == .state || self == .stage || self == .channelInfo }
+    package var isRead: Bool { self == .state || self == .stage || self == .channelInfo || self == .occupants }
 }

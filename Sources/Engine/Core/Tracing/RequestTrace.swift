@@ -37,6 +37,8 @@ package final class RequestTrace: Sendable {
     }
 
     package let id: RequestID
+    /// Nil unless a plugin has made the request.
+    package let cause: EventCause?
     private let start = SuspendingClock.now
     private let isFinished = Atomic(false)
     private let anything = Stopwatch()
@@ -45,7 +47,7 @@ package final class RequestTrace: Sendable {
     /// The longest call to another node: its time, and the node's number in the low 16 bits.
     private let longestCall = Atomic<Int64>(0)
 
-    package init(id: RequestID = RequestID()) { self.id = id }
+    package init(id: RequestID = RequestID(), cause: EventCause? = nil) { (self.id, self.cause) = (id, cause) }
 
     package var now: Int64 {
         let (seconds, attoseconds) = (SuspendingClock.now - start).components

@@ -22,7 +22,10 @@ extension ChannelActor {
             let granted = message.permissionsAsNonMember(in: channel.conversation)
             guard granted?.isSuperset(of: right.needed) != false else { return }
             let isOfMember = message.webhookID == nil && granted == nil
-            try await channel.store(changed, over: message, in: entry, by: isOfMember ? right : nil)
+            let isOfBot = channel.conversation.participant(message.authorID)?.user.isBot == true
+            try await RequestTrace.with(isOfBot ? EventCause(unknownDepthOf: message.authorID).trace : .current) {
+                try await channel.store(changed, over: message, in: entry, by: isOfMember ? right : nil)
+            }
         }
         return .nothing
     }

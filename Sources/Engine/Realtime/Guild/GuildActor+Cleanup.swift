@@ -9,7 +9,9 @@ extension GuildActor {
     @discardableResult
     func startCleanup(_ entry: OutboxEntry) -> Task<Void, Never> {
         if let running = cleanups[entry.id] { return running }
-        let task = Task { await self.cleanUp(entry) }
+        // A ban's purge may take longer than its request waits.
+        let trace = EventCause.current?.trace ?? RequestTrace.current
+        let task = Task { await RequestTrace.with(trace) { await self.cleanUp(entry) } }
         cleanups[entry.id] = task
         return task
     }

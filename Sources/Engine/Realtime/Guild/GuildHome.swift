@@ -146,10 +146,22 @@ final class GuildHome: Conversation, @unchecked Sendable {
         if case .onlyViewers(let shown, let hidden) = audience, loop.services.system.hasOwner(olderThan: .v18) {
             audience = .users(state?.viewers(of: shown, butNot: hidden) ?? [])
         }
+        var control = event.control
+        let cause = EventCause.current
+        if let cause, case .access(let changes)? = control { control = .access(changes.map { adding(cause, to: $0) }) }
         let next = publisher.next(
             event.kind, body: event.body, audience: audience, intents: event.kind.guildIntent ?? [],
-            subject: event.subject, control: event.control, mark: mark, mentioned: mentioned)
+            subject: event.subject, control: control, mark: mark, mentioned: mentioned, cause: cause)
         loop.publish(next, of: publisher.key)
+    }
+
+    /// Only bots get copies with the cause, so that people go on sharing the events of a channel that comes or goes.
+    private func adding(_ cause: EventCause, to change: AccessChange) -> AccessChange {
+        guard state?.members[change.userID]?.user.isBot == true else { return change }
+        var change = change
+        change.hidden = change.hidden.map { $0.with(cause: cause) }
+        change.revealed = change.revealed.map { $0.with(cause: cause) }
+        return change
     }
 
     // MARK: Conversation

@@ -22,11 +22,13 @@ public final class StreamEvent: Sendable {
     public let mark: StreamMark?
     /// Whom a message's event concerns beyond its channel's watchers; nil if its owner did not say, and for other events.
     package let mentioned: Mentioned?
+    /// Only the plugins on its owner's node read it. No client gets it, and no other node.
+    package let cause: EventCause?
 
     package init(
         position: StreamPosition = .none, kind: EventKind, body: [UInt8], audience: Audience = .everyone,
         intents: Intents = [], subject: UserID? = nil, control: StreamControl? = nil, mark: StreamMark? = nil,
-        mentioned: Mentioned? = nil
+        mentioned: Mentioned? = nil, cause: EventCause? = nil
     ) {
         self.position = position
         self.kind = kind
@@ -38,16 +40,18 @@ public final class StreamEvent: Sendable {
         self.control = control
         self.mark = mark
         self.mentioned = mentioned
+        self.cause = cause
         HeldEvents.added(cost)
     }
 
     deinit { HeldEvents.removed(cost) }
 
-    /// The same event at another place of its stream, or with another body.
-    func with(position: StreamPosition? = nil, body: [UInt8]? = nil) -> StreamEvent {
+    /// The same event at another place of its stream, or with another body or cause.
+    func with(position: StreamPosition? = nil, body: [UInt8]? = nil, cause: EventCause? = nil) -> StreamEvent {
         StreamEvent(
             position: position ?? self.position, kind: kind, body: body ?? self.body, audience: audience,
-            intents: intents, subject: subject, control: control, mark: mark, mentioned: mentioned)
+            intents: intents, subject: subject, control: control, mark: mark, mentioned: mentioned,
+            cause: cause ?? self.cause)
     }
 
     /// Whether it happens in a direct conversation: of a sharded bot the first session alone gets it.

@@ -116,7 +116,7 @@ final class VoiceCoordinator {
         if old?.channelID != state.channelID || old?.session != state.session { unseat(state.userID) }
         table.put(state)
         seat(state)
-        journal.note(state)
+        journal.note(state, cause: .current)
         storeSoon()
     }
 

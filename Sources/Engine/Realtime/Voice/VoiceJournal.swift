@@ -29,13 +29,19 @@ struct VoiceJournal {
 
     func isWaiting(_ userID: UserID) -> Bool { waiting[userID] != nil }
 
-    mutating func note(_ state: VoiceState) {
+    mutating func note(_ state: VoiceState, cause: EventCause? = nil) {
+        // A plugin's change that shares its event with a person's must not hide that one.
+        let followsPerson = waiting[state.userID].map { $0.cause == nil && !quiet.contains($0.userID) } ?? false
+        var state = state
+        state.cause = followsPerson ? nil : cause
         waiting[state.userID] = state
         quiet.remove(state.userID)
     }
 
     /// Has an unchanged state stored again, without an announcement.
     mutating func noteQuietly(_ state: VoiceState) {
+        var state = state
+        state.cause = waiting[state.userID]?.cause
         if waiting.updateValue(state, forKey: state.userID) == nil { quiet.insert(state.userID) }
     }
 
@@ -68,6 +74,8 @@ struct VoiceJournal {
     }
 
     mutating func failed(_ batch: Batch) {
-        for state in batch.states where !isWaiting(state.userID) || quiet.contains(state.userID) { note(state) }
+        for state in batch.states where !isWaiting(state.userID) || quiet.contains(state.userID) {
+            note(state, cause: state.cause)
+        }
     }
 }

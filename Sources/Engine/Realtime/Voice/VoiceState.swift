@@ -21,6 +21,8 @@ struct VoiceState: Sendable, Equatable {
     var requestedToSpeakAt: Timestamp?
     /// The seat's `botNode`. Only a stored row has it.
     var botNode: NodeID?
+    /// Only a state that waits to be announced has it.
+    var cause: EventCause?
 
     var isStreaming: Bool { selfVideo || selfStream }
 

@@ -70,7 +70,13 @@ public struct APIResponder: Sendable {
 
     /// Answers a request whose connection comes from `peer`.
     public func answer(_ request: Request, peer: ClientAddress) async throws -> Response {
-        let trace = RequestTrace(id: RequestID(traceparent: request.headers[values: .traceparent]) ?? RequestID())
+        try await answer(request, peer: peer, cause: nil)
+    }
+
+    /// - Parameter cause: goes onto the events that the request leads to.
+    package func answer(_ request: Request, peer: ClientAddress, cause: EventCause?) async throws -> Response {
+        let id = RequestID(traceparent: request.headers[values: .traceparent]) ?? RequestID()
+        let trace = RequestTrace(id: id, cause: cause)
         var (route, status) = ("none", "none")
         defer {
             let length = request.headers[.contentLength].flatMap(Int.init) ?? 0

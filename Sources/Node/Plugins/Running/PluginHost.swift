@@ -126,7 +126,7 @@ package final class PluginHost {
             loaded[code.manifest.id].flatMap { $0.code.digest == code.digest ? $0 : nil } ?? LoadedPlugin(code)
         }
         for id in scope.map({ [$0] }) ?? Set(guilds.keys).union(rows.keys) {
-            let (guild, plugins) = (guilds[id] ?? PluginGuild(id, services: services), rows[id] ?? [])
+            let (guild, plugins) = (guilds[id] ?? PluginGuild(id), rows[id] ?? [])
             for former in guild.plugins where !plugins.contains(where: { $0.botID == former.botID }) {
                 instances[former.botID]?.stop()
             }

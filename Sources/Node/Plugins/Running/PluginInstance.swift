@@ -21,6 +21,9 @@ final class PluginInstance {
     private var session: PluginSession?
     private var isSessionReady = false
     private var queue = EventQueue()
+    var chain: PluginChain
+    /// Whether the log has yet to say that a chain of plugins was ended.
+    private var hasEndedChain = false
     private var failures = FailureCount()
     private var mayHaveDueWork = false
     /// Timers that are due later wait for the next poll, so that one that sets itself cannot spin.
@@ -42,6 +45,7 @@ final class PluginInstance {
 
     init(_ row: EnabledPlugin, plugin: LoadedPlugin, guild: PluginGuild, services: PluginServices) {
         run = row.latestRun
+        chain = PluginChain(botID: row.botID)
         (self.row, self.plugin, self.guild, self.services) = (row, plugin, guild, services)
         storage = PluginStorage(run: run, store: services.store, committer: services.committer)
         storage.buffer.configured = row.configured
@@ -107,9 +111,9 @@ final class PluginInstance {
         default: break
         }
         guard event.kind == .interactionCreate || plugin.code.manifest.events.contains(event.kind),
-            body["guild_id"]?.snowflakeValue == run.guildID, !guild.effects.includes(event.kind, body)
+            body["guild_id"]?.snowflakeValue == run.guildID
         else { return }
-        // After a hand-over, an event that names no actor can arrive later than the response to the request that caused it.
+        // After a hand-over, events come from another node, and so without their causes.
         guard event.kind == .interactionCreate || event.kind == .messageCreate || services.system.owns(guild.slot)
         else { return }
         let channelID: ChannelID? =
@@ -117,7 +121,14 @@ final class PluginInstance {
             case .viewers(let id), .threadReaders(_, let id): id
             default: nil
             }
-        queue.append(.init(kind: event.kind, body: event.body, channelID: channelID, time: .now))
+        // The previews of an ordinary bot's message have a cause too.
+        let cause = event.cause.flatMap { guild.hasPlugin(withBot: $0.botID) ? $0 : nil }
+        switch chain.verdict(on: event.kind, body, cause: cause) {
+        case .ignored: return
+        case .tooDeep: hasEndedChain = true
+        case .heard(let depth):
+            queue.append(.init(kind: event.kind, body: event.body, channelID: channelID, time: .now, depth: depth))
+        }
         wake()
     }
 
@@ -223,7 +234,7 @@ final class PluginInstance {
 
     /// Throws if the handler was interrupted.
     private func handle(_ work: PluginWork, in context: PluginContext) async throws {
-        let handler = PluginHandler(of: self)
+        let handler = PluginHandler(of: self, depth: chain.begin(work))
         let failure = await handler.run(work, in: context)
         // A member must not pause the plugin for all, by a flood of commands or by using them in a category.
         if failure?.kind != .error || !handler.couldNotAnswer { failures.record(failure?.kind, at: .now) }
@@ -243,6 +254,10 @@ final class PluginInstance {
     }
 
     private func reportDroppedEvents() {
+        if exchange(&hasEndedChain, with: false) {
+            storage.buffer.log(
+                "Plugins kept reacting to each other, so this one was not told of a change.", isError: true)
+        }
         guard queue.dropped > 0 else { return }
         Counter(label: "flux_plugin_dropped_events_total").increment(by: exchange(&queue.dropped, with: 0))
         storage.buffer.log("The plugin could not keep up, and has missed some events.", isError: true)

@@ -20,6 +20,8 @@ enum PluginLimits {
     // Of one plugin in one guild.
     static let storedBytes = 32 << 20
     static let timers = 10_000
+    /// How many plugins in a row may have made a change that a further one still hears.
+    static let chainDepth: UInt8 = 3
     static let queuedEvents = 1_000
     static let queuedBytes = 4 << 20
     static let queuedTime = Duration.seconds(120)

@@ -4,12 +4,14 @@ import FluxCore
 struct PluginWork {
     let event: String
     var body: [UInt8] = []
+    /// How many changes by plugins have led to its event.
+    private(set) var depth: UInt8 = 0
     /// Records that stored work is done. Until that is committed, the work may run again.
     private(set) var completion = PluginChanges()
     /// The member who has joined. The body is read just before the handler runs, because they may have left.
     private(set) var newMember: UserID?
 
-    init(_ queued: EventQueue.Event) { (event, body) = (queued.kind.name, queued.body) }
+    init(_ queued: EventQueue.Event) { (event, body, depth) = (queued.kind.name, queued.body, queued.depth) }
 
     init(configuration: String) {
         (event, body) = ("CONFIGURE", Array("{}".utf8))

@@ -10,9 +10,9 @@ extension GuildActor {
     private static var queuedHits: Int { 1_000 }
 
     /// Carries out a hit's actions, after those of earlier hits. If that fails, `OutboxSweep` brings it back.
-    func startActions(_ entry: OutboxEntry) {
+    func startActions(_ entry: OutboxEntry, cause: EventCause? = nil) {
         guard cleanups[entry.id] == nil, cleanups.count < Self.queuedHits else { return }
-        cleanups[entry.id] = Task { await self.runActions(entry) }
+        cleanups[entry.id] = Task { await RequestTrace.with(cause?.trace) { await self.runActions(entry) } }
     }
 
     private func runActions(_ entry: OutboxEntry) async {

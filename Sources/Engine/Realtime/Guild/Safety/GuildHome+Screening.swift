@@ -38,10 +38,11 @@ extension GuildHome {
     /// The lane keeps its order, so the hit is stored before its message.
     private func store(_ hit: GuildNotice) throws(APIError) {
         let entry = hit.entry(id: try loop.services.identifiers.next(), to: guildID, at: .now())
+        let cause = EventCause.current
         do {
             try loop.commit(.statements([.insertOutbox([entry])]), slot: Slot(of: guildID), epoch: epoch) { result in
                 for waiter in self.unstoredHits.popFirst() ?? [] { waiter.resume(returning: result == .committed) }
-                self.actor?.assumeIsolated { $0.startActions(entry) }
+                self.actor?.assumeIsolated { $0.startActions(entry, cause: cause) }
             }
         } catch { throw .notCommitted }
         unstoredHits.append([])

@@ -18,7 +18,10 @@ extension GuildHome: VoiceHostContext {
     }
 
     func show(_ states: [VoiceState]) {
-        for event in states.flatMap({ state?.show($0, at: .now()) ?? [] }) { publish(event) }
+        for voice in states {
+            let events = state?.show(voice, at: .now()) ?? []
+            RequestTrace.with(voice.cause?.trace) { for event in events { publish(event) } }
+        }
         reviewVoiceStatuses()
     }
 

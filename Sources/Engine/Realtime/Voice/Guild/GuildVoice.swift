@@ -101,6 +101,15 @@ struct GuildVoice {
             return GuildPlan(
                 reply: CommandReply(status: 200, body: channelInfo(for: request.callerID, &state).encoded()))
         }
+        if operation == .occupants {
+            let shown = state.visibility(of: request.callerID).map(states(in:)) ?? []
+            return .list(of: shown.sorted { $0.wishedAt < $1.wishedAt }) { voice, writer in
+                writer.object {
+                    $0.field("user_id", voice.userID)
+                    $0.field("channel_id", voice.channelID)
+                }
+            }
+        }
         if operation == .setStatus { return try setStatus(of: id, request, &state) }
         if operation == .reviewStatuses { return GuildPlan(changes: dueStatusChanges, reply: .nothing) }
         guard operation == .state || operation == .updateState else {

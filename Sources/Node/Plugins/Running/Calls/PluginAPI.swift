@@ -57,7 +57,7 @@ package struct PluginAPI: Sendable {
     @discardableResult
     func send(
         _ method: HTTPRequest.Method, _ path: String, _ body: JSON? = .none, reason: String = "", as botID: UserID,
-        invoker: UserID? = nil
+        invoker: UserID? = nil, depth: UInt8 = 1
     ) async throws -> Response {
         var head = HTTPRequest(method: method, scheme: "http", authority: "plugins", path: "/api/v10" + path)
         head.headerFields = [.authorization: botID.description, .contentType: "application/json"]
@@ -66,7 +66,8 @@ package struct PluginAPI: Sendable {
         }
         if let invoker, let name = APIRequest.invokerHeader { head.headerFields[name] = invoker.description }
         let request = Request(head: head, body: RequestBody(buffer: ByteBuffer(bytes: body?.encoded() ?? [])))
-        let response = try await responder.answer(request, peer: ClientAddress(nil))
+        let response = try await responder.answer(
+            request, peer: ClientAddress(nil), cause: EventCause(botID: botID, depth: depth))
         let collector = Collector()
         try await response.body.write(collector)
         let json = try? JSON.parse(collector.bytes.withLockedValue(\.self))

@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 
 /// One run of a handler: answers its calls within its limits.
@@ -11,6 +12,8 @@ final class PluginHandler {
     private let instance: PluginInstance
     private let plugin: LoadedPlugin
     private let deadline = ContinuousClock.now + .seconds(PluginLimits.handlerSeconds)
+    /// How many changes by plugins have led to it.
+    private let depth: UInt8
     private var requests = 0
     private var fetches = 0
     /// The member whose interaction it handles.
@@ -25,8 +28,8 @@ final class PluginHandler {
     private var storage: PluginStorage { instance.storage }
     private var services: PluginServices { instance.services }
 
-    init(of instance: PluginInstance) {
-        self.instance = instance
+    init(of instance: PluginInstance, depth: UInt8) {
+        (self.instance, self.depth) = (instance, depth)
         plugin = instance.plugin
     }
 
@@ -80,8 +83,9 @@ final class PluginHandler {
                 after: arguments["after"].map { _ in try arguments.text("after") }, limit: arguments.pageSize())
         case "top": return try await storage.top(arguments.text("key"), limit: arguments.pageSize())
         case "set": try await storage.set(arguments.valueKey(), to: arguments.value("value"))
-        case "schedule": try await storage.set(arguments.timerKey(), to: arguments.timer(at: .now()))
-        case "cancel": try await storage.set(arguments.timerKey(), to: nil)
+        case "schedule": try await setTimer(arguments.timerKey(), to: arguments.timer(at: .now()))
+        case "cancel": try await setTimer(arguments.timerKey(), to: nil)
+        case "voice_states": return try await voiceStates()
         case "log":
             storage.buffer.log(
                 arguments["text"]?.stringValue ?? "", isError: arguments["level"]?.stringValue == "error")
@@ -90,11 +94,28 @@ final class PluginHandler {
         return .null
     }
 
-    private func send(_ request: PluginRequest) async throws -> JSON {
+    private func setTimer(_ key: TimerKey, to timer: PluginTimer?) async throws {
+        try await storage.set(key, to: timer)
+        instance.chain.noteTimer(key, depth: timer == nil ? 0 : depth)
+    }
+
+    private func voiceStates() async throws -> JSON {
+        try countRequest()
+        let run = instance.run
+        let command = GuildCommand(
+            caller: Caller(userID: run.botID, isBot: true), operation: .voice(.occupants, run.guildID))
+        return try JSON.parse(await services.shared.owners.perform(command, on: run.guildID).body)
+    }
+
+    private func countRequest() throws(CallFailure) {
         requests += 1
         guard requests <= PluginLimits.requests else {
             throw CallFailure("a handler may make at most \(PluginLimits.requests) requests")
         }
+    }
+
+    private func send(_ request: PluginRequest) async throws -> JSON {
+        try countRequest()
         if let refusal = try await refusal(by: request.condition) {
             return [
                 "status": JSON(refusal.status),
@@ -103,7 +124,9 @@ final class PluginHandler {
         }
         while true {
             if request.method != .get { try await prepareWrite(isIdempotent: request.method != .post) }
-            let response = try await instance.guild.send(request, as: instance.run.botID, invoker: invoker)
+            let response = try await services.api.send(
+                request.method, request.path, request.body, reason: request.reason, as: instance.run.botID,
+                invoker: invoker, depth: depth + 1)
             if response.status == 503 { wasDelayed = true }
             guard let delay = response.retryAfter, .now + delay < deadline - .seconds(1) else {
                 if wasDelayed, [429, 503].contains(response.status) { throw Self.outage }

@@ -1,12 +1,10 @@
 import FluxCore
 import HTTPTypes
 
-/// A request to the API that a plugin may make, with the events that it may cause.
+/// A request to the API that a plugin may make.
 ///
-/// The writes are a list, because a route whose events are unknown could trigger a plugin. Webhooks and crossposts are missing for that reason.
+/// The writes are a list, because a change that loses its `EventCause` could make plugins loop. Webhooks and crossposts are missing for that reason.
 struct PluginRequest {
-    private typealias Effect = PluginEffects.Effect
-
     /// What is left to check, because it needs a lookup.
     enum Condition: Equatable {
         case ownChannel(ChannelID)
@@ -18,7 +16,6 @@ struct PluginRequest {
     let reason: String
     private(set) var body: JSON?
     private(set) var condition: Condition?
-    private(set) var effects: [PluginEffects.Effect] = []
     private let segments: [Substring]
 
     init(_ arguments: CallArguments, guildID: GuildID, botID: UserID) throws(CallFailure) {
@@ -61,7 +58,6 @@ struct PluginRequest {
             return segment(3) == "callback"
         case "webhooks":
             silenceMentions()
-            effects = method == .delete ? [Effect([.messageDelete], about: id(4))] : []
             return id(1) == botID && ["", "messages"].contains(segment(3))
         case "applications":
             return id(1) == botID && segment(2) == "guilds" && id(3) == guildID
@@ -70,45 +66,20 @@ struct PluginRequest {
         }
     }
 
-    private mutating func admitGuildWrite() -> Bool {
-        let ofMember: [EventKind] = [.guildMemberUpdate, .voiceStateUpdate]
-        switch segment(2) {
+    private func admitGuildWrite() -> Bool {
         // This would add a member.
-        case "members" where method == .put && segments.count == 4: return false
-        case "members": effects = [Effect(ofMember + [.guildMemberRemove], about: id(3))]
-        case "bans":
-            effects = [
-                Effect(ofMember + [.guildMemberRemove, .guildBanAdd, .guildBanRemove], about: id(3)),
-                Effect([.messageDelete, .messageDeleteBulk]),
-            ]
-        case "roles": effects = [Effect(ofMember)]
-        case "channels": effects = [Effect([.voiceStateUpdate])]
-        case "emojis", "scheduled-events": break
-        default: return false
-        }
-        return true
+        if segment(2) == "members", method == .put, segments.count == 4 { return false }
+        return ["members", "bans", "roles", "channels", "emojis", "scheduled-events"].contains(segment(2))
     }
 
     private mutating func admitChannelWrite() -> Bool {
-        // Any write may unarchive a thread.
-        effects = [Effect([.threadUpdate, .threadDelete], about: id(1))]
-        switch (segment(2), segment(3), segment(4)) {
-        case ("", _, _), ("permissions", _, _):
-            // A thread has the id of the message that started it.
-            effects += [Effect([.voiceStateUpdate]), Effect([.messageUpdate, .messageDelete], about: id(1))]
-        case ("messages", "", _): silenceMentions()
-        case ("messages", "bulk-delete", _): effects.append(Effect([.messageDelete, .messageDeleteBulk], about: id(1)))
-        case ("messages", "pins", _): effects.append(Effect([.messageUpdate], about: id(4)))
-        case ("messages", _, ""):
-            silenceMentions()
-            effects.append(Effect([.messageUpdate, .messageDelete], about: id(3)))
-        case ("messages", _, "reactions"):
-            let kinds: [EventKind] = [.messageReactionRemove, .messageReactionRemoveAll, .messageReactionRemoveEmoji]
-            if segment(6) != "@me" { effects.append(Effect(kinds, about: id(3), id(6))) }
-        case ("messages", _, "threads"), ("pins", _, _), ("polls", _, _):
-            effects.append(Effect([.messageUpdate], about: id(3)))
-        case ("threads", _, _): silenceMentions(in: "message")
-        case ("thread-members", _, _), ("invites", _, _), ("typing", _, _), ("voice-status", _, _): break
+        switch (segment(2), segment(4)) {
+        case ("messages", ""): if !["bulk-delete", "pins"].contains(segment(3)) { silenceMentions() }
+        case ("messages", "reactions"), ("messages", "threads"): break
+        case ("messages", _): return segment(3) == "pins"
+        case ("threads", _): silenceMentions(in: "message")
+        case ("", _), ("permissions", _), ("pins", _), ("polls", _): break
+        case ("thread-members", _), ("invites", _), ("typing", _), ("voice-status", _): break
         default: return false
         }
         return true

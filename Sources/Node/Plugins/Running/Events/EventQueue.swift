@@ -9,6 +9,7 @@ struct EventQueue {
         /// The channel whose viewers may see it.
         var channelID: ChannelID?
         var time: ContinuousClock.Instant
+        var depth: UInt8 = 0
     }
 
     private var interactions: Deque<Event> = []

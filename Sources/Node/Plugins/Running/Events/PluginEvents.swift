@@ -1,13 +1,13 @@
 import FluxCore
 
 package enum PluginEvents {
-    /// The events that a manifest may name. For each, `PluginEffects` can tell whether a plugin has caused it.
+    /// The events that a manifest may name.
     package static let offered: [EventKind] = [
         .messageCreate, .messageUpdate, .messageDelete, .messageDeleteBulk,
         .messageReactionAdd, .messageReactionRemove, .messageReactionRemoveAll, .messageReactionRemoveEmoji,
         .messagePollVoteAdd, .messagePollVoteRemove,
         .guildMemberAdd, .guildMemberUpdate, .guildMemberRemove, .guildBanAdd, .guildBanRemove,
-        .threadCreate, .threadUpdate, .threadDelete,
+        .channelCreate, .channelUpdate, .channelDelete, .threadCreate, .threadUpdate, .threadDelete,
         .voiceStateUpdate, .guildAuditLogEntryCreate, .autoModerationActionExecution,
     ]
 }

@@ -1,0 +1,38 @@
+import FluxCore
+
+/// Decides whether one plugin hears an event, and how deep in a chain of plugins its handlers are. A value without I/O.
+struct PluginChain {
+    enum Verdict: Equatable {
+        /// Its handler runs at this depth, which is 0 unless a plugin has caused the event.
+        case heard(depth: UInt8)
+        case ignored
+        case tooDeep
+    }
+
+    let botID: UserID
+    /// The timers that were set within a chain. They continue it, or two plugins could loop through their timers.
+    private var timerDepths: [TimerKey: UInt8] = [:]
+
+    init(botID: UserID) { self.botID = botID }
+
+    func verdict(on kind: EventKind, _ body: JSON, cause: EventCause?) -> Verdict {
+        // A thread is also announced to a bot that has joined it.
+        if kind == .threadCreate, body["newly_created"]?.boolValue != true { return .ignored }
+        guard let cause else {
+            // A poll's result has no cause, nor has a message that went to another node in a hand-over.
+            return kind == .messageCreate && body["author"]?["id"]?.snowflakeValue == botID
+                ? .ignored : .heard(depth: 0)
+        }
+        guard cause.botID != botID, cause.hasKnownDepth else { return .ignored }
+        return cause.depth <= PluginLimits.chainDepth ? .heard(depth: cause.depth) : .tooDeep
+    }
+
+    /// - Parameter depth: that of the handler that sets it, or 0 if it is cancelled.
+    mutating func noteTimer(_ key: TimerKey, depth: UInt8) { timerDepths[key] = depth == 0 ? nil : depth }
+
+    /// The depth at which a handler runs. Forgets a timer that runs for the last time.
+    mutating func begin(_ work: PluginWork) -> UInt8 {
+        guard let (key, next) = work.completion.timers.first else { return work.depth }
+        return (next == nil ? timerDepths.removeValue(forKey: key) : timerDepths[key]) ?? 0
+    }
+}
