@@ -54,6 +54,7 @@
 ---@field content? string|flux.Raw
 ---@field embeds? table[]
 ---@field components? table[]
+---@field files? { name: string, content: string }[] Up to 10, with 500 kB in all.
 ---@field allowed_mentions? { users: flux.Id[]?, roles: flux.Id[]?, parse: string[]? } Without it, nobody is notified.
 ---@field ephemeral? boolean Shows a reply only to the member who asked.
 
@@ -119,8 +120,9 @@ flux.xml = {}
 ---Handles an event that plugin.yaml lists, or CONFIGURE.
 ---@param event string
 ---@param handler fun(event: flux.Object)
----@overload fun(event: "CONFIGURE", handler: fun())
+---@overload fun(event: "CONFIGURE"|"READY", handler: fun())
 ---@overload fun(event: "MESSAGE_CREATE"|"MESSAGE_UPDATE", handler: fun(message: flux.Message))
+---@overload fun(event: "DIRECT_MESSAGE_CREATE"|"DIRECT_MESSAGE_UPDATE", handler: fun(message: flux.Message))
 ---@overload fun(event: "MESSAGE_REACTION_ADD"|"MESSAGE_REACTION_REMOVE", handler: fun(reaction: flux.Reaction))
 ---@overload fun(event: "GUILD_MEMBER_ADD"|"GUILD_MEMBER_UPDATE", handler: fun(member: flux.Member))
 ---@overload fun(event: "INTERACTION_CREATE", handler: fun(interaction: flux.Interaction))

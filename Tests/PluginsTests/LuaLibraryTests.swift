@@ -72,7 +72,7 @@ import Testing
         let names = await real.outcome().printed.sorted()
         #expect(names.contains("send"))
         #expect(await annotated.outcome().printed.sorted() == names)
-        for name in names.map({ "flux.\($0)" }) + PluginEvents.offered.map(\.name) {
+        for name in names.map({ "flux.\($0)" }) + PluginEvents.names {
             #expect(reference.contains("`\(name)"))
         }
     }

@@ -119,11 +119,45 @@ end
 
 -- Requests
 
+local MAX_FILE_BYTES <const> = 500000
+
+-- A call is JSON, which holds only UTF-8.
+local function encode_files(files)
+  local digits, encoded, size = {}, {}, 0
+  for byte = 0, 255 do digits[string.char(byte)] = ("%02x"):format(byte) end
+  if next(expect(files, "table", "files")) ~= nil and not files[1] then fail("files must be a list of { name, content }") end
+  for index, file in ipairs(files) do
+    size = size + #expect(expect(file, "table", "a file").content, "string", "a file's content")
+    if size > MAX_FILE_BYTES then fail("a message's files may have at most 500 kB") end
+    encoded[index] = { name = expect(file.name, "string", "a file's name"), content = (file.content:gsub(".", digits)) }
+  end
+  return encoded
+end
+
+local function copy_with(original, key, value)
+  local copy = {}
+  for name, field in pairs(original) do copy[name] = field end
+  copy[key] = value
+  return as_object(copy)
+end
+
+-- Returns the body without its message's files, and the files. A callback has its message in `data`, and a post in `message`.
+local function split_files(body)
+  if type(body) ~= "table" then return body end
+  if body.files ~= nil then return copy_with(body, "files", nil), encode_files(body.files) end
+  local key = body.data and "data" or "message"
+  if type(body[key]) ~= "table" or body[key].files == nil then return body end
+  return copy_with(body, key, copy_with(body[key], "files", nil)), encode_files(body[key].files)
+end
+
 function flux.request(method, path, body, reason)
+  local files
+  body, files = split_files(body)
   local response = call("request", {
     method = expect(method, "string", "the method"):upper(),
     path = expect(path, "string", "the path"),
     body = as_object(body),
+    files = files,
     reason = reason,
   })
   return response.status, response.body

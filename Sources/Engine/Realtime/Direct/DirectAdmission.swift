@@ -45,6 +45,7 @@ extension RealtimeServices {
     {
         guard let author = try await author(senderID, writingTo: recipientID) else { return false }
         var access = try await access(of: senderID, to: recipientID)
+        if access.isUnreachable { return false }
         if access.isBlocked || author.id == recipientID { return !access.isBlocked }
         if author.id != senderID {
             access = try await self.access(of: author.id, to: recipientID)

@@ -73,6 +73,7 @@ extension Table {
         Table("plugin_data", guild: .purge("guild_id"), account: .trigger("forget_plugin_data"), export: .guild),
         Table("plugin_timers", guild: .purge("guild_id"), account: .trigger("forget_plugin_data"), export: .guild),
         Table("plugin_joins", guild: .cascade, account: .cascade, export: .omitted),
+        Table("plugin_messages", guild: .cascade, export: .omitted),
         Table("plugin_roles", guild: .cascade, export: .omitted),
         Table("plugin_logs", guild: .purge("guild_id"), account: .expire, export: .omitted),
         Table("guild_plugins", guild: .purge("guild_id"), export: .guild),

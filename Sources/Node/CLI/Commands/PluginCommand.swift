@@ -93,7 +93,7 @@ struct PluginCommand: ParsableCommand {
             let answer = try await call(.PUT, "plugins", manifest.id, body: code.upload)
             let replaced = answer["replaces_bundled"] == true ? " in place of the bundled plugin" : ""
             let rights = [
-                ("permissions", manifest.permissions.names), ("events", manifest.events.map(\.name)),
+                ("permissions", manifest.permissions.names), ("events", manifest.eventNames),
                 ("hosts", manifest.hosts),
             ]
             options.show(answer) { _ in

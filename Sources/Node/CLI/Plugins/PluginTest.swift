@@ -17,6 +17,7 @@ final class PluginTest {
         """
         SELECT 1 FROM enabled_plugins p WHERE guild_id = $1::text::bigint AND NOT paused AND (configured NOT LIKE revision || ' %'
             OR EXISTS (SELECT FROM plugin_timers t WHERE t.guild_id = p.guild_id AND due <= $2)
+            OR EXISTS (SELECT FROM plugin_messages m WHERE m.guild_id = p.guild_id)
             OR EXISTS (SELECT FROM outbox) OR EXISTS (SELECT FROM plugin_joins j WHERE j.guild_id = p.guild_id))
         """, [.text, .timestamptz]
     )

@@ -7,7 +7,7 @@ package struct PluginGrant: Sendable, Equatable {
     private var events, hosts: Set<String>
 
     package init(_ manifest: PluginManifest) {
-        (permissions, events, hosts) = (manifest.permissions, Set(manifest.events.map(\.name)), Set(manifest.hosts))
+        (permissions, events, hosts) = (manifest.permissions, Set(manifest.eventNames), Set(manifest.hosts))
     }
 
     /// Reads `json` back. An empty object grants nothing.

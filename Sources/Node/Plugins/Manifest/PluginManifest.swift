@@ -11,6 +11,8 @@ package struct PluginManifest: Sendable, Equatable {
     package let version: String
     package let description: String
     package let permissions: Permissions
+    package let eventNames: [String]
+    /// Those that come from the gateway.
     package let events: [EventKind]
     package let commands: [CommandDefinition]
     /// In lower case: `example.com`, `*.example.com` or `*`.
@@ -33,7 +35,8 @@ package struct PluginManifest: Sendable, Equatable {
         version = try root.require("version").label(limit: 32)
         description = try root.require("description").label(limit: 400)
         permissions = Permissions(try root["permissions"]?.set(Self.permission) ?? [])
-        events = try root["events"]?.set(Self.event) ?? []
+        eventNames = try root["events"]?.set(Self.event) ?? []
+        events = eventNames.compactMap { name in PluginEvents.offered.first { $0.name == name } }
         commands = try root["commands"].map(ManifestCommands.read) ?? []
         hosts = try root["hosts"]?.set(Self.host) ?? []
         settings = try root["settings"].map { node throws(PluginProblem) in try PluginSetting.list(node) } ?? []
@@ -61,8 +64,8 @@ package struct PluginManifest: Sendable, Equatable {
         try node.one(of: Permissions.named.filter { $0.value != .administrator })
     }
 
-    private static func event(_ node: ManifestNode) throws(PluginProblem) -> EventKind {
-        try node.one(of: PluginEvents.offered.map { ($0.name, $0) })
+    private static func event(_ node: ManifestNode) throws(PluginProblem) -> String {
+        try node.one(of: PluginEvents.names.map { ($0, $0) })
     }
 
     private static func host(_ node: ManifestNode) throws(PluginProblem) -> String {

@@ -20,6 +20,7 @@ final class PluginInstance {
     private var context: PluginContext?
     private var session: PluginSession?
     private var isSessionReady = false
+    private var mayHaveMissedEvents = false
     private var queue = EventQueue()
     var chain: PluginChain
     /// Whether the log has yet to say that a chain of plugins was ended.
@@ -98,6 +99,7 @@ final class PluginInstance {
             // A member's removal may have been missed.
             storage.invalidateCache()
             isSessionReady = true
+            mayHaveMissedEvents = true
             return wake()
         }
         guard let body = try? JSON.parse(event.body) else { return }
@@ -156,6 +158,9 @@ final class PluginInstance {
     /// The next poll or event wakes it again.
     private func backOff(after error: any Error) async {
         guard deadline == nil, !storage.isFenced else { return }
+        mayHaveMissedEvents = true
+        // Direct messages keep their order.
+        (storage.dueWork, mayHaveDueWork) = ([], true)
         if .now >= Self.nextWarning {
             Self.nextWarning = .now + .seconds(60)
             services.logger.warning(
@@ -176,6 +181,10 @@ final class PluginInstance {
             }
             if storage.buffer.isFull {
                 try await storage.commit()
+            } else if deadline == nil, exchange(&mayHaveMissedEvents, with: false) {
+                if plugin.code.manifest.eventNames.contains(PluginEvents.ready) {
+                    try await handle(.ready, in: context)
+                }
             } else if prefersEvent || queue.hasInteraction || !hasDueWork, let event = queue.next(at: .now) {
                 prefersEvent = false
                 try await handle(PluginWork(event), in: context)
@@ -186,7 +195,10 @@ final class PluginInstance {
                 try await storage.loadDueWork(cutoff: timerCutoff)
             } else {
                 (prefersEvent, mayHaveDueWork) = (true, true)
-                if let work = try await addingMember(to: storage.dueWork.removeFirst()) {
+                let work = storage.dueWork.removeFirst()
+                if let message = work.directMessage {
+                    try await handle(message, in: context)
+                } else if let work = try await addingMember(to: work) {
                     try await handle(work, in: context)
                 }
             }
@@ -232,15 +244,34 @@ final class PluginInstance {
         return nil
     }
 
-    /// Throws if the handler was interrupted.
-    private func handle(_ work: PluginWork, in context: PluginContext) async throws {
+    /// A direct message stays queued until its handler has succeeded, or its sender has been told that it has not.
+    private func handle(_ message: DirectMessage, in context: PluginContext) async throws {
+        var work = PluginWork(message)
+        if let body = try await services.body(of: message, for: run.botID) {
+            work.body = body.encoded()
+            // An update may have dropped the event.
+            var isHandled = false
+            if plugin.code.manifest.eventNames.contains(work.event) { isHandled = try await handle(work, in: context) }
+            // The next run takes it up, unless it is this failure that pauses the plugin.
+            if !isHandled, isStopped, !failures.demandsPause { return }
+            if !isHandled { try await services.reportFailure(of: message, as: run.botID) }
+        }
+        storage.buffer.accepted.handledMessages.append(message.id)
+    }
+
+    /// Returns whether the handler has succeeded. Throws if it was interrupted.
+    @discardableResult
+    private func handle(_ work: PluginWork, in context: PluginContext) async throws -> Bool {
         let handler = PluginHandler(of: self, depth: chain.begin(work))
         let failure = await handler.run(work, in: context)
         // A member must not pause the plugin for all, by a flood of commands or by using them in a category.
         if failure?.kind != .error || !handler.couldNotAnswer { failures.record(failure?.kind, at: .now) }
-        guard let failure else { return Self.succeeded.increment() }
+        guard let failure else {
+            Self.succeeded.increment()
+            return true
+        }
         Counter(label: "flux_plugin_handlers_total", dimensions: [("outcome", "\(failure.kind)")]).increment()
-        guard !isStopped else { return }
+        guard !isStopped else { return false }
         storage.buffer.log(failure.message, isError: true)
         if work.event == EventKind.interactionCreate.name {
             await services.logger.attempt("tell a member that a plugin's command failed") {
@@ -248,9 +279,10 @@ final class PluginInstance {
             }
         }
         if failure.kind == .interrupted { throw failure }
-        guard failures.demandsPause else { return }
+        guard failures.demandsPause else { return false }
         storage.buffer.accepted.pausedAt = row.revision
         stop()
+        return false
     }
 
     private func reportDroppedEvents() {

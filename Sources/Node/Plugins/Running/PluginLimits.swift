@@ -11,6 +11,9 @@ enum PluginLimits {
     static let responseBytes = 2 << 20
     static let fetchTime = Duration.seconds(10)
     static let redirects = 5
+    static let files = 10
+    /// Of all files of a message. As hexadecimal digits they fit into one call.
+    static let fileBytes = 500_000
     static let keyBytes = 200
     static let valueBytes = 32 << 10
     static let pageSize = 100

@@ -10,6 +10,8 @@ struct PluginWork {
     private(set) var completion = PluginChanges()
     /// The member who has joined. The body is read just before the handler runs, because they may have left.
     private(set) var newMember: UserID?
+    /// Its body is read just before the handler runs too. It is marked as done only when the handler has ended.
+    private(set) var directMessage: DirectMessage?
 
     init(_ queued: EventQueue.Event) { (event, body, depth) = (queued.kind.name, queued.body, queued.depth) }
 
@@ -17,6 +19,12 @@ struct PluginWork {
         (event, body) = ("CONFIGURE", Array("{}".utf8))
         completion.configured = configuration
     }
+
+    static var ready: PluginWork { PluginWork(event: PluginEvents.ready) }
+
+    private init(event: String) { (self.event, body) = (event, Array("{}".utf8)) }
+
+    init(_ message: DirectMessage) { (event, directMessage) = (message.event?.rawValue ?? "", message) }
 
     init(join id: Int64, of userID: UserID) {
         (event, newMember) = (EventKind.guildMemberAdd.name, userID)

@@ -25,7 +25,7 @@ package final class PluginWorker: Sendable {
     /// Compiles every Lua file, and runs the top level of main.lua, which may handle only the manifest's events.
     package static func check(_ files: [String: String], on group: any EventLoopGroup) async throws(PluginProblem) {
         let declared = (try? PluginCode(files: files)).map { code in
-            let names = code.manifest.events.map { "\($0.name)" } + ["CONFIGURE", "INTERACTION_CREATE"]
+            let names = code.manifest.eventNames + ["CONFIGURE", "INTERACTION_CREATE"]
             return JSON.object(JSONObject(names.map { .init(key: $0, value: true) }))
         }
         let worker = PluginWorker(files: files, on: group)

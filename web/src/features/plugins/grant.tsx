@@ -11,6 +11,8 @@ const topics = [
   [/^MESSAGE_REACTION/, "reactions"],
   [/^MESSAGE_POLL/, "votes"],
   [/^MESSAGE/, "messages"],
+  [/^DIRECT_MESSAGE/, "direct"],
+  [/^READY/, "start"],
   [/^GUILD_MEMBER_ADD/, "joins"],
   [/^GUILD_MEMBER_REMOVE/, "leaves"],
   [/^GUILD_MEMBER/, "members"],

@@ -25,7 +25,7 @@
 ---@field channel fun(name: string, fields?: table): string Creates a channel, and returns its id.
 ---@field role fun(name: string, fields?: table): string Creates a role, and returns its id.
 ---@field join fun(name: string): flux.TestPerson A new person joins the guild.
----@field next_message fun(channel_id: string): table Waits for the plugin's next message.
+---@field next_message fun(channel_id: string, reader?: flux.TestPerson): table Waits for the plugin's next message.
 ---@field wait fun(condition: function, what?: string): any Calls a function until it returns a true value.
 ---@field advance fun(seconds: number) Brings the plugin's timers nearer, and waits for those that are due.
 ---@field serve fun(path: string, text: string): string Returns a URL at which the plugin can fetch the text.

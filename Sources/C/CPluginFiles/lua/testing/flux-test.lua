@@ -73,9 +73,9 @@ local function new_context(scene)
     return person
   end
 
-  function t.next_message(channel_id)
+  function t.next_message(channel_id, reader)
     return t.wait(function()
-      local messages = t.owner:get("/channels/" .. channel_id .. "/messages?limit=100")
+      local messages = (reader or t.owner):get("/channels/" .. channel_id .. "/messages?limit=100")
       for index = #messages, 1, -1 do
         local message = messages[index]
         if message.author.id == t.bot_id and WRITTEN_TYPES[message.type] and not shared.seen[message.id] then

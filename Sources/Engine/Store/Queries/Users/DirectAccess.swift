@@ -15,6 +15,8 @@ package struct DirectAccess: Sendable {
 
     /// Whether either has blocked the other.
     package var isBlocked = false
+    /// Whether the recipient is a bot whom the message would not reach, such as a plugin that is off.
+    package var isUnreachable = false
     /// For friends, the remaining facts do not matter and are not read.
     package var areFriends = false
     /// The recipient's settings.
@@ -49,6 +51,7 @@ package struct DirectAccessReads: Sendable {
         for row in try await database.run(statement, timeout: Self.timeout) {
             var access = DirectAccess()
             (access.isBlocked, access.areFriends) = (try row.bool(2), try row.bool(3))
+            access.isUnreachable = try row.bool(7)
             access.settings = try row.optionalBytes(4)
             (access.mutualGuilds, access.pausedGuilds) = (try row.ids(5), try row.ids(6))
             found[DirectAccess.Pair(sender: try row.id(0), recipient: try row.id(1))] = access
@@ -73,7 +76,8 @@ package struct DirectAccessReads: Sendable {
             """
             SELECT p.sender, p.recipient, r.is_blocked, r.are_friends,
                 (SELECT settings FROM user_settings WHERE user_id = p.recipient AND NOT r.are_friends),
-                coalesce(s.mutual, '{}'), coalesce(s.paused, '{}')
+                coalesce(s.mutual, '{}'), coalesce(s.paused, '{}'),
+                EXISTS (SELECT FROM users WHERE id = p.recipient AND CASE WHEN is_bot THEN refuses_direct_message(id, p.sender) END)
             FROM unnest($1, $2) p (sender, recipient)
             CROSS JOIN LATERAL (
                 SELECT \(blocked) IN (own, theirs) AS is_blocked, theirs = \(friend) AND own IN (\(friend), \(outgoing)) AS are_friends

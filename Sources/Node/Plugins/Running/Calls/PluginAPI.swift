@@ -57,15 +57,16 @@ package struct PluginAPI: Sendable {
     @discardableResult
     func send(
         _ method: HTTPRequest.Method, _ path: String, _ body: JSON? = .none, reason: String = "", as botID: UserID,
-        invoker: UserID? = nil, depth: UInt8 = 1
+        invoker: UserID? = nil, files: PluginFiles = PluginFiles(), depth: UInt8 = 1
     ) async throws -> Response {
         var head = HTTPRequest(method: method, scheme: "http", authority: "plugins", path: "/api/v10" + path)
-        head.headerFields = [.authorization: botID.description, .contentType: "application/json"]
+        let (contentType, bytes) = files.encode(with: body)
+        head.headerFields = [.authorization: botID.description, .contentType: contentType]
         if !reason.isEmpty, let name = HTTPField.Name("X-Audit-Log-Reason") {
             head.headerFields[name] = PercentEncoding.encode(reason)
         }
         if let invoker, let name = APIRequest.invokerHeader { head.headerFields[name] = invoker.description }
-        let request = Request(head: head, body: RequestBody(buffer: ByteBuffer(bytes: body?.encoded() ?? [])))
+        let request = Request(head: head, body: RequestBody(buffer: ByteBuffer(bytes: bytes)))
         let response = try await responder.answer(
             request, peer: ClientAddress(nil), cause: EventCause(botID: botID, depth: depth))
         let collector = Collector()

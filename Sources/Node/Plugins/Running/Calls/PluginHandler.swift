@@ -126,7 +126,7 @@ final class PluginHandler {
             if request.method != .get { try await prepareWrite(isIdempotent: request.method != .post) }
             let response = try await services.api.send(
                 request.method, request.path, request.body, reason: request.reason, as: instance.run.botID,
-                invoker: invoker, depth: depth + 1)
+                invoker: invoker, files: request.files, depth: depth + 1)
             if response.status == 503 { wasDelayed = true }
             guard let delay = response.retryAfter, .now + delay < deadline - .seconds(1) else {
                 if wasDelayed, [429, 503].contains(response.status) { throw Self.outage }

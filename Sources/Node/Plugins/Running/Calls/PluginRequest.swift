@@ -14,6 +14,7 @@ struct PluginRequest {
     let method: HTTPRequest.Method
     let path: String
     let reason: String
+    let files: PluginFiles
     private(set) var body: JSON?
     private(set) var condition: Condition?
     private let segments: [Substring]
@@ -29,12 +30,21 @@ struct PluginRequest {
         }.joined()
         reason = try arguments.text("reason", or: "", bytes: PluginLimits.valueBytes)
         body = arguments["body"]
+        files = try PluginFiles(arguments["files"])
         segments = path.prefix { $0 != "?" }.dropFirst().split(separator: "/", omittingEmptySubsequences: false)
         // The router must read the path as we do. Only an emoji, which comes later, needs an escape.
         let isPlain = path.hasPrefix("/") && !segments.contains("") && !segments.prefix(5).joined().contains("%")
         guard isPlain, admit(guildID: guildID, botID: botID) else {
             throw CallFailure("a plugin may not request \(name) \(path.prefix(100))")
         }
+        guard files.isEmpty || carriesMessage else { throw CallFailure("only a message can have files") }
+    }
+
+    private var carriesMessage: Bool {
+        guard method == .post || method == .patch else { return false }
+        guard segment(0) == "channels" else { return ["interactions", "webhooks"].contains(segment(0)) }
+        return segment(2) == "messages" && segments.count == (method == .post ? 3 : 4)
+            || segment(2) == "threads" && body?["message"] != nil
     }
 
     private func segment(_ index: Int) -> Substring { index < segments.count ? segments[index] : "" }

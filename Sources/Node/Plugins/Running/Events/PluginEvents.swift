@@ -10,4 +10,9 @@ package enum PluginEvents {
         .channelCreate, .channelUpdate, .channelDelete, .threadCreate, .threadUpdate, .threadDelete,
         .voiceStateUpdate, .guildAuditLogEntryCreate, .autoModerationActionExecution,
     ]
+
+    /// It runs when the plugin may have missed events, and now gets them again.
+    static let ready = "READY"
+    /// All that a manifest may name.
+    package static let names = offered.map(\.name) + DirectMessage.Event.allCases.map(\.rawValue) + [ready]
 }

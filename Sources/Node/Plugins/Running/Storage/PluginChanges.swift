@@ -70,6 +70,7 @@ struct PluginChanges: Equatable {
     /// Nil cancels one.
     var timers: [TimerKey: PluginTimer?] = [:]
     var handledJoins: [Int64] = []
+    var handledMessages: [Int64] = []
     /// The `EnabledPlugin.configuration` for which CONFIGURE was handled.
     var configured: String?
     /// Pauses the plugin, unless somebody has changed it since this revision.
@@ -89,6 +90,7 @@ struct PluginChanges: Equatable {
         values.merge(later.values) { $1 }
         timers.merge(later.timers) { $1 }
         handledJoins += later.handledJoins
+        handledMessages += later.handledMessages
         configured = later.configured ?? configured
         pausedAt = later.pausedAt ?? pausedAt
         endsRun = endsRun || later.endsRun

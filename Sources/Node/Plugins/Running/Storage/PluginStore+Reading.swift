@@ -90,13 +90,15 @@ extension PluginStore {
         "SELECT name, key, user_id, due, every, data FROM plugin_timers WHERE \(ownRows) AND due <= $3 ORDER BY due LIMIT 20",
         .timestamptz)
 
-    /// The oldest joins, and the oldest timers that were due at `cutoff`.
+    /// The oldest joins and direct messages, and the oldest timers that were due at `cutoff`.
     func dueWork(of run: PluginRun, cutoff: Timestamp) async throws -> [PluginWork] {
         let rows = try await database.transaction([
             run.statement(Self.joins), run.statement(Self.timers, .timestamp(cutoff)),
+            run.statement(DirectMessage.oldest),
         ])
         let joins = try rows[0].map { PluginWork(join: try $0.int(0), of: try $0.id(1)) }
-        return try joins
+        let messages = try rows[2].map { PluginWork(try DirectMessage($0)) }
+        return try joins + messages
             + rows[1].map { row in
                 let timer = try PluginTimer(
                     userID: row.id(2), due: row.timestamp(3), every: row.optionalInt(4),

@@ -45,6 +45,9 @@ extension PluginStore {
         if !changes.handledJoins.isEmpty {
             statements.append(run.statement(deleteJoins, .intArray(changes.handledJoins)))
         }
+        if !changes.handledMessages.isEmpty {
+            statements.append(run.statement(DirectMessage.delete, .intArray(changes.handledMessages)))
+        }
         if changes.configured != nil || changes.pausedAt != nil || changes.endsRun {
             statements.append(
                 run.statement(setState, .text(changes.configured), .int(changes.pausedAt), .bool(changes.endsRun)))

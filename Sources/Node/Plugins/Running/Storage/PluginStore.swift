@@ -25,10 +25,11 @@ struct PluginStore: Sendable {
         SELECT coalesce((SELECT bit_xor(hashint8extended(bot_id, (revision << 32) + run * 2 + paused::int))
                 FROM guild_plugins WHERE enabled), 0) # coalesce((SELECT bit_xor(hashtextextended(digest, 0)) FROM plugins), 0),
             ARRAY(SELECT bot_id FROM guild_plugins WHERE running AND bot_id IS NOT NULL AND (guild_id, plugin_id) IN (
-                SELECT guild_id, plugin_id FROM plugin_timers WHERE due <= $1 UNION SELECT guild_id, plugin_id FROM plugin_joins))
+                SELECT guild_id, plugin_id FROM plugin_timers WHERE due <= $1 UNION SELECT guild_id, plugin_id FROM plugin_joins
+                UNION SELECT guild_id, plugin_id FROM plugin_messages))
         """, [.timestamptz])
 
-    /// - Returns: a checksum of what is installed and turned on, and the bots for which joins or timers are due.
+    /// - Returns: a checksum of what is installed and turned on, and the bots for which joins, direct messages or timers are due.
     func poll(at now: Timestamp) async throws -> (checksum: Int64, due: [UserID]) {
         let row = try await database.run(Statement(Self.poll, [.timestamp(now)]))[0]
         return (try row.int(0), try row.ids(1))
