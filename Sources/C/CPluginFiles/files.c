@@ -32,6 +32,15 @@ static const struct flux_plugin_file files[] = {
     {"plugins/levels", "plugin.yaml", TEXT{
 #embed "../../../plugins/levels/plugin.yaml" suffix(, 0)
     }},
+    {"plugins/modmail", "copies.lua", TEXT{
+#embed "../../../plugins/modmail/copies.lua" suffix(, 0)
+    }},
+    {"plugins/modmail", "main.lua", TEXT{
+#embed "../../../plugins/modmail/main.lua" suffix(, 0)
+    }},
+    {"plugins/modmail", "plugin.yaml", TEXT{
+#embed "../../../plugins/modmail/plugin.yaml" suffix(, 0)
+    }},
     {"plugins/role-menus", "main.lua", TEXT{
 #embed "../../../plugins/role-menus/main.lua" suffix(, 0)
     }},
