@@ -56,6 +56,9 @@
 ---@field components? table[]
 ---@field files? { name: string, content: string }[] Up to 10, with 500 kB in all.
 ---@field allowed_mentions? { users: flux.Id[]?, roles: flux.Id[]?, parse: string[]? } Without it, nobody is notified.
+---@field on_behalf_of? flux.Id|flux.Id[] The members for whom it speaks. Their checks apply, and their ban deletes it.
+---@field member_text? string The part that they wrote, for AutoMod. By default it is all of the text.
+---@field copy_of? { channel_id: flux.Id, id: flux.Id } The message with which it is deleted.
 ---@field ephemeral? boolean Shows a reply only to the member who asked.
 
 ---Text that `flux.format` does not escape.
@@ -151,6 +154,17 @@ function flux.send(channel_id, message) end
 ---Lists who is in the voice channels that the bot can view.
 ---@return { user_id: flux.Id, channel_id: flux.Id }[]
 function flux.voice_states() end
+
+---Whether a message with `on_behalf_of` would pass this member's checks.
+---@param user_id flux.Id
+---@param channel_id flux.Id
+---@param text? string What the member wrote.
+---@return boolean allowed
+---@return integer? code The API's error code, if it would not.
+function flux.may_post(user_id, channel_id, text) end
+
+---@return boolean
+function flux.is_locked_down() end
 
 ---Answers an interaction, once and within 10 seconds.
 ---@param interaction flux.Interaction

@@ -1,7 +1,7 @@
 api: 1
 id: greeting
 name: Greeting
-version: 1.0.0
+version: 1.1.0
 description: Welcomes new members and gives them roles. If the community has rules, it waits until they accept them.
 permissions: [VIEW_CHANNEL, SEND_MESSAGES, MANAGE_ROLES]
 events: [GUILD_MEMBER_ADD, GUILD_MEMBER_REMOVE]

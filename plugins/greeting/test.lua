@@ -23,3 +23,31 @@ test("a deleted role and a deleted channel do not stop the rest", function(t)
   assert(ada:has_role(role))
   t.wait(function() return #t.log() == 2 end)
 end)
+
+test("a burst gets one message, and everybody gets the role", function(t)
+  local role, channel = t.role("Member"), t.channel("welcome")
+  t.enable({ channel = channel, roles = { role }, message = "Hi {name}" })
+  local people = {}
+  for index, name in ipairs({ "A", "B", "C", "D", "E" }) do people[index] = t.join(name) end
+  for _, person in ipairs(people) do t.wait(function() return person:has_role(role) end) end
+  t.equal(t.next_message(channel).content, "Hi A")
+  t.advance(10)
+  t.equal(t.next_message(channel).content, "Hi B, C, D, E")
+end)
+
+test("a ban deletes the welcome, and brings no goodbye", function(t)
+  local channel = t.channel("welcome")
+  t.enable({ channel = channel, message = "Hi {name}", goodbye = "Bye {name}" })
+  local rude = t.join("Rude")
+  t.next_message(channel)
+  local ada = t.join("Ada")
+  t.wait(function() t.advance(10) return #t.owner:get("/channels/" .. channel .. "/messages") == 2 end)
+  t.equal(t.next_message(channel).content, "Hi Ada")
+  t.owner:put("/guilds/" .. t.guild_id .. "/bans/" .. rude.id, { delete_message_seconds = 3600 })
+  ada:delete("/users/@me/guilds/" .. t.guild_id)
+  t.wait(function()
+    t.advance(10)
+    local posts = t.owner:get("/channels/" .. channel .. "/messages")
+    return #posts == 2 and posts[1].content == "Bye Ada" and posts[2].content == "Hi Ada"
+  end)
+end)

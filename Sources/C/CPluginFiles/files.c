@@ -20,6 +20,9 @@ static const struct flux_plugin_file files[] = {
     {"plugins/feeds", "plugin.yaml", TEXT{
 #embed "../../../plugins/feeds/plugin.yaml" suffix(, 0)
     }},
+    {"plugins/greeting", "announce.lua", TEXT{
+#embed "../../../plugins/greeting/announce.lua" suffix(, 0)
+    }},
     {"plugins/greeting", "main.lua", TEXT{
 #embed "../../../plugins/greeting/main.lua" suffix(, 0)
     }},
@@ -46,6 +49,15 @@ static const struct flux_plugin_file files[] = {
     }},
     {"plugins/role-menus", "plugin.yaml", TEXT{
 #embed "../../../plugins/role-menus/plugin.yaml" suffix(, 0)
+    }},
+    {"plugins/starboard", "main.lua", TEXT{
+#embed "../../../plugins/starboard/main.lua" suffix(, 0)
+    }},
+    {"plugins/starboard", "plugin.yaml", TEXT{
+#embed "../../../plugins/starboard/plugin.yaml" suffix(, 0)
+    }},
+    {"plugins/starboard", "readers.lua", TEXT{
+#embed "../../../plugins/starboard/readers.lua" suffix(, 0)
     }},
     {"plugins/tickets", "main.lua", TEXT{
 #embed "../../../plugins/tickets/main.lua" suffix(, 0)

@@ -193,6 +193,16 @@ function flux.send(channel_id, message)
   return flux.post("/channels/" .. id(channel_id, "the channel's id") .. "/messages", as_message(message))
 end
 
+function flux.may_post(user_id, channel_id, text)
+  local user, channel = id(user_id, "the user's id"), id(channel_id, "the channel's id")
+  local refusal = call("screen", { user = user, channel = channel, text = text })
+  return refusal.code == nil, refusal.code
+end
+
+function flux.is_locked_down()
+  return call("screen", as_object({})).lockdown == true
+end
+
 function flux.reply(interaction, message)
   local MESSAGE_RESPONSE <const>, EPHEMERAL <const> = 4, 64
   if type(interaction) ~= "table" or not interaction.token then

@@ -8,10 +8,13 @@ public enum PermissionOperation: UInt8, Sendable, CaseIterable {
     case viewAsRoles = 2
     /// Who would gain or lose channels. Body: one of `role`, `deleted_role_id`, `channel` and `moves`.
     case preview = 3
+    /// From a plugin: fails unless these members may publish a text in a channel. Body: `user_ids`, `text`. Reply: `lockdown`.
+    case screenSpeakers = 4
 
     var since: WireVersion {
         switch self {
         case .explain, .viewAsRoles, .preview: .oldest
+        case .screenSpeakers: .v19
         }
     }
 }

@@ -58,8 +58,13 @@ extension GuildActor {
             if try await services.userReads.find(id) == nil { webhookIDs.insert(id) }
         }
         let parts = home.state.map { $0.bans.extending(purge, to: now, webhookIDs: webhookIDs, $0) }
-        for part in parts ?? [purge] { try await remove(part) }
-        try await commitInTurn([.takeFromOutbox(entry)])
+        var withdrawals: [Statement] = []
+        for part in parts ?? [purge] {
+            try await remove(part)
+            withdrawals.append(
+                .withdrawPluginPosts(for: part.authorIDs, in: home.guildID, since: part.since, until: part.until))
+        }
+        try await commitInTurn([.takeFromOutbox(entry)] + withdrawals)
     }
 
     private func remove(_ purge: MessagePurge) async throws {

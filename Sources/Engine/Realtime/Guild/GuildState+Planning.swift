@@ -82,6 +82,7 @@ extension GuildState {
             return try explainPermissions(of: userID, in: id, request, actor)
         case .permissions(.viewAsRoles, _, _): return try viewAsRoles(request, actor)
         case .permissions(.preview, _, _): return try previewAccess(request, actor)
+        case .permissions(.screenSpeakers, let id, _): return try screenSpeakers(in: id, request)
 
         case .listEmojis, .emoji, .createEmoji, .updateEmoji, .deleteEmoji:
             return try expressions.planEmoji(request, actor, self)

@@ -36,6 +36,7 @@ package final class PluginHost {
             Job("plugins.roles", every: .seconds(5)) { try await self.services.roles.syncOutdated(self.catalog.all()) }
                 .onChange(in: database),
             Job("plugins.expire", every: .seconds(300)) { try await self.services.store.expireLog() },
+            services.posts.job,
         ]
     }
 

@@ -19,6 +19,8 @@ enum PluginLimits {
     static let pageSize = 100
     static let timerSeconds = 5 * 366 * 86_400
     static let logCharacters = 500
+    static let speakers = 100
+    static let screenedBytes = 64 << 10
 
     // Of one plugin in one guild.
     static let storedBytes = 32 << 20

@@ -16,6 +16,7 @@ package final class PluginServices: Sendable {
     let store: PluginStore
     let committer: PluginCommitter
     let bots: PluginBots
+    let posts: PluginPosts
     package let roles: PluginRoleSync
     let logger: Logger
 
@@ -28,6 +29,7 @@ package final class PluginServices: Sendable {
         store = PluginStore(database: database)
         committer = PluginCommitter(store: store, logger: logger)
         bots = PluginBots(database: database, owners: shared.owners)
+        posts = PluginPosts(database: database, owners: shared.owners, api: api)
         roles = PluginRoleSync(database: database, owners: shared.owners, system: system)
     }
 }

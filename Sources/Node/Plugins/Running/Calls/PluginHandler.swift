@@ -76,6 +76,7 @@ final class PluginHandler {
         case "request":
             return try await send(PluginRequest(arguments, guildID: instance.run.guildID, botID: instance.run.botID))
         case "fetch": return try await send(PluginFetch(arguments))
+        case "screen": return try await services.posts.screen(arguments, instance.run)
         case "get": return try await storage.value(of: arguments.valueKey()).json
         case "list":
             return try await storage.list(
@@ -124,9 +125,11 @@ final class PluginHandler {
         }
         while true {
             if request.method != .get { try await prepareWrite(isIdempotent: request.method != .post) }
-            let response = try await services.api.send(
-                request.method, request.path, request.body, reason: request.reason, as: instance.run.botID,
-                invoker: invoker, files: request.files, depth: depth + 1)
+            let response = try await services.posts.send(from: request.origin, instance.run) {
+                try await services.api.send(
+                    request.method, request.path, request.body, reason: request.reason, as: instance.run.botID,
+                    invoker: invoker, files: request.files, depth: depth + 1)
+            }
             if response.status == 503 { wasDelayed = true }
             guard let delay = response.retryAfter, .now + delay < deadline - .seconds(1) else {
                 if wasDelayed, [429, 503].contains(response.status) { throw Self.outage }

@@ -17,6 +17,7 @@ struct PluginRequest {
     let files: PluginFiles
     private(set) var body: JSON?
     private(set) var condition: Condition?
+    private(set) var origin: PostOrigin?
     private let segments: [Substring]
 
     init(_ arguments: CallArguments, guildID: GuildID, botID: UserID) throws(CallFailure) {
@@ -38,6 +39,8 @@ struct PluginRequest {
             throw CallFailure("a plugin may not request \(name) \(path.prefix(100))")
         }
         guard files.isEmpty || carriesMessage else { throw CallFailure("only a message can have files") }
+        origin = try PostOrigin(self)
+        if let origin, origin.editedID == nil { body = body?.overlaid(with: ["nonce": origin.nonce]) }
     }
 
     private var carriesMessage: Bool {

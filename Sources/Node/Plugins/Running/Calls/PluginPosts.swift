@@ -1,0 +1,151 @@
+import FluxAPI
+import FluxCommands
+import FluxCore
+import FluxStore
+
+/// Checks the messages that plugins post for members or copy from them, and deletes each with what it depends on.
+///
+/// Their rows are stored before the checks. So a ban or a deletion either comes first and is seen by the checks, or finds the rows.
+struct PluginPosts: Sendable {
+    /// Longer than a handler and its last request.
+    private static let unansweredSeconds: Int64 = 120
+
+    let database: Database
+    let owners: any Owners
+    let api: PluginAPI
+
+    var job: Job {
+        Job("plugins.posts", due: .pluginPosts, in: database) { try await self.review($0.keys[1], in: $0.keys[0]) }
+    }
+
+    /// Answers `flux.may_post` and `flux.is_locked_down`.
+    func screen(_ arguments: CallArguments, _ run: PluginRun) async throws -> JSON {
+        let userIDs = arguments["user"] == .none ? [] : [try arguments.user()]
+        let text = try arguments.text("text", or: "", bytes: PluginLimits.screenedBytes)
+        do {
+            return [
+                "lockdown": .bool(try await screen(userIDs, text: text, in: arguments["channel"]?.snowflakeValue, run))
+            ]
+        } catch let error as APIError where error.status < 500 {
+            return PluginAPI.Response(error).body
+        }
+    }
+
+    /// Throws an `APIError` unless all these members may publish the text.
+    /// - Returns: whether the guild is in a lockdown.
+    @discardableResult
+    private func screen(_ userIDs: [UserID], text: String, in channelID: ChannelID?, _ run: PluginRun) async throws
+        -> Bool
+    {
+        let command = GuildCommand(
+            caller: Caller(userID: run.botID, isBot: true), operation: .permissions(.screenSpeakers, channelID),
+            body: ["user_ids": JSON(ids: userIDs), "text": .string(text)])
+        return try JSON.parse(await owners.perform(command, on: run.guildID).body)["lockdown"]?.boolValue == true
+    }
+
+    /// Sends a message, or returns the refusal of its origin.
+    @PluginActor
+    func send(
+        from origin: PostOrigin?, _ run: PluginRun, _ request: @PluginActor () async throws -> PluginAPI.Response
+    ) async throws -> PluginAPI.Response {
+        guard let origin else { return try await request() }
+        let now = Timestamp.now()
+        let inserted = try await database.run(
+            Statement(
+                Self.insert,
+                [
+                    .id(run.guildID), .id(origin.channelID), .id(run.botID),
+                    .text(String(decoding: origin.nonce.encoded(), as: UTF8.self)), .ids(origin.userIDs),
+                    .id(origin.source?.channelID), .id(origin.source?.id), .timestamp(now),
+                    .timestamp(now.adding(seconds: Self.unansweredSeconds)), .id(origin.editedID),
+                ]))
+        let rows = try inserted.map { try $0.id(0) }
+        let response: PluginAPI.Response
+        if rows.count < Set(origin.userIDs).count + (origin.source == nil ? 0 : 1) {
+            response = PluginAPI.Response(.unknownUser)
+        } else if let refusal = try await refusal(of: origin, run) {
+            response = refusal
+        } else {
+            response = try await request()
+        }
+        if response.status == 200, let id = response.body["id"]?.snowflakeValue {
+            try await database.run(Statement(Self.settle, [.ids(rows), .id(id)]))
+        } else if response.status < 500 {
+            try await database.run(Statement(Self.forget, [.ids(rows)]))
+        }
+        return response
+    }
+
+    private func refusal(of origin: PostOrigin, _ run: PluginRun) async throws -> PluginAPI.Response? {
+        if let source = origin.source {
+            let original = try await api.send(
+                .get, "/channels/\(source.channelID)/messages/\(source.id)", as: run.botID)
+            guard original.status == 200 else { return original }
+        }
+        do { try await screen(origin.userIDs, text: origin.text, in: origin.channelID, run) } catch let error
+            as APIError
+        {
+            return PluginAPI.Response(error)
+        }
+        return nil
+    }
+
+    /// Finds the message of a row that is due, and deletes it if it is withdrawn.
+    private func review(_ id: Snowflake, in channelID: ChannelID) async throws {
+        guard let row = try await database.run(Statement(Self.find, [.id(id)])).first else { return }
+        if let messageID = try row.optionalID("message_id") {
+            guard try row.bool(1) else {
+                try await database.run(Statement(Self.settle, [.ids([id]), .id(messageID)]))
+                return
+            }
+            do {
+                _ = try await owners.perform(
+                    ChannelCommand(caller: .nobody, operation: .expunge(messageID, file: nil)), on: channelID)
+            } catch let error as APIError where error.status == 404 {
+                // Somebody else has deleted it, or its channel.
+            }
+        }
+        try await database.run(Statement(Self.forget, [.ids([id])]))
+    }
+
+    /// A deleted account gets no row. The lock makes a later deletion wait, and find the row.
+    private static let insert = PreparedQuery(
+        "pluginPosts.insert",
+        """
+        WITH speakers AS (SELECT id FROM users WHERE id = ANY ($5) AND NOT is_deleted_person(is_bot, username) FOR SHARE)
+        INSERT INTO plugin_posts (guild_id, channel_id, message_id, bot_id, nonce, created_at, due, user_id, source_channel_id, source_id)
+        SELECT $1, $2, $10, $3, $4, $8, $9, id, NULL::bigint, NULL::bigint FROM speakers
+        UNION ALL SELECT $1, $2, $10, $3, $4, $8, $9, NULL, $6, $7 WHERE $7 IS NOT NULL
+        RETURNING id
+        """, [.int8, .int8, .int8, .text, .int8Array, .int8, .int8, .timestamptz, .timestamptz, .int8])
+    /// An edit's row replaces an equal one, so that edits do not add up.
+    private static let settle = PreparedQuery(
+        "pluginPosts.settle",
+        """
+        WITH settled AS (
+            UPDATE plugin_posts p SET message_id = $2, nonce = NULL, due = CASE WHEN is_withdrawn THEN now() END
+            WHERE id = ANY ($1) RETURNING *)
+        DELETE FROM plugin_posts p USING settled s
+        WHERE p.channel_id = s.channel_id AND p.message_id = $2 AND p.id <> ALL ($1) AND p.id < s.id AND NOT p.is_withdrawn
+            AND (p.user_id = s.user_id OR p.source_id = s.source_id)
+        """, [.int8Array, .int8])
+    private static let forget = PreparedQuery(
+        "pluginPosts.forget", "DELETE FROM plugin_posts WHERE id = ANY ($1)", [.int8Array])
+    /// Only the bot's own message is found. The search begins ten minutes early, because a repeated nonce returns one of that age.
+    private static let find = PreparedQuery(
+        "pluginPosts.find",
+        """
+        SELECT CASE WHEN message_id IS NOT NULL
+            THEN (SELECT m.id FROM messages m WHERE m.channel_id = p.channel_id AND m.author_id = p.bot_id AND m.id = p.message_id)
+            ELSE (SELECT max(m.id) FROM messages m WHERE m.channel_id = p.channel_id AND m.author_id = p.bot_id AND m.nonce = p.nonce
+                AND m.id > (extract(epoch FROM p.created_at)::bigint - 600 - 1420070400) * 4194304000)
+            END AS message_id, is_withdrawn
+        FROM plugin_posts p WHERE id = $1
+        """, [.int8])
+}
+
+extension PluginAPI.Response {
+    init(_ error: APIError) {
+        self.init(status: error.status, body: ["code": JSON(error.code), "message": .string(error.message)])
+    }
+}
