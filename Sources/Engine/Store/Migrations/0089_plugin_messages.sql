@@ -1,3 +1,4 @@
+-- oldest reader: 11
 -- The direct messages, and their edits and deletions, that a plugin has yet to handle. The text is read from the message itself.
 CREATE TABLE plugin_messages (
     guild_id   bigint NOT NULL,
