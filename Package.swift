@@ -115,7 +115,8 @@ let package = Package(
         // The process that runs plugins. It is C because Lua's errors jump over stack frames.
         .systemLibrary(name: "CLua", path: "Sources/C/CLua", pkgConfig: "lua5.4", providers: [.apt(["liblua5.4-dev"])]),
         .target(
-            name: "CPluginWorker", dependencies: ["CLua", "CXML", "CWorkerProcess"], path: "Sources/C/CPluginWorker",
+            name: "CPluginWorker", dependencies: ["CLua", "COpenSSL", "CXML", "CWorkerProcess"],
+            path: "Sources/C/CPluginWorker",
             exclude: ["prelude.lua"]),
 
         // The folders of `plugins`, and the Lua files of `flux plugin`.

@@ -21,6 +21,14 @@
 ---@field roles flux.Id[]
 ---@field joined_at string
 
+---@class flux.IncomingRequest
+---@field method string
+---@field headers table<string, string> By lower-case name.
+---@field query table<string, string>
+---@field body string The exact bytes.
+
+---@alias flux.Response { status?: integer, body?: string|table }
+
 ---@class flux.Emoji: flux.Object
 ---@field name string The emoji itself, or a custom emoji's name.
 ---@field id? flux.Id Only of a custom emoji.
@@ -110,6 +118,10 @@ flux.bot_id = ""
 ---@type string
 flux.server_url = ""
 
+---The secret URL of a plugin with the event INCOMING_REQUEST.
+---@type string
+flux.incoming_url = ""
+
 ---JSON's null, for a field that a request clears.
 ---@type any
 flux.null = {}
@@ -128,6 +140,7 @@ flux.xml = {}
 ---@overload fun(event: "DIRECT_MESSAGE_CREATE"|"DIRECT_MESSAGE_UPDATE", handler: fun(message: flux.Message))
 ---@overload fun(event: "MESSAGE_REACTION_ADD"|"MESSAGE_REACTION_REMOVE", handler: fun(reaction: flux.Reaction))
 ---@overload fun(event: "GUILD_MEMBER_ADD"|"GUILD_MEMBER_UPDATE", handler: fun(member: flux.Member))
+---@overload fun(event: "INCOMING_REQUEST", handler: fun(request: flux.IncomingRequest): flux.Response?)
 ---@overload fun(event: "INTERACTION_CREATE", handler: fun(interaction: flux.Interaction))
 function flux.on(event, handler) end
 
@@ -295,6 +308,19 @@ function flux.timestamp(seconds) end
 ---@param text string
 ---@return string
 function flux.url_encode(text) end
+
+---@param algorithm "sha256"|"sha512"|"sha1"
+---@param key string
+---@param text string
+---@param encoding? "hex"|"base64"
+---@return string
+function flux.hmac(algorithm, key, text, encoding) end
+
+---Compares in constant time. It is false if either is nil.
+---@param a string?
+---@param b string?
+---@return boolean
+function flux.secure_equal(a, b) end
 
 ---Marks a request's body as a list, even if it is empty.
 ---@param list? table

@@ -1465,6 +1465,16 @@ CREATE TABLE performed_commands (
 );
 CREATE INDEX performed_commands_by_time ON performed_commands USING btree (performed_at);
 
+-- guild deletion: cascade
+-- export: omitted
+CREATE TABLE plugin_addresses (
+    guild_id bigint NOT NULL,
+    plugin_id text COLLATE "C" NOT NULL,
+    token text NOT NULL,
+    CONSTRAINT plugin_addresses_guild_id_plugin_id_fkey FOREIGN KEY (guild_id, plugin_id) REFERENCES guild_plugins(guild_id, plugin_id) ON DELETE CASCADE,
+    CONSTRAINT plugin_addresses_pkey PRIMARY KEY (guild_id, plugin_id)
+);
+
 -- guild deletion: purge("guild_id")
 -- account deletion: trigger("forget_plugin_data")
 -- export: guild
@@ -1563,6 +1573,17 @@ CREATE TABLE plugin_roles (
     staff bigint[],
     CONSTRAINT plugin_roles_guild_id_fkey FOREIGN KEY (guild_id) REFERENCES guilds(id) ON DELETE CASCADE,
     CONSTRAINT plugin_roles_pkey PRIMARY KEY (guild_id, plugin_id)
+);
+
+-- guild deletion: cascade
+-- export: omitted
+CREATE TABLE plugin_secrets (
+    guild_id bigint NOT NULL,
+    plugin_id text COLLATE "C" NOT NULL,
+    key text COLLATE "C" NOT NULL,
+    secret text NOT NULL,
+    CONSTRAINT plugin_secrets_guild_id_plugin_id_fkey FOREIGN KEY (guild_id, plugin_id) REFERENCES guild_plugins(guild_id, plugin_id) ON DELETE CASCADE,
+    CONSTRAINT plugin_secrets_pkey PRIMARY KEY (guild_id, plugin_id, key)
 );
 
 -- guild deletion: purge("guild_id")

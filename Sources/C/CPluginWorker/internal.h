@@ -85,6 +85,11 @@ void flux_json_add_string(buffer *target, span text);
 /// Pushes a document's root element, or raises an error. A NUL must follow the text, as it follows every Lua string.
 void flux_xml_decode(lua_State *lua, span text);
 
+// hmac.c
+
+int flux_native_hmac(lua_State *lua);
+int flux_native_secure_equal(lua_State *lua);
+
 // library.c
 
 void flux_plugin_add_file(span name, span source);

@@ -176,6 +176,7 @@ static void set_up(lua_State *lua) {
         {"fail", native_fail},               {"file", native_file},               {"call", native_call},
         {"encode_json", native_encode_json}, {"decode_json", native_decode_json}, {"decode_xml", native_decode_xml},
         {"now", native_now},                 {"time", native_time},               {"timestamp", native_timestamp},
+        {"hmac", flux_native_hmac},          {"secure_equal", flux_native_secure_equal},
         {NULL, NULL},
     };
     // Nearly all that is made here stays, so a collection would find nothing.

@@ -81,6 +81,7 @@ end
 
 flux.json = { encode = native.encode_json, decode = decoder(native.decode_json) }
 flux.xml = { decode = decoder(native.decode_xml) }
+flux.hmac, flux.secure_equal = native.hmac, native.secure_equal
 
 function flux.url_encode(text)
   return (tostring(text):gsub("[^%w._~-]", function(byte) return ("%%%02X"):format(byte:byte()) end))
@@ -358,6 +359,7 @@ local function load_plugin()
   setmetatable(flux, nil)
   for key, value in pairs(context.settings) do flux.settings[key] = value end
   flux.guild_id, flux.bot_id, flux.server_url = context.guild_id, context.bot_id, context.server_url
+  flux.incoming_url = context.incoming_url
   is_loaded = true
 end
 
@@ -369,6 +371,9 @@ return function(name, event)
   elseif name == "TIMER" then
     local handler = handlers.timer[event.name] or missing("timer", event.name)
     handler(event.data)
+  elseif name == "INCOMING_REQUEST" then
+    local response = (handlers.on[name] or missing("on", name))(event)
+    if response ~= nil then call("respond", expect(response, "table", "the response")) end
   elseif handlers.on[name] then
     handlers.on[name](event)
   end

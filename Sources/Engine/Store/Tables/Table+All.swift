@@ -75,6 +75,8 @@ extension Table {
         Table("plugin_joins", guild: .cascade, account: .cascade, export: .omitted),
         Table("plugin_messages", guild: .cascade, export: .omitted),
         Table("plugin_posts", guild: .purge("guild_id"), account: .code("PluginPosts"), export: .omitted),
+        Table("plugin_secrets", guild: .cascade, export: .omitted),
+        Table("plugin_addresses", guild: .cascade, export: .omitted),
         Table("plugin_roles", guild: .cascade, export: .omitted),
         Table("plugin_logs", guild: .purge("guild_id"), account: .expire, export: .omitted),
         Table("guild_plugins", guild: .purge("guild_id"), export: .guild),

@@ -10,7 +10,7 @@ public enum BodyCollector {
 
     /// The whole body in one buffer. 413/40005 beyond the limit; a length that is announced is refused before the first
     /// byte is kept.
-    static func collect(_ request: Request, limit: Int) async throws -> ByteBuffer {
+    package static func collect(_ request: Request, limit: Int) async throws -> ByteBuffer {
         try refuseAnnounced(beyond: limit, request)
         var whole = ByteBuffer()
         for try await var part in request.body {

@@ -5,7 +5,7 @@ public struct QueryParameters: Sendable {
     /// More than all filters of a search may have together.
     public static let pairLimit = 2_000
 
-    private(set) var pairs: [(name: String, value: String)]
+    package private(set) var pairs: [(name: String, value: String)]
     /// The limit, if there were more pairs than that.
     private let exceededLimit: Int?
 

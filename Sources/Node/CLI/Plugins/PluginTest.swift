@@ -68,6 +68,9 @@ final class PluginTest {
             hasReadLog = true
             return try await node.call(.GET, path + "/log", token: ownerToken)
         case "serve": return .string(try await pages.serve(arguments.text("text"), at: arguments.text("path")))
+        case "incoming_request":
+            let url = try await node.call(.GET, path + "/address", token: ownerToken).text("url")
+            return try await node.send(arguments, to: url)
         case "is_settled": return .bool(try await isSettled())
         case "advance":
             try await node.database.run(Statement(Self.advance, [.text(guildID), .text(arguments.text("time"))]))

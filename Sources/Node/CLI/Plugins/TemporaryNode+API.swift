@@ -51,6 +51,23 @@ extension TemporaryNode {
         return body
     }
 
+    /// Sends `{method, query, headers, body}` to a plugin's address, and returns `{status, body}`.
+    func send(_ request: JSON, to url: String) async throws -> JSON {
+        func texts(_ key: String) -> [(String, String)] {
+            (request[key]?.objectValue?.members ?? []).map { ($0.key, $0.value.stringValue ?? "") }
+        }
+        let query = texts("query").map { "\(PercentEncoding.encode($0))=\(PercentEncoding.encode($1))" }
+        guard let address = WebAddress(query.isEmpty ? url : "\(url)?\(query.joined(separator: "&"))") else {
+            throw CommandFailure(.usage, "the plugin has no address yet; call t.enable first")
+        }
+        let response = try await http.send(
+            OutgoingRequest(
+                HTTPMethod(rawValue: request["method"]?.stringValue ?? "POST"), address, headers: texts("headers"),
+                body: Array(request.text("body").utf8), chosenBy: .operator, timeLimit: .seconds(60),
+                sizeLimit: 4 << 20))
+        return ["status": JSON(response.status), "body": .string(String(decoding: response.body, as: UTF8.self))]
+    }
+
     /// Makes an account, and returns its `token` and `user`.
     func register(_ name: String, password: String) async throws -> JSON {
         let body: JSON = ["username": .string(name), "password": .string(password), "return_token": true]

@@ -2,6 +2,8 @@ import FluxCore
 
 extension APIError {
     static let unknownPlugin = APIError(status: 404, code: 910_160, message: "Unknown Plugin")
+    static let pluginTakesNoRequests = APIError(
+        status: unknownPlugin.status, code: unknownPlugin.code, message: "This plugin takes no incoming requests.")
     static let pluginConflict = APIError(
         status: 409, code: 910_161, message: "Somebody else is changing this plugin. Try again.")
     static let pluginBanned = APIError(

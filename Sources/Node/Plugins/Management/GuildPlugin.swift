@@ -13,6 +13,8 @@ struct GuildPlugin: Sendable {
     var isEnabled = false
     var isPaused = false
     var settings: JSON = [:]
+    /// The secret settings that have a sealed value.
+    var secretKeys: [String] = []
     var consent = PluginGrant(stored: [:])
     var revision = 0
     var errorCount = 0

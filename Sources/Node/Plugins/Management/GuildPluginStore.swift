@@ -12,7 +12,7 @@ struct GuildPluginStore: Sendable {
             found[try row.text("plugin_id")] = try GuildPlugin(
                 botID: row.optionalID("bot_id"), botRoles: row.isNull("roles") ? nil : row.ids("roles"),
                 isEnabled: row.bool("enabled"), isPaused: row.bool("paused"),
-                settings: JSON.parse(row.json("settings")),
+                settings: JSON.parse(row.json("settings")), secretKeys: row.texts("secrets"),
                 consent: PluginGrant(stored: JSON.parse(row.json("consent"))), revision: row.integer("revision"),
                 errorCount: row.integer("errors"))
         }
@@ -31,7 +31,19 @@ struct GuildPluginStore: Sendable {
             .int(new.revision), .id(new.botID), .bool(new.isEnabled), .bool(change.resumes),
             .json(new.settings.encoded()), .json(new.consent.json.encoded()),
         ]
-        return try await commit([Statement(Self.insert, key), Statement(Self.save, key + values)], with: entry)
+        let sealed = SealedPluginValues(of: id, in: guild)
+        var secrets = sealed.set(change.secrets) + [sealed.deleteSecrets(except: change.secretKeys)]
+        if change.needsAddress { secrets.append(sealed.setToken(PluginAddress.newToken(), replacing: false)) }
+        return try await commit(
+            [Statement(Self.insert, key), Statement(Self.save, key + values)], then: secrets, with: entry)
+    }
+
+    /// Gives the plugin a new address, and a new revision so that it learns of that. Returns false if its data was deleted meanwhile.
+    func setToken(_ token: String, of id: String, in guild: GuildID, entry: AuditEntry?) async throws -> Bool {
+        let key: [SQLValue] = [.id(guild), .text(id)]
+        return try await commit(
+            [Statement(Self.insert, key), Statement(Self.revise, key)],
+            then: [SealedPluginValues(of: id, in: guild).setToken(token, replacing: true)], with: entry)
     }
 
     /// Records that the bot has left, if it has. Otherwise its return alone would turn the plugin on again.
@@ -70,10 +82,11 @@ struct GuildPluginStore: Sendable {
         return Dictionary(uniqueKeysWithValues: try rows.map { try ($0.text(0), $0.integer(1)) })
     }
 
-    /// The entry is stored only if the last statement changes a row.
-    private func commit(_ statements: [Statement], with entry: AuditEntry?) async throws -> Bool {
+    /// `more` and the entry are stored only if the last statement changes a row.
+    func commit(_ statements: [Statement], then more: [Statement] = [], with entry: AuditEntry?) async throws -> Bool {
         try await database.transaction { transaction throws(StoreError) in
             guard try transaction.run(statements).last?.affectedCount == 1 else { return false }
+            if !more.isEmpty { try transaction.run(more) }
             if let entry { _ = try transaction.run(.insertAuditEntry(entry)) }
             return true
         }
@@ -87,6 +100,7 @@ struct GuildPluginStore: Sendable {
         "guildPlugins.list",
         """
         SELECT plugin_id, bot_id, m.roles, enabled AND m.user_id IS NOT NULL AS enabled, paused, settings, consent, revision,
+            ARRAY(SELECT key FROM plugin_secrets s WHERE s.guild_id = p.guild_id AND s.plugin_id = p.plugin_id) AS secrets,
             (SELECT coalesce(sum(l.count), 0) FROM plugin_logs l
                 WHERE l.guild_id = p.guild_id AND l.plugin_id = p.plugin_id AND l.level = 'error') AS errors
         FROM guild_plugins p LEFT JOIN members m ON m.guild_id = p.guild_id AND m.user_id = p.bot_id
@@ -103,6 +117,9 @@ struct GuildPluginStore: Sendable {
         UPDATE guild_plugins p SET revision = revision + 1, enabled = $5, paused = paused AND NOT $6, settings = $7, consent = $8
         WHERE \(isRow) AND revision = $3 AND bot_id IS NOT DISTINCT FROM $4 AND (NOT $5 OR \(joinedAt) IS NOT NULL)
         """, [.int8, .text, .int8, .int8, .bool, .bool, .json, .json])
+
+    private static let revise = PreparedQuery(
+        "guildPlugins.revise", "UPDATE guild_plugins p SET revision = revision + 1 WHERE \(isRow)", [.int8, .text])
 
     private static let markOff = PreparedQuery(
         "guildPlugins.markOff",

@@ -22,6 +22,11 @@ struct PluginChange: Sendable {
 
     private(set) var result: GuildPlugin
     private(set) var steps: [Step] = []
+    /// The secret settings that get a new value.
+    let secrets: [String: String]
+    /// All that have a value afterwards.
+    let secretKeys: [String]
+    let needsAddress: Bool
     let resumes: Bool
     /// The keys for the audit log. The guild itself records that the bot joins or leaves.
     private(set) var auditKeys: [String] = []
@@ -29,11 +34,14 @@ struct PluginChange: Sendable {
     init(_ form: Form, _ rights: PluginRights) throws(APIError) {
         try rights.check()
         let (stored, manifest) = (rights.stored, rights.manifest)
-        let settings = form.settings.map { PluginSettings($0, fields: manifest.settings) } ?? rights.settings
+        let given = manifest.keepingSecrets(of: stored, in: form.settings ?? stored.settings)
+        let settings = form.settings == .none ? rights.settings : PluginSettings(given, fields: manifest.settings)
+        (secrets, needsAddress) = (manifest.secrets(in: given), manifest.takesRequests)
+        secretKeys = manifest.secretKeys.filter { settings.values[$0] != .none }
         let isEnabled = form.isEnabled ?? stored.isEnabled
         (result, resumes) = (stored, form.isEnabled == true)
         (result.isEnabled, result.settings) = (isEnabled, settings.values)
-        if settings.values != rights.settings.values { auditKeys.append("plugin_settings") }
+        if settings.values != rights.settings.values || !secrets.isEmpty { auditKeys.append("plugin_settings") }
 
         if isEnabled {
             result.consent = PluginGrant(manifest)

@@ -67,6 +67,31 @@ struct PluginEditor: Sendable {
         try await announce(code)
     }
 
+    /// The address for incoming requests. A plugin has none before its first save or reset.
+    func address(resets: Bool) async throws -> JSON {
+        let code = try await code()
+        let manifest = code.manifest
+        try await rights(manifest).check()
+        guard manifest.takesRequests else { throw APIError.pluginTakesNoRequests }
+        func json(_ token: String?) -> JSON {
+            let url = token.map {
+                PluginAddress.url(of: manifest.id, in: guildID, token: $0, origin: feature.publicOrigin)
+            }
+            return ["url": url.map(JSON.string) ?? .null]
+        }
+        guard resets else {
+            return json(try await SealedPluginValues(of: manifest.id, in: guildID).token(in: store.database))
+        }
+        let token = PluginAddress.newToken()
+        let entry = try auditEntry([["key": "plugin_settings", "new_value": .string(manifest.name)]])
+        guard try await store.setToken(token, of: manifest.id, in: guildID, entry: entry) else {
+            throw APIError.pluginConflict
+        }
+        await publish(entry)
+        try await announce(code)
+        return json(token)
+    }
+
     // MARK: Saving
 
     private func save(_ form: PluginChange.Form, _ manifest: PluginManifest) async throws {

@@ -12,16 +12,18 @@ package struct PluginFeature: Feature {
     let store: GuildPluginStore
     let bots: PluginBots
     let roles: PluginRoleSync
+    let publicOrigin: String
     let loops: any EventLoopGroup
     let changed: @Sendable (GuildID?) async -> Void
 
     /// - Parameter changed: runs before a change is acknowledged, with its guild, or with nil for a change of code.
     package init(
         system: AccountSystem, services: Services, administration: Administration, catalog: PluginCatalog,
-        roles: PluginRoleSync, loops: any EventLoopGroup, changed: @escaping @Sendable (GuildID?) async -> Void
+        roles: PluginRoleSync, publicOrigin: String, loops: any EventLoopGroup,
+        changed: @escaping @Sendable (GuildID?) async -> Void
     ) {
         (self.services, self.administration, self.catalog) = (services, administration, catalog)
-        (self.roles, self.loops) = (roles, loops)
+        (self.roles, self.publicOrigin, self.loops) = (roles, publicOrigin, loops)
         self.changed = changed
         store = GuildPluginStore(database: system.database)
         bots = PluginBots(database: system.database, owners: services.owners)
@@ -47,6 +49,7 @@ package struct PluginFeature: Feature {
             .get, path + "/log", "Get a plugin's log", access: .person, segments: ["plugin": .text],
             query: ["after?": .id], response: .list(.pluginLogEntry)
         ) { .json(try await PluginEditor(self, $0).log()) }
+        incomingRoutes
         adminRoutes
     }
 }

@@ -42,7 +42,8 @@ struct PluginRights: Sendable {
     init(guild: GuildSnapshot, person: Person, manifest: PluginManifest, stored: GuildPlugin, seenByBot: [ChannelID]) {
         (self.guild, self.person, self.manifest, self.stored) = (guild, person, manifest, stored)
         self.seenByBot = seenByBot
-        settings = guild.existing(of: stored.settings, fields: manifest.settings)
+        settings = guild.existing(
+            of: manifest.keepingSecrets(of: stored, in: stored.settings), fields: manifest.settings)
         botRoles = (stored.botRoles ?? []).compactMap { guild.roles[$0] }
         botPermissions = PermissionComputation.base(
             isOwner: false, everyone: guild.roles[guild.id]?.permissions ?? [],

@@ -46,6 +46,8 @@ package struct PluginManifest: Sendable, Equatable {
         }
     }
 
+    var takesRequests: Bool { eventNames.contains(IncomingRequest.event) }
+
     /// Whether a setting names the roles that read its private threads.
     var hasStaff: Bool { settings.contains(where: \.kind.namesStaff) }
 

@@ -2,7 +2,7 @@ import FluxCore
 
 extension PluginSetting {
     private enum TypeName: String, CaseIterable {
-        case text, number, `switch`, choice, channel, role, emoji, list
+        case text, number, `switch`, choice, channel, role, emoji, secret, list
 
         var keys: [String] {
             switch self {
@@ -12,7 +12,7 @@ extension PluginSetting {
             case .channel: ["channel_types"]
             case .list: ["max_items", "of", "fields"]
             case .role: ["purpose"]
-            case .switch, .emoji: []
+            case .switch, .secret, .emoji: []
             }
         }
 
@@ -30,6 +30,9 @@ extension PluginSetting {
                 throw item.problem("repeats the key \(setting.key)")
             }
             settings.append(setting)
+            guard settings.count(where: { $0.kind == .secret }) <= PluginLimits.secrets else {
+                throw node.problem("may have at most \(PluginLimits.secrets) secrets")
+            }
         }
         return settings
     }
@@ -85,6 +88,11 @@ extension PluginSetting {
             let kinds = try node["channel_types"]?.set(ChannelKind.read) ?? []
             return .channel(kinds.isEmpty ? [.text, .news] : kinds)
         case .role: return try .role(node["purpose"]?.one(of: RolePurpose.allCases.map { ($0.rawValue, $0) }))
+        case .secret:
+            guard depth == 0, node["of"] == nil else { throw node.problem("cannot have a secret in a list") }
+            // The manifest is no secret.
+            if let given = node["default"] { throw given.problem("is not allowed for a secret") }
+            return .secret
         case .emoji: return .emoji
         case .list:
             let maxItems = try node["max_items"]?.integer(in: 1...1_000) ?? 25

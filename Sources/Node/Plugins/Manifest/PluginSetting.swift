@@ -10,6 +10,7 @@ package struct PluginSetting: Sendable, Equatable {
         case channel([ChannelKind])
         case role(RolePurpose?)
         case emoji
+        case secret
         case list(of: Kind, maxItems: Int)
         /// Only as the item of a list.
         case row([PluginSetting])
@@ -78,6 +79,7 @@ extension PluginSetting.Kind {
         case .channel(let kinds): return ["type": "channel", "channel_types": .array(kinds.map { JSON($0.rawValue) })]
         case .role: return ["type": "role"]
         case .emoji: return ["type": "emoji"]
+        case .secret: return ["type": "secret", "max_length": JSON(PluginLimits.secretCharacters)]
         case .row(let fields): return ["fields": .array(fields.map(\.json))]
         case .list(let item, let maxItems):
             var object = item.json.objectValue ?? JSONObject()

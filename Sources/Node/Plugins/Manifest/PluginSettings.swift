@@ -87,6 +87,10 @@ package struct PluginSettings: Sendable, Equatable {
             }
             if text.unicodeScalars.count <= maxLength { return given }
             return refuse("BASE_TYPE_MAX_LENGTH", "Must have at most \(maxLength) characters.")
+        case .secret:
+            if given == .bool(true) { return given }
+            let text = PluginSetting.Kind.text(maxLength: PluginLimits.secretCharacters, isMultiline: false)
+            return read(given, as: text, at: path).map { _ in .bool(true) }
         case .number(let min, let max):
             guard let number = given.coercedInt, PluginSetting.numbers.contains(number) else {
                 return refuse("NUMBER_TYPE_COERCE", "Must be a whole number.")

@@ -35,6 +35,9 @@ package final class PluginHost {
                 .onChange(in: database) { await self.areAtRest ? nil : .now() },
             Job("plugins.roles", every: .seconds(5)) { try await self.services.roles.syncOutdated(self.catalog.all()) }
                 .onChange(in: database),
+            Job("plugins.secrets", every: .seconds(5)) {
+                try await GuildPluginStore(database: database).sealTexts(of: self.catalog.all())
+            }.onChange(in: database),
             Job("plugins.expire", every: .seconds(300)) { try await self.services.store.expireLog() },
             services.posts.job,
         ]
@@ -71,6 +74,19 @@ package final class PluginHost {
         let wereIdle = instances.values.allSatisfy { $0.run.guildID != guildID || $0.isIdle }
         try await commit()
         return wereIdle
+    }
+
+    /// Runs the handler of an incoming request. It waits for a plugin that is about to start here, as after a hand-over.
+    func answer(_ request: IncomingRequest, to pluginID: String, in guildID: GuildID) async throws -> IncomingResponse {
+        let deadline = ContinuousClock.now + .seconds(PluginLimits.incomingSeconds - 1)
+        while .now < deadline, !isStopping, let guild = guilds[guildID], services.system.owns(guild.slot),
+            let row = guild.plugins.first(where: { $0.latestRun.pluginID == pluginID }), row.halt == nil,
+            loaded[pluginID]?.code.manifest.takesRequests == true
+        {
+            if let instance = instances[row.botID] { return try await instance.answer(request, startingBy: deadline) }
+            try await Task.sleep(for: .milliseconds(100))
+        }
+        throw APIError.serviceUnavailable
     }
 
     private func commit() async throws {

@@ -1,6 +1,7 @@
 import FluxCommands
 import FluxCore
 import FluxRealtime
+import FluxStore
 import Logging
 import Metrics
 
@@ -25,6 +26,7 @@ final class PluginInstance {
     var chain: PluginChain
     /// Whether the log has yet to say that a chain of plugins was ended.
     private var hasEndedChain = false
+    private var incoming = IncomingQueue()
     private var failures = FailureCount()
     private var mayHaveDueWork = false
     /// Timers that are due later wait for the next poll, so that one that sets itself cannot spin.
@@ -41,7 +43,7 @@ final class PluginInstance {
     /// Whether it needs nothing from the host. `wakeHost` tells the host when that may have ended.
     var isAtRest: Bool {
         isIdle && deadline == nil && !storage.isFenced && isSessionReady && context != nil && queue.isEmpty
-            && !mayHaveDueWork
+            && incoming.isEmpty && !mayHaveDueWork
     }
 
     init(_ row: EnabledPlugin, plugin: LoadedPlugin, guild: PluginGuild, services: PluginServices) {
@@ -61,7 +63,7 @@ final class PluginInstance {
             (self.row, self.plugin, context, failures) = (row, plugin, nil, FailureCount())
         }
         if session == nil { session = PluginSession(of: self, events: plugin.code.manifest.events, services: services) }
-        if context == nil || !queue.isEmpty || mayHaveDueWork { wake() }
+        if context == nil || !queue.isEmpty || !incoming.isEmpty || mayHaveDueWork { wake() }
     }
 
     func findDueWork(at now: Timestamp) {
@@ -134,6 +136,30 @@ final class PluginInstance {
         wake()
     }
 
+    // MARK: Incoming requests
+
+    func answer(_ request: IncomingRequest, startingBy start: ContinuousClock.Instant) async throws -> IncomingResponse
+    {
+        guard deadline == nil else { throw APIError.serviceUnavailable }
+        return try await withCheckedContinuation { continuation in
+            if !incoming.append(.init(request: request, deadline: start) { continuation.resume(returning: $0) }) {
+                storage.buffer.log("An incoming request was refused, because too many have come.", isError: true)
+            }
+            wake()
+        }.get()
+    }
+
+    /// The sender hears of success only when the handler has ended and its changes are committed.
+    private func handle(_ entry: IncomingQueue.Entry, in context: PluginContext) async throws {
+        var result = Result<IncomingResponse, APIError>.failure(.serviceUnavailable)
+        defer { entry.answer(result) }
+        let work = PluginWork(entry.request)
+        let handler = PluginHandler(of: self, depth: chain.begin(work))
+        guard try await handle(work, in: context, with: handler) else { return }
+        try await storage.commitAndCheckFence()
+        result = .success(handler.response)
+    }
+
     // MARK: Handlers
 
     private func wakeHost() { services.store.database.changes.signal() }
@@ -148,6 +174,7 @@ final class PluginInstance {
     private func workUntilIdle() async {
         do { try await work() } catch { await backOff(after: error) }
         if deadline != nil {
+            incoming.refuseAll()
             plugin.worker.forget(run.guildID)
             storage.buffer.accepted.endsRun = true
             try? await storage.commit()
@@ -171,7 +198,7 @@ final class PluginInstance {
 
     private func work() async throws {
         // Events and stored work take turns, so that neither a raid nor a busy channel starves the other.
-        var prefersEvent = false
+        var (prefersEvent, prefersRequest) = (false, true)
         while !isStopped {
             reportDroppedEvents()
             let hasDueWork = deadline == nil && (mayHaveDueWork || !storage.dueWork.isEmpty)
@@ -179,6 +206,14 @@ final class PluginInstance {
                 try await configure()
                 continue
             }
+            if prefersRequest || queue.isEmpty && !hasDueWork, !storage.buffer.isFull,
+                let entry = incoming.next(at: .now)
+            {
+                prefersRequest = false
+                try await handle(entry, in: context)
+                continue
+            }
+            prefersRequest = true
             if storage.buffer.isFull {
                 try await storage.commit()
             } else if deadline == nil, exchange(&mayHaveMissedEvents, with: false) {
@@ -189,7 +224,7 @@ final class PluginInstance {
                 prefersEvent = false
                 try await handle(PluginWork(event), in: context)
             } else if !hasDueWork {
-                return reportDroppedEvents()
+                if incoming.isEmpty { return reportDroppedEvents() }
             } else if storage.dueWork.isEmpty {
                 mayHaveDueWork = false
                 try await storage.loadDueWork(cutoff: timerCutoff)
@@ -209,12 +244,13 @@ final class PluginInstance {
     private func configure() async throws {
         let (row, code, manifest) = (row, plugin.code, plugin.code.manifest)
         try await storage.applyClaims()
-        let settings = PluginSettings(try await services.store.settings(of: run), fields: manifest.settings).values
+        let (settings, incomingURL) = try await readSettings(of: manifest)
         // Before any handler, or the guild would take the bot for an ordinary one.
         try await services.roles.sync(run.pluginID, in: run.guildID, code: code)
-        let context = PluginContext(
+        var context = PluginContext(
             guildID: run.guildID, botID: run.botID, revision: Int(row.revision), settings: settings,
             serverURL: services.publicOrigin)
+        context.incomingURL = incomingURL
         if storage.buffer.configured != row.configuration {
             try await services.bots.update(run.botID, in: run.guildID, to: manifest)
             guard row.configuration == self.row.configuration else { return }
@@ -222,6 +258,21 @@ final class PluginInstance {
             try await storage.commit()
         }
         if row.configuration == self.row.configuration { self.context = context }
+    }
+
+    /// The values include the secrets, which the log hides from now on.
+    private func readSettings(of manifest: PluginManifest) async throws -> (values: JSON, incomingURL: String?) {
+        let stored = try await services.store.settings(of: run)
+        let (sealed, database) = (SealedPluginValues(of: run.pluginID, in: run.guildID), services.store.database)
+        var secrets = manifest.secretKeys.isEmpty ? [:] : try await sealed.secrets(in: database)
+        secrets.merge(manifest.secrets(in: stored)) { $1 }
+        let token = manifest.takesRequests ? try await sealed.token(in: database) : nil
+        storage.buffer.redactor = Redactor(hiding: secrets.values + [token].compactMap(\.self))
+        let values = PluginSettings(stored, fields: manifest.settings).values
+        return (
+            manifest.inserting(secrets.mapValues(JSON.string), into: values),
+            token.map { PluginAddress.url(of: run.pluginID, in: run.guildID, token: $0, origin: services.publicOrigin) }
+        )
     }
 
     /// Gives a join its body. Nil, with the join marked as handled, if the member has left or the plugin no longer wants joins.
@@ -261,11 +312,14 @@ final class PluginInstance {
 
     /// Returns whether the handler has succeeded. Throws if it was interrupted.
     @discardableResult
-    private func handle(_ work: PluginWork, in context: PluginContext) async throws -> Bool {
-        let handler = PluginHandler(of: self, depth: chain.begin(work))
+    private func handle(_ work: PluginWork, in context: PluginContext, with given: PluginHandler? = nil) async throws
+        -> Bool
+    {
+        let handler = given ?? PluginHandler(of: self, depth: chain.begin(work))
         let failure = await handler.run(work, in: context)
-        // A member must not pause the plugin for all, by a flood of commands or by using them in a category.
-        if failure?.kind != .error || !handler.couldNotAnswer { failures.record(failure?.kind, at: .now) }
+        // A member must not pause the plugin for all, by a flood of commands or by using them in a category. Nor must a sender.
+        let isExcused = handler.couldNotAnswer || work.event == IncomingRequest.event
+        if failure?.kind != .error || !isExcused { failures.record(failure?.kind, at: .now) }
         guard let failure else {
             Self.succeeded.increment()
             return true

@@ -33,6 +33,18 @@ enum PluginLimits {
     /// Of each level.
     static let logLines = 100
 
+    // Of secret settings.
+    static let secrets = 10
+    static let secretCharacters = 4_096
+
+    // Of incoming requests.
+    static let incomingBytes = 1 << 20
+    static let incomingResponseBytes = 64 << 10
+    /// For one plugin in one guild, in ten seconds.
+    static let incomingRequests = 100
+    /// Until the response. GitHub gives up after ten.
+    static let incomingSeconds = 9
+
     // Of a node.
     static let concurrentFetches = 32
     static let cachedBytes = 16 << 20

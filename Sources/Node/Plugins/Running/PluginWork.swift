@@ -15,6 +15,8 @@ struct PluginWork {
 
     init(_ queued: EventQueue.Event) { (event, body, depth) = (queued.kind.name, queued.body, queued.depth) }
 
+    init(_ request: IncomingRequest) { (event, body) = (IncomingRequest.event, request.eventBody) }
+
     init(configuration: String) {
         (event, body) = ("CONFIGURE", Array("{}".utf8))
         completion.configured = configuration

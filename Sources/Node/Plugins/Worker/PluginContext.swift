@@ -10,6 +10,8 @@ package struct PluginContext: Sendable {
     package var settings: JSON
     /// The public origin, from which a plugin makes links.
     package var serverURL: String
+    /// The secret address, if the plugin takes incoming requests.
+    var incomingURL: String?
 
     package init(guildID: Snowflake, botID: Snowflake, revision: Int, settings: JSON, serverURL: String = "") {
         self.guildID = guildID
@@ -21,6 +23,9 @@ package struct PluginContext: Sendable {
 
     /// As the prelude reads it.
     var json: JSON {
-        ["guild_id": JSON(guildID), "bot_id": JSON(botID), "settings": settings, "server_url": .string(serverURL)]
+        [
+            "guild_id": JSON(guildID), "bot_id": JSON(botID), "settings": settings, "server_url": .string(serverURL),
+            "incoming_url": incomingURL.map(JSON.string) ?? .null,
+        ]
     }
 }

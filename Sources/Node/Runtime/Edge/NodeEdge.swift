@@ -143,9 +143,10 @@ package struct NodeEdge: Sendable {
             outgoing: configuration.outgoingHTTP(on: group, logger: logger), publicOrigin: address.origin,
             logger: logger)
         plugins = PluginHost(services: pluginServices, catalog: catalog)
+        PluginRelay.register(plugins, in: engine.system)
         let management = PluginFeature(
             system: accounts, services: services, administration: administration, catalog: catalog,
-            roles: pluginServices.roles, loops: group
+            roles: pluginServices.roles, publicOrigin: address.origin, loops: group
         ) { [plugins] in await plugins.changed($0) }
         routes.add(management.routes, tag: management.tag)
         operatorResponder = administration.operatorResponder(with: management.adminRoutes)

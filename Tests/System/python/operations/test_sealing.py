@@ -7,7 +7,8 @@ import time
 import pytest
 from harness.accounts import add_second_factor
 from harness.client import Client, until
-from harness.machine import Machine, new_channel, run, sql
+from harness.machine import Machine, log_in, new_channel, run, sql
+from harness.plugins import Plugin, install
 from harness.push import PATH as PUSH, Device
 from keep import KEPT
 from nodes import Cluster, Node
@@ -149,6 +150,35 @@ def test_a_server_goes_on_without_its_key(served):
     assert person.get(f"/guilds/{holder.guild}/invites") == [] and person.get(f"/guilds/{holder.guild}/audit-logs")["audit_log_entries"]
     assert person.get(PUSH)["public_key"] != holder.push["public_key"] and holder.bot.get("/applications/@me")["verify_key"] != holder.verify_key
     until(lambda: not found(machine.database, [hook["token"]]))
+
+
+@pytest.mark.long
+def test_a_plugins_secrets_follow_the_key_and_a_backup(served, tmp_path):
+    (machine, _), first, second = served, "1" * 32, "2" * 32
+    source = 'flux.on("INCOMING_REQUEST", function() return { body = flux.settings.key or "none" } end)'
+    made = install(machine.keyed(key=first).start(), source, events=["INCOMING_REQUEST"], settings=[{"key": "key", "type": "secret", "label": "Key"}])
+
+    def manager(url):
+        return Plugin(log_in(url, person.name, person.password), guild, made)
+
+    def address(plugin):
+        return plugin.person.get(f"{plugin.path}/address")["url"].partition("/api/v10")[2]
+
+    def read(url, path):
+        return until(lambda: (response := Client(url).request("GET", path)).status_code != 503 and response.text)
+
+    person = Client(machine.url).register()
+    guild = person.post("/guilds", {"name": "Club"})["id"]
+    path = address(manager(machine.url).enable(key="open sesame"))
+    machine.flux("backup", tmp_path / "backup")
+    machine.keyed(key=second, previous_key=first).flux("node", "init")
+    assert read(machine.keyed(key=second).start().url, path) == "open sesame"
+    with Machine() as other:
+        other.configure().flux("restore", tmp_path / "backup")
+        assert read(other.start().url, path) == "open sesame"
+    machine.keyed().flux("node", "init", "--anew", "--lose-secrets")
+    plugin = manager(machine.start().url)
+    assert plugin.state()["settings"] == {} and address(plugin) != path and read(machine.url, address(plugin)) == "none"
 
 
 @pytest.fixture

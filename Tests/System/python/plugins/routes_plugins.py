@@ -1,7 +1,7 @@
 """The routes of plugins."""
 from entries import NO_BODY, Op, Read, Try, Valid, route
 from entries.places import GUILD, HISTORY, STAFF, TEXT, VIEW
-from entries.reasons import ADMINISTRATORS, NOT_MADE
+from entries.reasons import ADMINISTRATORS, BY_TOKEN, CREDENTIAL, NOT_MADE
 from harness.plugins import files
 
 
@@ -26,6 +26,11 @@ route("PATCH /guilds/{guild}/plugins/{plugin}",
       access=Try(TEXT, STAFF | HISTORY, {"settings": {}}),
       cost=lambda w: {"settings": {"rows": [{"text": "Hello", "number": 1, "emoji": "👍", "channel": w.channel}]}},
       driver=Op(4, "text", body=plugin_change, plugin=installed_plugin))
+route("GET /guilds/{guild}/plugins/{plugin}/address", access=Try(TEXT, STAFF | HISTORY), cost=NO_BODY, driver=NOT_MADE)
+route("POST /guilds/{guild}/plugins/{plugin}/address", access=Try(TEXT, STAFF | HISTORY), cost=NO_BODY, driver=CREDENTIAL)
+for method in "GET", "POST", "PUT", "PATCH", "DELETE":
+    # The node does not parse the body. test_plugin_incoming.py tries its limit.
+    route(method + " /plugin-requests/{guild}/{plugin}/{token}", access=BY_TOKEN, cost=NO_BODY, driver=NOT_MADE)
 route("DELETE /guilds/{guild}/plugins/{plugin}", access=Try(TEXT, STAFF | HISTORY), cost=NO_BODY, driver=Op(1, "guild", plugin=installed_plugin))
 route("GET /admin/plugins", access=ADMINISTRATORS, cost=NO_BODY, driver=Read("person"))
 route("PUT /admin/plugins/{plugin}",

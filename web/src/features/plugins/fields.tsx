@@ -9,6 +9,7 @@ import { useStrings } from "../../ui/strings";
 import { EmojiSelect } from "../emoji/select";
 import { PickedField, PickedList } from "./picked-field";
 import { RoleWarning } from "./role-warning";
+import { SecretField } from "./secret-field";
 import { isPicked, itemSetting, newItem, parseNumber, type Setting, type Value, type Values } from "./values";
 
 interface Form {
@@ -72,6 +73,8 @@ function SettingField(props: SettingProps) {
         />
       );
     }
+    case "secret":
+      return <SecretField {...field} setting={setting} value={value} />;
     case "number":
       return <NumberField {...field} setting={setting} value={value} />;
     case "switch":

@@ -14,6 +14,7 @@ import { focusable } from "../../ui/popover";
 import { useStrings } from "../../ui/strings";
 import { toast, tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
+import { IncomingAddress } from "./address";
 import { Fields } from "./fields";
 import { GrantList } from "./grant";
 import { RecentErrors } from "./log";
@@ -112,6 +113,7 @@ export function PluginForm({ guild, plugin }: { guild: Id; plugin: Plugin }) {
               />
             </section>
           )}
+          {plugin.events.includes("INCOMING_REQUEST") && <IncomingAddress guild={guild} plugin={plugin.id} />}
           {plugin.bot_id && readsLog && <RecentErrors guild={guild} plugin={plugin.id} />}
           <div className="start-line">
             <ConfirmButton

@@ -16,6 +16,7 @@ const topics = [
   [/^GUILD_MEMBER_ADD/, "joins"],
   [/^GUILD_MEMBER_REMOVE/, "leaves"],
   [/^GUILD_MEMBER/, "members"],
+  [/^INCOMING_REQUEST/, "requests"],
   [/^THREAD/, "threads"],
   [/^VOICE/, "voice"],
   [/^(GUILD_AUDIT|GUILD_BAN|AUTO_MODERATION)/, "moderation"],

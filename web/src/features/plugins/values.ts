@@ -27,6 +27,7 @@ export function formValues(settings: readonly Setting[], values: Value): Values 
 function formValue(setting: Setting, stored: Value | undefined): Value {
   const value: unknown = stored ?? setting.default;
   if (setting.type === "switch") return value === true;
+  if (setting.type === "secret" && value === true) return value;
   if (setting.type === "number" && typeof value === "number") return value;
   if (setting.type !== "list") return typeof value === "string" ? value : "";
   const items: Value[] = Array.isArray(value) ? value : [];

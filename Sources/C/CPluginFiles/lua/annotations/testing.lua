@@ -29,6 +29,7 @@
 ---@field wait fun(condition: function, what?: string): any Calls a function until it returns a true value.
 ---@field advance fun(seconds: number) Brings the plugin's timers nearer, and waits for those that are due.
 ---@field serve fun(path: string, text: string): string Returns a URL at which the plugin can fetch the text.
+---@field request fun(request?: table): integer, string Sends `{method, query, headers, body}` to the plugin's address.
 ---@field log fun(): { level: "info"|"error", message: string, count: integer }[]
 ---@field equal fun(actual: any, expected: any) Compares tables by their content.
 ---@field contains fun(text: string, part: string)

@@ -94,6 +94,11 @@ local function new_context(scene)
 
   function t.serve(path, text) return call("serve", { path = path, text = text }) end
 
+  function t.request(request)
+    local response = call("incoming_request", request or {})
+    return response.status, response.body
+  end
+
   function t.log() return call("read_log", {}) end
 
   function t.equal(actual, expected)

@@ -60,7 +60,7 @@ extension AccountSystem {
 
 extension APIResponse {
     /// JSON that neither a browser nor a proxy may keep.
-    static func secret(_ json: JSON) -> APIResponse {
+    package static func secret(_ json: JSON) -> APIResponse {
         var response = APIResponse.json(json)
         response.headers[.cacheControl] = "no-store"
         return response

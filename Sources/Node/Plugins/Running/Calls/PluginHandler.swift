@@ -22,6 +22,8 @@ final class PluginHandler {
     private var wasDelayed = false
     /// Whether its interaction expired before the answer, or its channel takes no message.
     private(set) var couldNotAnswer = false
+    /// What the handler of an incoming request has returned.
+    private(set) var response = IncomingResponse()
     /// Once set, every call fails and this is the outcome, so `pcall` cannot hide it.
     private var failure: HandlerFailure?
 
@@ -87,6 +89,7 @@ final class PluginHandler {
         case "schedule": try await setTimer(arguments.timerKey(), to: arguments.timer(at: .now()))
         case "cancel": try await setTimer(arguments.timerKey(), to: nil)
         case "voice_states": return try await voiceStates()
+        case "respond": response = try IncomingResponse(arguments)
         case "log":
             storage.buffer.log(
                 arguments["text"]?.stringValue ?? "", isError: arguments["level"]?.stringValue == "error")

@@ -14,5 +14,6 @@ package enum PluginEvents {
     /// It runs when the plugin may have missed events, and now gets them again.
     static let ready = "READY"
     /// All that a manifest may name.
-    package static let names = offered.map(\.name) + DirectMessage.Event.allCases.map(\.rawValue) + [ready]
+    package static let names =
+        offered.map(\.name) + DirectMessage.Event.allCases.map(\.rawValue) + [ready, IncomingRequest.event]
 }

@@ -8,6 +8,7 @@ struct WriteBuffer {
     var accepted = PluginChanges()
     /// The last configuration whose CONFIGURE will not run again.
     var configured = ""
+    var redactor = Redactor()
     private var completion = PluginChanges()
     private var committing = PluginChanges()
     private var handlerBytes = 0
@@ -42,7 +43,10 @@ struct WriteBuffer {
     mutating func discard() { (draft, completion) = (PluginChanges(), PluginChanges()) }
 
     mutating func log(_ text: String, isError: Bool) {
-        let scalars = text.unicodeScalars.prefix(PluginLimits.logCharacters).filter { $0 != "\0" }
+        // Twice the length, so that a secret at the cut is still recognised.
+        let safe = redactor.redact(
+            String(String.UnicodeScalarView(text.unicodeScalars.prefix(2 * PluginLimits.logCharacters))))
+        let scalars = safe.unicodeScalars.prefix(PluginLimits.logCharacters).filter { $0 != "\0" }
         accepted.append(.init(text: String(String.UnicodeScalarView(scalars)), isError: isError))
     }
 
