@@ -66,7 +66,8 @@ struct GuildBans {
         var reader = request.reader
         let days = reader.integer("delete_message_days", in: 0...7).value ?? 0
         let deletions = try Deletions(&reader, defaultSeconds: days * 86_400, actor)
-        guard all[userID] == nil || !deletions.isEmpty else { return GuildPlan(reply: .nothing) }
+        // A ban for another reason is recorded, so that a bot does not lift its timed ban after a moderator has banned for good.
+        if let ban = all[userID], ban.reason == request.reason, deletions.isEmpty { return GuildPlan(reply: .nothing) }
         guard all[userID] != nil || all.count < GuildLimits.bans else {
             throw APIError(status: 400, code: 30035, message: "Maximum number of bans reached (\(GuildLimits.bans))")
         }
@@ -153,7 +154,7 @@ struct GuildBans {
 
 enum BanChange: SubjectChange {
     case added(Ban, user: User, by: UserID)
-    /// A second ban, which deletes something. The first one stays as it is.
+    /// A second ban, which deletes something or has another reason. The first one stays as it is.
     case repeated(UserID)
     case removed(User)
 
