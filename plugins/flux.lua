@@ -238,8 +238,8 @@ function flux.request(method, path, body, reason) end
 
 ---Makes a request to one of the hosts in plugin.yaml.
 ---@param url string
----@param options? { method: (flux.Method|"HEAD")?, headers: table<string, string>?, body: string? }
----@return { status: integer, headers: table<string, string>, body: string }? response
+---@param options? { method: (flux.Method|"HEAD")?, headers: table<string, string>?, body: string?, partial: boolean? }
+---@return { status: integer, headers: table<string, string>, body: string, truncated: boolean }? response
 ---@return string? reason
 function flux.fetch(url, options) end
 
@@ -282,6 +282,16 @@ function flux.format(template, values) end
 ---@return string
 function flux.escape(text) end
 
+---Returns a text for comparing, in which capitals and the style of quotes make no difference.
+---@param text string
+---@return string
+function flux.fold(text) end
+
+---Splits a text into its words, punctuation marks and emoji.
+---@param text string
+---@return string[]
+function flux.words(text) end
+
 ---@param text string
 ---@return flux.Raw
 function flux.raw(text) end
@@ -304,6 +314,30 @@ function flux.time(timestamp) end
 ---@param seconds number
 ---@return string timestamp ISO 8601, in UTC.
 function flux.timestamp(seconds) end
+
+---@class flux.LocalTime
+---@field year integer
+---@field month integer
+---@field day integer
+---@field hour? integer
+---@field minute? integer
+---@field second? integer
+---@field weekday? integer From 1 for Monday to 7. It is only returned.
+---@field offset? integer Seconds ahead of UTC. It is only returned.
+
+---Returns what the clocks of a time zone show.
+---@param seconds number
+---@param zone string Such as "Europe/Berlin".
+---@return flux.LocalTime? time
+---@return string? reason
+function flux.local_time(seconds, zone) end
+
+---Returns when the clocks of a time zone show this. Fields may overflow, so day + 1 is always tomorrow.
+---@param time flux.LocalTime
+---@param zone string
+---@return integer? seconds
+---@return string? reason
+function flux.from_local_time(time, zone) end
 
 ---@param text string
 ---@return string

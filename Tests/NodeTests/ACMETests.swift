@@ -42,7 +42,7 @@ struct ACMETests {
 
     @Test func retryAfterHasSecondsOrADate() {
         let texts = ["120", "-5", "99999999", "Fri, 15 Jan 2027 08:01:00 GMT", "soon"]
-        #expect(texts.map { ACMEError.seconds(retryAfter: $0, now: start) } == [120, 0, 86_400, 60, nil])
+        #expect(texts.map { RetryAfter.seconds($0, now: start) } == [120, 0, 86_400, 60, nil])
     }
 
     @Test(arguments: [
@@ -63,7 +63,7 @@ struct ACMETests {
             let line = ACMEError(problem: random.mutate(problem), domain: "a.example").description
             #expect(line.utf8.allSatisfy { (0x20..<0x7F).contains($0) })
             let date = random.mutate("Fri, 15 Jan 2027 08:01:00 GMT", alphabet: "0123456789 :,-")
-            #expect((0...86_400).contains(ACMEError.seconds(retryAfter: date, now: start) ?? 0))
+            #expect((0...86_400).contains(RetryAfter.seconds(date, now: start) ?? 0))
             let usual = random.pick(["/a?b", "/.well-known/acme-challenge/0123456789abcdefghijklmn"])
             switch RedirectServer.Route(target: random.mutate(usual, alphabet: "/\\@.:\r\n #é"), origin: origin) {
             case .redirect(let url): #expect(WebAddress(url)?.origin == origin)

@@ -79,6 +79,15 @@ void flux_json_decode(lua_State *lua, span text);
 span flux_json_encode(lua_State *lua);
 /// Writes a string. Bytes that are not UTF-8 become U+FFFD.
 void flux_json_add_string(buffer *target, span text);
+/// The size of the well-formed character that begins here and needs no escape, or 0.
+size_t flux_json_plain_size(const unsigned char *bytes, size_t available);
+
+// unicode.c
+
+/// Reads a file, so it comes before the worker is confined.
+void flux_unicode_load(void);
+/// `flux.fold` and `flux.words`.
+int flux_unicode_fold(lua_State *lua), flux_unicode_words(lua_State *lua);
 
 // xml.c
 

@@ -169,8 +169,7 @@ void flux_json_decode(lua_State *lua, span text) {
 
 // Encoding
 
-/// The size of the well-formed character that begins here and needs no escape, or 0.
-static size_t plain_size(const unsigned char *bytes, size_t available) {
+size_t flux_json_plain_size(const unsigned char *bytes, size_t available) {
     if (*bytes < 0x80) return *bytes >= ' ' && *bytes != '"' && *bytes != '\\';
     size_t size = *bytes < 0xE0 ? 2 : *bytes < 0xF0 ? 3 : 4;
     if (*bytes < 0xC2 || *bytes > 0xF4 || size > available) return 0;
@@ -188,7 +187,7 @@ void flux_json_add_string(buffer *target, span text) {
     flux_buffer_add_text(target, "\"");
     for (; !target->has_overflowed; next++) {
         const unsigned char *start = next;
-        for (size_t size; next < end && (size = plain_size(next, (size_t)(end - next)));) next += size;
+        for (size_t size; next < end && (size = flux_json_plain_size(next, (size_t)(end - next)));) next += size;
         flux_buffer_add(target, start, (size_t)(next - start));
         if (next == end) break;
         char escape[8] = "\\";

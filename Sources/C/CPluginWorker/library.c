@@ -177,6 +177,7 @@ static void set_up(lua_State *lua) {
         {"encode_json", native_encode_json}, {"decode_json", native_decode_json}, {"decode_xml", native_decode_xml},
         {"now", native_now},                 {"time", native_time},               {"timestamp", native_timestamp},
         {"hmac", flux_native_hmac},          {"secure_equal", flux_native_secure_equal},
+        {"fold", flux_unicode_fold},         {"words", flux_unicode_words},
         {NULL, NULL},
     };
     // Nearly all that is made here stays, so a collection would find nothing.

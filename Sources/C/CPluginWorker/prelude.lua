@@ -87,7 +87,32 @@ function flux.url_encode(text)
   return (tostring(text):gsub("[^%w._~-]", function(byte) return ("%%%02X"):format(byte:byte()) end))
 end
 
+-- Time zones
+
+function flux.local_time(seconds, zone)
+  seconds = math.floor(expect(seconds, "number", "the time"))
+  local offset = call("zone_offset", { seconds = seconds, zone = expect(zone, "string", "the time zone") })
+  if not offset then return nil, "There is no such time zone." end
+  local time = { offset = offset, weekday = ((seconds + offset) // 86400 + 3) % 7 + 1 }
+  local digits = native.timestamp(seconds + offset):gmatch("%d+")
+  for _, key in ipairs({ "year", "month", "day", "hour", "minute", "second" }) do time[key] = tonumber(digits()) end
+  return time
+end
+
+function flux.from_local_time(time, zone)
+  local function part(key, default) return expect(expect(time, "table", "the time")[key] or default, "number", key) end
+  local months = part("year") * 12 + part("month") - 1
+  local seconds = (native.time(("%04d-%02d-01T00:00:00Z"):format(months // 12, months % 12 + 1)) or 0)
+    + (part("day") - 1) * 86400 + part("hour", 0) * 3600 + part("minute", 0) * 60 + part("second", 0)
+  zone = expect(zone, "string", "the time zone")
+  local offset = call("zone_offset", { seconds = seconds, zone = zone, is_local = true })
+  if not offset then return nil, "There is no such time zone." end
+  return seconds - offset
+end
+
 -- Text
+
+flux.fold, flux.words = native.fold, native.words
 
 function Raw.__tostring(raw) return raw[1] end
 function Raw.__concat(left, right) return tostring(left) .. tostring(right) end
@@ -230,6 +255,7 @@ function flux.fetch(url, options)
   local response = call("fetch", {
     url = expect(url, "string", "the address"),
     method = options.method,
+    partial = options.partial,
     headers = as_object(options.headers),
     body = options.body and expect(options.body, "string", "the body"),
   })

@@ -76,6 +76,7 @@ __attribute__((constructor)) static void become_worker(int count, char **argumen
     output = flux_buffer_make(sizeof(flux_plugin_header) + FLUX_PLUGIN_NAME_LIMIT + FLUX_PLUGIN_OUTPUT_LIMIT);
     flux_plugin_json = flux_buffer_make(STATE_MEBIBYTES << 20);
     flux_plugin_text = flux_buffer_make(FLUX_PLUGIN_INPUT_LIMIT);
+    flux_unicode_load();
     bool is_confined = flux_limits_start_timer() && flux_worker_confine(WORKER_BYTES);
     for (;;) {
         frame request = receive_frame();

@@ -79,13 +79,15 @@ extension OutgoingHTTP {
 
 extension OutgoingResponse {
     /// The unpacked body, read in the encoding that its header or its XML declaration names.
-    package func text(atMost limit: Int) throws(OutgoingError) -> String {
-        guard !body.isEmpty else { return "" }
-        let bytes = try unpacked(within: .whole(atMost: limit)).body
+    package func text(within limit: BodyLimit) throws(OutgoingError) -> (text: String, isCut: Bool) {
+        guard !body.isEmpty else { return ("", false) }
+        let (bytes, isCut) = try unpacked(within: limit)
         let start = String(decoding: bytes.prefix(100), as: UTF8.self)
         let label =
             contentType["charset"] ?? start.prefixMatch(of: /<\?xml[^>]*encoding=["']([\w-]+)/).map { String($0.1) }
-        return String(decoding: Charset.utf8(of: bytes, declared: label.flatMap { Charset($0) }), as: UTF8.self)
+        return (
+            String(decoding: Charset.utf8(of: bytes, declared: label.flatMap { Charset($0) }), as: UTF8.self), isCut
+        )
     }
 
     fileprivate var contentType: HeaderParameters {

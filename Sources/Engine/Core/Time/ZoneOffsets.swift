@@ -18,13 +18,13 @@ package struct ZoneOffsets: Sendable, Equatable {
         (self.initial, self.transitions) = (initial, transitions)
     }
 
-    func offset(at moment: Timestamp) -> Int64 { transitions.last { $0.at <= moment }?.to ?? initial }
+    package func offset(at moment: Timestamp) -> Int64 { transitions.last { $0.at <= moment }?.to ?? initial }
 
     /// What the zone's clocks show, as seconds since they showed 1970.
     func localTime(at moment: Timestamp) -> Int64 { moment.seconds + offset(at: moment) }
 
     /// A local time that is skipped or repeated counts with the offset before the transition (RFC 5545, 3.3.5).
-    func moment(atLocalTime local: Int64) -> Timestamp {
+    package func moment(atLocalTime local: Int64) -> Timestamp {
         let offset = transitions.last { $0.at.seconds + max($0.from, $0.to) <= local }?.to ?? initial
         return Timestamp(microseconds: 0).adding(seconds: local - offset)
     }

@@ -27,7 +27,7 @@ package struct GenerationCache<Key: Hashable & Sendable, Value: Sendable>: Senda
         youngCost += cost(value)
     }
 
-    mutating func remove(_ key: Key) {
+    package mutating func remove(_ key: Key) {
         youngCost -= young.removeValue(forKey: key).map(cost) ?? 0
         old[key] = nil
     }

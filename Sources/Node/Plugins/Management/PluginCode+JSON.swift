@@ -61,7 +61,7 @@ extension Schema {
     private static let pluginGrant = named(
         "PluginGrant", ["permissions": .permissions, "events": .list(.text), "hosts": .list(.text)])
     private static let pluginFieldType = choice(
-        "text", "number", "switch", "choice", "channel", "role", "emoji", "secret", "list")
+        "text", "number", "switch", "choice", "channel", "role", "emoji", "secret", "time_zone", "list")
     private static let pluginField = named(
         "PluginField",
         [

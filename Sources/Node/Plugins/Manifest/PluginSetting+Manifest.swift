@@ -3,6 +3,7 @@ import FluxCore
 extension PluginSetting {
     private enum TypeName: String, CaseIterable {
         case text, number, `switch`, choice, channel, role, emoji, secret, list
+        case timeZone = "time_zone"
 
         var keys: [String] {
             switch self {
@@ -12,7 +13,7 @@ extension PluginSetting {
             case .channel: ["channel_types"]
             case .list: ["max_items", "of", "fields"]
             case .role: ["purpose"]
-            case .switch, .secret, .emoji: []
+            case .switch, .secret, .timeZone, .emoji: []
             }
         }
 
@@ -94,6 +95,7 @@ extension PluginSetting {
             if let given = node["default"] { throw given.problem("is not allowed for a secret") }
             return .secret
         case .emoji: return .emoji
+        case .timeZone: return .timeZone
         case .list:
             let maxItems = try node["max_items"]?.integer(in: 1...1_000) ?? 25
             switch (try itemType(of: node), node["fields"]) {

@@ -11,6 +11,7 @@ package struct PluginSetting: Sendable, Equatable {
         case role(RolePurpose?)
         case emoji
         case secret
+        case timeZone
         case list(of: Kind, maxItems: Int)
         /// Only as the item of a list.
         case row([PluginSetting])
@@ -80,6 +81,7 @@ extension PluginSetting.Kind {
         case .role: return ["type": "role"]
         case .emoji: return ["type": "emoji"]
         case .secret: return ["type": "secret", "max_length": JSON(PluginLimits.secretCharacters)]
+        case .timeZone: return ["type": "time_zone"]
         case .row(let fields): return ["fields": .array(fields.map(\.json))]
         case .list(let item, let maxItems):
             var object = item.json.objectValue ?? JSONObject()

@@ -1,4 +1,5 @@
 import FluxCore
+import Foundation
 
 /// A guild's values for a plugin's settings, checked against the manifest.
 package struct PluginSettings: Sendable, Equatable {
@@ -112,6 +113,14 @@ package struct PluginSettings: Sendable, Equatable {
             }
             if let id = emoji.id { references.append(Reference(path: path, id: id, target: .emoji)) }
             return .string(emoji.key)
+        case .timeZone:
+            // An abbreviation such as CST is ambiguous.
+            if let name = given.stringValue, name.utf8.count <= 64, name == "UTC" || name.contains("/"),
+                TimeZone(identifier: name) != nil
+            {
+                return given
+            }
+            return refuse("BASE_TYPE_INVALID", "Must be a time zone, such as Europe/Berlin.")
         case .row(let fields):
             guard given.objectValue != nil else { return refuse("DICT_TYPE_CONVERT", "Must be an object.") }
             return row(given, fields, at: path)

@@ -9,7 +9,10 @@ enum PluginLimits {
     // Of one call.
     static let addressBytes = 4_096
     static let responseBytes = 2 << 20
+    static let partialResponseBytes = 4 << 20
     static let fetchTime = Duration.seconds(10)
+    /// For its turn at a host.
+    static let fetchWait = Duration.seconds(15)
     static let redirects = 5
     static let files = 10
     /// Of all files of a message. As hexadecimal digits they fit into one call.
@@ -47,6 +50,13 @@ enum PluginLimits {
 
     // Of a node.
     static let concurrentFetches = 32
+    static let fetchCacheBytes = 32 << 20
+    /// The longest time for which a response is used without asking its server.
+    static let fetchFreshness = Duration.seconds(3_600)
+    /// Between two requests to one host.
+    static let fetchInterval = Duration.milliseconds(500)
+    /// The longest time for which one `Retry-After` holds back the requests to a whole host.
+    static let hostHold = Duration.seconds(600)
     static let cachedBytes = 16 << 20
     /// How many plugins are started, and how many are woken for their timers, in a second.
     static let startsPerPoll = 200

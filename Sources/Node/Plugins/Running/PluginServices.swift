@@ -11,7 +11,8 @@ package final class PluginServices: Sendable {
     let sessions: any SessionService
     let shared: Services
     let api: PluginAPI
-    let outgoing: OutgoingHTTP
+    let fetcher: PluginFetcher
+    let timeZones: TimeZoneCache
     let publicOrigin: String
     let store: PluginStore
     let committer: PluginCommitter
@@ -25,7 +26,8 @@ package final class PluginServices: Sendable {
         outgoing: OutgoingHTTP, publicOrigin: String, logger: Logger
     ) {
         (self.system, self.sessions, self.shared, self.api) = (system, sessions, shared, api)
-        (self.outgoing, self.publicOrigin, self.logger) = (outgoing, publicOrigin, logger)
+        (self.publicOrigin, self.logger) = (publicOrigin, logger)
+        (fetcher, timeZones) = (PluginFetcher(outgoing), TimeZoneCache(database))
         store = PluginStore(database: database)
         committer = PluginCommitter(store: store, logger: logger)
         bots = PluginBots(database: database, owners: shared.owners)

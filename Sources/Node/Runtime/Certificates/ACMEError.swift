@@ -71,20 +71,4 @@ package struct ACMEError: Error, CustomStringConvertible {
     private static func printable(_ text: String, limit: Int) -> String {
         String(decoding: text.utf8.prefix(limit).map { (0x20..<0x7F).contains($0) ? $0 : 0x20 }, as: UTF8.self)
     }
-
-    /// Reads `Retry-After`, which has seconds or a date (RFC 9110, 10.2.3). At most a day.
-    static func seconds(retryAfter text: String, now: Timestamp) -> Int64? {
-        let seconds =
-            Int64(text) ?? date(text).flatMap { Int64(exactly: $0.timeIntervalSince1970 - Double(now.seconds)) }
-        return seconds.map { min(max($0, 0), 86_400) }
-    }
-
-    private static func date(_ text: String) -> Date? {
-        let format = Date.ParseStrategy(
-            format: """
-                \(day: .twoDigits) \(month: .abbreviated) \(year: .defaultDigits) \
-                \(hour: .twoDigits(clock: .twentyFourHour, hourCycle: .zeroBased)):\(minute: .twoDigits):\(second: .twoDigits) GMT
-                """, locale: Locale(identifier: "en_US_POSIX"), timeZone: .gmt)
-        return text.utf8.count == 29 ? try? format.parse(String(text.dropFirst("Sun, ".count))) : nil
-    }
 }

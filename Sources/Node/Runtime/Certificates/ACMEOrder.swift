@@ -198,7 +198,7 @@ extension OutgoingResponse {
     fileprivate var json: JSON { (try? JSON.parse(body)) ?? .null }
 
     fileprivate var retryAfter: Int64? {
-        headers.first(name: "Retry-After").flatMap { ACMEError.seconds(retryAfter: $0, now: .now()) }
+        headers.first(name: "Retry-After").flatMap { RetryAfter.seconds($0, now: .now()) }
     }
 
     fileprivate func location() throws(ACMEError) -> String {

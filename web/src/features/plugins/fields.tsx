@@ -89,6 +89,7 @@ function SettingField(props: SettingProps) {
     }
     case "emoji":
       return <EmojiSelect {...field} guild={guild} value={value as string} />;
+    case "time_zone":
     case "channel":
     case "role":
       return (

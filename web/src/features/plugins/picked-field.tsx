@@ -14,10 +14,13 @@ import type { Setting } from "./values";
 const channelName = (channel: Channel) =>
   `${channel.type === ChannelType.category || isVoice(channel) ? "" : "#"}${channel.name}`;
 
-/** Names a chosen channel, role or choice. Read it inside `useValue`. */
+const zoneName = (zone: string) => zone.replaceAll("_", " ");
+
+/** Names a chosen channel, role, time zone or choice. Read it inside `useValue`. */
 export function nameOf(guild: Id, { type, choices }: Pick<Setting, "type" | "choices">, value: string): string {
   const t = getStrings(pluginStrings);
   if (type === "choice") return choices?.find((one) => one.value === value)?.label ?? value;
+  if (type === "time_zone") return zoneName(value);
   if (type === "role") return client.store.roles(guild).get(value)?.name ?? t.deletedRole;
   const channel = client.store.channels.get(value);
   return channel && !channel.thread_metadata ? channelName(channel) : t.unknownChannel;
@@ -26,6 +29,11 @@ export function nameOf(guild: Id, { type, choices }: Pick<Setting, "type" | "cho
 function optionsOf(guild: Id, { type, choices = [], channel_types = [] }: Setting): readonly Option[] {
   const { store } = client;
   if (type === "choice") return choices;
+  if (type === "time_zone") {
+    const own = new Intl.DateTimeFormat().resolvedOptions().timeZone;
+    const zones = new Set([own, "UTC", ...Intl.supportedValuesOf("timeZone")]);
+    return [...zones].map((zone) => ({ value: zone, label: zoneName(zone) }));
+  }
   if (type === "role") {
     return [...store.roles(guild).values()]
       .filter(({ id, managed }) => id !== guild && !managed)
@@ -61,7 +69,7 @@ interface PickedProps<V> extends LabelProps {
   onChange(value: V): void;
 }
 
-/** One channel or role. */
+/** One channel, role or time zone. */
 export function PickedField({ guild, setting, value, onChange, ...field }: PickedProps<string>) {
   const t = useStrings(pluginStrings);
   const name = useValue(() => value && nameOf(guild, setting, value), [guild, setting, value]);

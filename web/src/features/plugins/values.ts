@@ -13,7 +13,7 @@ export function itemSetting({ of = "text", default: _, help: __, ...list }: Sett
 }
 
 export const isPicked = (type: Setting["type"] | undefined) =>
-  type === "channel" || type === "role" || type === "choice";
+  type === "channel" || type === "role" || type === "time_zone" || type === "choice";
 
 export function newItem(list: Setting): Value {
   return list.fields ? formValues(list.fields, {}) : formValue(itemSetting(list), undefined);

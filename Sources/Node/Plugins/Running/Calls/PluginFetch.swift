@@ -15,6 +15,10 @@ struct PluginFetch {
     private(set) var method: HTTPMethod
     private(set) var headers: [(String, String)] = []
     private(set) var body: [UInt8]
+    /// Whether the start of a long body will do.
+    let isPartial: Bool
+    /// Whether it has nothing of the plugin's own but its address, so that others may get its response. A redirect does not change that.
+    let isShared: Bool
 
     init(_ arguments: CallArguments) throws(CallFailure) {
         address = WebAddress(try arguments.text("url", bytes: PluginLimits.addressBytes))
@@ -29,9 +33,15 @@ struct PluginFetch {
             else { throw CallFailure("the header \(header.key.prefix(50)) cannot be sent with this value") }
             headers.append((header.key, value))
         }
+        isPartial = arguments["partial"] == true
+        isShared = method == .GET && headers.isEmpty && body.isEmpty
     }
 
     var isWrite: Bool { method != .GET && method != .HEAD }
+
+    var bodyLimit: BodyLimit {
+        isPartial ? .prefix(PluginLimits.partialResponseBytes) : .whole(atMost: PluginLimits.responseBytes)
+    }
 
     /// The request that a response redirects to.
     func redirected(status: Int, to location: String?) -> PluginFetch? {
@@ -44,10 +54,13 @@ struct PluginFetch {
         return next
     }
 
-    /// The result of the call: `{status, headers, body}` or `{error}`.
-    func send(for manifest: PluginManifest, _ services: PluginServices) async -> JSON {
+    /// The result of the call: `{status, headers, body, truncated}` or `{error}`.
+    @PluginActor
+    func send(
+        for manifest: PluginManifest, by botID: UserID, _ services: PluginServices, beforeWrite: () async throws -> Void
+    ) async throws -> JSON {
         func failure(_ reason: String) -> JSON { ["error": .string(reason)] }
-        let deadline = ContinuousClock.now + PluginLimits.fetchTime
+        let budget = FetchBudget()
         var fetch = self
         for _ in 0...PluginLimits.redirects {
             guard let address = fetch.address else { return failure("The address is not an http or https URL.") }
@@ -58,25 +71,14 @@ struct PluginFetch {
             if fetch.isWrite, address.origin == services.publicOrigin {
                 return failure("A plugin cannot write to its own server with a fetch.")
             }
-            do {
-                let response = try await services.outgoing.send(
-                    OutgoingRequest(
-                        fetch.method, address, headers: fetch.headers + [("Accept-Encoding", "identity")],
-                        body: fetch.body,
-                        chosenBy: .user, timeLimit: max(.zero, deadline - .now), sizeLimit: PluginLimits.responseBytes))
-                if let next = fetch.redirected(status: response.status, to: response.headers.first(name: "Location")) {
-                    fetch = next
-                    continue
-                }
-                let headers = response.headers.map { JSONObject.Member(key: $0.lowercased(), value: .string($1)) }
-                let text = JSON.string(try response.text(atMost: PluginLimits.responseBytes))
-                // Escapes must not take it beyond what a worker accepts, or a foreign server could have the plugin paused.
-                guard text.encoded().count <= PluginLimits.responseBytes * 3 / 2 else {
-                    return failure(OutgoingError.tooLarge(PluginLimits.responseBytes).description)
-                }
-                return ["status": JSON(response.status), "headers": .object(JSONObject(headers)), "body": text]
-            } catch {
-                return failure(error.description)
+            switch try await services.fetcher.response(
+                to: fetch, at: address, by: botID, budget: budget, beforeWrite: beforeWrite)
+            {
+            case .failure(let error): return failure(error.description)
+            case .success(let response):
+                guard let next = fetch.redirected(status: response.status, to: response.headers.first(name: "Location"))
+                else { return response.json }
+                fetch = next
             }
         }
         return failure("There are more than \(PluginLimits.redirects) redirects.")

@@ -4,7 +4,6 @@ import FluxCore
 /// One run of a handler: answers its calls within its limits.
 @PluginActor
 final class PluginHandler {
-    private static var runningFetches = 0
     private static let outage = HandlerFailure(kind: .interrupted, message: "The server was unavailable for a moment.")
     /// The refusals of an answer that are the plugin's fault. The first is that of an invalid body.
     private static let invalidAnswerCodes = [50035, APIError.emptyMessage.code, APIError.interactionAnswered.code]
@@ -79,6 +78,7 @@ final class PluginHandler {
             return try await send(PluginRequest(arguments, guildID: instance.run.guildID, botID: instance.run.botID))
         case "fetch": return try await send(PluginFetch(arguments))
         case "screen": return try await services.posts.screen(arguments, instance.run)
+        case "zone_offset": return try await services.timeZones.offset(for: arguments)
         case "get": return try await storage.value(of: arguments.valueKey()).json
         case "list":
             return try await storage.list(
@@ -167,13 +167,8 @@ final class PluginHandler {
         guard fetches <= PluginLimits.fetches else {
             throw CallFailure("a handler may make at most \(PluginLimits.fetches) fetches")
         }
-        while Self.runningFetches >= PluginLimits.concurrentFetches { try await waitToRetry() }
-        Self.runningFetches += 1
-        defer { Self.runningFetches -= 1 }
-        if fetch.isWrite { try await prepareWrite(isIdempotent: fetch.method != .POST) }
-        // Decoding a large response must not hold up the other plugins.
-        return await withTaskExecutorPreference(globalConcurrentExecutor) { [plugin, services] in
-            await fetch.send(for: plugin.code.manifest, services)
+        return try await fetch.send(for: plugin.code.manifest, by: instance.run.botID, services) {
+            try await prepareWrite(isIdempotent: fetch.method != .POST)
         }
     }
 
