@@ -1,14 +1,8 @@
 local DEFAULT, REPLY = 0, 19 -- Messages of other types are the system's.
 
--- Lua's own lower() knows only A to Z. These are the other capitals of Latin-1, Greek and Russian.
-local small = { ["Ё"] = "ё" }
-for first, last in pairs({ [0xC0] = 0xD6, [0xD8] = 0xDE, [0x391] = 0x3A9, [0x410] = 0x42F }) do
-  for code = first, last do small[utf8.char(code)] = utf8.char(code + 32) end
-end
-
 -- Puts one space around each word and punctuation mark, so that a plain search finds whole words.
 local function words(text)
-  return ((" " .. text .. " "):lower():gsub("[\xC3\xCE\xD0].", small):gsub("%p", " %0 "):gsub("%s+", " "))
+  return " " .. table.concat(flux.words(flux.fold(text)), " ") .. " "
 end
 
 local matches = {
@@ -42,6 +36,6 @@ flux.on("MESSAGE_CREATE", function(message)
   for _, command in ipairs(flux.settings.commands) do
     local trigger = triggers[command.trigger] or words(command.trigger)
     triggers[command.trigger] = trigger
-    if trigger ~= " " and matches[command.match](text, trigger) then return respond(message, command) end
+    if trigger ~= "  " and matches[command.match](text, trigger) then return respond(message, command) end
   end
 end)

@@ -4,6 +4,7 @@ test("each kind of match answers only what it should", function(t)
     { trigger = "привет", match = "exact", response = "!rules" },
     { trigger = "c++", match = "words", response = "words" },
     { trigger = "帮助", match = "anywhere", response = "anywhere" },
+    { trigger = "what's the œuvre", match = "words", response = "folded" },
   } })
   local ada = t.join("**x**")
   for _, case in ipairs({
@@ -11,6 +12,7 @@ test("each kind of match answers only what it should", function(t)
     { ignored = "!ruleset", answered = "Привет", with = "!rules" },
     { ignored = "see !rules", answered = "Who knows C++?", with = "words" },
     { ignored = "abc++", answered = "请帮助我", with = "anywhere" },
+    { ignored = "what's the œuvreé", answered = "¿What’s the ŒUVRE👋", with = "folded" },
   }) do
     t.owner:send(t.channel_id, case.ignored)
     ada:send(t.channel_id, case.answered)

@@ -1,36 +1,11 @@
-local parse = require("parse")
+local parse, history = require("parse"), require("history")
 
-local MAX_POSTS = 10 -- in one check, so that a feed that changes all its ids does not flood the channel
-local NEWEST, REMEMBERED = 100, 400 -- More are remembered than posted, because old articles can move up or come back.
-
--- FNV-1a, which makes addresses and ids short enough to store.
-local function hash(text)
-  local sum = 0xcbf29ce484222325
-  for index = 1, #text do sum = (sum ~ text:byte(index)) * 0x100000001b3 end
-  return ("%x"):format(sum)
-end
+local MAX_POSTS = 10 -- in one check, so that no feed floods the channel
 
 local function feeds_by_key()
   local feeds = {}
-  for _, feed in ipairs(flux.settings.feeds) do feeds["seen:" .. hash(feed.channel .. feed.url)] = feed end
+  for _, feed in ipairs(flux.settings.feeds) do feeds["seen:" .. history.hash(feed.channel .. feed.url)] = feed end
   return feeds
-end
-
--- Returns the articles that are new, and the ids to remember.
-local function compare(articles, seen)
-  local was_seen, is_kept, new, ids = {}, {}, {}, {}
-  local function keep(id)
-    if not is_kept[id] and #ids < REMEMBERED then table.insert(ids, id) end
-    is_kept[id] = true
-  end
-  for _, id in ipairs(seen) do was_seen[id] = true end
-  for index, article in ipairs(articles) do
-    local id = hash(article.id)
-    if index <= NEWEST and not was_seen[id] and not is_kept[id] then table.insert(new, article) end
-    keep(id)
-  end
-  for _, id in ipairs(seen) do keep(id) end
-  return new, ids
 end
 
 local function post(feed, name, article)
@@ -42,15 +17,17 @@ end
 local function check(key, feed)
   local url = feed.url:gsub("%s", "")
   if not url:find("://") then url = "https://" .. url end
-  local response, problem = flux.fetch(url)
+  local response, problem = flux.fetch(url, { partial = true })
   if not response then error(problem, 0) end
+  local delay = (response.status == 429 or response.status == 503) and tonumber(response.headers["retry-after"] or "")
+  -- Chance spreads the feeds that were turned away together. The next regular check replaces this timer.
+  if delay and delay >= 0 and delay < 86400 then flux.after(delay + math.random(120), "check", { key = key, data = key }) end
   if response.status ~= 200 then error("The site answered with status " .. response.status .. ".", 0) end
-  local name, articles = parse(response.body, url)
-  if not name then error("This is not an RSS or Atom feed. Look for a link to one on the site.", 0) end
+  local name, articles = parse(response.body, url, response.truncated)
   local seen = flux.storage:get(key)
-  local new, ids = compare(articles, seen or {})
+  local new, now_seen = history.compare(articles, seen or {})
   -- This is stored before anything is posted, so a crash repeats nothing.
-  if #new > 0 or not seen then flux.storage:set(key, ids) end
+  flux.storage:set(key, now_seen)
   for index = math.min(#new, seen and MAX_POSTS or 1), 1, -1 do post(feed, name, new[index]) end
 end
 

@@ -87,6 +87,8 @@ moderate("unwarn", function(interaction, options)
   return text
 end)
 
+moderate("tempban", require("bans"))
+
 flux.command("warnings", function(interaction, options)
   local entries = flux.member_storage(options.member):list("warning:")
   local text = ("<@%s> has %d %s."):format(options.member, #entries, #entries == 1 and "warning" or "warnings")

@@ -23,6 +23,22 @@ commands:
     options:
       - {name: member, type: USER, description: The member, required: true}
       - {name: number, type: INTEGER, description: The warning's number in /warnings, required: true, min_value: 1}
+  - name: tempban
+    description: Bans a member for some time
+    default_member_permissions: BAN_MEMBERS
+    options:
+      - {name: member, type: USER, description: The member to ban, required: true}
+      - {name: duration, type: INTEGER, description: For how long, required: true, min_value: 1, max_value: 525600}
+      - name: unit
+        type: STRING
+        description: The unit of the duration
+        required: true
+        choices:
+          - {name: minutes, value: minutes}
+          - {name: hours, value: hours}
+          - {name: days, value: days}
+          - {name: weeks, value: weeks}
+      - {name: reason, type: STRING, description: What they did, required: true, max_length: 300}
 settings:
   - key: channel
     type: channel

@@ -52,3 +52,30 @@ test("the log has moderators' actions, without channels or messages", function(t
   t.owner:put("/guilds/" .. t.guild_id .. "/bans/" .. ada.id, {})
   t.contains(t.next_message(log).content, "banned <@" .. ada.id .. ">")
 end)
+
+test("a timed ban ends, unless a moderator has banned for good meanwhile", function(t)
+  local guild, people = "/guilds/" .. t.guild_id, { t.join("Ada"), t.join("Bob"), t.join("Cem"), t.join("Dan") }
+  local function ban(person, days) return run(t, t.owner, "tempban", person, { duration = days, unit = "days", reason = "Spam é " }) end
+  local function banned()
+    local statuses = {}
+    for index, person in ipairs(people) do statuses[index] = t.owner:request("GET", guild .. "/bans/" .. person.id) end
+    return statuses
+  end
+  t.enable()
+  t.contains(ban(people[1], 1), "Ban members")
+  local role = t.owner:get(guild .. "/members/" .. t.bot_id).roles[1]
+  for _, each in ipairs(t.owner:get(guild .. "/roles")) do
+    if each.id == role then t.owner:patch(guild .. "/roles/" .. role, { permissions = tostring(tonumber(each.permissions) | 4) }) end
+  end
+  t.contains(ban(people[1], 366), "up to a year")
+  for _, person in ipairs(people) do t.contains(ban(person, 1), "until <t:") end
+  t.owner:put(guild .. "/bans/" .. people[2].id, {})
+  t.owner:delete(guild .. "/bans/" .. people[3].id)
+  t.owner:put(guild .. "/bans/" .. people[3].id, {})
+  t.contains(ban(people[2], 1), "for good")
+  t.contains(ban(people[4], 40), "until <t:")
+  t.advance(30 * 86400)
+  t.equal(banned(), { 404, 200, 200, 200 })
+  t.advance(10 * 86400)
+  t.equal(banned(), { 404, 200, 200, 404 })
+end)

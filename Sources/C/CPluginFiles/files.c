@@ -11,6 +11,9 @@ static const struct flux_plugin_file files[] = {
     {"plugins/custom-commands", "plugin.yaml", TEXT{
 #embed "../../../plugins/custom-commands/plugin.yaml" suffix(, 0)
     }},
+    {"plugins/feeds", "history.lua", TEXT{
+#embed "../../../plugins/feeds/history.lua" suffix(, 0)
+    }},
     {"plugins/feeds", "main.lua", TEXT{
 #embed "../../../plugins/feeds/main.lua" suffix(, 0)
     }},
@@ -19,6 +22,12 @@ static const struct flux_plugin_file files[] = {
     }},
     {"plugins/feeds", "plugin.yaml", TEXT{
 #embed "../../../plugins/feeds/plugin.yaml" suffix(, 0)
+    }},
+    {"plugins/giveaways", "main.lua", TEXT{
+#embed "../../../plugins/giveaways/main.lua" suffix(, 0)
+    }},
+    {"plugins/giveaways", "plugin.yaml", TEXT{
+#embed "../../../plugins/giveaways/plugin.yaml" suffix(, 0)
     }},
     {"plugins/greeting", "announce.lua", TEXT{
 #embed "../../../plugins/greeting/announce.lua" suffix(, 0)
@@ -70,6 +79,9 @@ static const struct flux_plugin_file files[] = {
     }},
     {"plugins/voice-rooms", "plugin.yaml", TEXT{
 #embed "../../../plugins/voice-rooms/plugin.yaml" suffix(, 0)
+    }},
+    {"plugins/warnings", "bans.lua", TEXT{
+#embed "../../../plugins/warnings/bans.lua" suffix(, 0)
     }},
     {"plugins/warnings", "log.lua", TEXT{
 #embed "../../../plugins/warnings/log.lua" suffix(, 0)

@@ -1,0 +1,94 @@
+"""The node's fetcher, and what Feeds and time zones need of the node."""
+import gzip
+import json
+import time
+
+import pytest
+from harness.client import until
+from harness.plugins import Plugin, start
+from harness.website import Handler, Website
+
+
+class Recording(Handler):
+    def do_GET(self):
+        self.server.requests.append((self.path, self.headers, time.monotonic()))
+        if self.headers["If-None-Match"] == '"1"':
+            self.send_response(304)
+            return self.end_headers()
+        return super().do_GET()
+
+
+@pytest.fixture
+def site():
+    with Website() as site:
+        site.RequestHandlerClass, site.requests = Recording, []
+        yield site
+
+
+def passes(cluster, club, code, site=None):
+    plugin = start(cluster, club, f"""
+        local function get(path, options) return flux.fetch("{site and site.url}" .. path, options) end
+        flux.on("MESSAGE_CREATE", function() {code} print("passed") end)""", hosts=["127.0.0.1"])
+    club.member.send(club.channel, "go")
+    assert until(plugin.log) == ["passed"]
+
+
+def test_only_plain_requests_share_the_cache(cluster, club, site):
+    site.serve("/fresh", "fresh", **{"Cache-Control": "max-age=60", "Set-Cookie": "a=b"})
+    site.serve("/tagged", gzip.compress(b"tagged"), ETag='"1"', **{"Content-Encoding": "gzip"})
+    site.serve("/bomb", gzip.compress(b"x" * (64 << 20)), **{"Content-Encoding": "gzip"})
+    passes(cluster, club, """
+        local own = {headers = {Authorization = "key"}}
+        assert(get("/fresh", own) and get("/fresh") and get("/fresh", own))
+        local cached = get("/fresh")
+        assert(cached.body == "fresh" and not cached.headers["set-cookie"])
+        for _ = 1, 2 do assert(get("/tagged").body == "tagged") end
+        assert(select(2, get("/bomb")):find("longer"))
+        local start = get("/bomb", {partial = true})
+        assert(start.truncated and #start.body == 4 << 20)""", site)
+    sent = [(path, headers["Authorization"] or headers["If-None-Match"]) for path, headers, _ in site.requests]
+    assert sent[:5] == [("/fresh", "key"), ("/fresh", None), ("/fresh", "key"), ("/tagged", None), ("/tagged", '"1"')]
+    assert "gzip" in site.requests[0][1]["Accept-Encoding"]
+
+
+def test_a_host_that_asks_for_a_pause_gets_it(cluster, club, site):
+    site.serve("/busy", status=429, **{"Retry-After": "300"})
+    passes(cluster, club, """
+        assert(get("/busy", {headers = {Authorization = "key"}}).status == 429)
+        assert(get("/other", {method = "POST"}).status == 429 and get("/other").status == 404)
+        assert(get("/busy").status == 429)
+        local held = get("/other")
+        assert(held.status == 429 and tonumber(held.headers["retry-after"]) <= 300)""", site)
+    assert site.asked == ["/busy", "/other", "/busy"]
+
+
+def test_local_times(cluster, club):
+    passes(cluster, club, """
+        local time = flux.local_time(flux.time("2026-03-28T23:30:05Z"), "Europe/Berlin")
+        assert(time.day == 29 and time.hour == 0 and time.second == 5 and time.weekday == 7 and time.offset == 3600)
+        local function utc(changes, zone)
+            for key, value in pairs(changes) do time[key] = value end
+            return flux.timestamp(flux.from_local_time(time, zone or "Europe/Berlin"))
+        end
+        assert(utc{hour = 2} == "2026-03-29T01:30:05Z" and utc{day = 32} == "2026-04-01T00:30:05Z")
+        assert(utc{month = 10, day = 25} == "2026-10-25T00:30:05Z")
+        assert(utc({month = 13}, "Asia/Kathmandu") == "2027-01-24T20:45:05Z")
+        assert(not flux.local_time(flux.now(), "Mars/Base") and not pcall(flux.local_time, -1, "UTC"))
+        assert(not pcall(flux.from_local_time, {year = 10000, month = 1, day = 9}, "UTC"))""")
+
+
+@pytest.mark.long
+def test_feeds_reads_json_and_podcasts_of_any_size(club, site):
+    def podcast(name, numbers):
+        return "<?xml version='1.0'?><rss><channel>" + "".join(
+            f"<item><title>{name} {n}</title><pubDate>1 Jan {1000 + n}</pubDate><description>{'Notes. ' * 600}</description></item>"
+            for n in numbers) + "</channel></rss>"
+
+    items = [{"id": 1, "content_html": "<p>JSON &amp; more</p>", "date_published": "2026-01-02T03:04:05+01:00"}, None, {"title": []}]
+    pages = [json.dumps({"version": "https://jsonfeed.org/version/1.1", "items": items}), podcast("Huge", range(6000, 0, -1)),
+             podcast("Rising", range(1, 901)), podcast("Too large", range(1, 2001))]
+    feeds = [{"url": site.serve(f"/{n}", page), "channel": club.channel} for n, page in enumerate(pages)]
+    plugin = Plugin(club.owner, club.guild, "feeds").enable(feeds=feeds, message="{title}")
+    until(lambda: len(plugin.log()) + len(plugin.messages(club.channel)) == 4)
+    assert {one["content"] for one in plugin.messages(club.channel)} == {"JSON & more", "Huge 6000", "Rising 900"}
+    assert "newest articles first" in plugin.log()[0]
