@@ -6,6 +6,7 @@ local function guild(path) return "/guilds/" .. flux.guild_id .. path end
 
 local function failed(action, body)
   flux.report(("Could not %s: %s"):format(action, body and body.message or "no answer"))
+  flux.after(60, "update", { key = "retry" })
 end
 
 -- Returns the number of each room that still exists, by its id, and the id of the newest channel.
@@ -101,10 +102,8 @@ end
 
 flux.timer("update", update)
 
-flux.on("CONFIGURE", function()
-  flux.every(60, "update") -- for those who came or left while the server restarted
-  update()
-end)
+flux.on("CONFIGURE", update)
+flux.on("READY", update) -- for those who came or left while the server restarted
 
 flux.on("VOICE_STATE_UPDATE", function(state)
   if state.channel_id == flux.settings.lobby and is_waiting(state.user_id) then return update() end

@@ -4,7 +4,7 @@ name: Voice rooms
 version: 1.0.0
 description: Gives whoever joins a lobby a new voice channel, and deletes it when everybody has left.
 permissions: [VIEW_CHANNEL, CONNECT, MANAGE_CHANNELS, MOVE_MEMBERS]
-events: [VOICE_STATE_UPDATE]
+events: [VOICE_STATE_UPDATE, READY]
 settings:
   - key: lobby
     type: channel

@@ -14,6 +14,7 @@ from http.server import BaseHTTPRequestHandler
 import httpx
 import pytest
 from harness.client import Client, until
+from harness.plugins import start
 from harness.settings import OPTIONS
 from harness.website import Website, png
 from nodes import ROOT, Cluster
@@ -90,6 +91,17 @@ def test_a_preview_follows_its_message_and_is_no_edit(club, site):
     assert plain == {"type": "link", "url": f"{site.url}/slow", "title": "Slow"}
     assert titles(events.expect("MESSAGE_UPDATE", id=club.member.send(club.channel, link)["id"])) == ["Larch hut"]
     assert site.asked.count("/short") == 1 and site.agents == {"Clubbot/2"}
+
+
+def test_a_plugin_hears_the_previews_of_people_but_not_its_own(cluster, club, site):
+    link, events = site.page("/hut", title="Hut"), club.owner.connect()
+    plugin = start(cluster, club, f"""flux.on("MESSAGE_UPDATE", function(m) print(m.id) flux.send(m.channel_id, "{link}") end)""",
+                   ["MESSAGE_UPDATE"], permissions=["VIEW_CHANNEL", "SEND_MESSAGES", "EMBED_LINKS"])
+    first = club.member.send(club.channel, link)["id"]
+    events.expect("MESSAGE_UPDATE", id=until(lambda: plugin.messages(club.channel))[0]["id"])
+    second = club.member.send(club.channel, link)["id"]
+    plugin.logged(second)
+    assert plugin.log() == [first, second]
 
 
 def test_kinds_of_links(club, site, previews):

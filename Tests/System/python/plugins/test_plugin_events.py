@@ -74,6 +74,31 @@ def test_two_plugins_cannot_loop(cluster, club, answer):
         assert sorted(one["content"] for one in plugin.messages(club.channel)) == ["1", "2", "3", "4"]
 
 
+def test_an_answer_to_a_command_has_its_cause(cluster, club):
+    events = ["MESSAGE_CREATE", "MESSAGE_UPDATE", "MESSAGE_DELETE"]
+    hear = "".join(f'flux.on("{name}", function(m) print(m.content == "end" and "end" or "{name}") end)\n' for name in events)
+    listener = start(cluster, club, hear, events)
+    doer = start(cluster, club, hear + """flux.command("go", function(i)
+        local original = "/webhooks/" .. flux.bot_id .. "/" .. i.token .. "/messages/@original"
+        flux.reply(i, "one") flux.patch(original, {content = "two"}) flux.delete(original) end)""",
+                 events, commands=[{"name": "go", "description": "Goes"}])
+    doer.invoker(club.member, club.channel).run("go")
+    listener.logged("MESSAGE_DELETE")
+    club.member.send(club.channel, "end")
+    for plugin in doer, listener:
+        plugin.logged("end")
+    assert (doer.log(), listener.log()) == (["end"], [*events, "end"])
+
+
+def test_warnings_logs_what_another_plugin_does(cluster, club):
+    log = club.owner.post(f"/guilds/{club.guild}/channels", {"name": "log"})["id"]
+    warnings = Plugin(club.owner, club.guild, "warnings").enable(channel=log)
+    kicker = start(cluster, club, f"""flux.on("MESSAGE_CREATE", function(m)
+        if not m.author.bot then flux.delete("/guilds/{club.guild}/members/" .. m.author.id) end end)""", permissions=["VIEW_CHANNEL", "KICK_MEMBERS"])
+    club.member.send(club.channel, "spam")
+    assert until(lambda: warnings.messages(log))[0]["content"].startswith(f"<@{kicker.bot}> kicked <@{club.member.id}>.")
+
+
 def test_a_move_in_voice_has_its_cause(cluster, club):
     lobby, there, last = (room(club) for _ in range(3))
     source = f"""flux.on("VOICE_STATE_UPDATE", function(state)

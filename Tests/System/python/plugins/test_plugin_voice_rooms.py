@@ -58,6 +58,22 @@ def test_a_private_category_has_private_rooms(cluster, club):
 
 
 @pytest.mark.long
+def test_a_crowd_larger_than_one_batch_is_served(cluster, club, person):
+    plugin = turn_on(cluster, club)
+    people = [person() for _ in range(35)]
+    for one in people:
+        club.owner.invite(one, club.channel)
+    talkers = [Talker(one, club.guild) for one in people]
+    for one in talkers:
+        one.wish(club.lobby)
+    until(lambda: len(rooms(club)) == 35 and {place(club, one) for one in people} == set(rooms(club).values()), 60)
+    for one in talkers:
+        one.wish(None)
+    until(lambda: not rooms(club), 60)
+    assert plugin.log() == []
+
+
+@pytest.mark.long
 def test_a_kill_leaves_no_empty_room(own_cluster):
     cluster = own_cluster(3)
     victim, url = cluster.nodes[2], cluster.nodes[0].url
@@ -83,7 +99,6 @@ def test_a_kill_leaves_no_empty_room(own_cluster):
     comes.wish(club.lobby)
 
     def is_settled():
-        sql(cluster, "UPDATE plugin_timers SET due = now()")
         answer = owner.request("GET", f"/guilds/{guild}/voice-states/{comes.id}", timeout=70)
         return answer.status_code == 200 and set(rooms(club).values()) == {kept, answer.json()["channel_id"]}
 
