@@ -84,7 +84,7 @@ let package = Package(
         .systemLibrary(
             name: "CBrotli", path: "Sources/C/CBrotli", pkgConfig: "libbrotlidec", providers: [.apt(["libbrotli-dev"])]),
 
-        // libarchive reads the ZIP files of imports.
+        // libarchive reads the archives of imports and plugins.
         .systemLibrary(
             name: "CArchive", path: "Sources/C/CArchive", pkgConfig: "libarchive", providers: [.apt(["libarchive-dev"])]
         ),
@@ -235,7 +235,8 @@ let package = Package(
         .target(
             name: "FluxPlugins",
             dependencies: [
-                "CPluginFiles", "CPluginWorker", "FluxCore", "FluxSecurity", "FluxCluster", "FluxStore", "FluxCommands",
+                "CArchive", "CZlib", "CPluginFiles", "CPluginWorker", "FluxCore", "FluxSecurity", "FluxCluster",
+                "FluxStore", "FluxCommands",
                 "FluxRealtime", "FluxOutgoing", "FluxAPI", hummingbird, nioCore, nioPosix, nioHTTP1, concurrencyHelpers,
                 deque, logging, metrics,
                 .product(name: "HTTPTypes", package: "swift-http-types"),

@@ -2,6 +2,7 @@ import ArgumentParser
 import FluxConfiguration
 import FluxCore
 import FluxPlugins
+import Foundation
 
 /// `flux plugin`.
 struct PluginCommand: ParsableCommand {
@@ -85,11 +86,18 @@ struct PluginCommand: ParsableCommand {
     struct Install: AdminJob {
         static let abstract = "Add a plugin to the server, or update it. Each guild decides whether to turn it on."
         @OptionGroup var options: AdminOptions
-        @Argument(help: "The plugin's folder.", completion: .directory) var folder = PluginFolder(argument: ".")
+        @Flag(help: "Do not ask before a downgrade, or before replacing a plugin that has another name.")
+        var yes = false
+        @Argument(help: "The plugin's folder, or a ZIP or tar.gz file of it.", completion: .file())
+        var folder = PluginFolder(argument: ".")
 
         func run() async throws {
-            let code = try await PluginCode(checking: folder.read())
+            let code = try await PluginCode(checking: folder.readOrUnpack())
             let manifest = code.manifest
+            let plugins = try await call(.GET, "plugins").elements("plugins")
+            if let current = plugins.first(where: { $0.text("id") == manifest.id }) {
+                try confirm(replacing: current, with: manifest)
+            }
             let answer = try await call(.PUT, "plugins", manifest.id, body: code.upload)
             let replaced = answer["replaces_bundled"] == true ? " in place of the bundled plugin" : ""
             let rights = [
@@ -101,6 +109,19 @@ struct PluginCommand: ParsableCommand {
                     + TextTable.lines(rights.map { ["", $0, $1.isEmpty ? "none" : $1.joined(separator: ", ")] })
                     + ["Owners find it in Community settings, Plugins."]
             }
+        }
+
+        private func confirm(replacing current: JSON, with manifest: PluginManifest) throws(CommandFailure) {
+            let isDowngrade = PluginVersion.isOlder(manifest.version, than: current.text("version"))
+            guard isDowngrade || manifest.name != current.text("name") else { return }
+            // A script's update to a later version goes on, whatever its name.
+            let isUpdate = PluginVersion.isOlder(current.text("version"), than: manifest.version)
+            let former = "\(AdminText.field("name", of: current)) \(AdminText.field("version", of: current))"
+            try Consent.ask(
+                "This replaces \(former) with \(manifest.name) \(manifest.version), which "
+                    + (isDowngrade ? "is older" : "has another name") + " and takes over its settings and data. "
+                    + "Guilds that use it: \(AdminText.field("guild_count", of: current)).",
+                yes: yes || isUpdate && isatty(STDIN_FILENO) != 1)
         }
     }
 

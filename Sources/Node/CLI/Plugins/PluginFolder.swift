@@ -21,13 +21,24 @@ struct PluginFolder: ExpressibleByArgument, Sendable {
         guard names.contains(PluginManifest.file) else {
             throw PluginProblem(file: path, message: "the folder has no plugin.yaml; `flux plugin new` creates one")
         }
-        let sources = names.filter { $0.hasSuffix(".lua") && !$0.hasPrefix(".") && $0 != PluginCode.testFile }
+        let sources = names.filter { PluginCode.includes($0) && $0 != PluginManifest.file }
         var files: [String: String] = [:]
         for name in [PluginManifest.file] + sources.sorted() {
             files[name] = try read(name)
             try PluginCode.checkLimits(files: files.count, bytes: files.values.map(\.utf8.count).reduce(0, +), at: name)
         }
         return files
+    }
+
+    /// As `read()`, but the path may also be that of an archive.
+    func readOrUnpack() throws(PluginProblem) -> [String: String] {
+        var status = stat()
+        guard stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return try read() }
+        try PluginArchive.checkSize(status.st_size)
+        guard let bytes = FileManager.default.contents(atPath: path) else {
+            throw PluginProblem(file: path, message: "the file cannot be read")
+        }
+        return try PluginArchive.files(in: Array(bytes))
     }
 
     func read(_ name: String) throws(PluginProblem) -> String {
@@ -78,5 +89,5 @@ extension PluginCode {
     }
 
     /// The body of the request that installs it.
-    var upload: JSON { ["files": .object(JSONObject(files.map { .init(key: $0.key, value: .string($0.value)) }))] }
+    var upload: JSON { ["files": filesJSON] }
 }

@@ -12,6 +12,10 @@ extension APIError {
     static let consentRequired = form(
         ["consent"], code: "PLUGIN_CONSENT_REQUIRED", message: "The plugin was updated. Review what it may do now.")
 
+    static func invalidPlugin(_ message: String, field: String = "files") -> APIError {
+        form([field], code: "PLUGIN_INVALID", message: message)
+    }
+
     static func beyondOwnRights(_ message: String) -> APIError {
         APIError(status: missingPermissions.status, code: missingPermissions.code, message: message)
     }

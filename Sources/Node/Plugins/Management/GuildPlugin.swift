@@ -5,6 +5,7 @@ struct GuildPlugin: Sendable {
     enum Status: String {
         case off, on, paused
         case needsConsent = "needs_consent"
+        case needsSettings = "needs_settings"
     }
 
     var botID: UserID?
@@ -18,13 +19,18 @@ struct GuildPlugin: Sendable {
     var consent = PluginGrant(stored: [:])
     var revision = 0
     var errorCount = 0
+    /// The `EnabledPlugin.configuration` with which it last ran.
+    var configured = ""
 
     /// The bot's id, while it is a member.
     var memberID: UserID? { botRoles == nil ? nil : botID }
 
-    func status(with manifest: PluginManifest) -> Status {
+    func status(with code: PluginCode) -> Status {
         guard isEnabled else { return .off }
-        guard consent.covers(manifest) else { return .needsConsent }
+        guard consent.covers(code.manifest) else { return .needsConsent }
+        if configured != "\(revision) \(code.digest)", code.manifest.lacksSettings(in: settings) {
+            return .needsSettings
+        }
         return isPaused ? .paused : .on
     }
 }

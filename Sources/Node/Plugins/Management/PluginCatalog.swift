@@ -43,8 +43,7 @@ package final class PluginCatalog: Sendable {
 
     /// Adds or replaces a plugin. Returns false if there is no room for it.
     func install(_ code: PluginCode) async throws -> Bool {
-        let files = JSON.object(JSONObject(code.files.map { .init(key: $0.key, value: .string($0.value)) }))
-        let values: [SQLValue] = [.text(code.manifest.id), .text(code.digest), .json(files.encoded())]
+        let values: [SQLValue] = [.text(code.manifest.id), .text(code.digest), .json(code.filesJSON.encoded())]
         return try await database.run(Statement(Self.put, values)).affectedCount == 1
     }
 

@@ -45,7 +45,7 @@ struct PluginChange: Sendable {
 
         if isEnabled {
             result.consent = PluginGrant(manifest)
-            let needsConsent = stored.status(with: manifest) == .needsConsent
+            let needsConsent = stored.isEnabled && !stored.consent.covers(manifest)
             if needsConsent || form.consent != nil, form.consent != result.consent.digest { throw .consentRequired }
             if needsConsent { auditKeys.append("plugin_consent") }
         }

@@ -7,7 +7,7 @@ extension PluginCode {
     func json(with rights: PluginRights) -> JSON {
         let (stored, isManageable) = (rights.stored, (try? rights.check()) != nil)
         return summary.overlaid(with: [
-            "enabled": .bool(stored.isEnabled), "status": .string(stored.status(with: manifest).rawValue),
+            "enabled": .bool(stored.isEnabled), "status": .string(stored.status(with: self).rawValue),
             "manageable": .bool(isManageable), "settings": isManageable ? rights.settings.values : [:],
             "consent": .string(PluginGrant(manifest).digest), "added": stored.consent.additions(in: manifest).json,
             "bot_id": stored.botID.map { JSON($0) } ?? .null, "error_count": JSON(stored.errorCount),
@@ -23,10 +23,13 @@ extension PluginCode {
         ])
     }
 
-    private var summary: JSON {
+    package var filesJSON: JSON { .object(JSONObject(files.map { .init(key: $0.key, value: .string($0.value)) })) }
+
+    var summary: JSON {
         let fields: JSON = [
             "id": .string(manifest.id), "name": .string(manifest.name), "version": .string(manifest.version),
-            "description": .string(manifest.description),
+            "description": .string(manifest.description), "author": manifest.author.map(JSON.string) ?? .null,
+            "license": manifest.license.map(JSON.string) ?? .null, "source": manifest.source.map(JSON.string) ?? .null,
             "bundled": .bool(PluginCatalog.bundled[manifest.id]?.digest == digest),
             "commands": .array(manifest.commands.map { $0.json.keeping(["name", "description"]) }),
             "fields": .array(manifest.settings.map(\.json)),
@@ -41,13 +44,20 @@ extension Schema {
         .all(
             plugin, pluginGrant,
             [
-                "enabled": .bool, "status": .choice("off", "on", "paused", "needs_consent"), "manageable": .bool,
+                "enabled": .bool, "status": .choice("off", "on", "paused", "needs_consent", "needs_settings"),
+                "manageable": .bool,
                 "settings": .object, "consent": .text, "added": pluginGrant, "bot_id": .nullable(.id),
                 "error_count": .integer,
             ]))
     static let serverPlugin = named(
         "ServerPlugin",
         .all(plugin, pluginGrant, ["replaces_bundled": .bool, "digest": .text, "guild_count": .integer]))
+    static let pluginPreview = named(
+        "PluginPreview",
+        [
+            "plugin": .all(plugin, pluginGrant), "files": .map(.text), "current": .nullable(serverPlugin),
+            "added": pluginGrant, "downgrade": .bool,
+        ])
     static let pluginLogEntry = named(
         "PluginLogEntry",
         ["id": .id, "time": .time, "level": .choice("info", "error"), "message": .text, "count": .integer])
@@ -56,6 +66,7 @@ extension Schema {
         "Plugin",
         [
             "id": .text, "name": .text, "version": .text, "description": .text, "bundled": .bool,
+            "author": .nullable(.text), "license": .nullable(.text), "source": .nullable(.text),
             "commands": .list(["name": .text, "description": .text]), "fields": .list(pluginField),
         ])
     private static let pluginGrant = named(

@@ -11,6 +11,7 @@ extension PluginFeature {
         administration.admin(.get, "/admin/plugins", "List plugins", response: ["plugins": .list(.serverPlugin)]) { _ in
             ["plugins": .array(try await describe(Array(catalog.all().values)))]
         }
+        previewRoute
         administration.admin(
             .put, "/admin/plugins/{plugin}", "Install a plugin", segments: ["plugin": .text],
             body: ["files": .map(.text)], response: .serverPlugin
@@ -24,26 +25,35 @@ extension PluginFeature {
         }
     }
 
-    private func describe(_ codes: [PluginCode]) async throws -> [JSON] {
+    func describe(_ codes: [PluginCode]) async throws -> [JSON] {
         let (installed, counts) = try await (catalog.installedIDs(), store.guildCounts())
         return codes.sorted { $0.manifest.id < $1.manifest.id }.map {
             $0.json(isInstalled: installed.contains($0.manifest.id), guildCount: counts[$0.manifest.id] ?? 0)
         }
     }
 
-    private func install(_ id: String, from body: JSON) async throws -> JSON {
-        func refusal(_ message: String) -> APIError { .form(["files"], code: "PLUGIN_INVALID", message: message) }
+    func checkedCode(in body: JSON) async throws -> PluginCode {
         guard let files = body["files"].flatMap(PluginCatalog.files) else {
-            throw refusal("Must be an object with the text of each file.")
+            throw APIError.invalidPlugin("Must be an object with the text of each file.")
         }
-        let code: PluginCode
+        return try await checkedCode(files, field: "files")
+    }
+
+    func checkedCode(_ files: [String: String], field: String) async throws -> PluginCode {
         do throws(PluginProblem) {
-            code = try PluginCode(files: files)
+            let code = try PluginCode(files: files)
             try await PluginWorker.check(code.files, on: loops)
+            return code
         } catch {
-            throw refusal(error.description)
+            throw APIError.invalidPlugin(error.description, field: field)
         }
-        guard code.manifest.id == id else { throw refusal("plugin.yaml: The id differs from the one in the path.") }
+    }
+
+    private func install(_ id: String, from body: JSON) async throws -> JSON {
+        let code = try await checkedCode(in: body)
+        guard code.manifest.id == id else {
+            throw APIError.invalidPlugin("plugin.yaml: The id differs from the one in the path.")
+        }
         guard try await catalog.install(code) else {
             throw APIError.notAdministrable("\(PluginCatalog.limit) plugins are installed already. Remove one first.")
         }

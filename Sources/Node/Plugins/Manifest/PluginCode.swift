@@ -37,6 +37,11 @@ package struct PluginCode: Sendable, Equatable {
         digest = Hexadecimal.encode(Digest.sha256(hashed))
     }
 
+    /// Whether a file in a plugin's folder is installed with it. Tests and hidden files, such as an editor's, are not.
+    package static func includes(_ name: String) -> Bool {
+        name == PluginManifest.file || name.hasSuffix(".lua") && !name.hasPrefix(".") && name != testFile
+    }
+
     package static func checkLimits(files: Int, bytes: Int, at file: String) throws(PluginProblem) {
         guard files > fileLimit || bytes > byteLimit else { return }
         throw PluginProblem(

@@ -10,6 +10,10 @@ package struct PluginManifest: Sendable, Equatable {
     package let name: String
     package let version: String
     package let description: String
+    let author: String?
+    let license: String?
+    /// Where to get it. It need not be an address.
+    let source: String?
     package let permissions: Permissions
     package let eventNames: [String]
     /// Those that come from the gateway.
@@ -28,12 +32,16 @@ package struct PluginManifest: Sendable, Equatable {
         }
         try root.allowKeys([
             "api", "id", "name", "version", "description", "permissions", "events", "commands", "hosts", "settings",
+            "author", "license", "source",
         ])
         id = try root.require("id").text()
         guard Self.isID(id) else { throw try root.require("id").problem("must be \(Self.idRule)") }
         name = try root.require("name").label(limit: 32)
         version = try root.require("version").label(limit: 32)
         description = try root.require("description").label(limit: 400)
+        author = try root["author"]?.label(limit: 200)
+        license = try root["license"]?.label(limit: 200)
+        source = try root["source"]?.label(limit: 500)
         permissions = Permissions(try root["permissions"]?.set(Self.permission) ?? [])
         eventNames = try root["events"]?.set(Self.event) ?? []
         events = eventNames.compactMap { name in PluginEvents.offered.first { $0.name == name } }
@@ -50,6 +58,13 @@ package struct PluginManifest: Sendable, Equatable {
 
     /// Whether a setting names the roles that read its private threads.
     var hasStaff: Bool { settings.contains(where: \.kind.namesStaff) }
+
+    /// Whether stored settings lack a required value, which an update can add or make invalid.
+    func lacksSettings(in stored: JSON) -> Bool {
+        // The first reading drops invalid values, so the second finds only missing ones.
+        let usable = PluginSettings(stored, fields: settings).values
+        return PluginSettings(usable, fields: settings).errors.entries.contains { $0.code == "BASE_TYPE_REQUIRED" }
+    }
 
     package static func isID(_ text: String) -> Bool {
         (2...32).contains(text.utf8.count) && text.isAlphanumeric(or: "-") && text == text.lowercased()

@@ -3,7 +3,7 @@ import FluxCore
 /// A plugin that a guild has turned on, as Postgres last showed it.
 struct EnabledPlugin {
     /// Why it does not run.
-    enum Halt: String { case paused, needsConsent }
+    enum Halt: String { case paused, needsConsent, needsSettings }
 
     /// What a node has to do about it.
     enum Step { case keep, start, handOver, stop, notifyOwner }

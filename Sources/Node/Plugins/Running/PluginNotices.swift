@@ -15,9 +15,14 @@ extension PluginServices {
         let channel = try body(of: await api.send(.post, "/users/@me/channels", recipient, as: run.botID))
         if let channelID = channel["id"]?.snowflakeValue {
             let text =
-                plugin.halt == .paused
-                ? "This plugin was paused in your community because it keeps failing. You can read its errors and resume it here:"
-                : "This plugin was updated and asks for more access to your community. It does not run until you allow that here:"
+                switch plugin.halt {
+                case .paused, nil:
+                    "This plugin was paused in your community because it keeps failing. You can read its errors and resume it here:"
+                case .needsConsent:
+                    "This plugin was updated and asks for more access to your community. It does not run until you allow that here:"
+                case .needsSettings:
+                    "This plugin was updated and needs a setting that your community has not filled in. It does not run until you do that here:"
+                }
             let message: JSON = [
                 "content": .string(
                     "\(text) <\(publicOrigin)/channels/\(run.guildID)/settings/plugins/\(run.pluginID)>"),

@@ -95,7 +95,10 @@ package struct AdminServer: Sendable {
     }
 
     private func administer(_ request: Request) async throws -> Response {
-        let larger = ["/imports/": 1 << 20, "/plugins/": PluginFeature.bodyLimit]
+        let larger = [
+            "/imports/": 1 << 20, "/plugins/": PluginFeature.bodyLimit,
+            "/plugin-previews": PluginFeature.previewBodyLimit,
+        ]
         let limit = larger.first { request.uri.path.hasPrefix(Self.root + $0.key) }?.value ?? Self.bodyLimit
         let body = try await request.body.collect(upTo: limit)
         if let refusal = Self.refusalOfPage(request) { return refusal }

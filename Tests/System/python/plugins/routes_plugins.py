@@ -1,7 +1,7 @@
 """The routes of plugins."""
 from entries import NO_BODY, Op, Read, Try, Valid, route
 from entries.places import GUILD, HISTORY, STAFF, TEXT, VIEW
-from entries.reasons import ADMINISTRATORS, BY_TOKEN, CREDENTIAL, NOT_MADE
+from entries.reasons import ADMINISTRATORS, BY_TOKEN, CHANGES_NOTHING, CREDENTIAL, NOT_MADE
 from harness.plugins import files
 
 
@@ -33,6 +33,7 @@ for method in "GET", "POST", "PUT", "PATCH", "DELETE":
     route(method + " /plugin-requests/{guild}/{plugin}/{token}", access=BY_TOKEN, cost=NO_BODY, driver=NOT_MADE)
 route("DELETE /guilds/{guild}/plugins/{plugin}", access=Try(TEXT, STAFF | HISTORY), cost=NO_BODY, driver=Op(1, "guild", plugin=installed_plugin))
 route("GET /admin/plugins", access=ADMINISTRATORS, cost=NO_BODY, driver=Read("person"))
+route("POST /admin/plugin-previews", access=ADMINISTRATORS, cost=lambda w: {"files": files("costly")}, driver=CHANGES_NOTHING)
 route("PUT /admin/plugins/{plugin}",
       access=ADMINISTRATORS,
       cost=lambda w: Valid({"files": files("costly")}, path={"plugin": "costly"}),

@@ -77,7 +77,9 @@ struct Consent: ParsableArguments {
     var yes = false
 
     /// Says on standard error what will happen, and returns only if the operator agrees.
-    func ask(_ effect: String) throws(CommandFailure) {
+    func ask(_ effect: String) throws(CommandFailure) { try Self.ask(effect, yes: yes) }
+
+    static func ask(_ effect: String, yes: Bool) throws(CommandFailure) {
         AdminOptions.advise([effect])
         if yes { return }
         guard isatty(STDIN_FILENO) == 1 else { throw CommandFailure(.usage, "nothing was done; add --yes to continue") }

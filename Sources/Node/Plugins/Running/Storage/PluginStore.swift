@@ -42,21 +42,31 @@ struct PluginStore: Sendable {
         try await Self.timers.read([.timestamp(time)], in: database)
     }
 
+    /// Settings can be large, so it leaves out those with which the present code has already run.
     private static let all = PreparedQuery(
         "pluginRuns.all",
-        "SELECT guild_id, plugin_id, bot_id, run, revision, paused, consent, configured, notified FROM enabled_plugins")
-    private static let ofGuild = PreparedQuery("pluginRuns.ofGuild", all.sql + " WHERE guild_id = $1", [.int8])
+        """
+        SELECT guild_id, plugin_id, bot_id, run, revision, paused, consent, configured, notified,
+            CASE WHEN split_part(configured, ' ', 1) <> revision::text OR split_part(configured, ' ', 2) <> ALL ($1)
+                THEN settings END AS untried_settings
+        FROM enabled_plugins
+        """, [.textArray])
+    private static let ofGuild = PreparedQuery(
+        "pluginRuns.ofGuild", all.sql + " WHERE guild_id = $2", [.textArray, .int8])
 
     /// Leaves out plugins whose code this node lacks.
     func enabled(in guildID: GuildID?, codes: [String: PluginCode]) async throws -> [EnabledPlugin] {
-        let statement = guildID.map { Statement(Self.ofGuild, [.id($0)]) } ?? Statement(Self.all)
+        let digests = SQLValue.textArray(codes.values.map(\.digest))
+        let statement = guildID.map { Statement(Self.ofGuild, [digests, .id($0)]) } ?? Statement(Self.all, [digests])
         return try await database.run(statement).compactMap { row in
             guard let code = codes[try row.text(1)] else { return nil }
             let hasConsent = PluginGrant(stored: try JSON.parse(row.json(6))).covers(code.manifest)
+            let untried = try row.optionalJSON("untried_settings").map { try JSON.parse($0) }
+            let lacksSettings = untried.map(code.manifest.lacksSettings) ?? false
             return try EnabledPlugin(
                 latestRun: PluginRun(row),
                 revision: row.int(4), digest: code.digest,
-                halt: !hasConsent ? .needsConsent : row.bool(5) ? .paused : nil,
+                halt: !hasConsent ? .needsConsent : lacksSettings ? .needsSettings : row.bool(5) ? .paused : nil,
                 configured: row.text(7), notified: row.text(8))
         }
     }
@@ -66,7 +76,7 @@ struct PluginStore: Sendable {
     private static let claim = PreparedQuery(
         "pluginRuns.claim",
         """
-        UPDATE guild_plugins SET run = run + 1, running = true WHERE bot_id = ANY (ARRAY(
+        UPDATE guild_plugins SET run = run + 1, running = true, notified = '' WHERE bot_id = ANY (ARRAY(
             SELECT p.bot_id FROM unnest($1, $2) w (bot_id, slot) JOIN guild_plugins p USING (bot_id) JOIN leases l USING (slot)
             WHERE l.node = $3 AND l.incarnation = $4 AND p.enabled AND NOT p.paused
                 AND (l.acquired_at < now() - interval '5 seconds'
