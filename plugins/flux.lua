@@ -251,8 +251,9 @@ function flux.member_storage(user_id) end
 ---Returns the members whose storage has the highest numbers under this key.
 ---@param key string
 ---@param limit? integer 10 by default, and 100 at most.
+---@param options? { skip_banned?: boolean }
 ---@return { user_id: flux.Id, value: number }[]
-function flux.top(key, limit) end
+function flux.top(key, limit, options) end
 
 ---Sets a timer that runs once.
 ---@param seconds number

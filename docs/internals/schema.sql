@@ -664,6 +664,7 @@ CREATE TABLE guild_plugins (
     configured text NOT NULL DEFAULT ''::text,
     notified text NOT NULL DEFAULT ''::text,
     claims bigint[] NOT NULL DEFAULT '{}'::bigint[],
+    imports json[] NOT NULL DEFAULT '{}'::json[],
     CONSTRAINT guild_plugins_bot_id_fkey FOREIGN KEY (bot_id) REFERENCES applications(id) ON DELETE SET NULL,
     CONSTRAINT guild_plugins_bot_id_key UNIQUE (bot_id),
     CONSTRAINT guild_plugins_guild_id_fkey FOREIGN KEY (guild_id) REFERENCES guilds(id) ON DELETE CASCADE,

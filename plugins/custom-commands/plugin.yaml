@@ -5,13 +5,19 @@ version: 1.0.0
 description: Answers commands such as !rules, or words in a message, with your own text.
 permissions: [VIEW_CHANNEL, SEND_MESSAGES, SEND_MESSAGES_IN_THREADS, EMBED_LINKS]
 events: [MESSAGE_CREATE]
+imports:
+  - key: commands
+    into: settings
+    label: Import commands
+    help: Choose a CSV file with the columns trigger and response, and perhaps match.
+    columns: {trigger: [command, name, tag], response: [reply, answer, content, message, text]}
 settings:
   - key: commands
     type: list
     label: Commands
     help: If several fit a message, the first one answers.
     required: true
-    max_items: 100
+    max_items: 1000
     fields:
       - {key: trigger, type: text, label: Command or words, help: "For example: !rules", required: true, max_length: 100}
       - key: match

@@ -65,7 +65,7 @@ flux.command("rank", function(interaction, options)
   local user_id = options.member or interaction.member.user.id
   local level, earned, needed = level_of(flux.member_storage(user_id):get("xp") or 0)
   local text = ("<@%s> is at **level %d**"):format(user_id, level)
-  for place, entry in ipairs(flux.top("xp", 100)) do
+  for place, entry in ipairs(flux.top("xp", 100, { skip_banned = true })) do
     if entry.user_id == user_id then text = text .. ", rank **#" .. place .. "**" end
   end
   local filled = 10 * earned // needed
@@ -74,8 +74,19 @@ end)
 
 flux.command("leaderboard", function(interaction)
   local lines = {}
-  for place, entry in ipairs(flux.top("xp", 10)) do
+  for place, entry in ipairs(flux.top("xp", 10, { skip_banned = true })) do
     lines[place] = ("%d. <@%s>: level %d, %d XP"):format(place, entry.user_id, level_of(entry.value), entry.value)
   end
   flux.reply(interaction, #lines > 0 and table.concat(lines, "\n") or "Nobody has earned XP yet.")
 end)
+
+local function set_xp(interaction, options)
+  local storage, xp = flux.member_storage(options.member), options.xp or 0
+  local before = storage:get("xp") or 0
+  storage:set("xp", xp > 0 and xp or nil)
+  local text = ("<@%s> had %d XP, and now has %d (level %d)."):format(options.member, before, xp, (level_of(xp)))
+  flux.reply(interaction, { content = text, ephemeral = true })
+end
+
+flux.command("xp set", set_xp)
+flux.command("xp reset", set_xp)

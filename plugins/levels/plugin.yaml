@@ -1,7 +1,7 @@
 api: 1
 id: levels
 name: Levels
-version: 1.0.0
+version: 1.1.0
 description: Members earn XP by chatting, reach levels, and get roles as rewards.
 permissions: [VIEW_CHANNEL, SEND_MESSAGES, SEND_MESSAGES_IN_THREADS, MANAGE_ROLES]
 events: [MESSAGE_CREATE]
@@ -11,6 +11,28 @@ commands:
     options:
       - {name: member, type: USER, description: Somebody other than you}
   - {name: leaderboard, description: Shows the ten members with the most XP}
+  - name: xp
+    description: Changes a member's XP
+    default_member_permissions: MANAGE_GUILD
+    options:
+      - name: set
+        type: SUB_COMMAND
+        description: Sets a member's XP
+        options:
+          - {name: member, type: USER, description: The member, required: true}
+          - {name: xp, type: INTEGER, description: Their new XP, required: true, min_value: 0, max_value: 1000000000}
+      - name: reset
+        type: SUB_COMMAND
+        description: Sets a member's XP to 0
+        options:
+          - {name: member, type: USER, description: The member, required: true}
+imports:
+  - key: xp
+    into: member_storage
+    label: Import XP
+    help: Choose MEE6's leaderboard as JSON, or a CSV file with the columns id and xp.
+    max: 1000000000
+    columns: {xp: [total xp, experience, exp]}
 settings:
   - key: message
     type: text

@@ -292,8 +292,9 @@ function flux.member_storage(user_id)
   return setmetatable({ user = id(user_id, "the user's id") }, Storage)
 end
 
-function flux.top(key, limit)
-  return call("top", { key = expect(key, "string", "the key"), limit = limit or 10 })
+function flux.top(key, limit, options)
+  local skip_banned = options and expect(options, "table", "the options").skip_banned
+  return call("top", { key = expect(key, "string", "the key"), limit = limit or 10, skip_banned = skip_banned })
 end
 
 -- Timers

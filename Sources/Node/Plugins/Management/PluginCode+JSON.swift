@@ -33,6 +33,7 @@ extension PluginCode {
             "bundled": .bool(PluginCatalog.bundled[manifest.id]?.digest == digest),
             "commands": .array(manifest.commands.map { $0.json.keeping(["name", "description"]) }),
             "fields": .array(manifest.settings.map(\.json)),
+            "imports": .array(manifest.imports.map(\.json)),
         ]
         return fields.overlaid(with: PluginGrant(manifest).json)
     }
@@ -68,6 +69,7 @@ extension Schema {
             "id": .text, "name": .text, "version": .text, "description": .text, "bundled": .bool,
             "author": .nullable(.text), "license": .nullable(.text), "source": .nullable(.text),
             "commands": .list(["name": .text, "description": .text]), "fields": .list(pluginField),
+            "imports?": .list(pluginImport),
         ])
     private static let pluginGrant = named(
         "PluginGrant", ["permissions": .permissions, "events": .list(.text), "hosts": .list(.text)])

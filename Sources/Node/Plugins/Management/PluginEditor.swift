@@ -92,6 +92,26 @@ struct PluginEditor: Sendable {
         return json(token)
     }
 
+    func importValues() async throws -> JSON {
+        let body = try await request.json()
+        let code = try await code()
+        let manifest = code.manifest
+        try await rights(manifest).check()
+        let values = try MemberImport(body: body, manifest: manifest)
+        let data = PluginStore(database: store.database)
+        let run = PluginRun(guildID: guildID, pluginID: manifest.id, botID: UserID(0), number: 0)
+        let (result, bytes) = try await data.preview(values, in: run)
+        if let refusal = try await data.usage(of: run).refusal(of: PluginUsage(bytes: bytes, timers: 0)) {
+            throw APIError.form(["values"], code: "MAX_SIZE_EXCEEDED", message: "They do not fit: \(refusal.message).")
+        }
+        guard !values.isDryRun, values.replaces || result["changed"]?.coercedInt != 0 else { return result }
+        let entry = try auditEntry([["key": "plugin_import", "new_value": .string(manifest.name)]])
+        guard try await data.add(values, in: run, entry: entry) else { throw APIError.pluginConflict }
+        await publish(entry)
+        try await announce(code)
+        return result
+    }
+
     // MARK: Saving
 
     private func save(_ form: PluginChange.Form, _ manifest: PluginManifest) async throws {

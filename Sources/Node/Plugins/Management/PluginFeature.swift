@@ -50,6 +50,14 @@ package struct PluginFeature: Feature {
             query: ["after?": .id], response: .list(.pluginLogEntry)
         ) { .json(try await PluginEditor(self, $0).log()) }
         incomingRoutes
+        Route(
+            .post, path + "/import", "Import members' numbers into a plugin", access: .person,
+            segments: ["plugin": .text],
+            body: [
+                "key": .text, "values": .list(["user_id": .id, "value": .integer]), "replace?": .bool,
+                "dry_run?": .bool,
+            ], response: .pluginImportResult
+        ) { .json(try await PluginEditor(self, $0).importValues()) }
         adminRoutes
     }
 }

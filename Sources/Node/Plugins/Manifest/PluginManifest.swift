@@ -22,6 +22,7 @@ package struct PluginManifest: Sendable, Equatable {
     /// In lower case: `example.com`, `*.example.com` or `*`.
     package let hosts: [String]
     package let settings: [PluginSetting]
+    let imports: [ManifestImport]
 
     init(yaml: String) throws(PluginProblem) {
         let root = try ManifestParser.parse(yaml)
@@ -32,7 +33,7 @@ package struct PluginManifest: Sendable, Equatable {
         }
         try root.allowKeys([
             "api", "id", "name", "version", "description", "permissions", "events", "commands", "hosts", "settings",
-            "author", "license", "source",
+            "author", "license", "source", "imports",
         ])
         id = try root.require("id").text()
         guard Self.isID(id) else { throw try root.require("id").problem("must be \(Self.idRule)") }
@@ -48,6 +49,7 @@ package struct PluginManifest: Sendable, Equatable {
         commands = try root["commands"].map(ManifestCommands.read) ?? []
         hosts = try root["hosts"]?.set(Self.host) ?? []
         settings = try root["settings"].map { node throws(PluginProblem) in try PluginSetting.list(node) } ?? []
+        imports = try ManifestImport.list(root["imports"], settings: settings)
         // Only who has a plugin's permissions may change its settings, so whoever chooses the staff can read those threads already.
         if hasStaff, !permissions.contains(.manageThreads) {
             throw try root.require("settings").problem("has a role with the purpose staff, which needs MANAGE_THREADS")

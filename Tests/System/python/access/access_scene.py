@@ -304,6 +304,7 @@ class Names:
         """It can read the text channel, and has a secret in its settings and its log."""
         secret = self.scene.secret(TEXT, STAFF | HISTORY)
         made = install(self.scene.cluster.nodes[0], 'flux.on("CONFIGURE", function() print(flux.settings.text) end)', events=["INCOMING_REQUEST"],
+                       imports=[{"key": "score", "into": "member_storage", "label": "Scores"}],
                        settings=[{"key": kind, "type": kind, "label": kind} for kind in ("channel", "text")])
         Plugin(self.boss, self.guild, made).enable(channel=self.scene.channels[TEXT], text=secret).logged(secret)
         return made

@@ -148,7 +148,8 @@ class World:
     @functools.cached_property
     def plugin(self):
         row = [{"key": kind, "type": kind, "label": kind} for kind in ("text", "number", "emoji", "channel")]
-        return install(self.node, settings=[{"key": "rows", "type": "list", "label": "Rows", "fields": row}])
+        return install(self.node, imports=[{"key": "score", "into": "member_storage", "label": "Scores"}],
+                       settings=[{"key": "rows", "type": "list", "label": "Rows", "fields": row}])
 
     def without_template(self):
         for template in self.owner.get(f"/guilds/{self.spare_guild}/templates"):

@@ -8,7 +8,8 @@ from harness.plugins import files
 def plugin_code(d):
     """It does nothing, so only its bot, role and overwrites change."""
     settings = [{"key": "channel", "type": "channel", "label": "Channel"}, {"key": "roles", "type": "list", "of": "role", "label": "Roles"}]
-    return {"files": files(d.plugin, permissions=d.some(["VIEW_CHANNEL", "SEND_MESSAGES", "MANAGE_ROLES"], 3), settings=settings)}
+    return {"files": files(d.plugin, permissions=d.some(["VIEW_CHANNEL", "SEND_MESSAGES", "MANAGE_ROLES"], 3), settings=settings,
+                           imports=[{"key": "score", "into": "member_storage", "label": "Scores"}])}
 
 
 def installed_plugin(d):
@@ -32,6 +33,11 @@ for method in "GET", "POST", "PUT", "PATCH", "DELETE":
     # The node does not parse the body. test_plugin_incoming.py tries its limit.
     route(method + " /plugin-requests/{guild}/{plugin}/{token}", access=BY_TOKEN, cost=NO_BODY, driver=NOT_MADE)
 route("DELETE /guilds/{guild}/plugins/{plugin}", access=Try(TEXT, STAFF | HISTORY), cost=NO_BODY, driver=Op(1, "guild", plugin=installed_plugin))
+route("POST /guilds/{guild}/plugins/{plugin}/import",
+      access=Try(TEXT, STAFF | HISTORY, {"key": "score", "values": [{"user_id": "1234567890123", "value": 5}]}),
+      cost=lambda w: {"key": "score", "values": [{"user_id": w.owner.id, "value": 5}], "replace": True, "dry_run": False},
+      driver=Op(1, "guild", body=lambda d: {"key": "score", "values": [{"user_id": d.owner.id, "value": d.one(1, 50, 900)}], "replace": d.chance(0.5)},
+                plugin=installed_plugin))
 route("GET /admin/plugins", access=ADMINISTRATORS, cost=NO_BODY, driver=Read("person"))
 route("POST /admin/plugin-previews", access=ADMINISTRATORS, cost=lambda w: {"files": files("costly")}, driver=CHANGES_NOTHING)
 route("PUT /admin/plugins/{plugin}",

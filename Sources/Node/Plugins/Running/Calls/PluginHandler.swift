@@ -84,7 +84,10 @@ final class PluginHandler {
             return try await storage.list(
                 of: arguments.user(), prefix: arguments.text("prefix", or: ""),
                 after: arguments["after"].map { _ in try arguments.text("after") }, limit: arguments.pageSize())
-        case "top": return try await storage.top(arguments.text("key"), limit: arguments.pageSize())
+        case "top":
+            return try await storage.top(
+                arguments.text("key"), limit: arguments.pageSize(),
+                skipsBanned: arguments["skip_banned"]?.boolValue == true)
         case "set": try await storage.set(arguments.valueKey(), to: arguments.value("value"))
         case "schedule": try await setTimer(arguments.timerKey(), to: arguments.timer(at: .now()))
         case "cancel": try await setTimer(arguments.timerKey(), to: nil)

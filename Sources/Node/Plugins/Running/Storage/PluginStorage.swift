@@ -53,12 +53,14 @@ final class PluginStorage {
         try await commit()
     }
 
-    /// Gives members the data of the imported authors whom they have claimed. No handler may be running.
+    /// Gives members the data of the imported authors whom they have claimed, and imported numbers. No handler may be running.
     func applyClaims() async throws {
         try await commit()
         invalidateCache()
         dueWork = []
+        usage = nil
         try await store.applyClaims(in: run)
+        try await store.applyImports(in: run)
     }
 
     func loadDueWork(cutoff: Timestamp) async throws {
@@ -84,10 +86,10 @@ final class PluginStorage {
         return try await store.list(of: userID, prefix: prefix, after: after, limit: limit, in: run)
     }
 
-    func top(_ key: String, limit: Int) async throws -> JSON {
+    func top(_ key: String, limit: Int, skipsBanned: Bool) async throws -> JSON {
         buffer.acceptIfChanged()
         try await commit()
-        return try await store.top(key, limit: limit, in: run)
+        return try await store.top(key, limit: limit, skipsBanned: skipsBanned, in: run)
     }
 
     func set(_ key: ValueKey, to value: StoredValue) async throws {

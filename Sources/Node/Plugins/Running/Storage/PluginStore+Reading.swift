@@ -61,12 +61,15 @@ extension PluginStore {
     private static let top = query(
         "top",
         """
-        SELECT user_id, value FROM plugin_data WHERE \(ownRows) AND key = $3 AND number IS NOT NULL AND user_id <> 0
+        SELECT user_id, value FROM plugin_data d WHERE \(ownRows) AND key = $3 AND number IS NOT NULL AND user_id <> 0
+            AND EXISTS (SELECT FROM users WHERE id = d.user_id)
+            AND NOT ($5 AND EXISTS (SELECT FROM bans b WHERE b.guild_id = $1 AND b.user_id = d.user_id))
         ORDER BY number DESC, user_id LIMIT $4
-        """, .text, .int8)
+        """, .text, .int8, .bool)
 
-    func top(_ key: String, limit: Int, in run: PluginRun) async throws -> JSON {
-        let rows = try await database.run(run.statement(Self.top, .text(key), .int(limit)))
+    /// An import may have stored numbers for ids that have no account yet. They are left out.
+    func top(_ key: String, limit: Int, skipsBanned: Bool, in run: PluginRun) async throws -> JSON {
+        let rows = try await database.run(run.statement(Self.top, .text(key), .int(limit), .bool(skipsBanned)))
         return .array(try rows.map { ["user_id": JSON(try $0.id(0)), "value": try JSON.parse($0.json(1))] })
     }
 

@@ -52,6 +52,7 @@ extension PluginStore {
             statements.append(
                 run.statement(setState, .text(changes.configured), .int(changes.pausedAt), .bool(changes.endsRun)))
         }
+        if changes.endsRun { statements += applyingImports(in: run) }
         statements += changes.log.map {
             run.statement(log, .text($0.isError ? "error" : "info"), .text($0.text), .int($0.count), .ids($0.ids))
         }
@@ -67,7 +68,7 @@ extension PluginStore {
         "SELECT apply_plugin_claims($1, $2) FROM guild_plugins WHERE \(ownRows) AND run = $3 AND claims <> '{}'", .int8)
 
     /// In a deadlock with a write of the chat, this transaction is the one that gives up.
-    private static let lockTimeout = PreparedQuery("pluginRuns.lockTimeout", "SET LOCAL lock_timeout = '200ms'")
+    static let lockTimeout = PreparedQuery("pluginRuns.lockTimeout", "SET LOCAL lock_timeout = '200ms'")
     private static let lockRuns = PreparedQuery(
         "pluginRuns.lock",
         "SELECT guild_id, plugin_id, bot_id, run FROM guild_plugins WHERE bot_id = ANY ($1) ORDER BY bot_id FOR NO KEY UPDATE",
