@@ -38,8 +38,7 @@ function copies.send(message, channel_id)
   body.nonce, body.enforce_nonce = message.id, true
   local status, copy = flux.request("POST", "/channels/" .. channel_id .. "/messages", body)
   local is_sent = status == 200
-  local record = { id = is_sent and copy.id or nil, channel_id = channel_id, edited = message.edited_timestamp }
-  flux.storage:set(key(message.channel_id, message.id), record)
+  flux.storage:set(key(message.channel_id, message.id), { id = is_sent and copy.id or nil, channel_id = channel_id })
   if is_sent then flux.request("PUT", path(message) .. "/reactions/✅/@me") end
   return is_sent, copy.message
 end
