@@ -36,8 +36,10 @@ local function post(kind, people)
   local channel, template, allowed = flux.settings.channel, flux.settings[kind] or "", {}
   for _, person in ipairs(people) do
     local ok, code = flux.may_post(person.id, channel, person.name)
+    if code == VERIFICATION_LEVEL then
+      if template:find("{name}") then enqueue(kind, person) else ok = true end
+    end
     if ok then table.insert(allowed, person) end
-    if code == VERIFICATION_LEVEL then enqueue(kind, person) end
     if ok and kind == "message" then flux.member_storage(person.id):set("welcomed", true) end
   end
   if #allowed == 0 or template == "" then return end

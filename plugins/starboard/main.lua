@@ -22,7 +22,7 @@ local function post_of(copy)
   if copy.post then return copy.post end
   local status, posts = flux.request("GET", messages(copy.board) .. "?limit=100")
   for _, post in ipairs(status == 200 and posts or {}) do
-    if post.author.id == flux.bot_id and post.content:find(link(copy), 1, true) then return post.id end
+    if post.author.id == flux.bot_id and post.content:find("/" .. copy.id .. "$") then return post.id end
   end
 end
 

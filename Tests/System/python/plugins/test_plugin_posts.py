@@ -46,9 +46,12 @@ def test_the_members_checks_apply(club, person, relay):
         "name": "Words", "event_type": 1, "trigger_type": 1, "trigger_metadata": {"keyword_filter": ["rude"]}, "actions": [{"type": 1}], "enabled": True})
     assert relay.post("so rude", on_behalf_of=club.member.id) == "200000"
     assert relay.post("be not rude", on_behalf_of=club.member.id, member_text="kind") == "200"
+    club.owner.patch(guild, {"verification_level": 3})
+    assert relay.post(on_behalf_of=club.member.id) == "50009"
+    assert relay.post("welcome", on_behalf_of=club.member.id, member_text="") == "200"
     club.owner.put(f"{guild}/lockdown", {})
-    assert relay.post(on_behalf_of=club.member.id) == "200000"
-    assert relay.texts() == ["be not rude"]
+    assert relay.post(on_behalf_of=club.member.id, member_text="") == "200000"
+    assert relay.texts() == ["be not rude", "welcome"]
 
 
 def test_wrong_fields_are_refused(club, relay):

@@ -31,11 +31,13 @@ extension GuildState {
         }
         guard kind.isSubject(to: .verification) else { return nil }
         if isNewcomer(userID, at: now) { return .verificationTooHigh }
-        guard let from = autoMod.safety.lockdownFrom, let joinedAt = arrival(ofUntrusted: userID), joinedAt >= from
-        else {
-            return nil
-        }
-        return .lockedDown
+        return isLockedOut(userID) ? .lockedDown : nil
+    }
+
+    /// Whether a lockdown silences a member.
+    mutating func isLockedOut(_ userID: UserID) -> Bool {
+        guard let from = autoMod.safety.lockdownFrom, let joinedAt = arrival(ofUntrusted: userID) else { return false }
+        return joinedAt >= from
     }
 
     /// Whether the limits for new members apply.
