@@ -89,7 +89,8 @@ local function as_time(date)
   end
   local hour, minute, second = rest:match("^%D*(%d%d?):(%d%d):?(%d?%d?)")
   local clock = hour and ("%s:%s:%d"):format(hour, minute, tonumber(second) or 0) or "0:0:0"
-  return flux.time(("%s-%s-%sT%s%s"):format(year, month, day, clock, rest:match("[+-]%d%d:?%d%d") or "Z"))
+  local time = flux.time(("%s-%s-%sT%s%s"):format(year, month, day, clock, rest:match("[+-]%d%d:?%d%d") or "Z"))
+  return time and time > 86400 and time or nil -- Some sites write the year 1 or 1970 where they have no date.
 end
 
 -- Leaves out the articles in the middle of a long feed, or closes one that the fetch has cut.

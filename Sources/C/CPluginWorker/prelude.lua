@@ -102,7 +102,8 @@ end
 function flux.from_local_time(time, zone)
   local function part(key, default) return expect(expect(time, "table", "the time")[key] or default, "number", key) end
   local months = part("year") * 12 + part("month") - 1
-  local seconds = (native.time(("%04d-%02d-01T00:00:00Z"):format(months // 12, months % 12 + 1)) or 0)
+  local first_day = native.time(("%04d-%02d-01T00:00:00Z"):format(months // 12, months % 12 + 1))
+  local seconds = (first_day or fail("the year must be from 1970 to 9999"))
     + (part("day") - 1) * 86400 + part("hour", 0) * 3600 + part("minute", 0) * 60 + part("second", 0)
   zone = expect(zone, "string", "the time zone")
   local offset = call("zone_offset", { seconds = seconds, zone = zone, is_local = true })

@@ -1,7 +1,9 @@
 """The node's fetcher, and what Feeds and time zones need of the node."""
 import gzip
 import json
+import threading
 import time
+from email.utils import formatdate
 
 import pytest
 from harness.client import until
@@ -11,7 +13,7 @@ from harness.website import Handler, Website
 
 class Recording(Handler):
     def do_GET(self):
-        self.server.requests.append((self.path, self.headers, time.monotonic()))
+        self.server.requests.append((self.path, self.headers))
         if self.headers["If-None-Match"] == '"1"':
             self.send_response(304)
             return self.end_headers()
@@ -46,7 +48,7 @@ def test_only_plain_requests_share_the_cache(cluster, club, site):
         assert(select(2, get("/bomb")):find("longer"))
         local start = get("/bomb", {partial = true})
         assert(start.truncated and #start.body == 4 << 20)""", site)
-    sent = [(path, headers["Authorization"] or headers["If-None-Match"]) for path, headers, _ in site.requests]
+    sent = [(path, headers["Authorization"] or headers["If-None-Match"]) for path, headers in site.requests]
     assert sent[:5] == [("/fresh", "key"), ("/fresh", None), ("/fresh", "key"), ("/tagged", None), ("/tagged", '"1"')]
     assert "gzip" in site.requests[0][1]["Accept-Encoding"]
 
@@ -60,6 +62,21 @@ def test_a_host_that_asks_for_a_pause_gets_it(cluster, club, site):
         local held = get("/other")
         assert(held.status == 429 and tonumber(held.headers["retry-after"]) <= 300)""", site)
     assert site.asked == ["/busy", "/other", "/busy"]
+
+
+@pytest.mark.long
+def test_plugins_that_ask_together_share_a_request(cluster, club, site):
+    release = threading.Event()
+    site.serve("/slow", lambda: [b"late"] if release.wait(9) else [])
+    source = f'flux.on("MESSAGE_CREATE", function() print(flux.fetch("{site.url}/slow").body) end)'
+    plugins = [start(cluster, club, source, hosts=["127.0.0.1"]) for _ in range(3)]
+    club.member.send(club.channel, "go")
+    until(lambda: site.asked)
+    time.sleep(1)
+    release.set()
+    for plugin in plugins:
+        plugin.logged("late")
+    assert site.asked == ["/slow"]
 
 
 def test_local_times(cluster, club):
@@ -81,8 +98,8 @@ def test_local_times(cluster, club):
 def test_feeds_reads_json_and_podcasts_of_any_size(club, site):
     def podcast(name, numbers):
         return "<?xml version='1.0'?><rss><channel>" + "".join(
-            f"<item><title>{name} {n}</title><pubDate>1 Jan {1000 + n}</pubDate><description>{'Notes. ' * 600}</description></item>"
-            for n in numbers) + "</channel></rss>"
+            f"<item><title>{name} {n}</title><pubDate>{formatdate(1e9 + n * 3600)}</pubDate>"
+            f"<description>{'Notes. ' * 600}</description></item>" for n in numbers) + "</channel></rss>"
 
     items = [{"id": 1, "content_html": "<p>JSON &amp; more</p>", "date_published": "2026-01-02T03:04:05+01:00"}, None, {"title": []}]
     pages = [json.dumps({"version": "https://jsonfeed.org/version/1.1", "items": items}), podcast("Huge", range(6000, 0, -1)),
