@@ -245,3 +245,36 @@ def test_a_plugin_is_installed_paused_updated_and_removed(server, people, tmp_pa
     press(page, "Remove")
     press(page.get_by_role("dialog"), "Remove")
     expect(page.get_by_role("listitem").filter(has_text="Sampler")).to_have_count(0)
+
+
+def test_a_secret_is_never_shown_and_the_address_is_reset(server, people, tmp_path):
+    ada, guild, _ = owner(server, people)
+    node, plugin = server.nodes[0], f"notifier-{guild}"
+    head = MANIFEST.replace("{id}", plugin).replace("MESSAGE_CREATE", "INCOMING_REQUEST").partition("  - ")[0]
+    (tmp_path / "plugin.yaml").write_text(head + "  - {key: key, type: secret, label: API key}")
+    (tmp_path / "main.lua").write_text('flux.on("INCOMING_REQUEST", function() return { body = flux.settings.key or "none" } end)')
+    subprocess.run([node.program, "plugin", "install", tmp_path, "--admin", node.admin_url], check=True)
+    page = ada.go(f"/channels/{guild}/settings/plugins/{plugin}")
+    key, url = page.get_by_role("textbox", name="API key"), page.get_by_role("textbox", name="Webhook URL")
+
+    def secret():
+        return page.request.post(url.input_value()).text()
+
+    key.fill("first")
+    save(page, "Save and turn on")
+    expect(key).to_have_value("")
+    assert secret() == "first"
+    look(ada, "plugin-secret")
+    key.fill("slip")
+    key.fill("")
+    expect(page.locator(".unsaved")).to_have_count(0)
+    key.fill("second")
+    save(page)
+    old = url.input_value()
+    press(page, "Reset URL")
+    page.get_by_role("button", name="Reset URL").last.click()
+    expect(url).not_to_have_value(old)
+    assert secret() == "second" and page.request.post(old).status == 404
+    press(page, "Clear: API key")
+    save(page)
+    assert secret() == "none"

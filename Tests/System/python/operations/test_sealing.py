@@ -8,7 +8,7 @@ import pytest
 from harness.accounts import add_second_factor
 from harness.client import Client, until
 from harness.machine import Machine, log_in, new_channel, run, sql
-from harness.plugins import Plugin, install
+from harness.plugins import Plugin, files
 from harness.push import PATH as PUSH, Device
 from keep import KEPT
 from nodes import Cluster, Node
@@ -156,10 +156,13 @@ def test_a_server_goes_on_without_its_key(served):
 def test_a_plugins_secrets_follow_the_key_and_a_backup(served, tmp_path):
     (machine, _), first, second = served, "1" * 32, "2" * 32
     source = 'flux.on("INCOMING_REQUEST", function() return { body = flux.settings.key or "none" } end)'
-    made = install(machine.keyed(key=first).start(), source, events=["INCOMING_REQUEST"], settings=[{"key": "key", "type": "secret", "label": "Key"}])
+    (folder := tmp_path / "plugin").mkdir()
+    for name, text in files("keeper", source, events=["INCOMING_REQUEST"], settings=[{"key": "key", "type": "secret", "label": "Key"}]).items():
+        (folder / name).write_text(text)
+    run(machine.keyed(key=first).start().program, "plugin", "install", folder, "--config", machine.config)
 
     def manager(url):
-        return Plugin(log_in(url, person.name, person.password), guild, made)
+        return Plugin(log_in(url, person.name, person.password), guild, "keeper")
 
     def address(plugin):
         return plugin.person.get(f"{plugin.path}/address")["url"].partition("/api/v10")[2]
