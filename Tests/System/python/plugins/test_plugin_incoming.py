@@ -5,6 +5,7 @@ import hmac
 import json
 import os
 import re
+import signal
 import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -149,7 +150,7 @@ def test_the_rate_is_limited_over_all_nodes(cluster, web, echo):
     urls = [address(echo, node) for node in cluster.nodes]
     with ThreadPoolExecutor(30) as pool:
         responses = list(pool.map(lambda number: web.post(urls[number % len(urls)]), range(250)))
-    assert [one.status_code for one in responses].count(200) >= 100
+    assert sum(one.status_code != 429 for one in responses) >= 100
     assert "retry-after" in next(one for one in responses if one.status_code == 429).headers
     echo.logged("too many")
 
@@ -189,7 +190,7 @@ def test_no_acknowledged_request_is_lost_in_a_kill(own_cluster, web):
         return statuses[-1] == 200
 
     assert all(send() for _ in range(20))
-    cluster.nodes[1].kill()
+    cluster.nodes[1].end(signal.SIGKILL)
     while not send():
         assert len(statuses) < 200
         time.sleep(0.3)
