@@ -1,4 +1,5 @@
 """Secrets are sealed in Postgres. FLUX_FORMER names a build from before that, for the tests of upgrades."""
+import json
 import os
 import re
 import signal
@@ -159,7 +160,8 @@ def test_a_plugins_secrets_follow_the_key_and_a_backup(served, tmp_path):
     (folder := tmp_path / "plugin").mkdir()
     for name, text in files("keeper", source, events=["INCOMING_REQUEST"], settings=[{"key": "key", "type": "secret", "label": "Key"}]).items():
         (folder / name).write_text(text)
-    run(machine.keyed(key=first).start().program, "plugin", "install", folder, "--config", machine.config)
+    machine.keyed(key=first).start()
+    run(machine.program, "plugin", "install", folder, "--admin", json.loads((machine.data / "node.json").read_text())["admin"])
 
     def manager(url):
         return Plugin(log_in(url, person.name, person.password), guild, "keeper")

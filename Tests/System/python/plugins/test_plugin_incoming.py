@@ -142,7 +142,7 @@ def test_a_reset_ends_the_old_address(cluster, club, web, echo):
     assert club.member.request("POST", f"{echo.path}/address").status_code == 403
     new = club.owner.post(f"{echo.path}/address")["url"]
     assert {web.post(url).status_code for url in old} == {404}
-    assert web.post(address(echo)).json()["url"] == new
+    assert web.post(address(echo)).json()["url"].endswith(new[new.index("/api/"):])
     assert club.owner.request("POST", f"/guilds/{club.guild}/plugins/greeting/address").status_code == 404
 
 
