@@ -157,8 +157,14 @@ end
 -- Returns the feed's title and its articles, newest first, or raises an error that the owner can read.
 return function(text, url, is_cut)
   local name, articles
-  if text:find("^%s*{") then name, articles = read_json(text, url) else name, articles = read_xml(shortened(text, is_cut), url) end
-  if not name and not is_cut then error("This is not an RSS or Atom feed, nor a JSON Feed. Look for a link to one on the site.", 0) end
+  if text:find("^%s*{") then
+    name, articles = read_json(text, url)
+  else
+    name, articles = read_xml(shortened(text, is_cut), url)
+  end
+  if not name and not is_cut then
+    error("This is not an RSS or Atom feed, nor a JSON Feed. Look for a link to one on the site.", 0)
+  end
   for position, article in ipairs(articles or {}) do
     article.position, article.id = position, article.id or article.link ~= "" and article.link or article.title
   end

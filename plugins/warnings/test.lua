@@ -55,7 +55,9 @@ end)
 
 test("a timed ban ends, unless a moderator has banned for good meanwhile", function(t)
   local guild, people = "/guilds/" .. t.guild_id, { t.join("Ada"), t.join("Bob"), t.join("Cem"), t.join("Dan") }
-  local function ban(person, days) return run(t, t.owner, "tempban", person, { duration = days, unit = "days", reason = "Spam é " }) end
+  local function ban(person, days)
+    return run(t, t.owner, "tempban", person, { duration = days, unit = "days", reason = "Spam é " })
+  end
   local function banned()
     local statuses = {}
     for index, person in ipairs(people) do statuses[index] = t.owner:request("GET", guild .. "/bans/" .. person.id) end
@@ -65,7 +67,8 @@ test("a timed ban ends, unless a moderator has banned for good meanwhile", funct
   t.contains(ban(people[1], 1), "Ban members")
   local role = t.owner:get(guild .. "/members/" .. t.bot_id).roles[1]
   for _, each in ipairs(t.owner:get(guild .. "/roles")) do
-    if each.id == role then t.owner:patch(guild .. "/roles/" .. role, { permissions = tostring(tonumber(each.permissions) | 4) }) end
+    local with_bans = { permissions = tostring(tonumber(each.permissions) | 4) }
+    if each.id == role then t.owner:patch(guild .. "/roles/" .. role, with_bans) end
   end
   t.contains(ban(people[1], 366), "up to a year")
   for _, person in ipairs(people) do t.contains(ban(person, 1), "until <t:") end

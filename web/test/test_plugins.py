@@ -22,6 +22,7 @@ settings:
   - {key: loud, type: switch, label: Loud}
   - {key: mood, type: choice, label: Mood, choices: [{value: calm, label: Calm}]}
   - {key: badge, type: emoji, label: Badge}
+  - {key: zone, type: time_zone, label: Zone}
   - {key: words, type: list, of: text, label: Words}
   - {key: rooms, type: list, of: channel, label: Rooms, max_items: 1}
 """
@@ -215,12 +216,13 @@ def test_a_plugin_is_installed_paused_updated_and_removed(server, people, tmp_pa
         press(page, "Add to Words")
         page.keyboard.type(word)
     press(page, "Move Words, no. 2 up")
+    choose(page, "Zone", "new york")
     choose(page, "Rooms", "general")
     expect(select(page, "Rooms")).to_be_disabled()
     look(ada, "plugin-types")
     save(page, "Save and turn on")
     wanted = {"size": 7, "loud": True, "mood": "calm", "badge": "😀", "words": ["axe", "rope"], "rooms": [channel]}
-    assert state(ada, guild, plugin)["settings"] == wanted
+    assert state(ada, guild, plugin)["settings"] == wanted | {"zone": "America/New_York"}
 
     ada.until(lambda: ada.call("POST", f"/channels/{channel}/messages", {"content": "Hi"}) and state(ada, guild, plugin)["status"], "paused")
     expect(page.get_by_role("heading", name="Paused")).to_be_visible()
