@@ -178,7 +178,8 @@ def test_githubs_example_passes_its_test(tmp_path):
 
 
 @pytest.mark.long
-def test_no_acknowledged_request_is_lost_in_a_kill(own_cluster, web):
+@pytest.mark.parametrize("how", [signal.SIGKILL, signal.SIGTERM])
+def test_no_acknowledged_request_is_lost_with_its_node(own_cluster, web, how):
     cluster = own_cluster(3)
     owner = Client(cluster.nodes[0].url).register()
     guild, _ = guild_on(cluster.nodes[1], owner)
@@ -190,7 +191,7 @@ def test_no_acknowledged_request_is_lost_in_a_kill(own_cluster, web):
         return statuses[-1] == 200
 
     assert all(send() for _ in range(20))
-    cluster.nodes[1].end(signal.SIGKILL)
+    cluster.nodes[1].end(how)
     while not send():
         assert len(statuses) < 200
         time.sleep(0.3)
