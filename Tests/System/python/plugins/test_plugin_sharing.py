@@ -14,7 +14,7 @@ import pytest
 from harness.client import until
 from harness.plugins import Operator, Plugin, files, install
 
-CODE = files("shared", "require('extra')", author="Ada", license="MIT", source="https://example.com") | {"extra.lua": "-- é\n"}
+CODE = files("shared", "require('extra')", author="Ada", license="MIT") | {"extra.lua": "-- é\n"}
 OTHERS = {"README.md": "Hello", "test.lua": "if", ".luarc.lua": "if", "examples/one/plugin.yaml": "no", "docs/a.lua": "if"}
 
 
