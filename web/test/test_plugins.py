@@ -2,6 +2,7 @@
 
 import json
 import subprocess
+import zipfile
 from pathlib import Path
 
 import pytest
@@ -188,19 +189,21 @@ def test_a_plugin_is_installed_paused_updated_and_removed(server, people, tmp_pa
     subprocess.run([node.program, "admin", "user", "promote", ada.name, "--admin", node.admin_url], check=True)
     page, manifest = ada.go("/admin/plugins"), MANIFEST.replace("{id}", plugin)
 
-    def upload(name, text, result):
+    def upload(name, text, result, answer=None):
         (tmp_path / name).write_text(text)
         go(page, "/admin/plugins")
         with page.expect_file_chooser() as chooser:
-            press(page, "Add or update")
+            press(page, "Upload folder")
         chooser.value.set_files(tmp_path)
+        if answer:
+            press(page.get_by_role("dialog"), answer)
         expect(page.get_by_text(result)).to_be_visible()
 
     upload("main.lua", "\nlocal = 1", "This folder has no plugin.yaml")
     upload("plugin.yaml", manifest.replace(plugin, "No id"), "plugin.yaml:2:")
     upload("plugin.yaml", manifest, "main.lua:2:")
     look(ada, "plugins-installed")
-    upload("main.lua", 'flux.on("MESSAGE_CREATE", function(m) error("<b>Stuck</b> in <#" .. m.channel_id .. ">") end)', "Installed Sampler 1.0.0")
+    upload("main.lua", 'flux.on("MESSAGE_CREATE", function(m) error("<b>Stuck</b> in <#" .. m.channel_id .. ">") end)', "Installed Sampler 1.0.0", "Install")
 
     form = f"/channels/{guild}/settings/plugins/{plugin}"
     go(page, form)
@@ -232,7 +235,7 @@ def test_a_plugin_is_installed_paused_updated_and_removed(server, people, tmp_pa
     press(page, "Resume")
     expect(page.get_by_role("heading", name="Paused")).to_have_count(0)
 
-    upload("plugin.yaml", manifest.replace("1.0.0", "2.0.0").replace("SEND_MESSAGES", "KICK_MEMBERS"), "Installed Sampler 2.0.0")
+    upload("plugin.yaml", manifest.replace("1.0.0", "2.0.0").replace("SEND_MESSAGES", "KICK_MEMBERS"), "Installed Sampler 2.0.0", "Update")
     go(page, form)
     expect(page.locator(".plugin-stopped dd")).to_have_text("Kick members")
     press(page, "Allow")
@@ -280,3 +283,47 @@ def test_a_secret_is_never_shown_and_the_address_is_reset(server, people, tmp_pa
     press(page, "Clear: API key")
     save(page)
     assert secret() == "none"
+
+
+def test_an_archive_is_reviewed_before_it_is_installed(server, people, tmp_path):
+    ada, guild, _ = owner(server, people)
+    node, plugin = server.nodes[0], f"shared-{guild}"
+    subprocess.run([node.program, "admin", "user", "promote", ada.name, "--admin", node.admin_url], check=True)
+    page = ada.go("/admin/plugins")
+    dialog = page.get_by_role("dialog")
+
+    def upload(manifest):
+        with zipfile.ZipFile(tmp_path / "dice.zip", "w") as archive:
+            archive.writestr("dice-main/plugin.yaml", f"{{api: 1, id: {plugin}, description: Rolls dice., license: MIT, {manifest}}}")
+            archive.writestr("dice-main/main.lua", "")
+        with page.expect_file_chooser() as chooser:
+            press(page, "Upload archive")
+        chooser.value.set_files(tmp_path / "dice.zip")
+
+    upload("name: Dice, version: 1.9, author: <b>Ada</b>, source: 'ftp://example.com/dice', permissions: SEND_MESSAGES")
+    expect(dialog.locator("dd")).to_have_text(["<b>Ada</b>", "MIT", "ftp://example.com/dice", "Send messages"])
+    expect(dialog.get_by_role("link")).to_have_count(0)
+    press(dialog, "Install")
+    expect(page.get_by_text("Installed Dice 1.9")).to_be_visible()
+    ada.call("PATCH", f"/guilds/{guild}/plugins/{plugin}", {"enabled": True})
+
+    upload("name: Cards, version: 1.2, source: 'https://example.com/cards', hosts: example.com")
+    expect(dialog.get_by_role("link")).to_have_attribute("href", "https://example.com/cards")
+    expect(dialog.locator(".plugin-warning")).to_contain_text(["is older", "another name"])
+    expect(dialog.locator(".plugin-stopped dd")).to_have_text("example.com")
+    look(ada, "plugin-downgrade")
+    press(dialog, "Cancel")
+    assert state(ada, guild, plugin)["version"] == "1.9"
+
+    upload("name: Dice, version: 1.10, author: Ada, settings: [{key: sides, type: number, label: Sides, required: true}]")
+    expect(dialog.get_by_text("filled in: Sides")).to_be_visible()
+    press(dialog, "Update")
+    expect(page.get_by_text("Installed Dice 1.10")).to_be_visible()
+    look(ada, "plugin-updated")
+    go(page, f"/channels/{guild}/settings/plugins/{plugin}")
+    expect(page.get_by_role("heading", name="A setting is missing")).to_be_visible()
+    look(ada, "plugin-waiting")
+    page.get_by_label("Sides").fill("6")
+    save(page)
+    expect(page.locator(".plugin-stopped")).to_have_count(0)
+    ada.call("DELETE", f"/admin/plugins/{plugin}")

@@ -137,6 +137,13 @@ export function PluginForm({ guild, plugin }: { guild: Id; plugin: Plugin }) {
 function Stopped({ plugin, onContinue }: { plugin: Plugin; onContinue(): unknown }) {
   const t = useStrings(pluginStrings);
   const isPaused = plugin.status === "paused";
+  if (plugin.status === "needs_settings")
+    return (
+      <section className="plugin-stopped">
+        <h2>{t.incomplete}</h2>
+        <p>{t.incompleteText}</p>
+      </section>
+    );
   if (!isPaused && plugin.status !== "needs_consent") return null;
   return (
     <section className="plugin-stopped">

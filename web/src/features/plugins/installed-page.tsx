@@ -7,20 +7,22 @@ import { client } from "../../core/start";
 import { ErrorText, useAttempt } from "../../ui/attempt";
 import { Button } from "../../ui/button";
 import { ConfirmButton } from "../../ui/confirm-button";
+import { openDialog } from "../../ui/dialog-host";
+import { readAsDataUrl } from "../../ui/picture-field";
 import { useQuery } from "../../ui/query";
 import { useStrings } from "../../ui/strings";
-import { toast, tryOrToast } from "../../ui/toast";
+import { tryOrToast } from "../../ui/toast";
 import { GrantList } from "./grant";
+import { InstallDialog } from "./install-dialog";
+import { Origin } from "./origin";
 import { translated } from "./plugin";
 
-/** The server's limits, checked before a wrong folder is read. */
+/** The server's limits, checked before a wrong folder or file is read. */
 const limits = { files: 32, kilobytes: 512 };
+const archiveMegabytes = 10;
 
 const isCode = ({ name, webkitRelativePath: path }: File) =>
   /^[^/]*\/(plugin\.yaml|[^./][^/]*\.lua)$/.test(path) && name !== "test.lua";
-
-/** The route needs the id. Without one the manifest is wrong, and the server says where. */
-const idOf = (manifest: string) => /(?:^id|"id") *:\s*["']?([a-z][a-z0-9-]+)/m.exec(manifest)?.[1] ?? "unknown";
 
 /** The server's plugins, for its administrators. */
 export function InstalledPage() {
@@ -28,39 +30,56 @@ export function InstalledPage() {
   const { notLoaded } = useStrings(pluginStrings);
   const list = useQuery("plugins/installed", (signal) => client.api.get("/admin/plugins", {}, signal), 0);
   const { busy, error, setError, attempt } = useAttempt(t.notInstalled);
-  const input = useRef<HTMLInputElement>(null);
-  const install = async (chosen: File[]) => {
+  const archiveInput = useRef<HTMLInputElement>(null);
+  const folderInput = useRef<HTMLInputElement>(null);
+  const review = async (body: { archive: string } | { files: Record<string, string> }) => {
+    const preview = await client.api.post("/admin/plugin-previews", body);
+    openDialog((close) => <InstallDialog preview={preview} onClose={close} />);
+  };
+  const readArchive = async ([file]: File[]) => {
+    if (!file) return;
+    if (file.size > archiveMegabytes * 1e6) return setError(t.archiveTooLarge(archiveMegabytes));
+    await review({ archive: (await readAsDataUrl(file)).split(",")[1] ?? "" });
+  };
+  const readFolder = async (all: File[]) => {
+    const chosen = all.filter(isCode);
     const bytes = chosen.reduce((sum, { size }) => sum + size, 0);
     if (chosen.length > limits.files || bytes > limits.kilobytes * 1000) return setError(t.tooLarge(limits));
     const files = Object.fromEntries(
       await Promise.all(chosen.map(async (file) => [file.name, await file.text()] as const)),
     );
-    const manifest = files["plugin.yaml"];
-    if (manifest === undefined) return setError(t.noManifest);
-    const { name, version } = await client.api.put(`/admin/plugins/${idOf(manifest)}`, {
-      files,
-    });
-    client.queries.invalidate("plugins/");
-    toast(t.installed({ name, version }));
+    if (files["plugin.yaml"] === undefined) return setError(t.noManifest);
+    await review({ files });
+  };
+  const take = (input: HTMLInputElement, read: (files: File[]) => Promise<void>) => {
+    const files = [...(input.files ?? [])];
+    // The same one is chosen again after a correction.
+    input.value = "";
+    void attempt(() => read(files));
   };
   return (
     <div className="sheet">
       <p>{t.about}</p>
       <div className="start-line">
-        <Button icon="add" busy={busy} onClick={() => input.current?.click()}>
-          {t.upload}
+        <Button icon="add" busy={busy} onClick={() => archiveInput.current?.click()}>
+          {t.uploadArchive}
+        </Button>
+        <Button kind="plain" onClick={() => folderInput.current?.click()}>
+          {t.uploadFolder}
         </Button>
         <input
-          ref={input}
+          ref={archiveInput}
+          type="file"
+          hidden
+          accept=".zip,.gz,.tgz,.tar"
+          onChange={({ target }) => take(target, readArchive)}
+        />
+        <input
+          ref={folderInput}
           type="file"
           hidden
           {...{ webkitdirectory: "" }}
-          onChange={({ target }) => {
-            const chosen = [...(target.files ?? [])].filter(isCode);
-            // The same folder is chosen again after a correction.
-            target.value = "";
-            void attempt(() => install(chosen));
-          }}
+          onChange={({ target }) => take(target, readFolder)}
         />
       </div>
       <ErrorText text={error ?? (list.error && `${notLoaded}: ${errorMessage(list.error)}`)} />
@@ -91,6 +110,7 @@ function Entry({ plugin }: { plugin: ServerPlugin }) {
           <small dir="auto">{plugin.description}</small>
         </span>
       </div>
+      <Origin of={plugin} />
       <GrantList of={plugin} />
       {!plugin.bundled && (
         <div className="start-line">

@@ -87,7 +87,7 @@ function Entry({ guild, plugin }: { guild: Id; plugin: Plugin }) {
   const warning =
     (plugin.status === "paused" && t.paused) ||
     (plugin.status === "needs_consent" && t.needsConsent) ||
-    (isIncomplete && t.incomplete) ||
+    ((isIncomplete || plugin.status === "needs_settings") && t.incomplete) ||
     (plugin.error_count > 0 && t.errors);
   return (
     <li>

@@ -3,6 +3,7 @@ import { pluginStrings } from "strings/plugin";
 import { Switch } from "../../ui/field";
 import { useStrings } from "../../ui/strings";
 import { GrantList } from "./grant";
+import { Origin } from "./origin";
 import type { Plugin } from "./plugin";
 
 interface SummaryProps {
@@ -29,6 +30,7 @@ export function Summary({ plugin, onSwitch, children }: SummaryProps) {
         disabled={!plugin.manageable && !plugin.enabled}
         onChange={change}
       />
+      <Origin of={plugin} />
       <GrantList of={plugin} />
       {plugin.manageable ? children : <p>{t.notManageable}</p>}
     </div>
