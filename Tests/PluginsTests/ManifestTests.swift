@@ -71,7 +71,7 @@ struct ManifestTests {
 
     static let mistakes: [(String, Int, String)] = [
         ("event: []", 6, "unknown key \"event\""), ("name: Twice", 6, "name is given twice"),
-        ("events:\n\t- MESSAGE_CREATE", 7, "tab"), ("events:\n  - READY", 7, "choose from"),
+        ("events:\n\t- MESSAGE_CREATE", 7, "tab"), ("events:\n  - TYPING_START", 7, "choose from"),
         ("permissions: [ADMINISTRATOR]", 6, "cannot be"), ("hosts: [https://example.com]", 6, "without scheme"),
         ("hosts:\n  - *.example.com", 7, "quotes"), ("hosts: [\"*example.com\"]", 6, "like example.com"),
         ("\nhosts: \u{1}", 7, "control characters"), ("\nhosts: \0", 7, "UTF-8"), ("hosts: \"\\0\"", 6, "NUL"),
