@@ -89,7 +89,9 @@ import Testing
             pattern: #"let (\w+)(?:: ClusterEvent = | = ClusterEvent\(number: )(\d+)(?:, )?(since: \.\w+|)"#)
         var found: [(line: String, types: [String])] = []
         for path in try FileManager.default.subpathsOfDirectory(atPath: sources)
-        where path.hasSuffix(".swift") && (path.hasPrefix("Engine/Realtime") || path.hasPrefix("Node/Runtime")) {
+        where path.hasSuffix(".swift")
+            && ["Engine/Realtime", "Node/Runtime", "Node/Plugins"].contains(where: path.hasPrefix)
+        {
             let text = try String(contentsOfFile: "\(sources)/\(path)", encoding: .utf8)
             func groups(_ pattern: NSRegularExpression) -> [[String]] {
                 pattern.matches(in: text, range: NSRange(text.startIndex..., in: text)).map { match in
