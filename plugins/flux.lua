@@ -119,8 +119,8 @@ flux.bot_id = ""
 flux.server_url = ""
 
 ---The secret URL of a plugin with the event INCOMING_REQUEST.
----@type string
-flux.incoming_url = ""
+---@type string?
+flux.incoming_url = nil
 
 ---JSON's null, for a field that a request clears.
 ---@type any
