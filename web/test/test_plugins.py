@@ -95,7 +95,7 @@ def test_an_owner_sets_up_three_plugins_and_a_member_uses_them(server, people):
 def test_the_catalogue_has_the_texts_of_the_bundled_plugins(server, people):
     def texts(of):
         yield from (of[key] for key in ("name", "description", "label", "help") if of.get(key))
-        for part in of.get("fields", []) + of.get("choices", []):
+        for part in of.get("fields", []) + of.get("choices", []) + of.get("imports", []):
             yield from texts(part)
 
     ada, guild, _ = owner(server, people)

@@ -7,6 +7,7 @@ import type { LabelProps } from "../../ui/input";
 import { ListEditor } from "../../ui/list-editor";
 import { useStrings } from "../../ui/strings";
 import { EmojiSelect } from "../emoji/select";
+import { LongList, longList } from "./long-list";
 import { PickedField, PickedList } from "./picked-field";
 import { RoleWarning } from "./role-warning";
 import { SecretField } from "./secret-field";
@@ -16,6 +17,8 @@ interface Form {
   guild: Id;
   givesRoles: boolean;
   errorAt(path: string): string | undefined;
+  /** Those of the last save, by path. */
+  errors: ReadonlyMap<string, string> | undefined;
 }
 
 interface FieldsProps extends Form {
@@ -145,40 +148,46 @@ function ListField({ label, path, setting, value, onChange, ...form }: SettingPr
   const t = useStrings(pluginStrings);
   const items = value as readonly Value[];
   const error = form.errorAt(path);
+  const controls = (item: Value, change: (item: Value) => void, name: string, index: number) =>
+    setting.fields ? (
+      <Fields
+        {...form}
+        prefix={`${path}.${index}.`}
+        settings={setting.fields}
+        values={item as Values}
+        onChange={(changed) => change({ ...(item as Values), ...changed })}
+      />
+    ) : (
+      <SettingField
+        {...form}
+        path={`${path}.${index}`}
+        setting={{ ...itemSetting(setting), label: name }}
+        value={item}
+        onChange={change}
+      />
+    );
   return (
     <fieldset className={error ? "plugin-rows bad" : "plugin-rows"}>
       <legend>{label}</legend>
       {setting.help && <small>{setting.help}</small>}
       <ErrorText text={error} />
-      <ListEditor
-        items={items}
-        limit={setting.max_items ?? Number.POSITIVE_INFINITY}
-        nameOf={(number) => t.item({ label: setting.label, number })}
-        addLabel={t.addTo(setting.label)}
-        create={() => newItem(setting)}
-        isFlat={!setting.fields}
-        onChange={onChange}
-      >
-        {(item, change, name, index) =>
-          setting.fields ? (
-            <Fields
-              {...form}
-              prefix={`${path}.${index}.`}
-              settings={setting.fields}
-              values={item as Values}
-              onChange={(changed) => change({ ...(item as Values), ...changed })}
-            />
-          ) : (
-            <SettingField
-              {...form}
-              path={`${path}.${index}`}
-              setting={{ ...itemSetting(setting), label: name }}
-              value={item}
-              onChange={change}
-            />
-          )
-        }
-      </ListEditor>
+      {items.length > longList ? (
+        <LongList setting={setting} items={items} path={path} errors={form.errors} onChange={onChange}>
+          {controls}
+        </LongList>
+      ) : (
+        <ListEditor
+          items={items}
+          limit={setting.max_items ?? Number.POSITIVE_INFINITY}
+          nameOf={(number) => t.item({ label: setting.label, number })}
+          addLabel={t.addTo(setting.label)}
+          create={() => newItem(setting)}
+          isFlat={!setting.fields}
+          onChange={onChange}
+        >
+          {controls}
+        </ListEditor>
+      )}
     </fieldset>
   );
 }

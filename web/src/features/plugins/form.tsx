@@ -17,6 +17,7 @@ import { useValue } from "../../ui/value";
 import { IncomingAddress } from "./address";
 import { Fields } from "./fields";
 import { GrantList } from "./grant";
+import { Import } from "./import";
 import { RecentErrors } from "./log";
 import { type Plugin, pluginsPath, updatePlugin } from "./plugin";
 import { Summary } from "./summary";
@@ -106,6 +107,7 @@ export function PluginForm({ guild, plugin }: { guild: Id; plugin: Plugin }) {
                 guild={guild}
                 givesRoles={Boolean(BigInt(plugin.permissions) & Permission.manageRoles)}
                 errorAt={errorAt}
+                errors={refused?.errors}
                 prefix=""
                 settings={plugin.fields}
                 values={values}
@@ -114,6 +116,9 @@ export function PluginForm({ guild, plugin }: { guild: Id; plugin: Plugin }) {
             </section>
           )}
           {plugin.events.includes("INCOMING_REQUEST") && <IncomingAddress guild={guild} plugin={plugin.id} />}
+          {plugin.imports?.map((one) => (
+            <Import key={one.key} guild={guild} plugin={plugin} declared={one} values={values} onChange={edit.change} />
+          ))}
           {plugin.bot_id && readsLog && <RecentErrors guild={guild} plugin={plugin.id} />}
           <div className="start-line">
             <ConfirmButton

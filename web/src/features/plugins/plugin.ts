@@ -59,5 +59,6 @@ export function translated<P extends Manifest>(plugin: P): P {
     name: translate(plugin.name),
     description: translate(plugin.description),
     fields: plugin.fields.map(setting),
+    imports: plugin.imports?.map((one) => ({ ...one, label: translate(one.label), help: translate(one.help ?? "") })),
   };
 }
