@@ -35,6 +35,7 @@ import Testing
     @Test func aGapEndsAtACommittedEntry() throws { try replay() }
     @Test func aSessionBetweenLoopsIsAListener() throws { try replay() }
     @Test func aRelayOutlivesAChangeOfLoops() throws { try replay() }
+    @Test func aSessionIsFrozenOnlyAfterItsReplay() throws { try replay() }
 
     /// Plays the seeds of the calling test, or one of them.
     private func replay(_ seed: UInt64? = nil, of test: String = #function) throws {

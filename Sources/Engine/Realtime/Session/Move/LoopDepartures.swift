@@ -77,7 +77,9 @@ package final class LoopDepartures<Host: SessionHost> {
     /// Freezes the session's state and sends it. That copy becomes the session if the taker confirms in time. Meanwhile the session keeps
     /// running here.
     package func freeze(_ key: SessionKey, _ heads: [StreamHead], _ ticket: UInt64, for peer: NodeID) {
-        guard case (let session, var departure)? = departing(key, ticket, to: peer), session.uncheckedMarks.isEmpty
+        // After a change of loops it has not seen what the relay has handed over, until its replay has come (I6).
+        guard case (let session, var departure)? = departing(key, ticket, to: peer), session.uncheckedMarks.isEmpty,
+            session.subscriptions.values.allSatisfy({ $0.continuesFrom == nil })
         else {
             return refuse(ticket, .notNow, to: peer)
         }
