@@ -112,3 +112,10 @@ def test_the_largest_import_arrives_whole(cluster, club):
     until(lambda: club.member.id in stored(cluster, levels))
     assert stored(cluster, levels) == {str(NOBODY + n): n for n in range(200_000)} | {club.member.id: 100}
     assert leaderboard(levels, club.channel) == f"1. <@{club.member.id}>: level 1, 100 XP"
+
+
+def test_the_last_of_a_thousand_commands_answers(club):
+    commands = [{"trigger": f"!c{n}", "response": f"{n} ".ljust(400, "x")} for n in range(1000)]
+    plugin = Plugin(club.owner, club.guild, "custom-commands").enable(commands=commands)
+    club.member.send(club.channel, "!c999")
+    assert until(lambda: plugin.messages(club.channel))[0]["content"] == commands[-1]["response"]

@@ -1,5 +1,6 @@
 import { type ReactNode, useRef, useState } from "react";
 import { pluginImportStrings } from "strings/pluginImport";
+import { retryRateLimited } from "../../core/api/rate-limit";
 import type { PluginImport, PluginImportResult } from "../../core/api/routes.generated";
 import { getStrings } from "../../core/i18n/strings";
 import type { Id } from "../../core/model/types";
@@ -55,7 +56,9 @@ export function Import({ guild, plugin, declared, values, onChange }: ImportProp
     for (let start = 0; start < all.length; start += batchSize) {
       const batch = all.slice(start, start + batchSize).map(({ id, value }) => ({ user_id: id, value }));
       const body = { key: declared.key, values: batch, replace, dry_run };
-      const { changed, waiting, changes } = await client.api.post(`/guilds/${guild}/plugins/${plugin.id}/import`, body);
+      const { changed, waiting, changes } = await retryRateLimited(() =>
+        client.api.post(`/guilds/${guild}/plugins/${plugin.id}/import`, body),
+      );
       total.changed += changed;
       total.waiting += waiting;
       total.changes = [...total.changes, ...changes].sort((a, b) => b.new_value - a.new_value).slice(0, shownChanges);
