@@ -114,14 +114,13 @@ struct PluginCommand: ParsableCommand {
         private func confirm(replacing current: JSON, with manifest: PluginManifest) throws(CommandFailure) {
             let isDowngrade = PluginVersion.isOlder(manifest.version, than: current.text("version"))
             guard isDowngrade || manifest.name != current.text("name") else { return }
-            // A script's update to a later version goes on, whatever its name.
-            let isUpdate = PluginVersion.isOlder(current.text("version"), than: manifest.version)
             let former = "\(AdminText.field("name", of: current)) \(AdminText.field("version", of: current))"
+            // A script is only warned, so that it needs no flag.
             try Consent.ask(
                 "This replaces \(former) with \(manifest.name) \(manifest.version), which "
                     + (isDowngrade ? "is older" : "has another name") + " and takes over its settings and data. "
                     + "Guilds that use it: \(AdminText.field("guild_count", of: current)).",
-                yes: yes || isUpdate && isatty(STDIN_FILENO) != 1)
+                yes: yes || isatty(STDIN_FILENO) != 1)
         }
     }
 

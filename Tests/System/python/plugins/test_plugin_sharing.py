@@ -138,8 +138,9 @@ def test_the_command_asks_before_a_downgrade_or_another_name(cluster, tmp_path):
         os.close(terminal)
         [now] = (one for one in Operator(cluster.nodes[0]).get("/admin/plugins")["plugins"] if one["id"] == id)
         assert (done.returncode == 0) == ((now["version"], now["name"]) == (version, name)), done.stderr
-        return done.returncode == 0
+        return "refused" if done.returncode else "warned" if "This replaces" in done.stderr else "silent"
 
-    assert run("1.9", "Dice") and run("1.9", "Dice") and run("1.10", "Dice", typed="n")
-    assert not run("1.9", "Dice") and not run("1.10", "Cards") and not run("2", "Cards", typed="n")
-    assert run("1.9", "Dice", typed="y") and run("1", "Dice", "--yes") and run("2", "Cards")
+    assert run("1.9", "Dice") == run("1.9", "Dice") == run("1.10", "Dice", typed="n") == "silent"
+    assert run("1.9", "Dice", typed="n") == run("2", "Cards", typed="n") == "refused"
+    assert run("1.9", "Dice", typed="y") == run("1.1", "Dice", "--yes", typed="n") == "warned"
+    assert run("1", "Dice") == run("1", "Cards") == "warned"
