@@ -1,3 +1,4 @@
+import FluxAPI
 import FluxCore
 
 /// What the plugins of one guild share.
@@ -5,6 +6,8 @@ import FluxCore
 final class PluginGuild {
     let slot: Slot
     var plugins: [EnabledPlugin] = []
+    /// The depths of the latest posts that the server may delete. A job on any node does that, so its event has no cause.
+    var postDepths = GenerationCache<MessageID, UInt8>(generationLimit: 1_000)
 
     init(_ id: GuildID) { slot = Slot(of: id) }
 

@@ -127,7 +127,9 @@ final class PluginInstance {
             }
         // The previews of an ordinary bot's message have a cause too.
         let cause = event.cause.flatMap { guild.hasPlugin(withBot: $0.botID) ? $0 : nil }
-        switch chain.verdict(on: event.kind, body, cause: cause) {
+        let deletedID = event.kind == .messageDelete ? body["id"]?.snowflakeValue : nil
+        let postDepth = deletedID.flatMap { guild.postDepths.find($0) }
+        switch chain.verdict(on: event.kind, body, cause: cause, postDepth: postDepth ?? 0) {
         case .ignored: return
         case .tooDeep: hasEndedChain = true
         case .heard(let depth):

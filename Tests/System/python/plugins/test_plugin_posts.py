@@ -83,6 +83,17 @@ def test_a_post_goes_with_what_it_depends_on_while_the_plugin_is_off(cluster, cl
     until(lambda: sql(cluster, f"SELECT count(*) FROM plugin_posts WHERE guild_id = {club.guild}") == "2")
 
 
+def test_the_deletion_of_a_copy_continues_its_chain(cluster, club):
+    plugin = start(cluster, club, """flux.on("MESSAGE_DELETE", function(event)
+        local original = flux.send(event.channel_id, "original")
+        flux.send(event.channel_id, { content = "copy", copy_of = original })
+        flux.request("DELETE", "/channels/" .. event.channel_id .. "/messages/" .. original.id)
+        print("round", original.id) end)""", events=["MESSAGE_DELETE"], permissions=["VIEW_CHANNEL", "SEND_MESSAGES", "READ_MESSAGE_HISTORY"])
+    club.owner.delete(f"/channels/{club.channel}/messages/{club.owner.send(club.channel, 'first')['id']}")
+    until(lambda: any("kept reacting" in line for line in plugin.log("error")), 60)
+    assert sum(line.startswith("round") for line in plugin.log()) == 4
+
+
 def test_greeting_is_silent_in_a_lockdown(cluster, club, person):
     plugin = Plugin(club.owner, club.guild, "greeting").enable(channel=club.channel, goodbye="Bye")
     first = join(club, person())

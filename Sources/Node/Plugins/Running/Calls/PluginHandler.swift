@@ -132,9 +132,14 @@ final class PluginHandler {
         while true {
             if request.method != .get { try await prepareWrite(isIdempotent: request.method != .post) }
             let response = try await services.posts.send(from: request.origin, instance.run) {
-                try await services.api.send(
+                let sent = try await services.api.send(
                     request.method, request.path, request.body, reason: request.reason, as: instance.run.botID,
                     invoker: invoker, files: request.files, depth: depth + 1)
+                // Before its rows are settled, which lets the server delete it.
+                if request.origin != nil, let id = sent.body["id"]?.snowflakeValue {
+                    instance.guild.postDepths.insert(depth + 1, for: id)
+                }
+                return sent
             }
             if response.status == 503 { wasDelayed = true }
             guard let delay = response.retryAfter, .now + delay < deadline - .seconds(1) else {

@@ -15,16 +15,20 @@ struct PluginChain {
 
     init(botID: UserID) { self.botID = botID }
 
-    func verdict(on kind: EventKind, _ body: JSON, cause: EventCause?) -> Verdict {
+    /// - Parameter postDepth: that of a plugin's post whose deletion this is. Without a cause, the deletion continues the post's chain.
+    func verdict(on kind: EventKind, _ body: JSON, cause: EventCause?, postDepth: UInt8 = 0) -> Verdict {
         // A thread is also announced to a bot that has joined it.
         if kind == .threadCreate, body["newly_created"]?.boolValue != true { return .ignored }
         guard let cause else {
             // A poll's result has no cause, nor has a message that went to another node in a hand-over.
             return kind == .messageCreate && body["author"]?["id"]?.snowflakeValue == botID
-                ? .ignored : .heard(depth: 0)
+                ? .ignored : verdict(at: postDepth)
         }
-        guard cause.botID != botID, cause.hasKnownDepth else { return .ignored }
-        return cause.depth <= PluginLimits.chainDepth ? .heard(depth: cause.depth) : .tooDeep
+        return cause.botID != botID && cause.hasKnownDepth ? verdict(at: cause.depth) : .ignored
+    }
+
+    private func verdict(at depth: UInt8) -> Verdict {
+        depth <= PluginLimits.chainDepth ? .heard(depth: depth) : .tooDeep
     }
 
     /// - Parameter depth: that of the handler that sets it, or 0 if it is cancelled.
