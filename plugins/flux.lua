@@ -174,6 +174,7 @@ function flux.voice_states() end
 ---@param text? string What the member wrote.
 ---@return boolean allowed
 ---@return integer? code The API's error code, if it would not.
+---@return boolean? is_locked_down Whether the guild is in a lockdown, if it would.
 function flux.may_post(user_id, channel_id, text) end
 
 ---@return boolean

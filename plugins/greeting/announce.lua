@@ -2,10 +2,12 @@
 -- After one message, those of the next seconds are gathered into one.
 local announce = {}
 local PAUSE <const>, MOST_NAMES <const>, MOST_CHARACTERS <const>, VERIFICATION_LEVEL <const> = 10, 50, 2000, 50009
+local LONGEST_WAIT <const> = 3600
 
 -- Fills in a template, and returns it with the ids of the people whom it names. The others are only counted.
 function announce.fill(template, people)
-  local guild = flux.get("/guilds/" .. flux.guild_id .. "?with_counts=true")
+  local needs_guild = template:find("{community}") or template:find("{count}")
+  local guild = needs_guild and flux.get("/guilds/" .. flux.guild_id .. "?with_counts=true") or {}
   for count = math.min(#people, MOST_NAMES), 1, -1 do
     local ids, mentions, names = {}, {}, {}
     for index, person in ipairs(table.move(people, 1, count, 1, {})) do
@@ -24,7 +26,7 @@ end
 
 local function enqueue(kind, person)
   local own, state = flux.member_storage(person.id), flux.storage:get(kind)
-  own:set(kind .. " name", person.name)
+  own:set(kind .. " person", { id = person.id, name = person.name, since = person.since or flux.now() })
   own:set(kind, -flux.now()) -- `flux.top` then has the oldest first.
   if state.is_gathering then return end
   flux.storage:set(kind, { is_gathering = true })
@@ -32,12 +34,13 @@ local function enqueue(kind, person)
 end
 
 local function post(kind, people)
-  if flux.is_locked_down() then return end
   local channel, template, allowed = flux.settings.channel, flux.settings[kind] or "", {}
   for _, person in ipairs(people) do
-    local ok, code = flux.may_post(person.id, channel, person.name)
+    local ok, code, is_locked_down = flux.may_post(person.id, channel, person.name)
+    if is_locked_down or code == VERIFICATION_LEVEL and flux.is_locked_down() then return end
     if code == VERIFICATION_LEVEL then
-      if template:find("{name}") then enqueue(kind, person) else ok = true end
+      ok = not template:find("{name}")
+      if not ok and flux.now() - (person.since or flux.now()) < LONGEST_WAIT then enqueue(kind, person) end
     end
     if ok then table.insert(allowed, person) end
     if ok and kind == "message" then flux.member_storage(person.id):set("welcomed", true) end
@@ -63,13 +66,13 @@ end
 
 function announce.cancel(kind, user_id)
   flux.member_storage(user_id):set(kind, nil)
-  flux.member_storage(user_id):set(kind .. " name", nil)
+  flux.member_storage(user_id):set(kind .. " person", nil)
 end
 
 flux.timer("announce", function(kind)
   local waiting, people = flux.top(kind, 100), {}
-  for index, row in ipairs(waiting) do
-    people[index] = { id = row.user_id, name = flux.member_storage(row.user_id):get(kind .. " name") }
+  for _, row in ipairs(waiting) do
+    people[#people + 1] = flux.member_storage(row.user_id):get(kind .. " person")
     announce.cancel(kind, row.user_id)
   end
   flux.storage:set(kind, { pause_end = flux.now() + PAUSE, is_gathering = #waiting == 100 })

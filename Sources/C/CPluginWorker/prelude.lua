@@ -222,8 +222,8 @@ end
 
 function flux.may_post(user_id, channel_id, text)
   local user, channel = id(user_id, "the user's id"), id(channel_id, "the channel's id")
-  local refusal = call("screen", { user = user, channel = channel, text = text })
-  return refusal.code == nil, refusal.code
+  local answer = call("screen", { user = user, channel = channel, text = text })
+  return answer.code == nil, answer.code, answer.lockdown
 end
 
 function flux.is_locked_down()
