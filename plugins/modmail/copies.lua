@@ -1,5 +1,5 @@
 -- Copies a message to the other side of its conversation, and keeps the copy up to date. Only ids are stored.
-local IS_SPOILER, MAX_DESCRIPTION, THREAD_ARCHIVED = 8, 4096, 50083
+local IS_SPOILER, MAX_DESCRIPTION, UNKNOWN_MESSAGE, THREAD_ARCHIVED = 8, 4096, 10008, 50083
 
 local copies = {}
 
@@ -36,7 +36,10 @@ function copies.find(message) return flux.storage:get(key(message.channel_id, me
 function copies.send(message, channel_id)
   local body = render(message)
   body.nonce, body.enforce_nonce = message.id, true
+  -- With this, the server deletes the copy even if the plugin is off, or misses the event.
+  body.copy_of = { channel_id = message.channel_id, id = message.id }
   local status, copy = flux.request("POST", "/channels/" .. channel_id .. "/messages", body)
+  if status == 404 and copy.code == UNKNOWN_MESSAGE then return true end -- Its author has just deleted it.
   local is_sent = status == 200
   flux.storage:set(key(message.channel_id, message.id), { id = is_sent and copy.id or nil, channel_id = channel_id })
   if is_sent then flux.request("PUT", path(message) .. "/reactions/✅/@me") end

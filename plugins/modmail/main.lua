@@ -8,6 +8,15 @@ local HELP = "What you write here is sent to them without your name, and gets a 
 -- The direct message channel of an open conversation's thread, or nil.
 local function conversation(thread_id) return flux.storage:get("thread:" .. thread_id) end
 
+-- The same, but it notices that moderators have ended the conversation by locking or deleting its thread.
+local function still_open(thread_id)
+  local channel_id = thread_id and conversation(thread_id)
+  if not channel_id then return nil end
+  local status, thread = flux.request("GET", "/channels/" .. thread_id)
+  if status == 200 and not thread.thread_metadata.locked then return channel_id end
+  if status == 200 or status == 404 then flux.storage:set("thread:" .. thread_id, nil) end
+end
+
 -- It may fail, because a member can block the bot.
 local function notify(channel_id, text)
   flux.request("POST", "/channels/" .. channel_id .. "/messages", { content = text })
@@ -24,13 +33,6 @@ local function staff()
   return { flux.get(guild).owner_id }
 end
 
--- Moderators may also end a conversation by locking or deleting its thread.
-local function is_open(thread_id)
-  if not (thread_id and conversation(thread_id)) then return false end
-  local status, thread = flux.request("GET", "/channels/" .. thread_id)
-  return status == 200 and not thread.thread_metadata.locked
-end
-
 local function open(message)
   local number, ids = (flux.storage:get("count") or 0) + 1, staff()
   flux.storage:set("count", number)
@@ -38,9 +40,11 @@ local function open(message)
     name = ("modmail-%04d"):format(number), type = PRIVATE_THREAD, invitable = false, auto_archive_duration = WEEK_IN_MINUTES,
   })
   flux.storage:set("thread:" .. thread.id, message.channel_id)
+  -- Raiders whom a lockdown has silenced must not notify the staff this way.
+  local is_quiet = flux.is_locked_down() and not flux.may_post(message.author.id, flux.settings.channel)
   flux.send(thread.id, {
     content = ("<@%s> wrote to the staff. %s\n-# <@%s>"):format(message.author.id, HELP, table.concat(ids, "> <@")),
-    allowed_mentions = { users = ids },
+    allowed_mentions = { users = is_quiet and {} or ids },
   })
   flux.member_storage(message.author.id):set("thread", thread.id)
   return thread.id
@@ -57,23 +61,24 @@ flux.on("DIRECT_MESSAGE_CREATE", function(message)
   local copy = copies.find(message)
   if copy and copy.id or is_refused(message) then return end
   local thread_id = flux.member_storage(message.author.id):get("thread")
-  local is_new = not is_open(thread_id)
+  local is_new = not still_open(thread_id)
   assert(copies.send(message, is_new and open(message) or thread_id))
   if is_new and (flux.settings.confirmation or "") ~= "" then notify(message.channel_id, flux.settings.confirmation) end
 end)
 
 flux.on("DIRECT_MESSAGE_UPDATE", function(message)
-  if not is_refused(message) then assert(copies.edit(message)) end
+  -- The copy must not keep the text that they have taken back.
+  if is_refused(message) then copies.delete(message) else assert(copies.edit(message)) end
 end)
 
 flux.on("DIRECT_MESSAGE_DELETE", copies.delete)
 
 -- From the staff
 
-local function answer(message)
+local function answer(message, channel_id)
   if message.author.bot or message.type ~= 0 and message.type ~= 19 then return end
   if message.content:find("^%s*//") then return copies.delete(message) end
-  local channel_id, is_done, reason = conversation(message.channel_id), true, nil
+  local is_done, reason = true, nil
   if copies.find(message) then
     is_done, reason = copies.edit(message)
   elseif channel_id then
@@ -83,9 +88,10 @@ local function answer(message)
 end
 
 flux.on("MESSAGE_CREATE", function(message)
-  if conversation(message.channel_id) then answer(message) end
+  local channel_id = still_open(message.channel_id)
+  if channel_id then answer(message, channel_id) end
 end)
-flux.on("MESSAGE_UPDATE", answer)
+flux.on("MESSAGE_UPDATE", function(message) answer(message, still_open(message.channel_id)) end)
 flux.on("MESSAGE_DELETE", copies.delete)
 flux.on("MESSAGE_DELETE_BULK", function(event)
   for _, id in ipairs(event.ids) do copies.delete({ channel_id = event.channel_id, id = id }) end
@@ -101,10 +107,10 @@ end)
 flux.timer("catch_up", function(thread_id)
   local status, page = flux.request("GET", "/channels/" .. thread_id .. "/messages?limit=" .. CATCH_UP)
   if status ~= 200 then return end
-  local exists = {}
+  local exists, channel_id = {}, still_open(thread_id)
   for index = #page, 1, -1 do
     exists[page[index].id] = true
-    answer(page[index])
+    answer(page[index], channel_id)
   end
   for _, id in ipairs(copies.ids(thread_id, page[CATCH_UP] and page[CATCH_UP].id)) do
     if not exists[id] then copies.delete({ channel_id = thread_id, id = id }) end
