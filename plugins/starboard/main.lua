@@ -22,7 +22,7 @@ local function post_of(copy)
   if copy.post then return copy.post end
   local status, posts = flux.request("GET", messages(copy.board) .. "?limit=100")
   for _, post in ipairs(status == 200 and posts or {}) do
-    if post.author.id == flux.bot_id and post.content:find("/" .. copy.id .. "$") then return post.id end
+    if post.author.id == flux.bot_id and post.content:find("/" .. copy.id .. ">$") then return post.id end
   end
 end
 
@@ -46,7 +46,8 @@ end
 
 local function headline(copy)
   local emoji = flux.settings.emoji
-  return ("%s **%d** %s"):format(emoji:find(":") and "<:" .. emoji .. ">" or emoji, copy.stars, link(copy))
+  -- Without the brackets, the link's preview would show the message a second time.
+  return ("%s **%d** <%s>"):format(emoji:find(":") and "<:" .. emoji .. ">" or emoji, copy.stars, link(copy))
 end
 
 local function whole_post(copy, message)
