@@ -7,7 +7,7 @@ local function key(channel_id, id) return "copy:" .. channel_id .. ":" .. id end
 local function path(message) return "/channels/" .. message.channel_id .. "/messages/" .. message.id end
 
 -- Attachments are linked, so they go when their message is deleted.
-local function render(message)
+local function render(message, label)
   local forward = message.message_snapshots and message.message_snapshots[1]
   local lines, embeds = { message.content }, {}
   if forward then table.insert(lines, "Forwarded:\n" .. forward.message.content) end
@@ -27,14 +27,15 @@ local function render(message)
     embeds[1] = embeds[1] or {}
     embeds[1].description = text:find("%S") and text or "(no text)"
   end
+  if label and embeds[1] then embeds[1].author = { name = label } end
   return body
 end
 
 function copies.find(message) return flux.storage:get(key(message.channel_id, message.id)) end
 
 -- Returns false if the other side takes no messages. The nonce makes it safe to run again after a crash.
-function copies.send(message, channel_id)
-  local body = render(message)
+function copies.send(message, channel_id, label)
+  local body = render(message, label)
   body.nonce, body.enforce_nonce = message.id, true
   -- With this, the server deletes the copy even if the plugin is off, or misses the event.
   body.copy_of = { channel_id = message.channel_id, id = message.id }
@@ -46,13 +47,13 @@ function copies.send(message, channel_id)
   return is_sent, copy.message
 end
 
-function copies.edit(message)
+function copies.edit(message, label)
   local copy = copies.find(message)
   if not (copy and copy.id) or copy.edited == message.edited_timestamp then return true end
-  local status, problem = flux.request("PATCH", path(copy), render(message))
+  local status, problem = flux.request("PATCH", path(copy), render(message, label))
   if status == 400 and problem.code == THREAD_ARCHIVED then
     flux.patch("/channels/" .. copy.channel_id, { archived = false })
-    status, problem = flux.request("PATCH", path(copy), render(message))
+    status, problem = flux.request("PATCH", path(copy), render(message, label))
     flux.patch("/channels/" .. copy.channel_id, { archived = true })
   end
   copy.edited = message.edited_timestamp

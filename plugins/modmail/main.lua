@@ -2,6 +2,8 @@ local copies = require("copies")
 
 local PRIVATE_THREAD, WEEK_IN_MINUTES, MANAGE_THREADS = 12, 7 * 24 * 60, 1 << 34
 local MAX_STAFF, CATCH_UP = 50, 40
+-- Tells the member's words from the bot's own. A name would outlast their account.
+local LABEL = "From the member"
 local HELP = "What you write here is sent to them without your name, and gets a ✅. Begin a note for the staff with `//`. "
   .. "End the conversation with `/modmail close` or `/modmail block`."
 
@@ -62,13 +64,13 @@ flux.on("DIRECT_MESSAGE_CREATE", function(message)
   if copy and copy.id or is_refused(message) then return end
   local thread_id = flux.member_storage(message.author.id):get("thread")
   local is_new = not still_open(thread_id)
-  assert(copies.send(message, is_new and open(message) or thread_id))
+  assert(copies.send(message, is_new and open(message) or thread_id, LABEL))
   if is_new and (flux.settings.confirmation or "") ~= "" then notify(message.channel_id, flux.settings.confirmation) end
 end)
 
 flux.on("DIRECT_MESSAGE_UPDATE", function(message)
   -- The copy must not keep the text that they have taken back.
-  if is_refused(message) then copies.delete(message) else assert(copies.edit(message)) end
+  if is_refused(message) then copies.delete(message) else assert(copies.edit(message, LABEL)) end
 end)
 
 flux.on("DIRECT_MESSAGE_DELETE", copies.delete)
