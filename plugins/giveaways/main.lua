@@ -24,8 +24,9 @@ end
 flux.command("giveaway start", function(interaction, options)
   local seconds, wanted = seconds_of(options.duration), options.winners or 1
   if not seconds then return tell(interaction, "Write the duration like 30m, 12h or 1w 2d. It can be up to a year.") end
+  local winners = wanted == 1 and "1 winner" or wanted .. " winners"
   local status, message = flux.request("POST", "/channels/" .. interaction.channel_id .. "/messages", {
-    content = ("🎉 **Giveaway** for %d, ending <t:%d:R>"):format(wanted, flux.now() + seconds),
+    content = ("🎉 **Giveaway** with %s, ending <t:%d:R>"):format(winners, flux.now() + seconds),
     embeds = { { description = flux.escape(options.prize) } },
     components = { { type = ROW, components = {
       { type = BUTTON, custom_id = "enter", label = "Enter", style = BLUE },
@@ -125,7 +126,7 @@ flux.timer("announce", function(id)
   giveaway.announced = giveaway.drawn
   flux.storage:set(id, giveaway)
   local link = ("%s/channels/%s/%s/%s"):format(flux.server_url, flux.guild_id, giveaway.channel_id, id)
-  local text = #new > 0 and "Congratulations, " .. mentions(new) .. "! You won " or "Nobody is left to draw for "
+  local text = #new > 0 and "Congratulations, " .. mentions(new) .. "! You won this giveaway: " or "Nobody is left to draw for this giveaway: "
   flux.send(giveaway.channel_id, { content = text .. link, allowed_mentions = { users = new } })
 end)
 
