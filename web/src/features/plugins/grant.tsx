@@ -17,6 +17,7 @@ const topics = [
   [/^GUILD_MEMBER_REMOVE/, "leaves"],
   [/^GUILD_MEMBER/, "members"],
   [/^INCOMING_REQUEST/, "requests"],
+  [/^CHANNEL/, "channels"],
   [/^THREAD/, "threads"],
   [/^VOICE/, "voice"],
   [/^(GUILD_AUDIT|GUILD_BAN|AUTO_MODERATION)/, "moderation"],
