@@ -20,11 +20,13 @@ local function respond(message, command)
   if flux.now() - (answered_at[key] or 0) < flux.settings.cooldown then return end
   answered_at[key] = flux.now()
   local author = message.author
-  local content = flux.format(command.response, {
-    user = flux.mention(author.id),
-    name = message.member and message.member.nick or author.global_name or author.username,
-  })
+  local name = message.member and message.member.nick or author.global_name or author.username
+  local content = flux.format(command.response, { user = flux.mention(author.id), name = name })
   local response = { content = content, allowed_mentions = { users = { author.id } } }
+  -- A member writes their own name, so their ban has to delete it.
+  if message.member and command.response:find("{name}", 1, true) then
+    response.on_behalf_of, response.member_text = author.id, name
+  end
   -- Otherwise, commands in a channel where the bot may not write would get the plugin paused.
   local ok, problem = pcall(flux.send, message.channel_id, response)
   if not ok then flux.report("Could not answer " .. command.trigger .. ": " .. problem) end

@@ -1,7 +1,7 @@
 api: 1
 id: custom-commands
 name: Custom commands
-version: 1.0.0
+version: 1.1.0
 description: Answers commands such as !rules, or words in a message, with your own text.
 permissions: [VIEW_CHANNEL, SEND_MESSAGES, SEND_MESSAGES_IN_THREADS, EMBED_LINKS]
 events: [MESSAGE_CREATE]

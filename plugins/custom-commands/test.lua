@@ -26,3 +26,12 @@ test("a response is not repeated during the cooldown", function(t)
   t.equal(t.next_message(t.channel_id).content, "A")
   t.equal(t.next_message(t.channel_id).content, "B")
 end)
+
+test("a ban deletes a response with the member's name", function(t)
+  t.enable({ commands = { { trigger = "!hi", response = "Hi {name}" } } })
+  local rude = t.join("Rude")
+  rude:send(t.channel_id, "!hi")
+  local path = "/channels/" .. t.channel_id .. "/messages/" .. t.next_message(t.channel_id).id
+  t.owner:put("/guilds/" .. t.guild_id .. "/bans/" .. rude.id, { delete_message_seconds = 3600 })
+  t.wait(function() return t.owner:request("GET", path) == 404 end)
+end)

@@ -40,12 +40,11 @@ local function level_up(message, level)
     end
   end
   if settings.message == "" then return end
-  local content = flux.format(settings.message, {
-    user = flux.mention(author.id),
-    name = message.member.nick or author.global_name or author.username,
-    level = level,
-  })
+  local name = message.member.nick or author.global_name or author.username
+  local content = flux.format(settings.message, { user = flux.mention(author.id), name = name, level = level })
   local announcement = { content = content, allowed_mentions = { users = { author.id } } }
+  -- A member writes their own name, so their ban has to delete it.
+  if settings.message:find("{name}", 1, true) then announcement.on_behalf_of, announcement.member_text = author.id, name end
   local ok, problem = pcall(flux.send, settings.channel or message.channel_id, announcement)
   if not ok then flux.report("Could not post a level-up message: " .. problem) end
 end

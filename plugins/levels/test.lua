@@ -31,3 +31,12 @@ test("a manager sets and resets XP, and a banned member leaves the leaderboard",
   t.contains(t.owner:command(t.channel_id, "xp reset", { member = ada.id }).content, "had 1150 XP")
   t.contains(ada:command(t.channel_id, "leaderboard").content, "Nobody")
 end)
+
+test("a ban deletes a level-up message with the member's name", function(t)
+  t.enable({ xp = 100, message = "Well done, {name}" })
+  local rude = t.join("Rude")
+  rude:send(t.channel_id, "Hello")
+  local path = "/channels/" .. t.channel_id .. "/messages/" .. t.next_message(t.channel_id).id
+  t.owner:put("/guilds/" .. t.guild_id .. "/bans/" .. rude.id, { delete_message_seconds = 3600 })
+  t.wait(function() return t.owner:request("GET", path) == 404 end)
+end)
