@@ -126,7 +126,8 @@ flux.timer("announce", function(id)
   giveaway.announced = giveaway.drawn
   flux.storage:set(id, giveaway)
   local link = ("%s/channels/%s/%s/%s"):format(flux.server_url, flux.guild_id, giveaway.channel_id, id)
-  local text = #new > 0 and "Congratulations, " .. mentions(new) .. "! You won this giveaway: " or "Nobody is left to draw for this giveaway: "
+  local text = #new > 0 and "Congratulations, " .. mentions(new) .. "! You won this giveaway: "
+    or "Nobody is left to draw for this giveaway: "
   flux.send(giveaway.channel_id, { content = text .. link, allowed_mentions = { users = new } })
 end)
 
