@@ -43,6 +43,9 @@ public struct Member: Sendable, Equatable {
     /// The flag of those who may write whatever the guild's verification level asks for.
     public static let bypassesVerification = 1 << 2
 
+    /// The flag of those who came by a temporary invite, and leave when they go offline. It is far above Discord's flags.
+    package static let guest = 1 << 30
+
     /// Whether a time-out is running.
     public func isTimedOut(at now: Timestamp) -> Bool {
         timedOutUntil.map { $0 > now } ?? false

@@ -88,6 +88,7 @@ extension GuildActor {
             joiners.banned.reduce(into: [:]) { $0[$1] = true }, to: GuildState.hasBannedIdentity, asked: userIDs)
         lookups.give(
             joiners.requests.reduce(into: [:]) { $0[$1.userID] = $1 }, to: NewMembers.requestsByUser, asked: userIDs)
+        lookups.give(joiners.removals, to: Returns.removals, asked: userIDs)
         return (joiners, lookups)
     }
 

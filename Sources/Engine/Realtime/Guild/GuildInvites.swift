@@ -65,7 +65,7 @@ struct GuildInvites {
         guard let user = users[request.callerID] else { throw .unauthorized }
         var use = [GuildChange.subject(InviteChange.used(code: code, by: user.id))]
         if invite.maxUses > 0, invite.uses + 1 >= invite.maxUses { use += Self.deletion(of: [code]) }
-        guard state.newMembers.settings.screening.needsApproval else {
+        guard state.newMembers.settings.screening.needsApproval, try !state.isReturning(user.id, request) else {
             return GuildPlan(
                 changes: state.arrival(of: user, request) + use,
                 reply: try reply(with: invite, request, counts: false, state))

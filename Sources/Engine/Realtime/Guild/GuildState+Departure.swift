@@ -50,10 +50,7 @@ extension GuildState {
             var channel = old
             channel.overwrites = old.overwrites.compactMap { overwrite in
                 guard userIDs.contains(overwrite.id) else { return overwrite }
-                // An overwrite that both allows and denies a permission allows it.
-                let denied = overwrite.deny.subtracting(overwrite.allow)
-                guard kept.contains(overwrite.id), !denied.isEmpty else { return nil }
-                return Overwrite(id: overwrite.id, kind: .member, allow: [], deny: denied)
+                return kept.contains(overwrite.id) ? overwrite.denial : nil
             }
             return channel == old ? nil : .channelUpdated(channel)
         }

@@ -9,7 +9,7 @@ import FluxStore
 struct GuildSubject: Sendable {
     /// Hooks run in this order, which is also that of the resulting events. A new case goes last.
     enum Kind: CaseIterable {
-        case expressions, invites, voice, stages, schedule, autoMod, newMembers, publications, pluginRoles
+        case expressions, invites, voice, stages, schedule, autoMod, returns, newMembers, publications, pluginRoles
     }
 
     static let all = Kind.allCases.map { kind in
@@ -21,6 +21,7 @@ struct GuildSubject: Sendable {
             case .stages: GuildStages.hooks
             case .schedule: GuildSchedule.hooks
             case .autoMod: AutoMod.hooks
+            case .returns: Returns.hooks
             case .newMembers: NewMembers.hooks
             case .publications: Publications.hooks
             case .pluginRoles: PluginRoles.hooks

@@ -60,6 +60,7 @@ extension Table {
         Table("join_requests", guild: .purge("guild_id"), account: .trigger("forget_join_requests"), export: .person),
         Table("time_outs", guild: .purge("guild_id"), account: .expire, export: .omitted),
         Table("former_members", guild: .purge("guild_id"), account: .expire, export: .omitted),
+        Table("removals", guild: .purge("guild_id"), account: .purge("user_id"), export: .omitted),
         Table("absent_mutes", guild: .purge("guild_id"), account: .trigger("forget_restrictions"), export: .omitted),
         Table("lost_nicknames", guild: .purge("guild_id"), account: .purge("user_id"), export: .omitted),
         Table("voice_states", guild: .purge("host_id"), account: .onLeaving, export: .omitted),

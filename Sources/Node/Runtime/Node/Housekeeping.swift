@@ -49,6 +49,7 @@ actor Housekeeping {
             purge("former_members.purge", after: Maintenance.logSeconds) {
                 try await maintenance.purgeFormerMembers(before: $0)
             },
+            purge("removals.purge", after: Removal.seconds) { try await Removals(self.database).purge(before: $0) },
             purge("partitions.merge", after: Maintenance.logSeconds) {
                 try await maintenance.mergeEmptyPartitions(before: $0)
             },

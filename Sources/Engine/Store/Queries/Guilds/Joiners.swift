@@ -7,6 +7,7 @@ package struct Joiners: Sendable {
     /// Who shares an identity with a banned account.
     package var banned: Set<UserID> = []
     package var requests: [GuildJoinRequest] = []
+    package var removals: [UserID: [Removal]] = [:]
     /// For whom a place was reserved under their limit of guilds. The membership's insertion or `Statement.cancelReservations` ends it.
     package var reserved: Set<UserID> = []
     /// The commands that were carried out before, by their keys.
@@ -23,6 +24,7 @@ package struct Joiners: Sendable {
         let shared = [
             Statement(Users.Queries.batch, [.ids(userIDs + others)]),
             Statement(JoinRequests.Queries.ofUsers, [.id(guildID), .ids(userIDs)]),
+            Removals.statement(of: userIDs, in: guildID),
             Statement(Self.lockAccounts, [.ids(userIDs)]),
         ]
         let bans = userIDs.map { FormerIdentities.banStatement(of: $0, from: guildID) }
@@ -31,6 +33,7 @@ package struct Joiners: Sendable {
         var answers = try await database.transaction(shared + bans + reservations + commands)[...]
         for user in try answers[0].map(User.columns.read) { users[user.id] = user }
         requests = try answers[1].map(JoinRequests.columns.read)
+        removals = try Removals.read(answers[2].map(\.self), in: guildID)
         answers.removeFirst(shared.count)
         for id in userIDs where !answers.removeFirst().isEmpty { banned.insert(id) }
         for id in userIDs where try answers.removeFirst().first?.bool(0) == true { reserved.insert(id) }

@@ -1,0 +1,124 @@
+import FluxCore
+
+/// Reads and purges what kicks, bans and prunes took.
+package struct Removals: Sendable {
+    private let database: Database
+
+    package init(_ database: Database) { self.database = database }
+
+    /// Each person's removals from a guild, oldest first.
+    package func of(_ userIDs: [UserID], in guildID: GuildID) async throws(StoreError) -> [UserID: [Removal]] {
+        try Self.read(await database.run(Self.statement(of: userIDs, in: guildID)).map(\.self), in: guildID)
+    }
+
+    /// The people whom an audit entry removed.
+    package func people(of entryID: Snowflake, in guildID: GuildID) async throws(StoreError) -> [UserID] {
+        try await database.run(Statement(Queries.ofEntry, [.id(guildID), .id(entryID)])).first?.ids(0) ?? []
+    }
+
+    /// The present members whose removals may name a role or a channel.
+    package func members(naming id: Snowflake, in guildID: GuildID) async throws(StoreError) -> [UserID] {
+        try await database.run(Statement(Queries.naming, [.id(guildID), .id(id)])).first?.ids(0) ?? []
+    }
+
+    /// Forgets a piece of the removals from before a moment, and returns how many. The oldest go first, because a later one may hold
+    /// an earlier one back.
+    package func purge(before moment: Timestamp) async throws(StoreError) -> Int {
+        let oldest = Snowflake.lowest(atMilliseconds: moment.milliseconds)
+        return try await database.run(Statement(Queries.purge, [.id(oldest)])).affectedCount
+    }
+
+    static func statement(of userIDs: [UserID], in guildID: GuildID) -> Statement {
+        Statement(Queries.ofUsers, [.id(guildID), .ids(userIDs)])
+    }
+
+    static func read(_ rows: [Row], in guildID: GuildID) throws(StoreError) -> [UserID: [Removal]] {
+        var found: [UserID: [Removal]] = [:]
+        for row in rows {
+            var removal = Removal(
+                of: try row.id("user_id"), in: guildID, entryID: try row.id("entry_id"), body: try row.parsed("body"))
+            removal.threadIDs = try row.ids("thread_ids")
+            removal.followedIDs = try row.ids("followed_ids")
+            removal.optionIDs = try row.ids("option_ids")
+            found[removal.userID, default: []].append(removal)
+        }
+        return found
+    }
+
+    enum Queries {
+        static let ofUsers = PreparedQuery(
+            "removals.ofUsers",
+            """
+            SELECT user_id, entry_id, body, thread_ids, followed_ids, option_ids FROM removals
+            WHERE user_id = ANY ($2) AND guild_id = $1 ORDER BY entry_id
+            """, [.int8, .int8Array])
+
+        static let ofEntry = PreparedQuery(
+            "removals.ofEntry", "SELECT ARRAY(SELECT user_id FROM removals WHERE entry_id = $2 AND guild_id = $1)",
+            [.int8, .int8])
+
+        static let naming = PreparedQuery(
+            "removals.naming",
+            """
+            SELECT ARRAY(SELECT DISTINCT user_id FROM removals r WHERE guild_id = $1 AND strpos(body::text, $2::text) > 0
+                AND EXISTS (SELECT FROM members WHERE guild_id = $1 AND user_id = r.user_id))
+            """, [.int8, .int8])
+
+        static let purge = PreparedQuery.purge(
+            "removals", key: "user_id, guild_id, entry_id", where: "entry_id < $1 ORDER BY entry_id", [.int8])
+
+        private static let threads =
+            "SELECT thread_id FROM thread_members m WHERE user_id = new.user_id AND (SELECT guild_id FROM channels WHERE id = m.thread_id) = $1"
+
+        static let insert = PreparedQuery(
+            "removals.insert",
+            """
+            INSERT INTO removals (user_id, guild_id, entry_id, body, thread_ids, followed_ids, option_ids)
+            SELECT new.user_id, $1, new.entry_id, new.body::json, ARRAY(\(threads) AND NOT only_follows), ARRAY(\(threads) AND only_follows),
+                coalesce((SELECT option_ids FROM onboarding_responses WHERE guild_id = $1 AND user_id = new.user_id), '{}')
+            FROM unnest($2, $3, $4) AS new (user_id, entry_id, body)
+            WHERE (SELECT NOT is_deleted_person(is_bot, username) FROM users WHERE id = new.user_id)
+            ON CONFLICT DO NOTHING
+            """, [.int8, .int8Array, .int8Array, .textArray])
+
+        static let update = PreparedQuery(
+            "removals.update",
+            """
+            UPDATE removals r SET body = new.body::json FROM unnest($2, $3, $4) AS new (user_id, entry_id, body)
+            WHERE r.user_id = new.user_id AND r.guild_id = $1 AND r.entry_id = new.entry_id
+            """, [.int8, .int8Array, .int8Array, .textArray])
+
+        static let rejoinThreads = PreparedQuery(
+            "removals.rejoinThreads",
+            """
+            INSERT INTO thread_members (thread_id, user_id, joined_at, only_follows)
+            SELECT id, $1, $4, id <> ALL ($2) FROM threads WHERE id = ANY ($2 || $3) FOR KEY SHARE ON CONFLICT DO NOTHING
+            """, [.int8, .int8Array, .int8Array, .timestamptz])
+    }
+}
+
+extension Statement {
+    /// Stores new removals. It reads their threads and answers itself, so it must come before the members are deleted.
+    package static func insertRemovals(_ removals: [Removal], from guildID: GuildID) -> Statement {
+        Statement(Removals.Queries.insert, parameters(removals, guildID))
+    }
+
+    /// Stores all of these removals but their threads and answers, which never change.
+    package static func updateRemovals(_ removals: [Removal], from guildID: GuildID) -> Statement {
+        Statement(Removals.Queries.update, parameters(removals, guildID))
+    }
+
+    /// Adds a member to those of the threads that still exist and lack them.
+    package static func rejoinThreads(
+        _ ids: [ChannelID], following followed: [ChannelID], as userID: UserID, at moment: Timestamp
+    ) -> Statement {
+        Statement(Removals.Queries.rejoinThreads, [.id(userID), .ids(ids), .ids(followed), .timestamp(moment)])
+    }
+
+    private static func parameters(_ removals: [Removal], _ guildID: GuildID) -> [SQLValue] {
+        [
+            .id(guildID), .ids(removals.map(\.userID)), .ids(removals.map(\.entryID)),
+            .textArray(removals.map { String(decoding: $0.body.encoded(), as: UTF8.self) }),
+        ]
+    }
+}
