@@ -26,6 +26,14 @@ enum MediaLimits {
     static let lostAfter: Microseconds = 7_000_000
     /// An offer that no STUN check follows for this long counts as not having reached the port.
     static let firstCheck: Microseconds = 5_000_000
+    /// Encoders on one node.
+    static let encoders = 64
+    /// Bytes of one encoder's `KeyFrameCache`: 250 frames at 30 a second and the highest bit rate.
+    static let cacheBytes = 32 << 20
+    /// Bytes of all such caches on one node. They share them equally.
+    static let nodeCacheBytes = 256 << 20
+    /// An encoder that sends no video for this long is stopped.
+    static let encoderSilence: Microseconds = 15_000_000
     /// Datagrams that wait for a thread of the engine. More are dropped.
     static let waitingDatagrams = 4_096
     /// TCP connections that have not shown a password yet.

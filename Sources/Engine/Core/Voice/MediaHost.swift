@@ -45,6 +45,13 @@ public protocol MediaHost: Sendable {
     func change(_ seat: MediaSeat, to grant: MediaGrant)
     /// Answers, on any thread, whether the person has spoken, watched a stream or used their client since the last call.
     func takeActivity(of seat: MediaSeat, answer: @escaping @Sendable (Bool) -> Void)
-    /// Ends a seat's media without a signal.
+    /// Ends a seat's media without a signal, and its encoder.
     func remove(_ seat: MediaSeat)
+    /// Gives an admitted seat a second connection, which sends its screen and that screen's sound. It replaces an earlier encoder, and
+    /// outlasts a new `admit`. Meanwhile the browser's own screen is not forwarded.
+    /// The engine itself tells the seat's browser of every problem, in op 102 of the voice gateway.
+    /// - Parameter report: called in order, on any thread.
+    func attachEncoder(to seat: MediaSeat, offer: String, report: @escaping @Sendable (EncoderEvent) -> Void)
+    /// Ends a seat's encoder, if it has one.
+    func detachEncoder(from seat: MediaSeat)
 }

@@ -52,6 +52,8 @@ struct BandwidthEstimator {
     private var probeEndedAt: Microseconds = 0
     private var backoff: Microseconds = 0
     private var owed = (bytes: 0, at: 0)
+    /// The bytes that the line has room for.
+    private var room = (bytes: 0, at: 0)
 
     /// The transport-wide number of the next packet.
     var upcoming: UInt16 { UInt16(truncatingIfNeeded: nextSequence) }
@@ -68,6 +70,7 @@ struct BandwidthEstimator {
         nextSequence += 1
         soundBytes = 0
         owed.bytes -= bytes
+        room.bytes -= bytes
         unansweredSince = unansweredSince ?? now
     }
 
@@ -75,6 +78,7 @@ struct BandwidthEstimator {
         sound.add(bytes: bytes, at: now)
         soundBytes += bytes
         owed.bytes -= bytes
+        room.bytes -= bytes
     }
 
     mutating func take(_ feedback: TransportFeedback, at now: Microseconds) {
@@ -129,6 +133,19 @@ struct BandwidthEstimator {
         }
         if sent.isEmpty { estimate += estimate / 16 }
         probe = max(probe ?? estimate, sound.bitrate + Self.range.lowerBound)
+    }
+
+    /// Begins a probe at 2 Mbit/s or more, unless the line has been full lately. A large key frame then takes about a second.
+    mutating func hurry(at now: Microseconds) {
+        if let rate = probe, !isLimited(at: now) { probe = max(rate, 2_000_000) }
+    }
+
+    /// Whether a packet that could also wait fits into the estimate, or into the rate that is being probed.
+    mutating func hasRoom(at now: Microseconds) -> Bool {
+        let rate = max(estimate, probe ?? 0) / 8
+        let bytes = room.bytes + rate * min(now - room.at, 100_000) / 1_000_000
+        room = (min(max(bytes, -rate / 4), rate / 16), now)
+        return room.bytes > 0
     }
 
     /// The bytes of padding that fill the line up to the rate that is being probed.

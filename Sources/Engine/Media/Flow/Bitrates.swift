@@ -15,15 +15,16 @@ struct BitrateMeter {
     }
 }
 
-/// Lets a bit rate pass, and one second's worth at once.
+/// Lets a bit rate pass, and a burst of so many microseconds' worth at once.
 struct BitrateLimit {
     var bitrate: Int
+    private let burst: Microseconds
     private var busyUntil: Microseconds = 0
 
-    init(_ bitrate: Int) { self.bitrate = bitrate }
+    init(_ bitrate: Int, burst: Microseconds = 1_000_000) { (self.bitrate, self.burst) = (bitrate, burst) }
 
     mutating func admits(bytes: Int, at now: Microseconds) -> Bool {
-        guard busyUntil < now + 1_000_000 else { return false }
+        guard busyUntil < now + burst else { return false }
         // A tiny packet is as much work as a usual one.
         busyUntil = max(busyUntil, now) + max(bytes, 300) * 8_000_000 / bitrate
         return true

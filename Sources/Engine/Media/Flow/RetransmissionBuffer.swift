@@ -18,6 +18,12 @@ struct RetransmissionBuffer {
         packets[Int(header.sequence) % Self.size] = Packet(header: header, payload: payload)
     }
 
+    /// Whether a packet has had all its repeats, and the last one has had time to arrive.
+    func hasGivenUp(_ sequence: UInt16, at now: Microseconds) -> Bool {
+        guard !packets.isEmpty, let packet = packets[Int(sequence) % Self.size] else { return false }
+        return packet.header.sequence == sequence && packet.repeats == Self.repeatLimit && now >= packet.nextRepeat
+    }
+
     /// The packet, if it is still kept, its last repeat has had time to arrive, and the budget has room for it.
     mutating func take(_ sequence: UInt16, roundTrip: Microseconds, budget: inout BitrateLimit, at now: Microseconds)
         -> Packet?

@@ -2,31 +2,58 @@ import NIOCore
 
 /// A packet of H.264 in the non-interleaved mode (RFC 6184, 6.3).
 struct H264Payload: Equatable {
-    private static let sequenceParameters: UInt8 = 7
-    private static let aggregate: UInt8 = 24
+    /// What keeps browsers from playing a stream.
+    enum Flaw { case profile, bFrames }
+
+    /// Baseline, Main and High. The others have more bits or colours.
+    static let profiles: Set<Int> = [66, 77, 100]
 
     let bytes: ByteBuffer
-    /// The picture's height, if a key frame begins here. Browsers send the sequence parameters before each.
-    let keyFrameHeight: Int?
+    /// The picture's height, if sequence parameters are here. Senders put them before each key frame.
+    private(set) var keyFrameHeight: Int?
+    /// A slice begins here that needs no earlier frame.
+    private(set) var hasKeySlice = false
+    private(set) var flaw: Flaw?
 
     init?(_ payload: ByteBuffer) {
         var rest = payload
         guard let head: UInt8 = rest.readInteger() else { return nil }
-        var parameters = head & 0x1F == Self.sequenceParameters ? rest : nil
-        while head & 0x1F == Self.aggregate, parameters == nil, var unit = rest.readLengthPrefixedSlice(as: UInt16.self)
-        {
-            if unit.readInteger(as: UInt8.self).map({ $0 & 0x1F }) == Self.sequenceParameters { parameters = unit }
+        bytes = payload
+        switch head & 0x1F {
+        case 24:
+            // An aggregate of whole units.
+            while var unit = rest.readLengthPrefixedSlice(as: UInt16.self) {
+                if let head: UInt8 = unit.readInteger() { read(unit, head: head) }
+            }
+        case 28:
+            // A fragment. Only the first has the unit's beginning.
+            if let head: UInt8 = rest.readInteger(), head & 0x80 != 0 { read(rest, head: head) }
+        default: read(rest, head: head)
         }
-        (bytes, keyFrameHeight) = (payload, parameters.map(Self.height))
     }
 
-    /// Reads the parameters (H.264, 7.3.2.1.1) of the baseline profile, which is all that answers allow. The height is in whole
-    /// macroblocks, so up to 15 lines too many.
-    private static func height(in parameters: ByteBuffer) -> Int {
-        var bits = BitReader(parameters)
-        // Profile, constraints and level; then the set's id and the length of frame numbers.
-        bits.skip(24)
-        bits.skipNumbers(2)
+    private mutating func read(_ unit: ByteBuffer, head: UInt8) {
+        var bits = BitReader(unit)
+        switch head & 0x1F {
+        case 1:
+            // The first macroblock, then the slice's type (H.264, 7.3.3).
+            bits.skipNumbers(1)
+            if bits.number() % 5 == 1 { flaw = .bFrames }
+        case 5: hasKeySlice = true
+        case 7 where keyFrameHeight == nil: readSequenceParameters(&bits)
+        default: break
+        }
+    }
+
+    /// H.264, 7.3.2.1.1. The height is in whole macroblocks, so up to 15 lines too many.
+    private mutating func readSequenceParameters(_ bits: inout BitReader) {
+        let profile = bits.number(ofBits: 8)
+        // Constraints and level; then the set's id.
+        bits.skip(16)
+        bits.skipNumbers(1)
+        if profile >= 100 { Self.skipHighProfile(&bits) }
+        // The length of frame numbers, then the way to count pictures.
+        bits.skipNumbers(1)
         switch bits.number() {
         case 0: bits.skipNumbers(1)
         case 1:
@@ -39,36 +66,57 @@ struct H264Payload: Equatable {
         bits.skipNumbers(1)
         bits.skip(1)
         bits.skipNumbers(1)
-        return min(16 * (bits.number() + 1), 0x3FFF)
+        keyFrameHeight = min(16 * (bits.number() + 1), 0x3FFF)
+        let isProgressive = bits.flag()
+        if !isProgressive || !Self.profiles.contains(profile) { flaw = .profile }
+    }
+
+    /// The colour format, two bit depths, a flag, and the scaling lists.
+    private static func skipHighProfile(_ bits: inout BitReader) {
+        bits.skipNumbers(3)
+        bits.skip(1)
+        guard bits.flag() else { return }
+        for list in 0..<8 where bits.flag() {
+            var scale = 8
+            for _ in 0..<(list < 6 ? 16 : 64) where scale != 0 {
+                let code = bits.number()
+                scale = (scale + (code % 2 == 1 ? (code + 1) / 2 : -code / 2)) & 0xFF
+            }
+        }
     }
 }
 
-/// The first bits of a NAL unit, without the bytes that keep it from looking like a start code. Beyond them it reads ones.
+/// The bits of a NAL unit, without the bytes that keep it from looking like a start code. Beyond them it reads ones.
 private struct BitReader {
-    private var bytes: [UInt8] = []
-    private var place = 0
+    private var rest: ByteBuffer
+    private var zeros = 0
+    private var byte: UInt8 = 0
+    private var bitsLeft = 0
 
-    init(_ unit: ByteBuffer) {
-        var zeros = 0
-        for byte in unit.readableBytesView.prefix(64) {
-            if zeros < 2 || byte != 3 { bytes.append(byte) }
-            zeros = byte == 0 ? zeros + 1 : 0
-        }
-    }
+    init(_ unit: ByteBuffer) { rest = unit }
 
-    mutating func skip(_ count: Int) { place += count }
+    mutating func skip(_ count: Int) { _ = number(ofBits: count) }
 
     mutating func skipNumbers(_ count: Int) { for _ in 0..<count { _ = number() } }
+
+    mutating func number(ofBits count: Int) -> Int {
+        (0..<count).reduce(0) { value, _ in value << 1 | (flag() ? 1 : 0) }
+    }
 
     /// An Exp-Golomb code.
     mutating func number() -> Int {
         var length = 0
-        while length < 32, bit() == 0 { length += 1 }
-        return (0..<length).reduce(1) { value, _ in value << 1 | bit() } - 1
+        while length < 32, !flag() { length += 1 }
+        return (1 << length) - 1 + number(ofBits: length)
     }
 
-    private mutating func bit() -> Int {
-        defer { place += 1 }
-        return place / 8 < bytes.count ? Int(bytes[place / 8] >> (7 - place % 8) & 1) : 1
+    mutating func flag() -> Bool {
+        if bitsLeft == 0 {
+            byte = rest.readInteger() ?? 0xFF
+            if zeros >= 2, byte == 3 { (byte, zeros) = (rest.readInteger() ?? 0xFF, 0) }
+            (zeros, bitsLeft) = (byte == 0 ? zeros + 1 : 0, 8)
+        }
+        bitsLeft -= 1
+        return byte >> bitsLeft & 1 == 1
     }
 }

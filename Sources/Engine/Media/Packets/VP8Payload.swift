@@ -38,6 +38,7 @@ struct VP8Payload: Equatable {
     }
 
     var byteCount: Int { piece.readableBytes }
+    var allocatedBytes: Int { piece.storageCapacity }
 
     /// 0 for a frame that every receiver needs.
     var temporalLayer: Int { layerFlags & 0x20 == 0 ? 0 : Int((layer ?? 0) >> 6) }

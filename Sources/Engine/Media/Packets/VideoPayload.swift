@@ -36,6 +36,16 @@ enum VideoPayload: Equatable {
         }
     }
 
+    /// The size of the datagram's buffer, which a payload keeps alive.
+    var allocatedBytes: Int {
+        switch self {
+        case .vp8(let payload): payload.allocatedBytes
+        case .h264(let payload): payload.bytes.storageCapacity
+        }
+    }
+
+    /// A part of a frame begins here that needs no earlier one.
+    var hasKeySlice: Bool { if case .h264(let payload) = self { payload.hasKeySlice } else { keyFrameHeight != nil } }
     var temporalLayer: Int { if case .vp8(let payload) = self { payload.temporalLayer } else { 0 } }
     var isLayerSync: Bool { if case .vp8(let payload) = self { payload.isLayerSync } else { false } }
 

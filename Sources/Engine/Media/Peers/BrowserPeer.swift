@@ -2,18 +2,27 @@ import FluxCore
 import NIOCore
 
 /// A participant's WebRTC connection: its subscriptions, and the choice of what its line can carry.
-final class BrowserPeer {
+final class BrowserPeer: WebRTCPeer {
+    /// A video is late for this long before the line counts as too slow for it.
+    private static let patience: Microseconds = 3_000_000
+
     let participant: Participant
     let connection: SecureConnection
     let turn: MediaTurn
     var bandwidth = BandwidthEstimator()
     /// The heights at which videos are shown, by section.
-    var heights: [String: Int] = [:] { didSet { nextChoice = 0 } }
+    var heights: [String: Int] = [:] {
+        didSet {
+            nextChoice = 0
+            for video in videos { video.outlet.readyAt = 0 }
+        }
+    }
     var redundancy = Redundancy()
-    var viewers = StreamViewers()
     /// Retransmissions get a quarter of the estimate, so that they cannot keep a full line full.
     var retransmissions = BitrateLimit(BandwidthEstimator.range.lowerBound)
-    private let uplink: Uplink
+    let uplink: Uplink
+    private var viewers = StreamViewers()
+    private var interruptions = StreamInterruptions()
     private var ssrcs: [String: UInt32] = [:]
     private var outlets: [UInt32: Outlet] = [:]
     private var videos: [(mid: String, outlet: Outlet)] = []
@@ -28,6 +37,13 @@ final class BrowserPeer {
     init(_ participant: Participant, over connection: SecureConnection) {
         (self.participant, self.connection, turn) = (participant, connection, participant.turn)
         uplink = Uplink(from: participant, over: connection)
+        uplink.yieldsScreen = participant.room.encoders[participant.user] != nil
+    }
+
+    /// For a browser whose socket was away.
+    func repeatNotices() {
+        viewers = StreamViewers()
+        interruptions.forget()
     }
 
     // MARK: Negotiating
@@ -66,21 +82,9 @@ final class BrowserPeer {
 
     // MARK: Receiving
 
-    /// Takes SRTP or SRTCP. False if it is not authentic.
-    func take(_ datagram: ByteBuffer, on path: Path, arrival: () -> Microseconds) -> Bool {
-        let type: UInt8 = datagram.getInteger(at: datagram.readerIndex + 1) ?? 0
-        let isControl = (192...223).contains(type)
-        guard let plain = connection.open(datagram, isControl: isControl, on: path) else { return false }
-        guard participant.admits(bytes: datagram.readableBytes) else { return true }
-        if isControl {
-            for packet in RTCPPacket.all(in: plain) { take(packet) }
-        } else if let packet = RTPPacket(plain) {
-            uplink.take(packet, arrival: arrival)
-        }
-        return true
-    }
+    func take(_ packet: RTPPacket, arrival: () -> Microseconds) { uplink.take(packet, arrival: arrival) }
 
-    private func take(_ packet: RTCPPacket) {
+    func take(_ packet: RTCPPacket) {
         switch packet {
         case .senderReport(let ssrc, let time, let timestamp, _, _):
             uplink.takeSenderReport(of: ssrc, time: time, timestamp: timestamp)
@@ -89,7 +93,7 @@ final class BrowserPeer {
         case .missing(let ssrc, let sequences):
             guard let outlet = outlets[ssrc] else { return }
             for sequence in sequences { outlet.resend(sequence) }
-        case .keyFrameRequest(let ssrc): outlets[ssrc]?.chosen?.wantsKeyFrame = true
+        case .keyFrameRequest(let ssrc): outlets[ssrc]?.needKeyFrame()
         case .arrivals(let feedback):
             let former = bandwidth.estimate
             bandwidth.take(feedback, at: turn.now)
@@ -114,6 +118,7 @@ final class BrowserPeer {
         guard connection.isOpen else { return }
         let now = turn.now
         if now >= nextChoice { chooseLayers() }
+        for video in videos { video.outlet.sendCached() }
         videos.first?.outlet.pad(bytes: bandwidth.padding(at: now))
         connection.send(uplink.feedback(at: now))
         if now >= nextReport { report() }
@@ -122,12 +127,17 @@ final class BrowserPeer {
     private func chooseLayers() {
         let now = turn.now
         nextChoice = now + 240_000
+        defer {
+            if let body = interruptions.change(in: videos.map(\.outlet), at: now) {
+                participant.tell(.interruptions, body)
+            }
+        }
         guard !videos.isEmpty else { return redundancy.review(room: nil, at: now) }
         let offered = videos.map { decodableLayers(for: $0.outlet) }
         let wishes = zip(videos, offered).map { video, layers in
             LayerChoice.Video(
                 layers: layers.map { ($0.height, $0.bitrates) }, shownHeight: heights[video.mid] ?? 0x3FFF,
-                current: layers.firstIndex { $0 === video.outlet.chosen }.map {
+                current: layers.firstIndex { $0 === video.outlet.chosen && video.outlet.starvedSince == nil }.map {
                     LayerChoice.Step(layer: $0, dropped: video.outlet.droppedLayers)
                 })
         }
@@ -137,21 +147,39 @@ final class BrowserPeer {
         }
         let isLimited = bandwidth.isLimited(at: now)
         let choice = LayerChoice(wishes, bandwidth: bandwidth.forVideo, isLimit: isLimited)
-        for (index, step) in choice.steps.enumerated() { apply(step, of: offered[index], to: videos[index].outlet) }
-        participant.line.isStarved = choice.isStarved
-        bandwidth.review(wanted: choice.wanted, isStarved: choice.isStarved, at: now)
+        for (index, step) in choice.steps.enumerated() {
+            apply(step, of: wishes[index].shownHeight > 0 ? offered[index] : [], to: videos[index].outlet)
+        }
+        participant.line.isStarved = videos.contains { $0.outlet.starvedSince != nil && $0.outlet.chosen == nil }
+        // A video that is catching up could use twice its bit rate.
+        let behind = videos.filter { $0.outlet.cursor?.isLive == false }.map { $0.outlet.chosen?.bitrates[0] ?? 0 }
+        let extra = isLimited ? 0 : behind.reduce(0) { $0 + max($1, 2_000_000) }
+        bandwidth.review(wanted: choice.wanted + extra, isStarved: choice.isStarved, at: now)
+        if extra > 0 { bandwidth.hurry(at: now) }
         retransmissions.bitrate = bandwidth.estimate / 4
         if bandwidth.isCongested, choice.wanted > 0 { redundancy.noteCongestion(at: now) }
         redundancy.review(room: isLimited ? bandwidth.estimate - choice.needed : nil, at: now)
     }
 
     private func apply(_ step: LayerChoice.Step?, of layers: [Inlet], to outlet: Outlet) {
-        guard let step else { return outlet.pause() }
+        guard let step else { return starve(outlet, of: layers.first) }
+        (outlet.starvedSince, outlet.isTooSlow) = (nil, false)
         // On a full line, a larger layer and its retransmissions would only delay the smaller one's key frame.
         if bandwidth.isCongested, layers[(step.layer + 1)...].contains(where: { $0 === outlet.current }) {
             outlet.pause()
         }
         outlet.choose(layers[step.layer], dropping: step.dropped)
+    }
+
+    /// Pauses a video. An encoder's is first only slowed down, because the estimate may be low, and there is no smaller layer.
+    /// - Parameter layer: nil if the video is hidden, or is not sent.
+    private func starve(_ outlet: Outlet, of layer: Inlet?) {
+        let now = turn.now
+        outlet.starvedSince = layer == nil ? nil : outlet.starvedSince ?? now
+        outlet.isTooSlow =
+            now - (outlet.starvedSince ?? now) > Self.patience && (outlet.isTooSlow || bandwidth.isLimited(at: now))
+        guard let layer, layer.cache != nil, !outlet.isTooSlow else { return outlet.pause() }
+        outlet.choose(layer, dropping: 0, isThrottled: true)
     }
 
     /// If there are none, the sender is asked for VP8. The receiver is told when that has not helped for five seconds.

@@ -1,7 +1,7 @@
 import FluxSecurity
 import NIOCore
 
-/// The ICE-lite, DTLS and SRTP of one browser.
+/// The ICE-lite, DTLS and SRTP of one browser or encoder.
 ///
 /// Media go only to an address that has shown that it receives there. The password is not enough, because a participant can forge a
 /// sender's address. The first address proves itself by the handshake, and a later one by answering a check.
@@ -11,6 +11,7 @@ final class SecureConnection {
     /// The paths on which the password was shown.
     var paths: [Path] = []
     private let turn: MediaTurn
+    private let isEncoder: Bool
     private var handshake: DTLSConnection?
     private var inbound: SRTPSession?
     private var outbound: SRTPSession?
@@ -20,15 +21,22 @@ final class SecureConnection {
     private var lastHeard: Microseconds
     private var awaitsFirstCheck = true
 
-    init(with remote: Credentials, username: String, context: DTLSContext, turn: MediaTurn) throws(MediaRefusal) {
-        guard let handshake = DTLSConnection(context, peerFingerprint: remote.fingerprint) else { throw .noCipher }
+    init(with offer: SDPOffer, isEncoder: Bool, username: String, context: DTLSContext, turn: MediaTurn)
+        throws(MediaRefusal)
+    {
+        (remote, self.isEncoder) = (offer.credentials, isEncoder)
+        guard let handshake = DTLSConnection(context, peerFingerprint: remote.fingerprint, isClient: offer.isPassive)
+        else { throw .noCipher }
         own = Credentials(
             username: username, password: Hexadecimal.encode(SecureRandom.bytes(16)),
             fingerprint: context.fingerprint)
-        (self.remote, self.turn, self.handshake, lastHeard) = (remote, turn, handshake, turn.now)
+        (self.turn, self.handshake, lastHeard) = (turn, handshake, turn.now)
     }
 
     var isOpen: Bool { outbound != nil }
+
+    /// An encoder has closed DTLS.
+    var hasHungUp: Bool { handshake?.isClosed == true }
 
     var state: QualityMark.Connection {
         turn.now - lastHeard > MediaLimits.lostAfter ? .lost : isOpen ? .connected : .connecting
@@ -45,6 +53,11 @@ final class SecureConnection {
     func answer(_ request: STUNMessage, on path: Path) {
         awaitsFirstCheck = false
         turn.send(request.success(for: path.remote, password: own.password), on: path)
+        if self.path == nil, handshake?.isClient == true {
+            self.path = path
+            handshake?.begin()
+            sendFlight()
+        }
         if path == self.path || request.nominates { hear(on: path) }
     }
 
@@ -64,8 +77,8 @@ final class SecureConnection {
         }
         sendFlight()
         guard let keys else { return }
-        inbound = SRTPSession(key: keys.client, usesGCM: keys.usesGCM, isInbound: true)
-        outbound = SRTPSession(key: keys.server, usesGCM: keys.usesGCM, isInbound: false)
+        inbound = SRTPSession(key: keys.remote, usesGCM: keys.usesGCM, isInbound: true)
+        outbound = SRTPSession(key: keys.own, usesGCM: keys.usesGCM, isInbound: false)
         guard inbound != nil, outbound != nil else { throw .noCipher }
     }
 
@@ -75,8 +88,9 @@ final class SecureConnection {
             let packet = inbound?.unprotect(datagram, isControl: isControl)
         else { return nil }
         senders.insert(ssrc)
-        // The browser has its keys, so it needs no flight again, and the handshake's buffers can go.
-        handshake = nil
+        // The browser has its keys, so it needs no flight again, and the handshake's buffers can go. An encoder has
+        // no other way to hear of the end.
+        if !isEncoder { handshake = nil }
         hear(on: path)
         return packet
     }
@@ -93,12 +107,19 @@ final class SecureConnection {
 
     func send(_ packets: [RTCPPacket]) {
         var rest = packets[...]
+        // The largest packet has 940 bytes, and the whole must fit every path. ffmpeg ignores a packet that shares its datagram.
+        let room = isEncoder ? 1 : 256
         while !rest.isEmpty {
             var datagram = ByteBuffer()
-            // The largest packet has 940 bytes, and the whole must fit every path.
-            while datagram.writerIndex < 256, let packet = rest.popFirst() { packet.write(to: &datagram) }
+            while datagram.writerIndex < room, let packet = rest.popFirst() { packet.write(to: &datagram) }
             send(&datagram, isControl: true)
         }
+    }
+
+    /// Tells an encoder that the connection is over.
+    func hangUp() {
+        handshake?.close()
+        if isOpen { sendFlight() }
     }
 
     func forget(_ ssrc: UInt32) { outbound?.forget(ssrc) }

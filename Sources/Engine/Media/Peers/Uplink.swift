@@ -1,6 +1,6 @@
 import NIOCore
 
-/// Everything that one browser sends. It sorts packets into inlets, and gives the feedback that the browser steers by.
+/// Everything that one browser or encoder sends. It sorts packets into inlets, and gives the feedback that the browser steers by.
 final class Uplink {
     /// An inlet, with the numbers that its section gave to things.
     private struct Route {
@@ -9,6 +9,9 @@ final class Uplink {
         var levelID: UInt8?
     }
 
+    /// An encoder sends the screen and its sound instead.
+    var yieldsScreen = false { didSet { arrange(offered.sections, tracks: offered.tracks) } }
+    private var offered: (sections: [SDPOffer.Section], tracks: [String: Track]) = ([], [:])
     private let sender: Participant
     private let connection: SecureConnection
     private var sources: [String: (section: SDPOffer.Section, feed: Feed)] = [:]
@@ -24,7 +27,8 @@ final class Uplink {
 
     /// Starts and ends sources, so that they are the ones that `tracks` lists as the sender's own.
     func arrange(_ sections: [SDPOffer.Section], tracks: [String: Track]) {
-        routes = [:]
+        (offered, routes) = ((sections, tracks), [:])
+        let tracks = tracks.filter { !yieldsScreen || ![.screen, .screenSound].contains($0.value.source) }
         for (mid, source) in sources where tracks[mid] != Track(source: source.feed.track.source) {
             sender.room.stopSending(source.feed)
             sources[mid] = nil

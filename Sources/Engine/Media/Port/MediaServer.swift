@@ -83,18 +83,29 @@ public final class MediaServer: MediaHost {
     }
 
     public func change(_ seat: MediaSeat, to grant: MediaGrant) {
-        worker(of: seat)?.execute { $0[seat]?.change(to: grant) }
+        worker(of: seat)?.execute { $0.change(seat, to: grant) }
     }
 
     public func takeActivity(of seat: MediaSeat, answer: @escaping @Sendable (Bool) -> Void) {
         guard let worker = worker(of: seat) else { return answer(false) }
-        worker.execute { answer($0[seat].map { exchange(&$0.wasActive, with: false) } ?? false) }
+        worker.execute { answer($0.takeActivity(of: seat)) }
     }
 
     public func remove(_ seat: MediaSeat) {
         guard let shard = placement.withLockedValue({ $0.remove(seat) }) else { return }
-        workers[shard].execute { $0[seat].map($0.remove) }
+        workers[shard].execute {
+            $0.detachEncoder(from: seat)
+            $0[seat].map($0.remove)
+        }
     }
+
+    public func attachEncoder(to seat: MediaSeat, offer: String, report: @escaping @Sendable (EncoderEvent) -> Void) {
+        guard let worker = worker(of: seat) else { return report(.refused(.noSeat)) }
+        let offer = Result { () throws(EncoderProblem) in try EncoderOffer(offer) }
+        worker.execute { $0.attachEncoder(to: seat, offer: offer, report: report) }
+    }
+
+    public func detachEncoder(from seat: MediaSeat) { worker(of: seat)?.execute { $0.detachEncoder(from: seat) } }
 
     private func worker(of seat: MediaSeat) -> MediaWorker? {
         placement.withLockedValue { $0[seat.room] }.map { workers[$0] }

@@ -99,9 +99,10 @@ final class MediaWorker: Sendable {
         turn.now = now
         event(switchboard)
         // The results are taken out first, because a write to TCP may read, and so come back here.
-        let (packets, signals) = (turn.packets, turn.signals)
-        (turn.packets, turn.signals) = ([], [])
+        let (packets, signals, reports) = (turn.packets, turn.signals, turn.reports)
+        (turn.packets, turn.signals, turn.reports) = ([], [], [])
         for (send, signal) in signals { send(signal) }
+        for (send, event) in reports { send(event) }
         var bytes = 0
         for (path, datagram) in packets {
             if sockets.send(datagram, on: path) {

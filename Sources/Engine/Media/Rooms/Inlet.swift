@@ -16,6 +16,10 @@ final class Inlet {
     /// A receiver needs a key frame.
     var wantsKeyFrame = false
     var senderReport: (time: UInt64, timestamp: UInt32, at: Microseconds)?
+    /// An encoder's video. Outlets read it from here, because encoders ignore requests for key frames.
+    var cache: KeyFrameCache?
+    /// Why browsers cannot play an encoder's video.
+    private(set) var flaw: H264Payload.Flaw?
     private(set) var newest: (timestamp: UInt32, at: Microseconds)?
     private(set) var height = 0
     private(set) var topTemporalLayer = 0
@@ -38,6 +42,9 @@ final class Inlet {
         clockRate = feed.track.source.isVideo ? 90_000 : 48_000
         reception = Reception(clockRate: clockRate)
         needsPlace = feed.track.source == .microphone
+        if sender.isEncoder, feed.track.source.isVideo {
+            cache = KeyFrameCache(limit: MediaLimits.nodeCacheBytes / MediaLimits.encoders)
+        }
     }
 
     var isAllowed: Bool { feed.track.source.isAllowed(by: sender.grant) }
@@ -139,6 +146,15 @@ final class Inlet {
         (topTemporalLayer, highestSequence) = (max(topTemporalLayer, layer), max(highestSequence, sequence))
         for index in meters.indices {
             meters[index].add(bytes: index < layer ? 0 : payload.readableBytes + Outlet.overhead, at: now)
+        }
+        if cache != nil {
+            if case .h264(let payload) = picture { flaw = flaw ?? payload.flaw }
+            guard flaw == nil else { return }
+            cache?.add(
+                .init(timestamp: header.timestamp, marker: header.marker, payload: picture), sequence: sequence, at: now
+            )
+            for outlet in feed.outlets { outlet.sendCached() }
+            return
         }
         guard isAllowed else { return }
         for outlet in feed.outlets { outlet.send(picture, header, sequence: sequence, isLate: isLate, from: self) }

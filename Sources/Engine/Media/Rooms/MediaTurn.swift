@@ -12,6 +12,7 @@ final class MediaTurn {
     var now: Microseconds = 0
     var packets: [(path: Path, datagram: ByteBuffer)] = []
     var signals: [(send: @Sendable (MediaSignal) -> Void, signal: MediaSignal)] = []
+    var reports: [(send: @Sendable (EncoderEvent) -> Void, event: EncoderEvent)] = []
     let metrics = MediaMetrics()
     private let start: Timestamp
 

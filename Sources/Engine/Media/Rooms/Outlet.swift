@@ -16,6 +16,14 @@ final class Outlet {
     private(set) var droppedLayers = 0
     /// Since when the feed has come only in a codec that the browser lacks.
     var undecodableSince: Microseconds?
+    /// Since when the line has had no room for this video.
+    var starvedSince: Microseconds?
+    /// That has lasted, and the line was full.
+    var isTooSlow = false
+    /// Until then the browser may not have read the answer, and would lose a cached key frame.
+    var readyAt: Microseconds
+    /// Its place in an encoder's cache.
+    private(set) var cursor: CacheCursor?
     private let peer: BrowserPeer
     private let formats: [SDPOffer.Format]
     private let mid: (id: UInt8, value: String)?
@@ -34,18 +42,20 @@ final class Outlet {
     init(of feed: Feed, to peer: BrowserPeer, section: SDPOffer.Section, ssrc: UInt32) {
         (self.feed, self.peer, self.ssrc) = (feed, peer, ssrc)
         (formats, format) = (section.formats, section.formats[0])
+        readyAt = peer.turn.now + 1_000_000
         mid = section.extensions[.mid].map { ($0, section.mid) }
         transportSequenceID = section.extensions[.transportSequence]
     }
 
     var receiver: UserID { peer.participant.user }
 
-    func pause() { (current, chosen, kept) = (nil, nil, RetransmissionBuffer()) }
+    func pause() { (current, chosen, cursor, kept) = (nil, nil, nil, RetransmissionBuffer()) }
 
     /// Lets the browser keep sound and picture in step, and the server measure the round trip.
     var report: RTCPPacket? {
-        guard let timestamp = current?.timestamp(at: peer.turn.now) else { return nil }
-        let offset = feed.track.source.isVideo ? video.timestampOffset : sound.timestampOffset
+        guard let timestamp = current?.timestamp(at: peer.turn.now), cursor?.isLive != false else { return nil }
+        let offset =
+            feed.track.source.isVideo ? video.timestampOffset &+ (cursor?.timestampOffset ?? 0) : sound.timestampOffset
         return .senderReport(
             ssrc: ssrc, time: peer.turn.ntpTime, timestamp: timestamp &+ offset, packets: sent.packets,
             bytes: sent.bytes)
@@ -96,9 +106,30 @@ final class Outlet {
 
     func accepts(_ codec: Codec) -> Bool { formats.contains { $0.codec == codec } }
 
-    func choose(_ layer: Inlet, dropping dropped: Int) {
+    /// - Parameter isThrottled: the line is not known to carry it. Only a cached video can be sent slower.
+    func choose(_ layer: Inlet, dropping dropped: Int, isThrottled: Bool = false) {
+        if layer !== chosen { cursor = layer.cache == nil ? nil : CacheCursor() }
+        cursor?.isThrottled = isThrottled
         (chosen, droppedLayers) = (layer, dropped)
         if layer === current { video.wantedLayer = wantedTemporalLayer } else { layer.wantsKeyFrame = true }
+    }
+
+    /// The browser cannot decode what it has.
+    func needKeyFrame() {
+        chosen?.wantsKeyFrame = true
+        cursor?.rewind(roundTrip: peer.participant.line.roundTrip ?? 100_000, at: peer.turn.now)
+    }
+
+    /// Sends as much of an encoder's cache as is due.
+    func sendCached() {
+        let now = peer.turn.now
+        guard let inlet = chosen, let cache = inlet.cache, inlet.isAllowed, now >= readyAt else { return }
+        while let step = cursor?.step(in: cache, hasRoom: peer.bandwidth.hasRoom(at: now), at: now) {
+            if step.isJump { current = nil }
+            let header = RTPHeader(
+                marker: step.packet.marker, payloadType: 0, sequence: 0, timestamp: step.packet.timestamp, ssrc: 0)
+            send(step.packet.payload, header, sequence: step.sequence, isLate: false, from: inlet)
+        }
     }
 
     private var wantedTemporalLayer: Int {
@@ -114,7 +145,7 @@ final class Outlet {
             else { return }
             video.wantedLayer = wantedTemporalLayer
             video.follow(payload, sequence: sequence, timestamp: original.timestamp, at: now)
-            if format.codec != self.format.codec { kept = RetransmissionBuffer() }
+            if format.codec != self.format.codec || cursor != nil { kept = RetransmissionBuffer() }
             (current, self.format) = (inlet, format)
         }
         guard let mapped = video.map(payload, sequence: sequence, timestamp: original.timestamp, at: now) else {
@@ -130,6 +161,8 @@ final class Outlet {
     /// Sends a packet again. One that the server missed too follows when the sender repeats it.
     func resend(_ sequence: UInt16) {
         let roundTrip = peer.participant.line.roundTrip ?? 100_000
+        // A browser would wait for seconds before it asks for a key frame.
+        if cursor != nil, kept.hasGivenUp(sequence, at: peer.turn.now) { return needKeyFrame() }
         guard let packet = kept.take(sequence, roundTrip: roundTrip, budget: &peer.retransmissions, at: peer.turn.now),
             let header = repairHeader(timestamp: packet.header.timestamp, marker: packet.header.marker)
         else { return }

@@ -9,6 +9,8 @@ final class Participant {
     /// Bots know this participant's voice by it.
     let ssrc: UInt32
     let turn: MediaTurn
+    /// It stands for the seat's encoder, and is not among the room's participants.
+    let isEncoder: Bool
     private(set) var grant: MediaGrant
     var signal: @Sendable (MediaSignal) -> Void
     var browser: BrowserPeer?
@@ -23,14 +25,18 @@ final class Participant {
     var wasActive = false
     var wantsPriority = false { didSet { reviewPriority() } }
     private(set) var hasPriority = false
-    private var limit = BitrateLimit(MediaLimits.bitrate)
+    private(set) var hasExceededBitrate = false
+    private var limit: BitrateLimit
     private var nextWarning: Microseconds = 0
 
     init(
-        _ user: UserID, in room: Room, ssrc: UInt32, grant: MediaGrant, turn: MediaTurn,
+        _ user: UserID, in room: Room, ssrc: UInt32, grant: MediaGrant, turn: MediaTurn, isEncoder: Bool = false,
         signal: @escaping @Sendable (MediaSignal) -> Void
     ) {
         (self.user, self.room, self.ssrc, self.grant, self.turn, self.signal) = (user, room, ssrc, grant, turn, signal)
+        self.isEncoder = isEncoder
+        // An encoder does not pace its packets, and is stopped at the limit, so it may burst for longer.
+        limit = BitrateLimit(MediaLimits.bitrate, burst: isEncoder ? 4_000_000 : 1_000_000)
     }
 
     var seat: MediaSeat { MediaSeat(room: room.id, user: user) }
@@ -40,7 +46,7 @@ final class Participant {
     func change(to grant: MediaGrant) {
         let leavesAudience = self.grant.isSuppressed && !grant.isSuppressed
         self.grant = grant
-        if leavesAudience { room.announceMark(of: self) }
+        if leavesAudience, !isEncoder { room.announceMark(of: self) }
         reviewPriority()
     }
 
@@ -53,6 +59,7 @@ final class Participant {
 
     func refuse(bitrateOver limit: Int) {
         turn.metrics.overLimit.increment()
+        hasExceededBitrate = true
         guard turn.now >= nextWarning else { return }
         nextWarning = turn.now + 10_000_000
         let message = "Packets beyond \(limit / 1_000) kbit/s are dropped."

@@ -42,11 +42,14 @@ final class Room {
     private(set) var feeds: [Track: Feed] = [:]
     /// Bots do not subscribe; they hear every microphone.
     var bots: [BotPeer] = []
+    var encoders: [UserID: EncoderPeer] = [:]
     var voices = Voices()
     /// The participants whose marks the room was told.
     private var marked: Set<UserID> = []
 
     init(_ id: ChannelID) { self.id = id }
+
+    var isEmpty: Bool { participants.isEmpty && encoders.isEmpty }
 
     func add(_ participant: Participant) {
         participants[participant.user] = participant

@@ -23,6 +23,7 @@ final class Shards: Sendable {
     /// The offers that no check has followed, since they were last reported.
     let unreached = NIOLockedValueBox(0)
     private let owners = NIOLockedValueBox<[Path: Int]>([:])
+    private let encoders = NIOLockedValueBox(0)
     private let loads: NIOLockedValueBox<[Load]>
 
     /// - Parameter count: 1 to 256.
@@ -58,6 +59,22 @@ final class Shards: Sendable {
             return Int(datagram.getInteger(at: datagram.readerIndex + 8, as: UInt32.self) ?? 0) % count
         }
         return (STUNMessage(datagram).flatMap { UInt8($0.receiver.prefix(2), radix: 16) }.map(Int.init) ?? 0) % count
+    }
+
+    /// False if the node has too many.
+    func addEncoder() -> Bool {
+        encoders.withLockedValue { count in
+            guard count < MediaLimits.encoders else { return false }
+            count += 1
+            return true
+        }
+    }
+
+    func removeEncoder() { encoders.withLockedValue { $0 -= 1 } }
+
+    /// The bytes that each encoder's cache may take.
+    var cacheLimit: Int {
+        min(MediaLimits.cacheBytes, MediaLimits.nodeCacheBytes / max(1, encoders.withLockedValue { $0 }))
     }
 
     /// Notes one switchboard's load, and records the sums.

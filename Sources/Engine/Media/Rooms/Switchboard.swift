@@ -10,20 +10,20 @@ final class Switchboard {
     /// Whether anybody was asked for video at the last tick.
     private(set) var hasVideo = false
     private let configuration: MediaConfiguration
-    private let shards: Shards
+    let shards: Shards
     private let shard: Int
     private let dtls: DTLSContext
-    private var rooms: [ChannelID: Room] = [:]
+    var rooms: [ChannelID: Room] = [:]
     private var bySSRC: [UInt32: Participant] = [:]
-    private var byUsername: [String: BrowserPeer] = [:]
-    private var byPath: [Path: BrowserPeer] = [:]
+    var byUsername: [String: any WebRTCPeer] = [:]
+    private var byPath: [Path: any WebRTCPeer] = [:]
 
     init(_ configuration: MediaConfiguration, shard: Int, of shards: Shards, turn: MediaTurn) throws(TLSError) {
         (self.configuration, self.shard, self.shards, self.turn) = (configuration, shard, shards, turn)
         dtls = try DTLSContext()
     }
 
-    private var addresses: [SocketAddress] { shards.addresses.withLockedValue { $0 } }
+    var addresses: [SocketAddress] { shards.addresses.withLockedValue { $0 } }
     var isEmpty: Bool { rooms.isEmpty }
 
     subscript(seat: MediaSeat) -> Participant? { rooms[seat.room]?.participants[seat.user] }
@@ -39,6 +39,7 @@ final class Switchboard {
         let participant = Participant(seat.user, in: room, ssrc: ssrc, grant: grant, turn: turn, signal: signal)
         bySSRC[ssrc] = participant
         room.add(participant)
+        change(seat, to: grant)
         let address = addresses.first { $0.protocol == .inet } ?? addresses.first
         let relays = configuration.relays.map { [$0.access(for: seat.user, at: turn.date)] } ?? []
         let modes = BotCipher.Mode.allCases.map { JSON.string($0.rawValue) }
@@ -55,11 +56,22 @@ final class Switchboard {
             return turn.signals.append((signal, MediaRefusal.nothingToResume.signal))
         }
         participant.signal = signal
-        participant.browser?.viewers = StreamViewers()
+        participant.browser?.repeatNotices()
         participant.tell(.resumed, nil)
-        participant.change(to: grant)
+        change(seat, to: grant)
         if participant.browser != nil { participant.room.brief(participant) }
         participant.bot?.brief()
+    }
+
+    func change(_ seat: MediaSeat, to grant: MediaGrant) {
+        self[seat]?.change(to: grant)
+        encoder(of: seat)?.participant.change(to: grant)
+    }
+
+    /// Whether the person or their encoder has been active since the last call.
+    func takeActivity(of seat: MediaSeat) -> Bool {
+        let both = [self[seat], encoder(of: seat)?.participant].compactMap { $0 }
+        return both.map { exchange(&$0.wasActive, with: false) }.contains(true)
     }
 
     func remove(_ participant: Participant) {
@@ -69,7 +81,7 @@ final class Switchboard {
         forgetConnection(of: participant)
         bySSRC[participant.ssrc] = nil
         participant.room.remove(participant)
-        if participant.room.participants.isEmpty { rooms[participant.room.id] = nil }
+        if participant.room.isEmpty { rooms[participant.room.id] = nil }
     }
 
     func refuse(_ participant: Participant, _ refusal: MediaRefusal) {
@@ -78,7 +90,10 @@ final class Switchboard {
     }
 
     private func forgetConnection(of participant: Participant) {
-        guard let connection = participant.browser?.connection else { return }
+        if let connection = participant.browser?.connection { forget(connection) }
+    }
+
+    func forget(_ connection: SecureConnection) {
         byUsername[connection.own.username] = nil
         for path in connection.paths { forget(path) }
     }
@@ -88,7 +103,7 @@ final class Switchboard {
     func perform(_ request: MediaRequest, for participant: Participant) throws(MediaRefusal) {
         switch request {
         case .offer(let offer, let tracks):
-            let answer = try browser(of: participant, with: offer.credentials).answer(
+            let answer = try browser(of: participant, with: offer).answer(
                 offer, tracks: tracks, addresses: addresses)
             participant.tell(.sessionDescription, ["sdp": .string(answer.text)])
         case .plainUDP(let mode, let port):
@@ -109,17 +124,19 @@ final class Switchboard {
     }
 
     /// An offer with other credentials is a new connection.
-    private func browser(of participant: Participant, with credentials: Credentials) throws(MediaRefusal) -> BrowserPeer
-    {
-        if let peer = participant.browser, peer.connection.remote == credentials { return peer }
+    private func browser(of participant: Participant, with offer: SDPOffer) throws(MediaRefusal) -> BrowserPeer {
+        if let peer = participant.browser, peer.connection.remote == offer.credentials { return peer }
         forgetConnection(of: participant)
         participant.disconnect()
-        let connection = try SecureConnection(
-            with: credentials, username: shards.makeUsername(for: shard), context: dtls, turn: turn)
-        let peer = BrowserPeer(participant, over: connection)
+        let peer = BrowserPeer(participant, over: try connect(to: offer, isEncoder: false))
         (participant.browser, byUsername[peer.connection.own.username]) = (peer, peer)
         participant.room.brief(participant)
         return peer
+    }
+
+    func connect(to offer: SDPOffer, isEncoder: Bool) throws(MediaRefusal) -> SecureConnection {
+        try SecureConnection(
+            with: offer, isEncoder: isEncoder, username: shards.makeUsername(for: shard), context: dtls, turn: turn)
     }
 
     // MARK: Datagrams
@@ -136,7 +153,10 @@ final class Switchboard {
             return STUNMessage(datagram).map { take($0, on: path) } ?? false
         case 20...63:
             guard let peer = byPath[path] else { return false }
-            do { try peer.connection.take(handshake: datagram, on: path) } catch { refuse(peer.participant, error) }
+            do { try peer.connection.take(handshake: datagram, on: path) } catch {
+                let sender = peer.participant
+                sender.isEncoder ? detachEncoder(from: sender.seat, for: .handshake) : refuse(sender, error)
+            }
             return true
         case 128...191:
             if let peer = byPath[path] { return peer.take(datagram, on: path, arrival: arrival) }
@@ -209,6 +229,7 @@ final class Switchboard {
         var load = Shards.Load(rooms: rooms.count, participants: bySSRC.count)
         hasVideo = false
         for room in rooms.values {
+            tickEncoders(in: room)
             for feed in room.feeds.values where !feed.layers.isEmpty {
                 feed.tick(at: turn.now)
                 if feed.track.source.isVideo, feed.demand.height != 0 { hasVideo = true }

@@ -28,6 +28,7 @@ enum MediaOpcode: Int {
     case demand = 104
     case activity = 105
     case viewers = 106
+    case interruptions = 107
 }
 
 enum MediaSource: String {
@@ -67,7 +68,10 @@ enum MediaRequest {
     init?(op: Int, _ body: JSON) throws(MediaRefusal) {
         switch MediaOpcode(rawValue: op) {
         case .selectProtocol where body["protocol"] == "webrtc":
-            let offer = try SDPOffer(body["sdp"]?.stringValue ?? "")
+            let offer: SDPOffer
+            do { offer = try SDPOffer(body["sdp"]?.stringValue ?? "") } catch {
+                throw MediaRefusal(reason: "sdp: \(error.reason).")
+            }
             self = .offer(offer, tracks: try Self.tracks(body["tracks"], in: offer))
         case .selectProtocol where body["protocol"] == "udp":
             guard let mode = body["data"]?["mode"]?.stringValue.flatMap(BotCipher.Mode.init) else {

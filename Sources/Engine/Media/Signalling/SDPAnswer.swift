@@ -2,7 +2,7 @@ import FluxCore
 import FluxSecurity
 import NIOCore
 
-/// The server's SDP answer. The server is ICE-lite and DTLS-passive: the browser makes every first move.
+/// The server's SDP answer. The server is ICE-lite, and DTLS-passive unless the offerer is.
 struct SDPAnswer {
     var offer: SDPOffer
     var tracks: [String: Track]
@@ -40,7 +40,9 @@ struct SDPAnswer {
         }
         let types = order.compactMap { $0?.description }.joined(separator: " ")
         var lines = ["m=\(section.isVideo ? "video" : "audio") 9 UDP/TLS/RTP/SAVPF \(types)", "c=IN IP4 0.0.0.0"]
-        lines += ["a=mid:\(section.mid)", "a=setup:passive", "a=rtcp-mux", "a=rtcp-rsize"]
+        lines += [
+            "a=mid:\(section.mid)", "a=setup:\(offer.isPassive ? "active" : "passive")", "a=rtcp-mux", "a=rtcp-rsize",
+        ]
         for name in HeaderExtension.allCases {
             if let id = section.extensions[name] { lines.append("a=extmap:\(id) \(name.rawValue)") }
         }

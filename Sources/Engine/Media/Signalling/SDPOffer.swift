@@ -17,8 +17,22 @@ struct Credentials: Equatable {
     var fingerprint: [UInt8]
 }
 
-/// The parts of a browser's SDP offer (RFC 8829) that the engine uses. All sections share one connection.
+/// The parts of an SDP offer (RFC 8829) that the engine uses. All sections share one connection.
 struct SDPOffer {
+    enum Flaw: Error, Equatable {
+        case invalid(String)
+        case videoCodec, audioCodec, profile, layers
+
+        var reason: String {
+            switch self {
+            case .invalid(let reason): reason
+            case .videoCodec, .profile: "video needs VP8, or H.264 in the baseline profile"
+            case .audioCodec: "sound needs Opus"
+            case .layers: "a video has at most \(MediaLimits.layers) rids of 1 to 16 letters or digits"
+            }
+        }
+    }
+
     /// A codec, with the numbers that a section gives to it.
     struct Format {
         var codec: Codec
@@ -45,27 +59,31 @@ struct SDPOffer {
     }
 
     let credentials: Credentials
+    /// The offerer waits for the server to begin DTLS, as ffmpeg does.
+    let isPassive: Bool
     private(set) var sections: [Section] = []
 
-    init(_ text: String) throws(MediaRefusal) {
+    /// - Parameter isEncoder: it may be passive, and use H.264's Main and High profiles.
+    init(_ text: String, isEncoder: Bool = false) throws(Flaw) {
         guard text.utf8.count <= MediaLimits.offerBytes else {
-            throw .offer("it has over \(MediaLimits.offerBytes) bytes")
+            throw .invalid("it has over \(MediaLimits.offerBytes) bytes")
         }
         let parts = try Part.all(in: text)
-        guard parts.count > 1 else { throw .offer("it has no section") }
+        guard parts.count > 1 else { throw .invalid("it has no section") }
         func shared(_ name: String) -> [[String]] { parts[1][name] + parts[0][name] }
         guard let username = shared("ice-ufrag").first?.first, let password = shared("ice-pwd").first?.first,
             max(username.utf8.count, password.utf8.count) <= 256
-        else { throw .offer("it needs ice-ufrag and ice-pwd of at most 256 bytes") }
+        else { throw .invalid("it needs ice-ufrag and ice-pwd of at most 256 bytes") }
         guard let digits = shared("fingerprint").first(where: { $0.first?.lowercased() == "sha-256" })?.last,
             let fingerprint = Hexadecimal.decode(digits.filter { $0 != ":" }), fingerprint.count == 32
-        else { throw .offer("it needs a sha-256 fingerprint") }
-        guard shared("setup").first != ["passive"] else { throw .offer("the client must begin DTLS") }
+        else { throw .invalid("it needs a sha-256 fingerprint") }
+        isPassive = shared("setup").first == ["passive"]
+        guard isEncoder || !isPassive else { throw .invalid("the client must begin DTLS") }
         credentials = Credentials(username: username, password: password, fingerprint: fingerprint)
         var bundled = Set(parts[0]["group"].first { $0.first == "BUNDLE" }?.dropFirst() ?? [])
         for part in parts.dropFirst() {
-            let section = try part.section()
-            guard bundled.remove(section.mid) != nil else { throw .offer("each section needs its own mid in BUNDLE") }
+            let section = try part.section(isEncoder: isEncoder)
+            guard bundled.remove(section.mid) != nil else { throw .invalid("each section needs its own mid in BUNDLE") }
             sections.append(section)
         }
     }
@@ -79,7 +97,7 @@ private struct Part {
 
     subscript(name: String) -> [[String]] { attributes[name] ?? [] }
 
-    static func all(in text: String) throws(MediaRefusal) -> [Part] {
+    static func all(in text: String) throws(SDPOffer.Flaw) -> [Part] {
         func words(_ bytes: ArraySlice<UInt8>) -> [String] {
             bytes.split(separator: UInt8(ascii: " ")).map { String(decoding: $0, as: UTF8.self) }
         }
@@ -88,7 +106,7 @@ private struct Part {
             let value = line.dropFirst(2)
             if line.starts(with: "m=".utf8) {
                 guard parts.count <= MediaLimits.sections else {
-                    throw .offer("it has over \(MediaLimits.sections) sections")
+                    throw .invalid("it has over \(MediaLimits.sections) sections")
                 }
                 parts.append(Part(media: words(value)))
             } else if line.starts(with: "a=".utf8) {
@@ -100,14 +118,12 @@ private struct Part {
         return parts
     }
 
-    func section() throws(MediaRefusal) -> SDPOffer.Section {
+    func section(isEncoder: Bool) throws(SDPOffer.Flaw) -> SDPOffer.Section {
         let isVideo = media.first == "video"
-        let formats = isVideo ? videoFormats : media.first == "audio" ? soundFormats : []
-        guard !formats.isEmpty else {
-            throw .offer(isVideo ? "video needs VP8, or H.264 in the baseline profile" : "sound needs Opus")
-        }
+        let formats = isVideo ? try videoFormats(isEncoder: isEncoder) : media.first == "audio" ? soundFormats : []
+        guard !formats.isEmpty else { throw isVideo ? .videoCodec : .audioCodec }
         guard let mid = self["mid"].first?.first, Self.isName(mid) else {
-            throw .offer("a mid needs 1 to 16 letters or digits")
+            throw .invalid("a mid needs 1 to 16 letters or digits")
         }
         let isActive = self["inactive"].isEmpty
         var section = SDPOffer.Section(
@@ -123,7 +139,7 @@ private struct Part {
         section.ssrcs = Set(self["ssrc"].prefix(64).compactMap { $0.first.flatMap { UInt32($0) } })
         if isVideo { section.layers = self["rid"].filter { $0.dropFirst().first == "send" }.compactMap(\.first) }
         guard section.layers.count <= MediaLimits.layers, section.layers.allSatisfy(Self.isName) else {
-            throw .offer("a video has at most \(MediaLimits.layers) rids of 1 to 16 letters or digits")
+            throw .layers
         }
         return section
     }
@@ -134,7 +150,7 @@ private struct Part {
         }
     }
 
-    private var videoFormats: [SDPOffer.Format] {
+    private func videoFormats(isEncoder: Bool) throws(SDPOffer.Flaw) -> [SDPOffer.Format] {
         var parameters: [UInt8: [Substring]] = [:]
         for words in self["fmtp"] {
             guard let type = words.first.flatMap({ UInt8($0) }) else { continue }
@@ -146,14 +162,19 @@ private struct Part {
             return SDPOffer.Format(codec: codec, type: type, repairType: repairType, profile: profile)
         }
         var formats = types(of: "vp8/90000").prefix(1).map { format(.vp8, $0) }
-        // Every decoder of H.264 plays the baseline profile, so any sender fits any receiver.
-        for type in types(of: "h264/90000") where parameters[type]?.contains("packetization-mode=1") == true {
-            guard let id = parameters[type]?.first(where: { $0.hasPrefix("profile-level-id=42") }),
-                case let profile = String(id.suffix(6).prefix(4)), Hexadecimal.decode(profile)?.first == 0x42
+        // Every decoder of H.264 plays the baseline profile, so browsers are held to it. An encoder cannot be told what to send.
+        let profiles = isEncoder ? H264Payload.profiles : [66]
+        let h264 = types(of: "h264/90000").filter { parameters[$0]?.contains("packetization-mode=1") == true }
+        for type in h264 {
+            let name = "profile-level-id="
+            guard let id = parameters[type]?.first(where: { $0.hasPrefix(name) }),
+                case let profile = String(id.dropFirst(name.count).prefix(4)),
+                let number = Hexadecimal.decode(profile)?.first, profiles.contains(Int(number))
             else { continue }
             formats.append(format(.h264, type, profile: profile))
             break
         }
+        guard !formats.isEmpty || h264.isEmpty else { throw .profile }
         func rank(_ format: SDPOffer.Format) -> Int { media.dropFirst(3).firstIndex(of: String(format.type)) ?? .max }
         return formats.sorted { rank($0) < rank($1) }
     }
@@ -169,8 +190,4 @@ private struct Part {
         (1...16).contains(text.utf8.count)
             && text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-_".contains($0)) }
     }
-}
-
-extension MediaRefusal {
-    fileprivate static func offer(_ reason: String) -> MediaRefusal { MediaRefusal(reason: "sdp: \(reason).") }
 }

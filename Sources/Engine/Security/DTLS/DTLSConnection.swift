@@ -4,31 +4,48 @@ import COpenSSL
 public struct SRTPKeys {
     /// AES-128-GCM; otherwise AES-128 in counter mode with HMAC-SHA-1.
     public let usesGCM: Bool
-    public let client: [UInt8]
-    public let server: [UInt8]
+    public let own: [UInt8]
+    public let remote: [UInt8]
 }
 
-/// The server's side of one DTLS handshake: datagrams in and out, no socket. Not Sendable.
+/// One side of a DTLS handshake: datagrams in and out, no socket. Not Sendable.
 public final class DTLSConnection {
+    /// This side begins the handshake.
+    public let isClient: Bool
     private let ssl: OpaquePointer
     private let peerFingerprint: [UInt8]
 
     /// Nil when out of memory.
     /// - Parameter peerFingerprint: SHA-256 of the only certificate that is accepted.
-    public init?(_ context: DTLSContext, peerFingerprint: [UInt8]) {
+    public init?(_ context: DTLSContext, peerFingerprint: [UInt8], isClient: Bool) {
         // `ssl` holds its own reference to the context, and owns both BIOs.
         guard let ssl = SSL_new(context.pointer) else { return nil }
-        (self.ssl, self.peerFingerprint) = (ssl, peerFingerprint)
+        (self.ssl, self.peerFingerprint, self.isClient) = (ssl, peerFingerprint, isClient)
         SSL_set_bio(ssl, BIO_new(BIO_s_mem()), BIO_new(BIO_s_mem()))
         guard SSL_get_rbio(ssl) != nil, SSL_get_wbio(ssl) != nil else { return nil }
         flux_BIO_set_retry_when_empty(SSL_get_rbio(ssl))
         SSL_ctrl(ssl, SSL_CTRL_SET_MTU, 1_200, nil)
         // OpenSSL would wait a whole second, in microseconds here, before it repeats a lost flight.
         DTLS_set_timer_cb(ssl) { _, last in last == 0 ? 250_000 : min(last * 2, 8_000_000) }
-        SSL_set_accept_state(ssl)
+        isClient ? SSL_set_connect_state(ssl) : SSL_set_accept_state(ssl)
     }
 
     deinit { SSL_free(ssl) }
+
+    /// The peer has said that it is closing.
+    public var isClosed: Bool { SSL_get_shutdown(ssl) & SSL_RECEIVED_SHUTDOWN != 0 }
+
+    /// Makes a client's first flight.
+    public func begin() {
+        SSL_do_handshake(ssl)
+        ERR_clear_error()
+    }
+
+    /// Makes the alert that ends a connection, if its handshake has finished.
+    public func close() {
+        if SSL_is_init_finished(ssl) == 1 { SSL_shutdown(ssl) }
+        ERR_clear_error()
+    }
 
     /// Takes one datagram. Returns the keys once, with the datagram that ends the handshake.
     public func receive(_ datagram: [UInt8]) throws(TLSError) -> SRTPKeys? {
@@ -72,8 +89,8 @@ public final class DTLSConnection {
             throw .configuration("the keys cannot be derived")
         }
         let salts = material[32...]
-        return SRTPKeys(
-            usesGCM: usesGCM, client: Array(material[..<16]) + salts.prefix(salt),
-            server: Array(material[16..<32]) + salts.suffix(salt))
+        let client = Array(material[..<16]) + salts.prefix(salt)
+        let server = Array(material[16..<32]) + salts.suffix(salt)
+        return SRTPKeys(usesGCM: usesGCM, own: isClient ? client : server, remote: isClient ? server : client)
     }
 }

@@ -1,7 +1,7 @@
 import COpenSSL
 import FluxCore
 
-/// A server's certificate and settings for DTLS-SRTP (RFC 5764). Peers know the certificate by its fingerprint alone.
+/// A certificate and settings for DTLS-SRTP (RFC 5764). Peers know the certificate by its fingerprint alone.
 public final class DTLSContext {
     /// SHA-256 of the certificate.
     public let fingerprint: [UInt8]
@@ -16,7 +16,7 @@ public final class DTLSContext {
         let authority = try CertificateBuilder.build(request, key: key, issuer: nil, signingKey: key)
         // An authority's certificate may not sign handshakes, and browsers check that.
         let certificate = try CertificateBuilder.build(request, key: key, issuer: authority, signingKey: key)
-        guard let fingerprint = certificate.fingerprint, let pointer = SSL_CTX_new(DTLS_server_method()) else {
+        guard let fingerprint = certificate.fingerprint, let pointer = SSL_CTX_new(DTLS_method()) else {
             throw .configuration("out of memory")
         }
         (self.fingerprint, self.pointer) = (fingerprint, pointer)
