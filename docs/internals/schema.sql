@@ -1650,6 +1650,7 @@ CREATE TABLE posts (
     archived_at timestamp with time zone,
     is_pinned boolean NOT NULL,
     tags bigint[] NOT NULL,
+    was_thread boolean NOT NULL DEFAULT false,
     CONSTRAINT posts_id_fkey FOREIGN KEY (id) REFERENCES threads(id) ON DELETE CASCADE,
     CONSTRAINT posts_pkey PRIMARY KEY (id)
 );

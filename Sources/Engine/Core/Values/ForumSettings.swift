@@ -118,7 +118,7 @@ package enum ForumEmoji: Sendable, Equatable {
 
 extension BodyReader {
     /// Libraries without optional numbers send 0 or an empty text for "none".
-    fileprivate mutating func idOrZero(_ key: String) -> Snowflake? {
+    package mutating func idOrZero(_ key: String) -> Snowflake? {
         let given = json(key).value
         return given?.coercedInt == 0 || isBlank(key) ? nil : snowflake(key).value
     }

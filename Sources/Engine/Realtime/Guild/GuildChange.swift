@@ -34,6 +34,15 @@ enum GuildChange: Sendable {
 }
 
 extension GuildChange {
+    /// The thread or post that it edits or moves, as it is afterwards.
+    var updatedThread: Channel? {
+        switch self {
+        case .subject(ThreadChange.updated(let thread)): thread
+        case .subject(let change): (change as? MovedThread)?.new
+        default: nil
+        }
+    }
+
     /// With threads, but without posts.
     var createdChannels: [Channel] {
         switch self {

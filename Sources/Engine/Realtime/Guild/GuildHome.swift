@@ -115,7 +115,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
     func applied(_ plan: GuildPlan) {
         changedAt = publisher.position
         reviewVoice(after: plan.changes)
-        for case .subject(ThreadChange.updated(let thread)) in plan.changes where thread.thread?.isArchived == false {
+        for thread in plan.changes.compactMap(\.updatedThread) where thread.thread?.isArchived == false {
             storedAsLoaded(thread.id)
             // `MentionCache` lacks an unloaded thread's imported mentions.
             state?.mentionChanges.version += 1

@@ -216,7 +216,10 @@ package final class SubscriptionRegistry {
             }
         case .other:
             guard let index = stream.watchIndex else { break }
-            for event in run.events { watching.checkTails(after: event, index) }
+            for event in run.events {
+                watching.followMove(event, index)
+                watching.checkTails(after: event, index)
+            }
         }
     }
 

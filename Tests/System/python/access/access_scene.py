@@ -187,6 +187,18 @@ class Names:
     def code(self):
         return self.boss.post(f"/channels/{self.scene.channels[TEXT]}/invites", {"unique": True})["code"]
 
+    @per("place")
+    def spare_thread(self):
+        return self.create("/channels/{channel}/threads", {"name": "{secret}", "type": 11})
+
+    @property
+    def thread(self):
+        return self.scene.channels[THREAD]
+
+    @property
+    def forum(self):
+        return self.scene.channels[FORUM]
+
     @per()
     def category(self):
         return self.create("/guilds/{guild}/channels", {"name": "more", "type": 4})

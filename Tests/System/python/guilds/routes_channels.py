@@ -2,7 +2,7 @@
 from driver.world import ANY_CHANNEL, LISTED
 from entries import LAST, NO_BODY, Op, Read, Try, route
 from entries.draws import applied_tags, named, overwrite, picture, tags
-from entries.places import CHANNELS, DM, GROUP, GUILD, GUILD_CHATS, POST, STAFF, STAGE, TEXT, THREADS, VIEW, VOICE, WRITE
+from entries.places import CHANNELS, DM, GROUP, GUILD, GUILD_CHATS, HISTORY, POST, STAFF, STAGE, TEXT, THREADS, VIEW, VOICE, WRITE
 
 
 def new_channel(kind):
@@ -18,6 +18,7 @@ route("PATCH /channels/{channel}",
       access=[Try(POST, STAFF, {"flags": 2}),
               Try(THREADS, STAFF, {"archived": True}),
               Try(THREADS, WRITE, {"archived": False}),
+              Try(TEXT, STAFF | HISTORY, {"parent_id": "{forum}"}, channel="spare_thread"),
               Try(TEXT, STAFF, {"topic": "{secret}"}),
               Try(GROUP, VIEW, {"name": "{secret} 2"})],
       cost=lambda w: {"topic": "Bread", "permission_overwrites": [{"id": w.role, "type": 0, "deny": "4096"}]},
@@ -26,6 +27,7 @@ route("PATCH /channels/{channel}",
               Op(2, "forum", body=lambda d: {"available_tags": [*tags(d), {"name": d.name, "emoji_id": d.one(None, *d.ids("emoji"))}]}),
               Op(5, "thread post", body={"archived": True}),
               Op(4, "thread post", body=lambda d: {"archived": False, **d.part(name=d.name, locked=d.chance(0.2), auto_archive_duration=4320)}),
+              Op(5, "thread post", body=lambda d: {"parent_id": d.one(*d.ids("text news forum")), **d.part(archived=d.chance(0.3))}),
               Op(2, "post", body=lambda d: d.part(flags=d.one(0, 2), **applied_tags(d))),
               Op(1, "group", "member", lambda d: d.part(name=d.name, icon=picture(d)))])
 route("PATCH /guilds/{guild}/channels",

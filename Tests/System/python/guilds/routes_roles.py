@@ -2,7 +2,7 @@
 from driver.world import ANY_CHANNEL, LISTED
 from entries import LATE, NO_BODY, Op, Read, Try, route
 from entries.draws import ADMINISTRATOR, MANAGE_MESSAGES, MANAGE_THREADS, MENTION_EVERYONE, READ_HISTORY, VIEW_CHANNEL, member_or_bot, overwrite
-from entries.places import GUILD, STAFF, TEXT, VIEW
+from entries.places import GUILD, HISTORY, STAFF, TEXT, VIEW
 from entries.reasons import CHANGES_NOTHING
 
 
@@ -23,7 +23,8 @@ def random_role(d):
 route("GET /channels/{channel}/members/{user}/permissions",
       access=[Try(TEXT, VIEW, user="me"), Try(TEXT, STAFF)], cost=NO_BODY, driver=Read(ANY_CHANNEL))
 route("POST /guilds/{guild}/permissions/preview",
-      access=[Try(TEXT, STAFF, {"channel": {"id": "{channel}", "permission_overwrites": []}}), Try(GUILD, STAFF, {"deleted_role_id": "{role}"})],
+      access=[Try(TEXT, STAFF, {"channel": {"id": "{channel}", "permission_overwrites": []}}), Try(GUILD, STAFF, {"deleted_role_id": "{role}"}),
+              Try(TEXT, STAFF | HISTORY, {"thread": {"id": "{thread}", "parent_id": "{forum}"}})],
       cost=lambda w: {"channel": {"id": w.channel, "permission_overwrites": [{"id": w.role, "type": 0, "allow": "0", "deny": "1024"}]}},
       driver=CHANGES_NOTHING)
 route("PUT /channels/{channel}/permissions/{overwrite}",

@@ -520,3 +520,14 @@ def test_what_was_scheduled_before_publishing_waits_for_its_author(cluster, site
     let_time_come(cluster, site.owner)
     settled(cluster, site.owner)
     assert "earlybird" in site.everything()
+
+
+def test_a_moved_thread_is_public_only_while_it_is_in_a_published_forum(site):
+    site.publish(include_past=True)
+    thread = site.member.post(f"/channels/{site.news}/threads", {"name": "Winter boots"})["id"]
+    site.member.send(thread, "Wax them")
+    assert site.statuses(f"/public/{site.forum}/{thread}") == {404} and "Winter boots" not in site.everything()
+    site.owner.patch(f"/channels/{thread}", {"parent_id": site.forum})
+    assert "Wax them" in site.everything()
+    site.check_removal("Winter boots", lambda: site.owner.patch(f"/channels/{thread}", {"parent_id": site.create("staff", 15)["id"]}))
+    assert site.statuses(f"/public/{site.forum}/{thread}") == {404}

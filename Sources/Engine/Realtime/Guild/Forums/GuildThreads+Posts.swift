@@ -52,7 +52,9 @@ extension GuildThreads {
     static func check(post: Channel, was old: Channel, isModerator: Bool, _ state: GuildState) throws(APIError) {
         guard let new = post.post, let old = old.post, let forum = post.parentID.flatMap({ state.channels[$0]?.forum })
         else { return }
-        if new.tags != old.tags { try check(tags: new.tags, was: old.tags, in: forum, isModerator: isModerator) }
+        if new.tags != old.tags || post.parentID != state.threads[post.id]?.parentID {
+            try check(tags: new.tags, was: old.tags, in: forum, isModerator: isModerator)
+        }
         guard new.isPinned != old.isPinned else { return }
         guard isModerator else { throw .missingPermissions }
         let pinned = state.threads.activePosts.count { $0.parentID == post.parentID && $0.post?.isPinned == true }

@@ -18,6 +18,12 @@ struct AccessPreview: Sendable, Equatable {
         }
     }
 
+    /// Who reads a private thread, which no overwrites can say.
+    struct Readers: Sendable, Equatable {
+        let before: [UserID]
+        let after: [UserID]
+    }
+
     let guildID: GuildID
     let ownerID: UserID
     let callerID: UserID
@@ -27,6 +33,10 @@ struct AccessPreview: Sendable, Equatable {
     let roleHolders: [RoleID: [UserID]]
     let before: Rules
     let after: Rules
+    /// Replaces the rules for the move of a private thread.
+    var readers: Readers?
+    /// Only the move of a thread has them.
+    var warnings: [ThreadMove.Warning]?
 
     private typealias Holders = [RoleID: MemberSet]
     private typealias Difference = (gained: MemberSet, lost: MemberSet)
@@ -42,12 +52,17 @@ struct AccessPreview: Sendable, Equatable {
                 "lost_by_me": .bool(lost.contains(index: memberIDs.place(for: callerID))),
             ])
         }
-        return .ok {
-            $0.json(["gained": JSON(total.gained.count), "lost": JSON(total.lost.count), "channels": .array(rows)])
-        }
+        var body: JSON = ["gained": JSON(total.gained.count), "lost": JSON(total.lost.count), "channels": .array(rows)]
+        if let warnings { body = body.overlaid(with: ["warnings": .array(warnings.map { .string($0.rawValue) })]) }
+        return .ok { $0.json(body) }
     }
 
     private func differences() -> [(ChannelID, Difference)] {
+        if let readers {
+            let gained = MemberSet(Array(Set(readers.after).subtracting(readers.before)), of: memberIDs)
+            let lost = MemberSet(Array(Set(readers.before).subtracting(readers.after)), of: memberIDs)
+            return channelIDs.map { ($0, (gained, lost)) }
+        }
         let holders = roleHolders.mapValues { MemberSet($0, of: memberIDs) }
         var byRoles: Set = [MemberSet([ownerID], of: memberIDs)]
         for rules in [before, after] {

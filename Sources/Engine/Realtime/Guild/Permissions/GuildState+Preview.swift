@@ -4,7 +4,11 @@ import FluxCore
 /// Previews a change of access. The change is planned as if it were saved, so it meets the same checks and limits.
 extension GuildState {
     mutating func previewAccess(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
-        let changes = try plan(Self.previewedCommand(in: request), request.planning).changes
+        let command = try Self.previewedCommand(in: request)
+        if case .updateChannel(let id) = command.operation, command.body["parent_id"] != .none {
+            return try previewMove(of: id, GuildRequest(command, request.planning))
+        }
+        let changes = try plan(command, request.planning).changes
         let before = AccessPreview.Rules(
             roles: roles.mapValues(\.permissions), overwrites: channels.mapValues(\.overwrites))
         var after = before
@@ -23,6 +27,25 @@ extension GuildState {
         return GuildPlan(reply: .nothing, preview: preview)
     }
 
+    /// A public thread counts like a channel whose overwrites change from its old parent's to its new one's.
+    private mutating func previewMove(of id: ChannelID, _ request: GuildRequest) throws(APIError) -> GuildPlan {
+        let thread = try GuildThreads.viewed(id, request, &self).channel
+        let move = try ThreadMove.requested(of: id, request, &self)
+        func rules(_ thread: Channel) -> AccessPreview.Rules {
+            let overwrites = thread.parentID.flatMap { channels[$0]?.overwrites } ?? []
+            return AccessPreview.Rules(roles: roles.mapValues(\.permissions), overwrites: [id: overwrites])
+        }
+        var preview = AccessPreview(
+            guildID: guild.id, ownerID: guild.ownerID, callerID: request.callerID, channelIDs: [id],
+            memberIDs: memberIDs, roleHolders: roleHolders, before: rules(thread), after: rules(move?.moved ?? thread))
+        preview.warnings = move?.warnings ?? []
+        if thread.kind == .privateThread {
+            preview.readers = .init(
+                before: readers(ofPrivate: thread), after: readers(ofPrivate: move?.moved ?? thread))
+        }
+        return GuildPlan(reply: .nothing, preview: preview)
+    }
+
     private static func previewedCommand(in request: GuildRequest) throws(APIError) -> GuildCommand {
         var reader = request.reader
         var found: [(operation: GuildOperation, body: JSON)] = []
@@ -37,6 +60,7 @@ extension GuildState {
         }
         read("role", field: "permissions", as: GuildOperation.updateRole)
         read("channel", field: "permission_overwrites", as: GuildOperation.updateChannel)
+        read("thread", field: "parent_id", as: GuildOperation.updateChannel)
         if let id = reader.snowflake("deleted_role_id").value { found.append((.deleteRole(id), .null)) }
         if let moves = reader.list("moves", count: 0...ImportLimits.channels).value {
             found.append((.reorderChannels, .array(moves)))
@@ -44,7 +68,8 @@ extension GuildState {
         try reader.finish()
         guard found.count == 1 else {
             throw .form(
-                [], code: "BASE_TYPE_REQUIRED", message: "Give one of role, deleted_role_id, channel and moves.")
+                [], code: "BASE_TYPE_REQUIRED", message: "Give one of role, deleted_role_id, channel, thread and moves."
+            )
         }
         return GuildCommand(caller: request.command.caller, operation: found[0].operation, body: found[0].body)
     }

@@ -29,7 +29,8 @@ extension GuildActor {
         // The reader may have lost the channel meanwhile (I7).
         try checkAccess(to: list, in: parentID, of: userID)
         let threads = stored.threads.map { home.channel($0.id) ?? $0 }.filter {
-            $0.thread?.isArchived == true && (list != .listJoined || home.state?.sees(userID, $0) == true)
+            $0.parentID == parentID && $0.thread?.isArchived == true
+                && (list != .listJoined || home.state?.sees(userID, $0) == true)
         }
         return GuildThreads.list(threads, hasMore: stored.hasMore, for: userID)
     }
@@ -51,6 +52,7 @@ extension GuildCommand {
     var channelIDs: [ChannelID] {
         switch operation {
         case .thread(.start, let id, let starter?): [id, starter]
+        case .permissions(.preview, _, _): [body["thread"]?["id"]?.snowflakeValue].compactMap(\.self)
         case .imports(.add, _): body.elements("channels").compactMap { $0["id"]?.snowflakeValue }
         case .imports: AuthorRights(json: body)?.threads ?? []
         default: operation.channelID.map { [$0] } ?? []

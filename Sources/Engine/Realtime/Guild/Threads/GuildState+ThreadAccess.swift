@@ -55,17 +55,22 @@ extension GuildState {
     mutating func audience(of id: ChannelID) -> Audience {
         guard let thread = threads[id], let parentID = thread.parentID else { return .viewers(of: id) }
         guard thread.kind == .privateThread else { return .viewers(of: parentID) }
-        if let known = threads.viewers[id] { return .threadReaders(known, parent: parentID) }
+        let viewers = threads.viewers[id] ?? readers(ofPrivate: thread)
+        threads.viewers[id] = viewers
+        return .threadReaders(viewers, parent: parentID)
+    }
+
+    /// The members who see a private thread, by growing id.
+    mutating func readers(ofPrivate thread: Channel) -> [UserID] {
+        guard let parentID = thread.parentID else { return [] }
         let moderators =
             threads.moderators[parentID]
             ?? holders(of: .manageThreads, in: parentID, at: nil).filter {
                 !isRestricted($0) || sight(of: $0, under: parentID) == .all
             }
         let staff = targets(Array(staffRoles(of: thread) ?? [])).filter { sees($0, thread) }
-        let viewers = Set(presentMembers(of: thread) + staff).union(moderators).sorted()
         threads.moderators[parentID] = moderators
-        threads.viewers[id] = viewers
-        return .threadReaders(viewers, parent: parentID)
+        return Set(presentMembers(of: thread) + staff).union(moderators).sorted()
     }
 
     /// The members of a thread who still see it, by growing id.

@@ -40,8 +40,8 @@ enum GuildThreads {
 
     /// A thread with the caller's standing in it.
     struct Viewed {
-        let channel: Channel
-        let details: ThreadDetails
+        var channel: Channel
+        var details: ThreadDetails
         let isModerator: Bool
         let isStarter: Bool
         let mayWrite: Bool
@@ -161,13 +161,16 @@ enum GuildThreads {
             && state.threads.lastStart(by: starter, in: parent.id) == start
     }
 
+    /// Edits a thread, and with `parent_id` moves it. The other fields then apply in the new channel.
     static func updateThread(
         _ id: ChannelID, _ request: GuildRequest, _ state: inout GuildState
     ) throws(APIError) -> GuildPlan {
-        let old = try viewed(id, request, &state)
+        var old = try viewed(id, request, &state)
         guard old.isModerator || old.mayWrite || old.isStarter else {
             throw old.details.isLocked ? .threadLocked : .missingPermissions
         }
+        let move = try ThreadMove.requested(of: id, request, &state)
+        if let move { (old.channel, old.details.post) = (move.moved, move.moved.post) }
         var (channel, details, reader) = (old.channel, old.details, request.reader)
         channel.name = reader.name("name", GuildLimits.channelName).value ?? channel.name
         details.isArchived = reader.bool("archived").value ?? details.isArchived
@@ -188,7 +191,9 @@ enum GuildThreads {
             guard !needsModerator, old.isStarter || !(isEdited || details.isArchived) else { throw .missingPermissions }
         }
         var others: [GuildChange] = []
-        if old.details.isArchived, !details.isArchived {
+        // Threads and posts have separate limits.
+        let changesLimit = move.map { ($0.original.post == nil) != ($0.moved.post == nil) } ?? false
+        if !details.isArchived, old.details.isArchived || changesLimit {
             others = try makeRoom(toReopen: channel, request, &state)
             details.unarchivedBy = request.callerID
         }
@@ -199,8 +204,10 @@ enum GuildThreads {
         if isRetimed || details.isArchived != old.details.isArchived { details.changedAt = request.now }
         channel.thread = details
         try check(post: channel, was: old.channel, isModerator: old.isModerator, state)
+        let change: any SubjectChange =
+            move.map { MovedThread(old: $0.original, new: channel) } ?? ThreadChange.updated(channel)
         return GuildPlan(
-            changes: channel == old.channel ? [] : others + [.subject(ThreadChange.updated(channel))],
+            changes: channel == state.threads[id] ? [] : others + [.subject(change)],
             reply: .ok { channel.write(to: &$0, reader: request.callerID) })
     }
 

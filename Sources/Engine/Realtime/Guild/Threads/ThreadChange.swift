@@ -164,7 +164,7 @@ extension GuildThreads {
         }
     }
 
-    private static func goneEvent(_ thread: Channel, for audience: Audience, _ state: GuildState) -> GuildEvent {
+    static func goneEvent(_ thread: Channel, for audience: Audience, _ state: GuildState) -> GuildEvent {
         GuildEvent.object(.threadDelete, audience: audience) { writer in
             writer.field("id", thread.id)
             writer.field("guild_id", state.id)

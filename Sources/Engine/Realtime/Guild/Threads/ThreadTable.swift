@@ -19,7 +19,7 @@ struct ThreadTable {
     private var places: [Place]?
     private var bodies: [ChannelID: [UInt8]] = [:]
 
-    /// What decides who sees a thread. It never changes.
+    /// What decides who sees a thread. Only a move changes it.
     struct Place {
         let id: ChannelID
         let parentID: ChannelID
@@ -74,6 +74,14 @@ struct ThreadTable {
         }
         if details.isArchived { active.remove(changed.id) } else { active.insert(changed.id) }
         if details.isArchived { archived.insert(changed.id) } else { archived.remove(changed.id) }
+    }
+
+    /// Takes over a thread's parent and kind, and whether it is a post.
+    mutating func move(_ moved: Channel) {
+        guard var thread = all[moved.id] else { return }
+        remove(moved.id)
+        (thread.parentID, thread.kind, thread.post) = (moved.parentID, moved.kind, moved.post)
+        insert(thread)
     }
 
     mutating func remove(_ id: ChannelID) {

@@ -26,7 +26,9 @@ extension GuildThreads {
     static let deletedTitle = "[deleted]"
 
     fileprivate static func removalOfTitle(from message: Message, _ state: GuildState) -> GuildChange? {
-        guard var thread = state.threads[message.id], thread.post != nil || message.mayBeSource(ofTitle: thread.name)
+        // A post's first message is in the post itself, wherever that has been moved.
+        guard var thread = state.threads[message.id],
+            message.channelID == thread.id || message.mayBeSource(ofTitle: thread.name)
         else { return nil }
         thread.name = deletedTitle
         return thread == state.threads[message.id] ? nil : .subject(ThreadChange.updated(thread))

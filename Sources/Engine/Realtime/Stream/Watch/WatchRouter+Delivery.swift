@@ -135,10 +135,27 @@ extension WatchRouter {
         for guild in index.viewers(of: activity) { recounts.request(head, for: guild, checksUnread: true) }
     }
 
+    /// Gives a moved thread its new audience, so that its former readers learn no later head or count (I7).
+    func followMove(_ event: StreamEvent, _ index: WatchIndex) {
+        guard event.kind == .threadUpdate, let parent = event.audience.channel,
+            let activity = event.json["id"]?.snowflakeValue.flatMap({ index.channels[$0] }),
+            activity.audience.channel != parent
+        else { return }
+        let former = index.viewers(of: activity)
+        activity.saw(event)
+        for guild in former where !activity.isVisible(to: guild) {
+            guild.recounts[activity.id] = nil
+            guild.shownUnread[activity.id] = nil
+        }
+    }
+
     /// Looks for deleted messages at the end of public threads that may have come into view, and for a forum's deleted last post.
     func checkTails(after event: StreamEvent, _ index: WatchIndex) {
-        if event.kind == .threadDelete, case .viewers(let parent) = event.audience {
-            recounts.checkTail(.start(of: parent), of: index.activity(of: parent, audience: event.audience), in: index)
+        if event.kind == .threadDelete, event.audience.users == nil, let parent = event.audience.channel {
+            let activity = index.activity(of: parent, audience: .viewers(of: parent))
+            // The same post may have left before, and come back.
+            activity.toldTail = nil
+            recounts.checkTail(.start(of: parent), of: activity, in: index)
         }
         guard event.kind == .threadUpdate || event.kind == .threadListSync else { return }
         // A change of access may send a long list to each of many members, most of them on other loops.

@@ -140,8 +140,10 @@ package struct PublicContent: Sendable {
         /// Whether the message `m` is shown: no notice, and no copy from a followed channel (flag 2), which may be private.
         static let isShown = "m.deleted_seq IS NULL AND m.kind IN (0, 19, 20, 23) AND m.flags & 2 = 0"
         /// The title of the post `t`. It is part of the first message, so it is empty once that is gone, however it went.
+        /// A moved thread may never have had such a message.
         static let title = """
-            (SELECT coalesce((SELECT named.name FROM messages m WHERE m.channel_id = t.id AND m.id = t.id AND m.deleted_seq IS NULL), '')
+            (SELECT CASE WHEN t.was_thread THEN named.name ELSE coalesce((
+                    SELECT named.name FROM messages m WHERE m.channel_id = t.id AND m.id = t.id AND m.deleted_seq IS NULL), '') END
                 FROM channels named WHERE named.id = t.id)
             """
 

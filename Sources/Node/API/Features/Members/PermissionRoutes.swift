@@ -12,6 +12,7 @@ struct PermissionRoutes {
     private static let change: Schema = [
         "role?": ["id": .id, "permissions": .permissions], "deleted_role_id?": .id,
         "channel?": ["id": .id, "permission_overwrites": .list(.overwrite, 0, 1_000)],
+        "thread?": ["id": .id, "parent_id": .id],
         "moves?": .list(
             ["id": .id, "parent_id?": .nullable(.id), "lock_permissions?": .bool], 0, ImportLimits.channels),
     ]
@@ -45,6 +46,8 @@ struct PermissionRoutes {
             response: [
                 "gained": .integer, "lost": .integer,
                 "channels": .list(["id": .id, "gained": .integer, "lost": .integer, "lost_by_me": .bool]),
+                "warnings?": .list(
+                    .choice("published", "age_restriction_lifted", "shorter_retention", "deletes_history")),
             ]
         ) { request in
             try await services.perform(.permissions(.preview), on: request.id("guild"), request, body: request.json())

@@ -1,0 +1,117 @@
+import FluxCommands
+import FluxCore
+
+/// The move of a thread or post to another channel or forum, checked against the mover's permissions. It keeps its id and its messages.
+struct ThreadMove {
+    /// What a move does besides changing the readers. The raw values are those of the preview.
+    enum Warning: String {
+        case published
+        case ageRestrictionLifted = "age_restriction_lifted"
+        case shorterRetention = "shorter_retention"
+        /// The thread is older than the new channel's retention allows.
+        case deletesHistory = "deletes_history"
+    }
+
+    let original: Channel
+    /// The thread in its new channel. A post has the tags that both forums have by name, and is not pinned.
+    private(set) var moved: Channel
+    private(set) var warnings: [Warning] = []
+
+    /// A warning's effect needs the permission that it would need without a move.
+    init(_ id: ChannelID, to parentID: ChannelID, _ request: GuildRequest, _ state: inout GuildState) throws(APIError) {
+        let inOld = try state.checkedPermissions(of: request.callerID, in: id, at: request.now)
+        guard let thread = state.threads[id], let old = thread.parentID.flatMap({ state.channels[$0] }) else {
+            throw .wrongChannelKind
+        }
+        (original, moved) = (thread, thread)
+        // Without the history, a moderator could read a thread by moving it.
+        guard inOld.contains([.manageThreads, .readMessageHistory]) else { throw .missingPermissions }
+        guard let new = state.channels[parentID] else { throw Self.invalidParent("Not a channel of this guild.") }
+        let inNew = try state.checkedPermissions(of: request.callerID, in: parentID, at: request.now)
+        (moved.parentID, moved.kind) = (parentID, try Self.kind(of: thread, in: new))
+        let toStart: Permissions =
+            new.forum != nil
+            ? .sendMessages : moved.kind == .privateThread ? .createPrivateThreads : .createPublicThreads
+        guard inNew.contains([.manageThreads, toStart]) else { throw .missingPermissions }
+        moved.post = new.forum.map { forum in
+            let names = (thread.post?.tags ?? []).compactMap { old.forum?.tag($0)?.name }
+            let tags = names.compactMap { name in forum.tags.first { $0.name == name }?.id }
+            return PostDetails(tags: tags, answerID: thread.post?.answerID)
+        }
+
+        if Self.mayBePublic(moved, in: new), !Self.isPublic(thread, in: old) {
+            guard inNew.contains(.publishChannels) else { throw .moveWouldPublish }
+            warnings.append(.published)
+        }
+        if old.nsfw, !new.nsfw {
+            guard inOld.contains(.manageChannels) else { throw .moveWouldLiftAgeRestriction }
+            warnings.append(.ageRestrictionLifted)
+        }
+        if let retention = state.retention(in: parentID),
+            retention.deletesSooner(than: state.retention(in: id), unpins: thread.post?.isPinned == true)
+        {
+            // No message of a thread is older than its id.
+            let deletesNow = id < retention.fileCutoff(at: request.now)
+            guard !deletesNow || inNew.contains(.administrator) else { throw .moveWouldDeleteHistory }
+            warnings.append(deletesNow ? .deletesHistory : .shorterRetention)
+        }
+    }
+
+    /// The move that a PATCH asks for. Some libraries send the present `parent_id` with every change, and others null or 0.
+    static func requested(
+        of id: ChannelID, _ request: GuildRequest, _ state: inout GuildState
+    ) throws(APIError) -> ThreadMove? {
+        var reader = request.reader
+        let parentID = reader.idOrZero("parent_id")
+        try reader.finish()
+        guard let parentID, parentID != state.threads[id]?.parentID else { return nil }
+        return try ThreadMove(id, to: parentID, request, &state)
+    }
+
+    private static func kind(of thread: Channel, in parent: Channel) throws(APIError) -> ChannelKind {
+        guard thread.kind != .privateThread else {
+            guard parent.kind == .text else { throw invalidParent("A private thread can only move to a text channel.") }
+            return .privateThread
+        }
+        guard parent.kind == .text || parent.kind == .news || parent.forum != nil else {
+            throw invalidParent("Not a text, announcement or forum channel.")
+        }
+        return parent.kind == .news ? .newsThread : .publicThread
+    }
+
+    /// Without `includesPast` it depends on the forum's last post before publishing, which only Postgres knows.
+    private static func mayBePublic(_ thread: Channel, in parent: Channel) -> Bool {
+        thread.post != nil && parent.publication != nil
+    }
+
+    private static func isPublic(_ thread: Channel, in parent: Channel) -> Bool {
+        guard thread.post != nil, let publication = parent.publication else { return false }
+        return publication.includesPast || thread.id.timestamp > publication.publishedAt
+    }
+
+    private static func invalidParent(_ message: String) -> APIError {
+        .form(["parent_id"], code: "CHANNEL_PARENT_INVALID", message: message)
+    }
+}
+
+extension Retention {
+    /// Whether it would delete something earlier than another policy. - Parameter unpins: whether a post loses its pin.
+    fileprivate func deletesSooner(than other: Retention?, unpins: Bool) -> Bool {
+        guard let files = fileSeconds ?? messageSeconds else { return false }
+        guard let other else { return true }
+        return messageSeconds ?? .max < other.messageSeconds ?? .max
+            || files < other.fileSeconds ?? other.messageSeconds ?? .max
+            || other.keepsPinned && (unpins || !keepsPinned)
+    }
+}
+
+extension APIError {
+    fileprivate static let moveWouldPublish = APIError(
+        status: 403, code: 910_180, message: "Moving a thread into a published forum needs PUBLISH_CHANNELS there.")
+    fileprivate static let moveWouldLiftAgeRestriction = APIError(
+        status: 403, code: 910_181,
+        message: "Moving a thread to a channel without its age restriction needs MANAGE_CHANNELS in the old channel.")
+    fileprivate static let moveWouldDeleteHistory = APIError(
+        status: 403, code: 910_182,
+        message: "The new channel's retention would delete messages or files at once, so this needs ADMINISTRATOR.")
+}
