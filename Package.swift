@@ -311,7 +311,7 @@ let package = Package(
             name: "SecurityTests", dependencies: ["FluxSecurity", "FluxFuzzing", nioCore, nioPosix, nioEmbedded],
             path: "Tests/SecurityTests", swiftSettings: strict),
         .testTarget(
-            name: "MediaTests", dependencies: ["FluxMedia", "FluxCore", "FluxFuzzing", nioCore],
+            name: "MediaTests", dependencies: ["FluxMedia", "FluxCore", "FluxSecurity", "FluxFuzzing", nioCore],
             path: "Tests/MediaTests", swiftSettings: strict),
         .testTarget(
             name: "ClusterTests",

@@ -153,7 +153,7 @@ import Testing
             ("m=audio 9\n", 192, "192 sections"), ("a=rid:h send\n", 3, "3 rids"), ("a=x\n", 70_000, "262144 bytes"),
         ]
         for (line, count, limit) in cases {
-            let refusal = #expect(throws: MediaRefusal.self) {
+            let refusal = #expect(throws: SDPOffer.Flaw.self) {
                 try SDPOffer(Self.offer + String(repeating: line, count: count))
             }
             #expect(refusal?.reason.contains(limit) == true)
