@@ -45,22 +45,34 @@ struct LaterImport {
             .filter { members.contains($0.value) }
         let compared = Set(claimants.values)
         let roles = layout.roles.values.filter { $0.isEveryone || layout.knowsPermissions(of: $0.id) }
+        func isMorePrivate(_ sourceID: ChannelID, than channel: Channel) -> Bool {
+            guard let source = layout.channels[sourceID], layout.knowsPermissions(of: sourceID) else { return false }
+            return ChannelViewers(
+                roles: roles, overwrites: overwrites(of: source), in: job.guildID, account: { claimants[$0] }
+            )
+            .isMorePrivate(
+                than: ChannelViewers(
+                    roles: here.roles, overwrites: channel.overwrites, in: job.guildID,
+                    account: { compared.contains($0) ? $0 : nil }))
+        }
         var closed: Set<ChannelID> = []
         for channel in here.channels where !channel.kind.isThread && channel.kind != .category {
-            guard let source = layout.channels[channel.id], layout.knowsPermissions(of: source.id),
-                ChannelViewers(
-                    roles: roles, overwrites: overwrites(of: source), in: job.guildID, account: { claimants[$0] }
-                )
-                .isMorePrivate(
-                    than: ChannelViewers(
-                        roles: here.roles, overwrites: channel.overwrites, in: job.guildID,
-                        account: { compared.contains($0) ? $0 : nil }))
-            else { continue }
+            guard isMorePrivate(channel.id, than: channel) else { continue }
             closed.insert(channel.id)
             let text = "new messages skipped: it is private at the source; make it private here, and import again"
             job.report.problem("#\(channel.name)", text)
         }
-        return closed.union(layout.channels.values.filter { $0.parentID.map(closed.contains) == true }.map(\.id))
+        let threads = layout.channels.values.filter(\.kind.isThread)
+        closed.formUnion(threads.filter { $0.parentID.map(closed.contains) == true }.map(\.id))
+        // A thread that was moved here has the viewers of another channel.
+        for (id, parentID, _) in try await Threads(job.database).places(of: threads.map(\.id), for: UserID(0)) {
+            guard let thread = layout.channels[id], let sourceID = thread.parentID, sourceID != parentID,
+                let parent = here.channels.first(where: { $0.id == parentID }), isMorePrivate(sourceID, than: parent)
+            else { continue }
+            closed.insert(id)
+            job.report.problem(thread.name, "new messages skipped: its channel is more private at the source than here")
+        }
+        return closed
     }
 
     /// A message that is here already links to the thread that has begun at it since.

@@ -2,8 +2,9 @@
 import signal
 
 import pytest
-from harness.client import Client, until
+from harness.client import Client
 from harness.discord_py import World
+from harness.moving import bring, flux
 from harness.permissions import MANAGE_THREADS, VIEW
 from harness.search import found
 from harness.threads import ids, listen, start
@@ -162,13 +163,22 @@ def test_the_cache_of_discord_py_follows(cluster):
 
 
 @pytest.mark.long
-def test_a_move_survives_a_kill(own_cluster):
-    [node] = own_cluster(1).nodes
-    owner = Client(node.url).register()
+def test_a_move_survives_a_kill_and_an_export(own_cluster, tmp_path):
+    here, there = own_cluster(1), own_cluster(1)
+    owner, heir = (Client(one.nodes[0].url).register() for one in (here, there))
     guild = owner.post("/guilds", {"name": "Club"})["id"]
     text, forum = (owner.post(f"/guilds/{guild}/channels", {"name": "room", "type": kind})["id"] for kind in (0, 15))
     thread, post = start(owner, text), owner.post(f"/channels/{forum}/threads", {"name": "Post", "message": {"content": "Hi"}})["id"]
+    owner.send(thread, "Hello")
+    # These are younger than what they will hold.
+    text, forum = (owner.post(f"/guilds/{guild}/channels", {"name": "later", "type": kind})["id"] for kind in (0, 15))
     moved = [move(owner, thread, forum), move(owner, post, text)]
-    node.end(signal.SIGKILL)
-    node.start()
-    until(lambda: [owner.get(f"/channels/{one}") for one in (thread, post)] == moved)
+    here.nodes[0].end(signal.SIGKILL)
+    here.nodes[0].start()
+    assert [owner.get(f"/channels/{one}") for one in (thread, post)] == moved
+
+    flux(here, "export", "guild", guild, "--out", tmp_path / "export")
+    bring(there, tmp_path / "export", heir)
+    for one, parent, content in (thread, forum, "Hello"), (post, text, "Hi"):
+        assert heir.get(f"/channels/{one}")["parent_id"] == parent
+        assert [message["content"] for message in heir.get(f"/channels/{one}/messages")] == [content]

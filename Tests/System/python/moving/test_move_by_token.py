@@ -242,3 +242,13 @@ def test_a_second_run_links_new_threads_and_keeps_private_words_out(target, disc
     owner.put(f"/channels/{plans}/permissions/{discord.id}", {"type": 0, "deny": "1024"})
     move(owner, discord)
     assert texts(owner, plans) == ["private"]
+
+    # A thread that was moved to an open channel here stays private at the source.
+    thread = discord.add_message(plans, ada, "idea")["id"]
+    discord.add_thread("idea", plans, id=thread)
+    discord.add_message(thread, ada, "shared")
+    move(owner, discord)
+    owner.patch(f"/channels/{thread}", {"parent_id": talk})
+    discord.add_message(thread, ada, "not shared")
+    assert "more private at the source" in str(move(owner, discord)["problems"])
+    assert texts(owner, thread) == ["shared"]
