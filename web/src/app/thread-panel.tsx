@@ -9,11 +9,13 @@ import { iconOf } from "../features/channels/kind";
 import { PostBar } from "../features/forums/post-bar";
 import { ChannelView } from "../features/messages/channel-view";
 import { PinsButton } from "../features/pins/pins-button";
+import { threadPath } from "../features/threads/actions";
 import { ThreadMenuButton } from "../features/threads/menu-button";
 import { FindThread } from "../features/threads/page";
 import { Icon } from "../ui/icon";
 import { Link } from "../ui/link";
 import { isTouch } from "../ui/media";
+import { navigate } from "../ui/router";
 import { useStrings } from "../ui/strings";
 import { tooltip } from "../ui/tooltip";
 import { useValue } from "../ui/value";
@@ -26,6 +28,11 @@ export function ThreadPanel({ guild, channel, id }: { guild: Id; channel: Id; id
   const { noChannel, noChannelHint } = useStrings(appStrings);
   const found = useValue(() => client.store.channels.get(id), [id]);
   const thread = found?.thread_metadata && found.parent_id === channel ? found : undefined;
+  // A moved thread opens beside its new channel, also from a link to its old one.
+  const moved = found?.thread_metadata && !thread ? threadPath(found) : undefined;
+  useEffect(() => {
+    if (moved) navigate(moved, true);
+  }, [moved]);
   const element = useRef<HTMLElement>(null);
   const isShown = thread !== undefined;
   useEffect(() => {

@@ -255,7 +255,7 @@ export interface Routes {
   "GET /guilds/{}/onboarding": { response: Onboarding };
   "PUT /guilds/{}/onboarding": { body: { enabled?: boolean; mode?: number; prompts?: OnboardingPrompt[]; default_channel_ids?: Snowflake[] }; response: Onboarding };
   "PUT /guilds/{}/onboarding-responses": { body: { onboarding_responses?: Snowflake[] }; response: { guild_id: Snowflake; user_id: Snowflake; onboarding_responses: Snowflake[] } };
-  "POST /guilds/{}/permissions/preview": { body: { role?: { id: Snowflake; permissions: Permissions }; deleted_role_id?: Snowflake; channel?: { id: Snowflake; permission_overwrites: Overwrite[] }; moves?: Array<{ id: Snowflake; parent_id?: Snowflake | null; lock_permissions?: boolean }> }; response: { gained: number; lost: number; channels: Array<{ id: Snowflake; gained: number; lost: number; lost_by_me: boolean }> } };
+  "POST /guilds/{}/permissions/preview": { body: { role?: { id: Snowflake; permissions: Permissions }; deleted_role_id?: Snowflake; channel?: { id: Snowflake; permission_overwrites: Overwrite[] }; thread?: { id: Snowflake; parent_id: Snowflake }; moves?: Array<{ id: Snowflake; parent_id?: Snowflake | null; lock_permissions?: boolean }> }; response: { gained: number; lost: number; channels: Array<{ id: Snowflake; gained: number; lost: number; lost_by_me: boolean }>; warnings?: Array<"published" | "age_restriction_lifted" | "shorter_retention" | "deletes_history"> } };
   "POST /guilds/{}/permissions/view-as": { body: { role_ids?: Snowflake[] }; response: { permissions: Permissions; channels: Array<{ id: Snowflake; permissions: Permissions; thread_permissions: Permissions }> } };
   "GET /guilds/{}/plugins": { response: GuildPlugin[] };
   "DELETE /guilds/{}/plugins/{}": { response: undefined };

@@ -144,6 +144,10 @@ const reducers: { [Name in keyof GatewayEvents]?: (store: MemoryStore, d: Gatewa
     if (d.newly_created && d.parent_id && isPost(d)) advanceLastMessage(store, d.parent_id, d.id);
   },
   THREAD_UPDATE(store, d: Channel) {
+    // A post may have been moved in among a forum's deleted ones.
+    store.deletedTails.update(d.parent_id ?? "", (tail) =>
+      isPost(d) && isAfter(d.id, tail.last_message_id) ? { ...tail, last_message_id: d.id } : undefined,
+    );
     // The event does not say whether the person has joined. An archived thread is fetched when it is shown.
     if (!d.thread_metadata?.archived || "member" in d || store.channels.peek(d.id)) putThread(store, d);
   },
@@ -361,7 +365,15 @@ function dropGuild(store: MemoryStore, guild: Id): void {
 
 /** Updates of a thread do not say whether the person has joined it, so that is kept. */
 function putThread(store: MemoryStore, thread: Channel): void {
-  const whole = { ...store.channels.peek(thread.id), ...thread };
+  const known = store.channels.peek(thread.id);
+  const whole = { ...known, ...thread };
+  if (known && known.parent_id !== whole.parent_id) {
+    unlistThread(store, known.id);
+    if (!isPost(thread)) {
+      delete whole.applied_tags;
+      delete whole.answer_id;
+    }
+  }
   // An optimistic update has few keys, and its thread may be gone.
   if (!whole.parent_id) return;
   putChannel(store, whole);
@@ -418,10 +430,14 @@ function putChannel(store: MemoryStore, channel: Channel): void {
   else if (last && isForum(channel)) advanceLastMessage(store, channel.id, last);
 }
 
+function unlistThread(store: MemoryStore, id: Id): void {
+  store.threads.update(store.channels.peek(id)?.parent_id ?? "", (ids) => ids.filter((one) => one !== id));
+}
+
 function dropChannel(store: MemoryStore, id: Id): void {
   store.stageTopics.delete(id);
   for (const thread of store.threads.peek(id) ?? []) dropChannel(store, thread);
-  store.threads.update(store.channels.peek(id)?.parent_id ?? "", (ids) => ids.filter((one) => one !== id));
+  unlistThread(store, id);
   for (const table of [
     store.channels,
     store.threads,

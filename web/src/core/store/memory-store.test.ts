@@ -200,6 +200,22 @@ test("a thread calls only those who joined it, survives a snapshot, and goes wit
   assert.equal(next.channels.get("41"), undefined);
 });
 
+test("a moved post leaves its forum, and makes it unread again when it returns", () => {
+  const store = setup();
+  const id = message("10").id;
+  const post = thread(id, { parent_id: "30", applied_tags: ["7"] });
+  applyEvent(store, "CHANNEL_CREATE", channel("30", { type: 15, last_message_id: id }));
+  applyEvent(store, "THREAD_CREATE", post);
+  applyEvent(store, "THREAD_UPDATE", thread(id));
+  applyEvent(store, "CHANNEL_UNREAD", { channel_id: "30", last_message_id: "0", deleted_up_to: id });
+  assert.deepEqual([store.threadsOf("30"), store.threadsOf("10")], [[], [thread(id)]]);
+  assert.equal(store.unread({ channel: "30" }).unread, false);
+  applyEvent(store, "THREAD_UPDATE", post);
+  assert.equal(store.unread({ channel: "30" }).unread, true);
+  applyEvent(store, "CHANNEL_DELETE", channel("10"));
+  assert.deepEqual(store.threadsOf("30"), [post]);
+});
+
 test("an archived thread is unread only after a mark", () => {
   const store = setup();
   const isUnread = () => store.unread({ channel: "40" }).unread;

@@ -19,12 +19,14 @@ interface AccessPreviewProps {
   change: BodyOf<"POST", Path>;
   /** Names the change, where it is one of several choices. */
   label?: string;
+  /** Called once the counts of the present change are on screen. */
+  onShown?(): void;
 }
 
 const debounceMs = 200;
 
 /** Says how many members an unsaved change would give or cost which channels. Nothing is cached, since old counts would mislead. */
-export function AccessPreview({ guild, change, label }: AccessPreviewProps) {
+export function AccessPreview({ guild, change, label, onShown }: AccessPreviewProps) {
   const t = useStrings(accessPreviewStrings);
   const ui = useStrings(uiStrings);
   const body = JSON.stringify(change);
@@ -46,13 +48,25 @@ export function AccessPreview({ guild, change, label }: AccessPreviewProps) {
   }, [guild, body, result]);
   const seesAll = useValue(() => Boolean(client.store.permissions({ guild }) & Permission.administrator), [guild]);
   const counts = result?.counts;
-  const channels = counts?.channels ?? [];
+  useEffect(() => {
+    if (counts) onShown?.();
+  }, [counts, onShown]);
+  // The one row of a moved thread repeats the totals.
+  const channels = (!change.thread && counts?.channels) || [];
   const ownLosses = channels.filter((one) => one.lost_by_me).length;
   return (
     <div className="access-preview">
       <LiveRegion>
         {label && `${label} `}
-        {!result ? t.counting : counts ? <Totals {...counts} /> : `${t.failed}: ${errorMessage(result.error)}`}
+        {!result && t.counting}
+        {counts && <Totals {...counts} ofThread={Boolean(change.thread)} />}
+        {result && !counts && `${change.thread ? t.notMovable : t.failed}: ${errorMessage(result.error)}`}
+        {counts?.warnings?.map((warning) => (
+          <span key={warning} className="danger">
+            {" "}
+            {t[warning]}
+          </span>
+        ))}
         {ownLosses > 0 && <span className="danger"> {t.ownLoss(ownLosses)}</span>}
         {counts && !seesAll && (change.role || change.deleted_role_id) && ` ${t.visibleOnly}`}
       </LiveRegion>
@@ -66,9 +80,12 @@ export function AccessPreview({ guild, change, label }: AccessPreviewProps) {
   );
 }
 
-function Totals({ gained, lost }: Pick<Counts, "gained" | "lost">) {
+function Totals({ gained, lost, ofThread }: Pick<Counts, "gained" | "lost"> & { ofThread?: boolean }) {
   const t = useStrings(accessPreviewStrings);
-  return [gained > 0 && t.gained(gained), lost > 0 && t.lost(lost)].filter(Boolean).join(" ") || t.nobody;
+  return (
+    [gained > 0 && t.gained(gained), lost > 0 && t.lost(lost)].filter(Boolean).join(" ") ||
+    (ofThread ? t.sameReaders : t.nobody)
+  );
 }
 
 function Channels({ guild, channels }: { guild: Id; channels: Counts["channels"] }) {

@@ -88,7 +88,12 @@ export const PostCard = memo(function PostCard({ id, visit, isGallery, isOpen }:
         {post.answer_id && <AnsweredLabel />}
         <AppliedTags post={post} />
       </div>
-      <Excerpt message={message} guild={post.guild_id} isHidden={isHidden} />
+      {/* A moved thread never had a first message. The server renames a post when that is deleted. */}
+      <Excerpt
+        message={post.name === "[deleted]" ? message : (message ?? undefined)}
+        guild={post.guild_id}
+        isHidden={isHidden}
+      />
       {message && !isHidden && <Picture message={message} isGallery={isGallery} />}
       <div className="post-counts">
         {message && <TopReaction post={post} message={message} visit={visit} />}

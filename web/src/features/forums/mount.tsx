@@ -1,16 +1,22 @@
 import { forumReasonsStrings } from "strings/forumReasons";
+import { moveThreadStrings } from "strings/moveThread";
 import { postStrings } from "strings/post";
 import { addErrorMessages } from "../../core/i18n/error-messages";
 import { getStrings } from "../../core/i18n/strings";
 import { emojiKey } from "../../core/model/forum";
-import { type Id, isPost, isUserMessage, type Message } from "../../core/model/types";
+import { Permission } from "../../core/model/permissions";
+import { type Id, isPost, isThread, isUserMessage, type Message } from "../../core/model/types";
 import { client } from "../../core/start";
+import { lazy } from "../../ui/boundary";
+import { openDialog } from "../../ui/dialog-host";
 import { Icon } from "../../ui/icon";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { EmojiGlyph } from "../emoji/glyph";
 import { contribute, mount } from "../slots/slots";
 import { postPermissions, setAnswer } from "./requests";
+
+const MoveThread = lazy(async () => (await import("./move-thread")).MoveThread);
 
 function postOf(id: Id) {
   const channel = client.store.channels.get(id);
@@ -69,6 +75,15 @@ contribute("message-menu", ({ message }) => {
   const isAnswer = post.answer_id === message.id;
   const run = () => setAnswer(post, isAnswer ? null : message.id);
   return [{ label: isAnswer ? t.unmarkAnswer : t.markAnswer, icon: "check", run }];
+});
+
+contribute("channel-menu", ({ channel }) => {
+  const thread = client.store.channels.get(channel);
+  const needed = Permission.manageThreads | Permission.readHistory;
+  if (!thread || !isThread(thread) || (client.store.permissions({ channel }) & needed) !== needed) return [];
+  const t = getStrings(moveThreadStrings);
+  const run = () => openDialog((close) => <MoveThread thread={thread} onClose={close} />);
+  return [{ label: isPost(thread) ? t.post : t.thread, icon: "jump", run }];
 });
 
 addErrorMessages(forumReasonsStrings);

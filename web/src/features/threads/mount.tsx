@@ -46,9 +46,10 @@ contribute("message-menu", ({ message }) => [
     },
 ]);
 
-const forget = ({ id, parent_id }: Channel) => {
+const forget = ({ id }: Channel) => {
   client.queries.invalidate(`thread/${id}`);
-  client.queries.invalidate(`archived-threads/${parent_id}`);
+  // The event of a move does not name the old channel.
+  client.queries.invalidate("archived-threads/");
 };
 subscribe({
   CHANNEL_WATCHED: onWatched,

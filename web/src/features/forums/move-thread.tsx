@@ -1,0 +1,98 @@
+import { useState } from "react";
+import { moveThreadStrings } from "strings/moveThread";
+import { postStrings } from "strings/post";
+import { requiresTag } from "../../core/model/forum";
+import { type Channel, type Id, isForum, isPost } from "../../core/model/types";
+import { client } from "../../core/start";
+import { ErrorText, useAttempt } from "../../ui/attempt";
+import { Button } from "../../ui/button";
+import { Dialog } from "../../ui/dialog";
+import { Select } from "../../ui/field";
+import { useStrings } from "../../ui/strings";
+import { toast } from "../../ui/toast";
+import { useValue } from "../../ui/value";
+import { AccessPreview } from "../access-preview/preview";
+import { destinationsOf, tagsAfterMove } from "./destinations";
+import { TagPicker } from "./tags";
+
+/** Moves a thread or a post to another channel or forum, after saying what that does. */
+export function MoveThread({ thread, onClose }: { thread: Channel; onClose(): void }) {
+  const t = useStrings(moveThreadStrings);
+  const { tagMissing } = useStrings(postStrings);
+  const { store } = client;
+  const guild = thread.guild_id ?? "";
+  const source = useValue(() => store.channels.get(thread.parent_id ?? ""), [thread]);
+  const destinations = useValue(
+    () => destinationsOf(thread, store.channelsOf(guild), (channel) => store.permissions({ channel })),
+    [thread, guild],
+  );
+  const [chosen, setChosen] = useState<Id>("");
+  const [changedTags, setTags] = useState<Id[]>();
+  const [isChecked, setChecked] = useState(false);
+  /** The destination whose preview has been shown. */
+  const [previewed, setPreviewed] = useState<Id>();
+  const { busy, error, setError, attempt } = useAttempt(t.failed, { translated: true });
+  const target = destinations.find(({ id }) => id === chosen);
+  const forum = isForum(target) ? target : undefined;
+  const tags = changedTags ?? tagsAfterMove(thread, source, forum);
+  const lacksTag = forum !== undefined && tags.length === 0 && requiresTag(forum);
+  const isReady = target !== undefined && previewed === target.id && !busy;
+
+  const choose = (id: Id) => {
+    setChosen(id);
+    setTags(undefined);
+    setChecked(false);
+    setPreviewed(undefined);
+    setError(undefined);
+  };
+  const move = () => {
+    setChecked(true);
+    if (!isReady || lacksTag) return;
+    return attempt(async () => {
+      await client.api.patch(`/channels/${thread.id}`, { parent_id: target.id, ...(forum && { applied_tags: tags }) });
+      toast(t.done(target.name ?? ""));
+      onClose();
+    });
+  };
+  const labelOf = ({ name = "", parent_id }: Channel) => {
+    const category = store.channels.peek(parent_id ?? "")?.name;
+    return category ? `${name} (${category})` : (name ?? "");
+  };
+
+  return (
+    <Dialog title={isPost(thread) ? t.post : t.thread} onSubmit={move} onClose={onClose}>
+      <Select
+        label={t.to}
+        hint={destinations.length > 0 ? t.hint : t.nowhere}
+        value={target?.id ?? ""}
+        onChange={choose}
+        options={[
+          { value: "", label: t.choose },
+          ...destinations.map((one) => ({ value: one.id, label: labelOf(one) })),
+        ]}
+        data-autofocus
+      />
+      {forum && (
+        <TagPicker
+          forum={forum}
+          chosen={tags}
+          error={isChecked && lacksTag ? tagMissing : undefined}
+          onChange={setTags}
+        />
+      )}
+      {target && (
+        <AccessPreview
+          guild={guild}
+          change={{ thread: { id: thread.id, parent_id: target.id } }}
+          onShown={() => setPreviewed(target.id)}
+        />
+      )}
+      <ErrorText text={error} />
+      <div className="answers">
+        <Button submit disabled={!isReady}>
+          {t.move}
+        </Button>
+      </div>
+    </Dialog>
+  );
+}
