@@ -130,6 +130,7 @@ extension WireSample {
         case .setRinging: [.setRinging(true)]
         case .streamPreview: [.streamPreview(a)]
         case .setStreamPreview: [.setStreamPreview]
+        case .encoder: EncoderOperation.allCases.map { .encoder($0) }
         case .events: [.events(after: 5, limit: 9, epoch: 3)]
         case .onBehalf: [.onBehalf(sender, .edit(a, attachments: files))]
         case .vote: [.vote(a)]

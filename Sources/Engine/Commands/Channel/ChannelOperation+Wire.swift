@@ -37,7 +37,7 @@ extension ChannelOperation: WireCodable {
         case createPost = 60
         case posts
         case setRinging = 70
-        case streamPreview, setStreamPreview
+        case streamPreview, setStreamPreview, encoder
         case imports = 80
     }
 
@@ -63,6 +63,7 @@ extension ChannelOperation: WireCodable {
         case .setRinging(let rings): writer.variant(Tag.setRinging, rings, since: .oldest)
         case .streamPreview(let userID): writer.variant(Tag.streamPreview, userID, since: .v16)
         case .setStreamPreview: writer.variant(Tag.setStreamPreview, since: .v16)
+        case .encoder(let operation): writer.variant(Tag.encoder, operation.rawValue, since: .v19)
         case .crosspost(let operation): writer.variant(Tag.crosspost, operation, since: .oldest)
         case .changeGroup(let change): writer.variant(Tag.changeGroup, change, since: .oldest)
         case .pin(let id): writer.variant(Tag.pin, id, since: .oldest)
@@ -129,6 +130,7 @@ extension ChannelOperation: WireCodable {
         case .setRinging: self = .setRinging(try reader.bool())
         case .streamPreview: self = .streamPreview(try reader.value())
         case .setStreamPreview: self = .setStreamPreview
+        case .encoder: self = .encoder(try reader.numbered())
         }
     }
 }

@@ -41,6 +41,7 @@ public enum ChannelOperation: Sendable, Equatable {
     case streamPreview(UserID)
     /// Sets that of the caller's stream. Body: `image`, which the edge has checked.
     case setStreamPreview
+    case encoder(EncoderOperation)
 
     /// Reads the events after a number that the caller holds; `epoch` is that number's.
     case events(after: SequenceNumber, limit: Int, epoch: Epoch?)
@@ -81,7 +82,7 @@ extension ChannelOperation: CommandOperation {
         // The channel knows a message by its key, also the one that tells of a pin.
         case .send, .pin, .onBehalf: true
         case .changeGroup: true
-        case .setRinging, .streamPreview, .setStreamPreview, .crosspost, .imports: false
+        case .setRinging, .streamPreview, .setStreamPreview, .encoder, .crosspost, .imports: false
         // Its row goes with the commit of the message.
         case .sendScheduled: false
         // A post is known by its id.

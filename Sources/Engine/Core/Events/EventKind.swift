@@ -109,6 +109,7 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case readReceiptsUpdate = 121
     case voiceChannelStatusUpdate = 122
     case userRemotesUpdate = 123
+    case streamRefusal = 127
 
     /// The `t` of the dispatch, such as `MESSAGE_CREATE`.
     public var name: String {
@@ -256,6 +257,7 @@ extension EventKind {
         case .reportUpdate: Traits("REPORT_UPDATE", since: 3, bots: .never)
         case .announcementUpdate: Traits("ANNOUNCEMENT_UPDATE", since: 3, bots: .never)
         case .voiceRefusal: Traits("VOICE_REFUSAL", since: 4, bots: .never)
+        case .streamRefusal: Traits("STREAM_REFUSAL", since: 19, bots: .never)
         case .callCreate: Traits("CALL_CREATE", since: 4, bots: .never)
         case .callUpdate: Traits("CALL_UPDATE", since: 4, bots: .never)
         case .callDelete: Traits("CALL_DELETE", since: 4, bots: .never)

@@ -122,6 +122,7 @@ distributed actor ChannelActor: KeyedActor {
         case .setRinging(let rings): try await setRinging(rings, command)
         case .streamPreview(let userID): try streamPreview(of: userID, command)
         case .setStreamPreview: try setStreamPreview(command)
+        case .encoder(let operation): try await perform(operation, command)
         case .pin(let id): try await setPinned(true, id, command)
         case .unpin(let id): try await setPinned(false, id, command)
         case .onBehalf(let sender, let operation): try await act(as: sender, operation, command)

@@ -20,7 +20,7 @@ extension ChannelActor {
     }
 
     /// Nil while nobody is in voice. Refuses a caller who may not join this channel.
-    private func voiceCoordinator(for caller: Caller) throws(APIError) -> VoiceCoordinator? {
+    func voiceCoordinator(for caller: Caller) throws(APIError) -> VoiceCoordinator? {
         let host: (any VoiceHostContext)? = if let direct = conversation as? DirectConversation { direct } else { home }
         guard let host else { throw .unknownChannel }
         _ = try host.voiceRights(of: caller.userID, in: channelID)

@@ -37,7 +37,7 @@ final class VoiceCoordinator {
 
     /// Takes up the rows of an earlier owner: announces them again, and invites the participants here.
     func restore(_ states: [VoiceState]) {
-        for var state in states {
+        for var state in states.map(\.withIdleEncoder) {
             state.botNode = nil
             journal.restore(state)
             table.put(state)
@@ -105,15 +105,18 @@ final class VoiceCoordinator {
 
     func reviewAll() { for userID in Array(table.states.keys) { review(userID) } }
 
-    private func rights(of userID: UserID, in channelID: ChannelID) throws(APIError) -> VoiceRights {
+    func rights(of userID: UserID, in channelID: ChannelID) throws(APIError) -> VoiceRights {
         guard media != nil else { throw .voiceIsOff }
         return try venue.voiceRights(of: userID, in: channelID)
     }
 
     /// Puts a decided state in force.
-    func set(_ state: VoiceState) {
+    func set(_ decided: VoiceState) {
+        var state = decided
         let old = table.states[state.userID]
         if old?.channelID != state.channelID || old?.session != state.session { unseat(state.userID) }
+        if old?.encoder?.loginID != state.encoder?.loginID { detachEncoder(of: state.userID) }
+        if seats[state.userID]?.encoders.isEmpty != false { state = state.withIdleEncoder }
         table.put(state)
         seat(state)
         journal.note(state, cause: .current)
@@ -184,6 +187,7 @@ final class VoiceCoordinator {
     func makeRound() {
         for state in table.states.values { claim(state) }
         reviewIdleSeats()
+        reviewEncoderKeys()
         endDetachedMedia()
         journal.expire(at: loop.now)
         storeSoon()

@@ -9,6 +9,8 @@ enum VoiceLimits {
     static let speakersOnStage = 50
     /// People of one room who show a camera or a screen.
     static let streams = 25
+    /// The offers of one seat's encoders. Each stream is announced to everybody.
+    static let encoderStarts = RateWindow.Rule(tokens: 20, seconds: 60)
     /// Unicode scalar values.
     static let topic = 1...120
     static let ringMilliseconds = UInt64(RingChange.seconds) * 1_000
@@ -24,6 +26,7 @@ extension APIError {
     static let tooManySpeakers = APIError(
         status: 400, code: 30102, message: "Maximum number of speakers reached (\(VoiceLimits.speakersOnStage))")
     static let notInVoice = APIError(status: 400, code: 40032, message: "Target user is not connected to voice.")
+    static let unknownStream = APIError(status: 404, code: 10049, message: "Unknown Stream")
     static let voiceIsOff = APIError(status: 403, code: 40100, message: "Voice is turned off on this server.")
     static let mayNotStream = APIError(status: 403, code: 50100, message: "You may not show a camera or a screen here.")
     static let soundWhileMuted = APIError(

@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 import FluxCore
 
 /// A host's unstored knowledge of one participant. A value without I/O; times are milliseconds of the engine's clock.
@@ -9,6 +10,13 @@ struct VoiceSeat {
     static let resumeTime: UInt64 = 30_000
     /// How long a bot that lost its socket may take to ask again. discord.py pauses for up to 2 s, and 4 s the second time.
     static let botPause: Int64 = 5_000
+
+    /// A connection from an encoder.
+    struct Encoder: Equatable {
+        var id: Snowflake
+        var loginID: LoginID
+        var keyDigest: [UInt8]
+    }
 
     let place: MediaSeat
     /// The secret part of the token.
@@ -30,8 +38,18 @@ struct VoiceSeat {
     var botNode: NodeID?
     var awaitsBot = false
     var doubtedAt: UInt64?
+    /// The latest comes last. There are several only until the engine has replaced the former or refused the latest.
+    var encoders: [Encoder] = []
+    var encoderStarts = RateWindow()
 
     var hasMedia: Bool { socket != nil || detachedAt != nil }
+
+    mutating func add(_ encoder: Encoder, at now: UInt64) throws(APIError) {
+        guard hasMedia else { throw .callIsConnecting }
+        let decision = encoderStarts.take(VoiceLimits.encoderStarts, at: now)
+        guard decision.isAllowed else { throw .rateLimited(retryAfter: Double(decision.resetAfterMilliseconds) / 1000) }
+        encoders.append(encoder)
+    }
 
     /// Takes the answer to a claim. - Returns: whether the participant is gone.
     mutating func isGone(_ standing: SessionStanding, at now: UInt64) -> Bool {

@@ -3,6 +3,14 @@ import FluxCore
 
 /// One user's place in a voice channel, a stage or a call. Op 4 is such a state too: the one that a session wishes for.
 struct VoiceState: Sendable, Equatable {
+    /// The user has let an encoder stream into this channel (protocol 9.8).
+    struct Encoder: Equatable {
+        /// The login whose key may do that.
+        var loginID: LoginID
+        /// The user's stream is the encoder's.
+        var isLive = false
+    }
+
     var userID: UserID
     var session: SessionKey
     /// Nil: the user has left.
@@ -19,6 +27,7 @@ struct VoiceState: Sendable, Equatable {
     var deaf = false
     var suppress = false
     var requestedToSpeakAt: Timestamp?
+    var encoder: Encoder?
     /// The seat's `botNode`. Only a stored row has it.
     var botNode: NodeID?
     /// Only a state that waits to be announced has it.
@@ -31,6 +40,22 @@ struct VoiceState: Sendable, Equatable {
         var state = self
         (state.channelID, state.requestedToSpeakAt) = (nil, nil)
         (state.selfVideo, state.selfStream, state.suppress) = (false, false, false)
+        state.encoder = nil
+        return state
+    }
+
+    /// The state once its encoder has stopped. The encoder may start again.
+    var withIdleEncoder: VoiceState {
+        var state = self
+        if encoder?.isLive == true { state.selfStream = false }
+        state.encoder?.isLive = false
+        return state
+    }
+
+    /// The same, but it may not.
+    var withoutEncoder: VoiceState {
+        var state = withIdleEncoder
+        state.encoder = nil
         return state
     }
 
@@ -41,7 +66,7 @@ struct VoiceState: Sendable, Equatable {
         if !rights.isStage { state.suppress = !rights.permissions.contains(.speak) }
         if !rights.permissions.contains(.requestToSpeak) { state.requestedToSpeakAt = nil }
         if !rights.permissions.contains(.stream) || rights.isStage && state.suppress {
-            (state.selfVideo, state.selfStream) = (false, false)
+            (state.selfVideo, state.selfStream, state.encoder) = (false, false, nil)
         }
         return state
     }
@@ -78,6 +103,7 @@ struct VoiceState: Sendable, Equatable {
         writer.field("deaf", deaf)
         writer.field("suppress", suppress)
         writer.field("request_to_speak_timestamp", requestedToSpeakAt)
+        if let encoder { writer.field("encoder", encoder.isLive ? "live" : "allowed") }
     }
 }
 
@@ -90,6 +116,7 @@ extension VoiceState: WireCodable {
             writer.field("former_channel_id", formerChannelID)
             writer.field("wished_at", wishedAt.microseconds)
             if let botNode { writer.field("bot_node", Int(botNode.rawValue)) }
+            if let encoder { writer.field("encoder_login_id", encoder.loginID) }
             writer.endObject()
         }
     }
@@ -108,6 +135,9 @@ extension VoiceState: WireCodable {
             mute: flag("mute"), deaf: flag("deaf"), suppress: flag("suppress"),
             requestedToSpeakAt: json["request_to_speak_timestamp"]?.stringValue.flatMap { Timestamp(iso8601: $0) })
         botNode = json["bot_node"]?.intValue.flatMap { UInt16(exactly: $0) }.flatMap { NodeID(rawValue: $0) }
+        encoder = json["encoder_login_id"]?.snowflakeValue.map {
+            Encoder(loginID: $0, isLive: json["encoder"]?.stringValue == "live")
+        }
     }
 
     func encode(to writer: inout WireWriter) { writer.value(stored) }

@@ -57,6 +57,30 @@ struct VoiceTable {
         }
     }
 
+    /// Lets the key of a login stream into the user's channel. The stream of another login's key stops.
+    func allowEncoder(of loginID: LoginID, for userID: UserID, _ rights: VoiceRights) throws(APIError) -> VoiceState {
+        guard let old = present(userID, rights) else { throw .notInVoice }
+        guard old.encoder?.loginID != loginID else { return old }
+        var state = old.withIdleEncoder
+        state.encoder = VoiceState.Encoder(loginID: loginID)
+        guard state.fitted(to: rights).encoder != nil else { throw .mayNotStream }
+        return state
+    }
+
+    /// The state while the key of a login streams.
+    func startEncoder(of loginID: LoginID, for userID: UserID, _ rights: VoiceRights) throws(APIError) -> VoiceState {
+        guard var state = present(userID, rights)?.withIdleEncoder else { throw .encoderNotAllowed }
+        guard rights.permissions.contains(.stream), !(rights.isStage && state.suppress) else { throw .mayNotStream }
+        guard state.encoder?.loginID == loginID else { throw .encoderNotAllowed }
+        guard !state.selfStream else { throw .screenIsShared }
+        guard states[userID]?.isStreaming == true || counts(rights).streams < VoiceLimits.streams else {
+            throw .tooManyStreams
+        }
+        state.selfStream = true
+        state.encoder?.isLive = true
+        return state
+    }
+
     private func seated(_ wish: VoiceState, _ rights: VoiceRights, passesUserLimit: Bool) throws(APIError) -> VoiceState
     {
         let old = present(wish.userID, rights)
@@ -66,6 +90,9 @@ struct VoiceTable {
         var state = wish
         state.channelID = rights.channel.id
         (state.suppress, state.requestedToSpeakAt) = (old?.suppress ?? true, old?.requestedToSpeakAt)
+        // A person has one stream. A screen that they begin to share replaces their encoder, which must not come back by itself.
+        state.encoder = wish.selfStream && old?.withIdleEncoder.selfStream != true ? nil : old?.encoder
+        if state.encoder?.isLive == true { state.selfStream = true }
         return state.fitted(to: rights)
     }
 

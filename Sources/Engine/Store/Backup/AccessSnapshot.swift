@@ -158,6 +158,7 @@ private struct Listed {
         Listed("removed passkey", table: "passkeys", key: "t.id, is_passwordless"),
         Listed("unlinked identity", table: "identities", key: "issuer, subject"),
         Listed("ended calendar link", table: "calendar_feeds", key: "digest"),
+        Listed("ended stream key", table: "stream_keys", key: "digest"),
         Listed("deauthorized app", table: "oauth_grants", key: "application_id, t.created_at"),
         Listed("ended bot token", from: "bot_tokens JOIN users u ON u.id = bot_id", key: "hash", text: user),
         Listed(

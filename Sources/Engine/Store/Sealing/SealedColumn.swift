@@ -48,6 +48,7 @@ extension SealedColumn {
     static let pluginSecret = SealedColumn("plugin_secrets", "secret", .text)
     static let pluginToken = SealedColumn(
         "plugin_addresses", "token", .text, whenLost: .set("token = encode(\(randomBytes), 'hex')"))
+    static let streamKey = SealedColumn("stream_keys", "token", .text)
     static let acmeAccountKey = SealedColumn("acme_certificates", "account_key", .text)
     static let certificateKey = SealedColumn("acme_certificates", "private_key", .text)
     static let pushKey = SealedColumn("push_key", "pem", .text)
@@ -89,6 +90,6 @@ extension SealedColumn {
         signingKey, secondFactor, applicationKey, webhookToken, pushKey, pushEndpoint, pushSecret, moveToken,
         bridgeToken, bridgeWebhook, inviteCode, publishedInvite, auditEntry, reply, acmeAccountKey, certificateKey,
         applicantInvite, originInvite, memberInvite, requestInvite, remoteToken, remoteLoginToken, homeLoginToken,
-        pluginSecret, pluginToken,
+        pluginSecret, pluginToken, streamKey,
     ]
 }

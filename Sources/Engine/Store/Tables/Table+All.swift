@@ -117,6 +117,7 @@ extension Table {
         Table(
             "account_tickets", account: .run("DELETE FROM account_tickets WHERE holder = $1::text"), export: .omitted),
         Table("calendar_feeds", account: .purge("user_id"), export: .omitted),
+        Table("stream_keys", guild: .trigger("forget_stream_keys"), account: .purge("user_id"), export: .omitted),
         Table("user_settings", guild: .keep("only the person edits them"), account: .purge("user_id"), export: .person),
         Table("relationships", account: .purge("user_id"), export: .person),
         Table("dm_members", account: .purge("user_id"), export: .person),

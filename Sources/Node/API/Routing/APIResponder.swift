@@ -89,7 +89,7 @@ public struct APIResponder: Sendable {
         status = String(response.status.code)
         response.headers[.requestID] = trace.id.description
         if response.headers[.accessControlAllowOrigin] != nil {
-            response.headers[.accessControlExposeHeaders] = RequestID.header
+            response.headers[values: .accessControlExposeHeaders].append(RequestID.header)
         }
         return response
     }
@@ -131,6 +131,7 @@ public struct APIResponder: Sendable {
         }
         if let version = path.version { response.downgrade(to: version, for: head) }
         if isUpload { Tus.mark(&response.headers) }
+        if WHIP.handles(path.canonical) { WHIP.mark(&response, to: head.method) }
         if request.method == .head { response = response.createHeadResponse() }
         response.headers[.via] = "1.1 flux"
         response.headers[.date] = date.text(at: Int(Timestamp.now().seconds))

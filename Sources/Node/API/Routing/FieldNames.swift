@@ -7,6 +7,7 @@ import NIOHTTP1
 extension HTTPField.Name {
     private static func known(_ name: String) -> HTTPField.Name { HTTPField.Name(name) ?? .server }
 
+    static let acceptPost = known("Accept-Post")
     static let forwardedFor = known("X-Forwarded-For")
     static let auditLogReason = known("X-Audit-Log-Reason")
     static let contentTypeOptions = known("X-Content-Type-Options")

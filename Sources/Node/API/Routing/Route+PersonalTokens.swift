@@ -15,11 +15,12 @@ extension Route {
         "/users/@me/saved-messages", "/users/@me/settings", "/users/@me/uploads",
     ]
 
-    /// The exceptions within those. Webhooks, followers and plugins outlast the token, and a move hands out roles and authors' messages.
+    /// The exceptions within those. Webhooks, followers and plugins outlast the token, a stream key is a credential, and a move hands out roles and authors' messages.
     private static let closedTrees: Set<Substring> = [
         "/channels/{channel}/webhooks", "/channels/{channel}/followers", "/guilds/{guild}/webhooks",
         "/guilds/{guild}/bridge", "/guilds/{guild}/import", "/guilds/{guild}/imported-authors",
         "/guilds/{guild}/author-claims", "/guilds/{guild}/plugins",
+        "/channels/{channel}/stream-key", "/channels/{channel}/encoder",
     ]
 
     /// Besides every GET.

@@ -52,6 +52,7 @@ extension NodeEdge {
                     }
                 ]),
             VoiceFeature(services: services),
+            StreamKeyFeature(services: services, database: database),
             events,
             MessageFeature(services: services),
             UploadFeature(services: services, database: database) { readiness.current.contains(.draining) },

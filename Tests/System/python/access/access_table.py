@@ -65,7 +65,7 @@ EXEMPT = {
     "Its announcement is the same for everybody; test_alerts.py tries its alerts as an ordinary person, and after a demotion.": "ANNOUNCEMENT_UPDATE",
     "It answers the caller's own request, which has an entry.": """
         INTERACTION_CREATE INTERACTION_SUCCESS INTERACTION_FAILURE INTERACTION_MODAL_CREATE APPLICATION_COMMAND_AUTOCOMPLETE_RESPONSE
-        VOICE_REFUSAL op:101 op:104""",
+        VOICE_REFUSAL STREAM_REFUSAL op:101 op:104""",
     "It keeps the connection and carries no data of its own.": "op:0 op:1 op:7 op:9 op:10 op:11 op:105",
     "It is ignored.": "op:13 op:37 op:41",
     "test_access.py opens and resumes a session after each loss.": "op:2 op:6 READY RESUMED",

@@ -14,6 +14,7 @@ from harness.homes import counts_of, join, login_token, redemption, sign_in, unr
 from harness.machine import log_in, sql
 from harness.scheduling import SCHEDULED, path, schedule
 from harness.times import later
+from harness.voice import Talker, new_room
 
 PASSWORD = "another long password"
 
@@ -67,6 +68,13 @@ def ticket(a):
 def feed(a):
     address = a.intruder.post("/users/@me/calendar")["url"].partition("/api/v10")[2]
     return lambda: a.stranger.request("GET", address).is_success
+
+
+def stream_key(a):
+    guild, lounge = new_room(a.own)
+    Talker(a.own, guild).join(lounge)
+    encoder = Client(a.own.url, "Bearer " + a.intruder.post(f"/channels/{lounge}/stream-key", {})["token"])
+    return lambda: encoder.request("POST", "/whip").status_code != 401
 
 
 def scheduled_message(a):
@@ -129,6 +137,7 @@ CREDENTIALS = {
     "logins that are personal tokens": (personal_token, WAYS),
     "account_tickets": (ticket, WAYS),
     "calendar_feeds": (feed, WAYS),
+    "stream_keys": (stream_key, WAYS),
     "scheduled_messages": (scheduled_message, WAYS),
     "oauth_codes": (oauth_code, WAYS.keys() - {"lock and unlock"}),
     "oauth_tokens": (oauth_token, WAYS.keys() - {"lock and unlock"}),

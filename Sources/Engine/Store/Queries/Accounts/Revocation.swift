@@ -22,6 +22,7 @@ package enum Revocation: Sendable, Equatable {
         case remoteCode
         case remoteLogin
         case calendarFeed
+        case streamKey
         case scheduledMessage
         case authorizedApp
         case passwordlessPasskey
@@ -32,7 +33,7 @@ package enum Revocation: Sendable, Equatable {
 
         func isEnded(by revocation: Revocation) -> Bool {
             switch self {
-            case .ticket, .remoteCode, .remoteLogin, .calendarFeed, .scheduledMessage: true
+            case .ticket, .remoteCode, .remoteLogin, .calendarFeed, .streamKey, .scheduledMessage: true
             // A lock suspends it instead, so that a mistaken one can be undone.
             case .authorizedApp: revocation != .lock
             // Adding these takes the password, and its owner has lost control of that only if they need a reset.
@@ -49,6 +50,7 @@ package enum Revocation: Sendable, Equatable {
             case .remoteCode: Statement(Remotes.Queries.endCodes, [.id(userID)])
             case .remoteLogin: Statement(RemoteLogins.Queries.revoke, [.id(userID)])
             case .calendarFeed: Statement(CalendarFeeds.Queries.remove, [.id(userID)])
+            case .streamKey: Statement(EncoderKeys.Queries.remove, [.id(userID)])
             case .scheduledMessage: ScheduledMessages.stoppingAll(of: userID)
             case .authorizedApp: Statement(OAuthGrants.Queries.deleteOfPerson, [.id(userID)])
             case .passwordlessPasskey: Statement(Passkeys.Queries.requirePassword, [.id(userID)])
