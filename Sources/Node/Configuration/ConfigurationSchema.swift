@@ -208,7 +208,7 @@ public enum ConfigurationSchema {
                 + "it fail: Google's load balancers need 620s."),
         ConfigurationKey(
             "limits.session_resume", .duration(.seconds(5)...(.seconds(3_600))), \.limits.sessionResume,
-            "How long a session waits for its client to reconnect."),
+            "How long a session waits for its client to reconnect, and how long a guest may be without a session."),
         ConfigurationKey(
             "limits.passivation", .duration(.seconds(1)...(.seconds(86_400))), \.limits.passivation,
             "Idle time after which a guild, channel or user is unloaded from memory."),

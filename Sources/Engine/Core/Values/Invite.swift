@@ -63,9 +63,9 @@ public struct Invite: Sendable, Equatable {
             writer.field("uses", uses)
             writer.field("max_uses", maxUses)
             writer.field("max_age", maxAge)
-            writer.field("temporary", temporary)
             writer.field("created_at", createdAt)
         }
+        if counts || temporary { writer.field("temporary", temporary) }
         writer.endObject()
     }
 }

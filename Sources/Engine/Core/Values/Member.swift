@@ -46,6 +46,11 @@ public struct Member: Sendable, Equatable {
     /// The flag of those who came by a temporary invite, and leave when they go offline. It is far above Discord's flags.
     package static let guest = 1 << 30
 
+    package var isGuest: Bool {
+        get { flags & Self.guest != 0 }
+        set { flags = newValue ? flags | Self.guest : flags & ~Self.guest }
+    }
+
     /// Whether a time-out is running.
     public func isTimedOut(at now: Timestamp) -> Bool {
         timedOutUntil.map { $0 > now } ?? false

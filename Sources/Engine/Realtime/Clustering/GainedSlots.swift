@@ -5,8 +5,8 @@ import NIOCore
 
 /// Loads the actors of a loop's new slots that have work to do although nobody may call them. Confined to that loop.
 ///
-/// These are the hosts of voice states, whose participants wait, and the DMs in which an earlier owner may have left a failed change
-/// without its retraction (I5). A guild finds such channels of its own when it is loaded.
+/// These are the hosts of voice states, whose participants wait, the guilds with guests, and the DMs in which an earlier owner may have
+/// left a failed change without its retraction (I5). A guild finds such channels of its own when it is loaded.
 final class GainedSlots {
     /// Slots come by the dozen, and one query serves all that came within this time.
     private static let gathering = TimeAmount.milliseconds(50)
@@ -38,7 +38,7 @@ final class GainedSlots {
                 let own = hosts?.map { VoiceHost(id: $0.id, isGuild: $0.isGuild) }.filter { slots.contains($0.slot) }
                 services.run(on: index) { $0.gainedSlots.wake(own, in: slots) }
                 guard own != nil else { return }
-                let failed = await Self.wakeDirects(in: slots, services)
+                let failed = await Self.wakeOthers(in: slots, services)
                 services.run(on: index) { $0.gainedSlots.waiting.formUnion(failed) }
             }
         }
@@ -57,11 +57,19 @@ final class GainedSlots {
     }
 
     /// Loads them one at a time, and returns the slots in which that has failed.
-    private static func wakeDirects(in slots: Set<Slot>, _ services: RealtimeServices) async -> Set<Slot> {
-        guard let ids = try? await services.channelReads.directsWithVoids() else { return slots }
+    private static func wakeOthers(in slots: Set<Slot>, _ services: RealtimeServices) async -> Set<Slot> {
+        guard let directs = try? await services.channelReads.directsWithVoids(),
+            let guilds = try? await Guests(services.database).guilds()
+        else { return slots }
         var failed: Set<Slot> = []
-        for id in ids where slots.contains(Slot(of: id)) {
-            do { try await services.channel(id).wake() } catch {
+        for (index, id) in (directs + guilds).enumerated() where slots.contains(Slot(of: id)) {
+            do {
+                if index < directs.count {
+                    try await services.channel(id).wake()
+                } else {
+                    try await services.guild(id).wake()
+                }
+            } catch {
                 if (error as? APIError)?.status != 404 { failed.insert(Slot(of: id)) }
             }
         }

@@ -42,6 +42,7 @@ distributed actor GuildActor: KeyedActor {
         // The relays of the last owner come first: their corrections need the archived threads.
         home.cleanUp(after: .seconds(5))
         home.watchTimeouts()
+        home.watchGuests(home.state?.guestIDs ?? [])
     }
 
     var services: RealtimeServices { loop.services }
@@ -50,7 +51,7 @@ distributed actor GuildActor: KeyedActor {
     /// A guild stays while somebody listens to it or one of its channels is active.
     var canPassivate: Bool {
         turns.isIdle && !loop.relays.hasSubscribers(home.publisher.key) && !loop.hasActiveChannels(of: home.guildID)
-            && loop.voice[home.guildID] == nil && cleanups.isEmpty && !home.isCleaningUp
+            && loop.voice[home.guildID] == nil && cleanups.isEmpty && !home.isCleaningUp && !home.isCheckingGuests
     }
 
     func deactivated(_ reason: DeactivationReason) {

@@ -53,6 +53,7 @@ enum GuildCalls {
         }
         system.register(presence) { guild, presence, respond in
             guild.home.receive(presence.presence)
+            guild.home.noteGuest(presence.presence)
             respond(Nothing())
         }
         system.register(errand) { channel, errand, respond in

@@ -40,6 +40,9 @@ final class GuildHome: Conversation, @unchecked Sendable {
     /// Whether a look for idle threads is scheduled.
     var isWatchingThreads = false
     var timeoutTimer: Scheduled<Void>?
+    var guestDeadlines: GuestDeadlines
+    /// Whether a check of guests is scheduled or running.
+    var isCheckingGuests = false
     /// Whether the member list was asked for since the last look at its expiry.
     var wasMemberListRead = false
     /// They wait while the members are sorted. `CallLimits.runningPerActor` bounds them.
@@ -58,6 +61,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
         self.guildID = guildID
         self.version = version
         watchers = GuildWatchers()
+        guestDeadlines = GuestDeadlines(grace: loop.services.limits.resumeMilliseconds)
         presenceBacklog = PresenceBacklog(at: loop.now)
         knowsShownPresences = state?.presences.isEmpty == false
         self.epoch = epoch
@@ -124,6 +128,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
         cleanUp()
         watchIdleThreads()
         watchTimeouts()
+        watchGuests(plan.addedMembers)
         applyVoiceCommands(of: plan)
         for channel in plan.changes.flatMap(\.createdChannels) {
             loop.services.channels.learn(channel.id, ChannelLocation(guildID: guildID))

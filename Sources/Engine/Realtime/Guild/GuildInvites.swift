@@ -18,11 +18,13 @@ struct GuildInvites {
         guard state.threads[channelID] == nil else { throw .wrongChannelKind }
         guard held.contains(.createInstantInvite) else { throw .missingPermissions }
         var reader = request.reader
-        let invite = Invite(
+        var invite = Invite(
             code: code, guildID: state.id, channelID: channelID, inviterID: actor.userID,
             maxUses: reader.integer("max_uses", in: GuildLimits.inviteUses).value ?? 0,
             maxAge: reader.integer("max_age", in: GuildLimits.inviteAge).value ?? 86_400,
             temporary: reader.bool("temporary").value ?? false, createdAt: request.now)
+        // Otherwise a guest could stay by using an invite of their own.
+        if actor.member.isGuest { invite.temporary = true }
         let isUnique = reader.bool("unique").value ?? false
         // Ignoring it would let everybody in.
         if let listed = request.body["target_users_file"], !listed.isNull, listed != "" {
@@ -56,7 +58,9 @@ struct GuildInvites {
         let invite = try standingInvite(code, at: request.now)
         guard !request.command.caller.isBot else { throw .onlyPeople }
         guard state.bans[request.callerID] == nil else { throw .bannedFromGuild }
-        if state.isMember(request.callerID) {
+        let needsApproval = state.newMembers.settings.screening.needsApproval
+        let admission = invite.temporary || needsApproval ? [] : state.admission(ofGuest: request.callerID)
+        if state.isMember(request.callerID), admission.isEmpty {
             return GuildPlan(reply: try reply(with: invite, request, counts: false, state))
         }
         try state.requireOpen(to: request.callerID, request)
@@ -65,9 +69,11 @@ struct GuildInvites {
         guard let user = users[request.callerID] else { throw .unauthorized }
         var use = [GuildChange.subject(InviteChange.used(code: code, by: user.id))]
         if invite.maxUses > 0, invite.uses + 1 >= invite.maxUses { use += Self.deletion(of: [code]) }
-        guard state.newMembers.settings.screening.needsApproval, try !state.isReturning(user.id, request) else {
+        guard needsApproval, try !state.isReturning(user.id, request) else {
+            var member = state.newMember(user, roles: [], request)
+            member.isGuest = invite.temporary
             return GuildPlan(
-                changes: state.arrival(of: user, request) + use,
+                changes: (admission.isEmpty ? state.arrival(of: user, as: member) : admission) + use,
                 reply: try reply(with: invite, request, counts: false, state))
         }
         let shown = JSON.written { write(invite, to: &$0, users, counts: false, state) }

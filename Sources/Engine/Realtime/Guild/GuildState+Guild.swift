@@ -72,7 +72,9 @@ extension GuildState {
         }
         try reader.finish()
         let reply = CommandReply.ok { writeGuild(changed, to: &$0, withCounts: false) }
-        return GuildPlan(changes: changed == guild ? [] : [.guildUpdated(changed)], reply: reply)
+        return GuildPlan(
+            changes: changed == guild ? [] : [.guildUpdated(changed)] + admission(ofGuest: changed.ownerID),
+            reply: reply)
     }
 
     /// Fields that a new and a changed guild share.

@@ -102,8 +102,9 @@ extension GuildState {
         try reader.finish()
         if Set(member.roles) == Set(target.member.roles) { member.roles = target.member.roles }
         for id in Set(member.roles).symmetricDifference(target.member.roles) { try checkMayHandOut(id, actor) }
-        var plan = update(target, to: member)
         let gained = Set(member.roles).subtracting(target.member.roles)
+        if member.isGuest, admitsGuest(giving: gained, request) { member.isGuest = false }
+        var plan = update(target, to: member)
         plan.changes = try pluginRoles.changes(giving: gained, to: userID, request, &self) + plan.changes
         if destination.isPresent { try voice.move(userID, to: destination.value, request, in: &plan, &self) }
         return plan
@@ -174,6 +175,7 @@ extension GuildState {
         if isHeld {
             guard !target.member.roles.contains(roleID) else { return GuildPlan(reply: .nothing) }
             member.roles.append(roleID)
+            if member.isGuest, admitsGuest(giving: [roleID], request) { member.isGuest = false }
         }
         guard member != target.member else { return GuildPlan(reply: .nothing) }
         let flags = try pluginRoles.changes(giving: isHeld ? [roleID] : [], to: userID, request, &self)

@@ -24,6 +24,7 @@ package struct GuildState {
     /// Deleted roles, with the members whose rows still name them.
     var staleRoles: [RoleID: [UserID]] = [:]
     private(set) var botIDs: Set<UserID> = []
+    private(set) var guestIDs: Set<UserID> = []
     /// When the time-outs end of people who have left: who comes back is met by theirs.
     private(set) var absentTimeOuts: [UserID: Timestamp] = [:]
     var absentMutes: [UserID: AbsentMute] = [:]
@@ -212,6 +213,7 @@ extension GuildState {
         absentTimeOuts[member.userID] = nil
         timeouts[member.userID] = member.timedOutUntil
         if user.isBot { botIDs.insert(user.id) }
+        if member.isGuest { guestIDs.insert(user.id) }
         memberOrder?.changed.insert(user.id)
     }
 
@@ -222,6 +224,7 @@ extension GuildState {
         if member.timedOutUntil != former.member.timedOutUntil {
             timeouts[member.userID] = member.timedOutUntil
         }
+        if !member.isGuest { guestIDs.remove(member.userID) }
         members[member.userID]?.member = member
         members[member.userID]?.access = access
         names?.replace(former, with: members[member.userID])
@@ -247,6 +250,7 @@ extension GuildState {
         absentTimeOuts[userID] = entry.member.timedOutUntil
         timeouts[userID] = nil
         botIDs.remove(userID)
+        guestIDs.remove(userID)
         memberIDs.removeSorted(userID)
         names?.replace(entry, with: nil)
         index(roles: [], was: entry.member.roles, of: userID)

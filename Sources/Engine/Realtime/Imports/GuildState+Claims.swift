@@ -34,6 +34,7 @@ extension GuildState {
             id != guild.id && !old.roles.contains(id) && roles[id].map { !$0.managed && mayGive($0) } == true
         }
         member.roles += gained.roles
+        if !gained.roles.isEmpty { member.isGuest = false }
         if old.nick == nil {
             gained.nick = rights.nick.map { String($0.unicodeScalars.prefix(GuildLimits.nick.upperBound)) }
         }

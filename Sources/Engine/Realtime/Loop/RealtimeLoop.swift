@@ -351,7 +351,10 @@ final class RealtimeLoop: @unchecked Sendable {
         slotMoves += 1
         for user in userActors.values { user.assumeIsolated { $0.slotsMoved(slots) } }
         for direct in directs.values { direct.slotsMoved(slots) }
-        for guild in guilds.values { guild.presenceQuestions.slotsMoved(slots) }
+        for guild in guilds.values {
+            guild.presenceQuestions.slotsMoved(slots)
+            guild.watchGuests(in: slots)
+        }
     }
 
     /// Once a second.

@@ -35,6 +35,14 @@ extension UserActor {
         for friendID in state.friendIDs { tell(merged, toFriend: friendID) }
     }
 
+    /// Guilds hear of the end of a person's last session even if they looked offline before, because a guest leaves then.
+    func announceEndOfSession() {
+        guard presence.sessionCount == 0, shownPresence.status == .offline, !user.isBot else {
+            return announcePresence()
+        }
+        for guildID in guildIDs { tell(shownPresence, to: guildID) }
+    }
+
     /// Retried with the presence of that moment, and with a backoff, because all of a slow guild's members retry together.
     func tell(_ presence: Presence, to guildID: GuildID, attempt: Int = 0) {
         services.system.invoke(

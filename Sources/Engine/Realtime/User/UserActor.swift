@@ -243,7 +243,7 @@ distributed actor UserActor: KeyedActor {
         presence.apply(news)
         if isComparisonDeferred { compareSoon() }
         if news.news == .ended, presence.standing(of: news.session) == .unknown { leaveVoice(news.session) }
-        announcePresence()
+        if news.news == .ended { announceEndOfSession() } else { announcePresence() }
     }
 
     /// The sessions that are held to live on a node.
@@ -257,7 +257,7 @@ distributed actor UserActor: KeyedActor {
         presence.end(session)
         // Its hosts wait a little for the client to return with a new session.
         voicePlaces.forget(session)
-        announcePresence()
+        announceEndOfSession()
     }
 
     // MARK: Events
