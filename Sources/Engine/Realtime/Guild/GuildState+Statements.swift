@@ -5,7 +5,7 @@ import FluxStore
 extension GuildState {
     /// The writes of the changes of one plan, which go into one transaction. Asked before they are applied.
     func statements(for changes: [GuildChange], cutoff: Timestamp? = nil) -> [Statement] {
-        removalStatements(for: changes)
+        removalStatements(for: changes) + warningStatements(for: changes)
             + changes.flatMap { statements(for: $0, cutoff: cutoff) + retentionStatements(for: $0) }
     }
 

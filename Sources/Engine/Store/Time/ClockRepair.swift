@@ -31,6 +31,7 @@ package struct ClockRepair: Sendable {
         ].map { repair($0, "due") } + [
             repair("pending_pushes", "leased_until"), repair("acme_certificates", "claimed_until"),
             repair("guild_reservations", "expires_at"),
+            repair("moderator_warnings", "due"),
             // A repeating timer is never further away than its interval.
             repair("plugin_timers", "due", where: "due > now() + every * interval '1 second'"),
             // The pause after an order is a tenth of the certificate's life.

@@ -63,6 +63,7 @@ extension NodeEdge {
                 provider: configuration.gifs.provider(http: outgoing, logger: logger)),
             ModerationFeature(services: services, database: database),
             RetentionFeature(services: services, database: database),
+            ModeratorWarningFeature(services: services, database: database, publicOrigin: origin),
             NewMemberFeature(services: services, database: database),
             ReportFeature(services: services, database: database),
             SearchFeature(services: services, database: store.search, node: node, lanes: engine.realtime.lanes) {

@@ -22,9 +22,11 @@ package struct SystemAccount: Sendable {
         }
     }
 
-    /// The text of its newest message in a conversation, among the last hundred.
-    package func lastMessage(in channel: ChannelID) async throws(StoreError) -> String? {
-        try await database.run(Statement(Queries.lastMessage, [.id(channel)])).first?.optionalText(0)
+    /// Its messages among the last hundred of a conversation, newest first.
+    package func recentMessages(in channel: ChannelID) async throws(StoreError) -> [(content: String, nonce: JSON?)] {
+        try await database.run(Statement(Queries.recentMessages, [.id(channel)])).map { row throws(StoreError) in
+            (try row.text(0), try row.optionalText(1).flatMap { try? JSON.parse(Array($0.utf8)) })
+        }
     }
 
     enum Queries {
@@ -33,12 +35,12 @@ package struct SystemAccount: Sendable {
             "systemAccount.create",
             "INSERT INTO system_account (id) VALUES ($1) ON CONFLICT (is_only) DO UPDATE SET is_only = true RETURNING id",
             [.int8])
-        static let lastMessage = PreparedQuery(
-            "systemAccount.lastMessage",
+        static let recentMessages = PreparedQuery(
+            "systemAccount.recentMessages",
             """
-            SELECT content FROM (SELECT id, author_id, content FROM messages WHERE channel_id = $1 AND \(MessageSpans.bound(in: "$1"))
+            SELECT content, nonce FROM (SELECT id, author_id, content, nonce FROM messages WHERE channel_id = $1 AND \(MessageSpans.bound(in: "$1"))
                 ORDER BY id DESC LIMIT 100) newest
-            WHERE author_id = (SELECT id FROM system_account) ORDER BY id DESC LIMIT 1
+            WHERE author_id = (SELECT id FROM system_account) ORDER BY id DESC
             """, [.int8])
     }
 }

@@ -92,7 +92,9 @@ package actor AlertSender {
         guard let person = recipients.first(where: { $0.id == delivery.user }) else { return true }
         switch delivery.kind {
         case .event: try await showAlerts(to: person.id)
-        case .message: try await sendMessage(delivery)
+        case .message:
+            try await SystemMessages(services: services, database: database).send(
+                AlertText(delivery), id: delivery.id, to: delivery.user, isSilent: delivery.isSilent, skipsRepeat: true)
         case .mail:
             guard let address = person.email.flatMap(Mailbox.init) else { return true }
             // Another node may have a mail server.
@@ -118,21 +120,5 @@ package actor AlertSender {
                 "alerts": .array(administers ? alerts : []),
             ]
         }
-    }
-
-    private func sendMessage(_ delivery: AlertDelivery) async throws {
-        let account = SystemAccount(database)
-        let sender = Caller(userID: try await account.findOrCreate(proposing: mintID()), isBot: true)
-        let pair = DirectAccess.Pair(sender: sender.userID, recipient: delivery.user)
-        guard try await DirectAccessReads(database).find([pair], at: .now())[pair]?.isBlocked != true else { return }
-        let opening = UserCommand(
-            caller: sender, operation: .openDirectMessage, body: ["recipient_id": JSON(delivery.user)])
-        let channel = try ChannelReply(await services.owners.perform(opening)).id
-        let (text, limit) = (AlertText(delivery), services.messageLength())
-        // A nonce lasts for ten minutes, and a node that died after the send may stay down for longer.
-        guard try await account.lastMessage(in: channel) != text.content(limit: limit) else { return }
-        let body = text.message(nonce: delivery.id, isSilent: delivery.isSilent, limit: limit)
-        _ = try await services.owners.perform(
-            ChannelCommand(caller: sender, operation: .send(attachments: []), body: body), on: channel)
     }
 }

@@ -1,0 +1,106 @@
+import FluxCore
+
+/// Counts each moderator's deletions and bans in the transactions that make them, and queues a warning to the owner when they are many.
+package struct ModeratorWarnings: Sendable {
+    /// So many points within `windowSeconds` cause a warning.
+    package static let threshold = 10
+    package static let windowSeconds: Int64 = 600
+    /// A further warning needs a pause of this length first.
+    package static let pauseSeconds: Int64 = 3_600
+
+    /// An audit entry that counts.
+    package struct Action: Sendable, Equatable {
+        package let entryID: Snowflake
+        package let points: Int
+        /// A deleted channel that does not count if the log shows that the same account created it.
+        package let unlessCreated: ChannelID?
+
+        package init(entryID: Snowflake, points: Int, unlessCreated: ChannelID? = nil) {
+            (self.entryID, self.points, self.unlessCreated) = (entryID, points, unlessCreated)
+        }
+    }
+
+    /// A warning that waits to be sent.
+    package struct Warning: Sendable {
+        /// The entry with which the moderator reached the threshold.
+        package let id: Snowflake
+        package let ownerID: UserID
+        package let guildName: String
+    }
+
+    private let database: Database
+
+    package init(_ database: Database) { self.database = database }
+
+    /// Nil if it has been sent, if the guild is deleted, or if the moderator now owns it.
+    package func waiting(about userID: UserID, in guildID: GuildID) async throws(StoreError) -> Warning? {
+        guard let row = try await database.run(Statement(Queries.waiting, [.id(guildID), .id(userID)])).first else {
+            return nil
+        }
+        return Warning(id: try row.id(0), ownerID: try row.id(1), guildName: try row.text(2))
+    }
+
+    /// Forgets a piece of the moderators who have done nothing since a moment, and returns how many.
+    package func purge(before moment: Timestamp) async throws(StoreError) -> Int {
+        let oldest = Snowflake.lowest(atMilliseconds: moment.milliseconds)
+        return try await database.run(Statement(Queries.purge, [.id(oldest)])).affectedCount
+    }
+
+    enum Queries {
+        /// The difference between ids that are so far apart.
+        private static func span(_ seconds: Int64) -> Int64 { (seconds * 1_000) << 22 }
+
+        // A channel's id is minted just before the entry of its creation, so the search for that reads few rows.
+        static let count = PreparedQuery(
+            "moderatorWarnings.count",
+            """
+            INSERT INTO moderator_warnings AS w (guild_id, user_id, points)
+            SELECT $1, $2, (array_agg(entry_id ORDER BY entry_id DESC))[:\(threshold)]
+            FROM unnest($3, $4, $5) AS action (entry_id, points, channel_id), generate_series(1, action.points)
+            WHERE channel_id = 0 OR NOT EXISTS (
+                SELECT FROM audit_entries e WHERE e.guild_id = $1 AND e.id BETWEEN channel_id AND channel_id + \(span(10))
+                    AND e.user_id = $2 AND e.action = \(AuditEntry.Action.channelCreate.rawValue) AND e.body ->> 'target_id' = channel_id::text)
+            HAVING count(*) > 0
+            ON CONFLICT (guild_id, user_id) DO UPDATE SET points = (excluded.points || w.points)[:\(threshold)],
+                warning_id = CASE WHEN w.due IS NOT NULL OR excluded.points[1] - w.points[1] < \(span(pauseSeconds)) THEN w.warning_id END
+            """, [.int8, .int8, .int8Array, .int8Array, .int8Array])
+
+        static let queue = PreparedQuery(
+            "moderatorWarnings.queue",
+            """
+            UPDATE moderator_warnings SET warning_id = points[1], due = now()
+            WHERE guild_id = $1 AND user_id = $2 AND warning_id IS NULL AND points[1] - points[\(threshold)] <= \(span(windowSeconds))
+            """, [.int8, .int8])
+
+        static let waiting = PreparedQuery(
+            "moderatorWarnings.waiting",
+            """
+            SELECT w.warning_id, g.owner_id, g.name FROM moderator_warnings w JOIN guilds g ON g.id = w.guild_id
+            WHERE w.guild_id = $1 AND w.user_id = $2 AND w.due IS NOT NULL AND g.deleted_at IS NULL AND g.owner_id <> $2
+            """, [.int8, .int8])
+
+        static let purge = PreparedQuery.purge(
+            "moderator_warnings", key: "guild_id, user_id", where: "due IS NULL AND points[1] < $1", [.int8])
+    }
+}
+
+extension DueTable {
+    /// Its keys are the guild and the moderator.
+    package static let moderatorWarnings = DueTable("moderator_warnings", keys: ["guild_id", "user_id"])
+}
+
+extension Statement {
+    /// Counts one moderator's actions, and queues the warning if they reach the threshold.
+    package static func countActions(_ actions: [ModeratorWarnings.Action], by userID: UserID, in guildID: GuildID)
+        -> [Statement]
+    {
+        let keys: [SQLValue] = [.id(guildID), .id(userID)]
+        let lists: [SQLValue] = [
+            .ids(actions.map(\.entryID)), .intArray(actions.map { Int64($0.points) }),
+            .ids(actions.map { $0.unlessCreated ?? ChannelID(0) }),
+        ]
+        return [
+            Statement(ModeratorWarnings.Queries.count, keys + lists), Statement(ModeratorWarnings.Queries.queue, keys),
+        ]
+    }
+}

@@ -1,0 +1,32 @@
+import FluxCommands
+import FluxCore
+import FluxStore
+
+/// Sends direct messages from the system account, except to people who have blocked it.
+struct SystemMessages: Sendable {
+    let services: Services
+    let database: Database
+
+    /// Sends a message once, however often and late it is called with the same `id`.
+    /// - Parameter skipsRepeat: whether to send nothing if the account's last message there says the same.
+    func send(_ text: AlertText, id: Snowflake, to recipient: UserID, isSilent: Bool = false, skipsRepeat: Bool = false)
+        async throws
+    {
+        let account = SystemAccount(database)
+        let sender = Caller(userID: try await account.findOrCreate(proposing: services.owners.mintID()), isBot: true)
+        let pair = DirectAccess.Pair(sender: sender.userID, recipient: recipient)
+        guard try await DirectAccessReads(database).find([pair], at: .now())[pair]?.isBlocked != true else { return }
+        let opening = UserCommand(
+            caller: sender, operation: .openDirectMessage, body: ["recipient_id": JSON(recipient)])
+        let channel = try ChannelReply(await services.owners.perform(opening)).id
+        let limit = services.messageLength()
+        // A channel remembers a nonce for ten minutes, and a node that died after the send may stay down for longer.
+        let sent = try await account.recentMessages(in: channel)
+        guard !sent.contains(where: { $0.nonce == JSON(id) }),
+            !skipsRepeat || sent.first?.content != text.content(limit: limit)
+        else { return }
+        let body = text.message(nonce: id, isSilent: isSilent, limit: limit)
+        _ = try await services.owners.perform(
+            ChannelCommand(caller: sender, operation: .send(attachments: []), body: body), on: channel)
+    }
+}
