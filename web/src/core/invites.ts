@@ -1,3 +1,4 @@
+import { isGuest } from "./model/guests";
 import type { Id, Invite } from "./model/types";
 import { listKey } from "./query/lists";
 import { routePath } from "./routes";
@@ -10,11 +11,20 @@ async function hasApplied(guild: Id): Promise<boolean> {
   return (await client.api.get("/users/@me/join-request-guilds")).some(({ id }) => id === guild);
 }
 
-/** Uses an invite, unless the person is a member. Returns the path to open: its channel, or the guild's application form. */
-export async function acceptInvite({ code, guild, channel }: Invite): Promise<string> {
-  if (!client.store.guilds.peek(guild.id)) {
+export const takesApplications = ({ guild }: Invite) => guild.features?.includes("MEMBER_VERIFICATION_MANUAL_APPROVAL");
+
+/** Whether the person is a guest whom this invite makes a full member. It reads the store. */
+export function admitsGuest(invite: Invite): boolean {
+  const own = client.store.members(invite.guild.id).get(client.store.me.get()?.id ?? "");
+  return isGuest(own) && !invite.temporary && !takesApplications(invite);
+}
+
+/** Uses an invite, unless it changes nothing. Returns the path to open: its channel, or the guild's application form. */
+export async function acceptInvite(invite: Invite): Promise<string> {
+  const { code, guild, channel } = invite;
+  if (!client.store.guilds.peek(guild.id) || admitsGuest(invite)) {
     // A registration through the invite has started the application, and may have taken the invite's last use.
-    if (guild.features?.includes("MEMBER_VERIFICATION_MANUAL_APPROVAL") && (await hasApplied(guild.id))) {
+    if (takesApplications(invite) && (await hasApplied(guild.id))) {
       return applicationPath(guild.id);
     }
     const used = await client.api.post(`/invites/${code}`, {});

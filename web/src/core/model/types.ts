@@ -413,6 +413,8 @@ export interface Invite {
   approximate_presence_count?: number;
   uses?: number;
   max_uses?: number;
+  /** It makes a guest. */
+  temporary?: boolean;
   show_verification_form?: boolean;
   created_at?: string;
 }

@@ -59,6 +59,7 @@ export function InvitesPage({ guild }: { guild: Guild }) {
               t.to(`#${channel.name}`),
               most ? t.usedOf({ uses, most }) : t.used(uses),
               end ? t.ends(formatRelative(Date.parse(end))) : t.endless,
+              invite.temporary && t.temporary,
             ];
             return (
               <li className="option" key={code}>

@@ -4,6 +4,7 @@ import { memberSearchStrings } from "strings/memberSearch";
 import { serverNow } from "../../core/clock";
 import { errorMessage } from "../../core/i18n/error-messages";
 import { formatDateTime, formatRelative, now } from "../../core/i18n/times";
+import { isGuest } from "../../core/model/guests";
 import { timeOf } from "../../core/model/ids";
 import { isTimedOut } from "../../core/model/permissions";
 import type { Id, Member } from "../../core/model/types";
@@ -82,6 +83,7 @@ function Person({ guild, member }: { guild: Id; member: FoundMember }) {
     `@${user.username}`,
     isTimedOut(member, serverNow()) && t.timedOut,
     member.pending && t.pending,
+    isGuest(member) && t.guest,
     member.invite && byInvite(member.invite),
     roles,
   ];

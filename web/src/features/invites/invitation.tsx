@@ -2,7 +2,7 @@ import { useEffect, useRef } from "react";
 import { inviteStrings } from "strings/invite";
 import { ApiError } from "../../core/api/api";
 import { errorMessage } from "../../core/i18n/error-messages";
-import { acceptInvite } from "../../core/invites";
+import { acceptInvite, admitsGuest, takesApplications } from "../../core/invites";
 import { routePath } from "../../core/routes";
 import { client } from "../../core/start";
 import { GuildIcon } from "../../ui/avatar";
@@ -28,6 +28,7 @@ export function Invitation({ code, joins }: { code: string; joins?: boolean }) {
   const me = useValue(() => client.store.me.get(), []);
   const { data: invite, error } = useInvite(code);
   const isMember = useValue(() => Boolean(invite && client.store.guilds.get(invite.guild.id)), [invite]);
+  const admits = useValue(() => Boolean(invite && admitsGuest(invite)), [invite]);
   useTitle(invite?.guild.name);
 
   const place = invite && routePath({ at: "channel", guild: invite.guild.id, channel: invite.channel.id });
@@ -81,12 +82,14 @@ export function Invitation({ code, joins }: { code: string; joins?: boolean }) {
         {guild.description && <span dir="auto">{guild.description} </span>}
         {all !== undefined && t.people({ count: all, online: here ?? 0 })}
       </p>
-      {!isMember && guild.features?.includes("MEMBER_VERIFICATION_MANUAL_APPROVAL") && <p>{t.byApplication}</p>}
+      {!isMember && takesApplications(invite) && <p>{t.byApplication}</p>}
+      {!isMember && !takesApplications(invite) && invite.temporary && <p>{t.asGuest}</p>}
       {!me && !location.search.includes("home=") && <p>{t.first}</p>}
       {me && isMember && (
         <>
-          <p>{t.isMember}</p>
-          <Link className="button" to={place ?? "/"}>
+          <p>{admits ? t.isGuest : t.isMember}</p>
+          {admits && <Button onClick={join}>{t.becomeMember}</Button>}
+          <Link className={admits ? "button plain" : "button"} to={place ?? "/"}>
             {t.open}
           </Link>
         </>

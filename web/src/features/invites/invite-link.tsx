@@ -14,10 +14,12 @@ export interface Validity {
   readonly max_age: number;
   /** 0: as often as people like. */
   readonly max_uses: number;
+  /** Whether it makes guests. */
+  readonly temporary: boolean;
 }
 
 /** A week is long enough for a friend to read it. */
-export const defaultValidity: Validity = { max_age: 604_800, max_uses: 0 };
+export const defaultValidity: Validity = { max_age: 604_800, max_uses: 0, temporary: false };
 
 interface InviteLinkProps {
   guild: Id;
@@ -34,16 +36,18 @@ export function InviteLink({ guild, channel, validity = defaultValidity, onCreat
   const [tries, setTries] = useState(0);
   const made = useRef(onCreated);
   made.current = onCreated;
-  const { max_age, max_uses } = validity;
+  const { max_age, max_uses, temporary } = validity;
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: another try asks again
   useEffect(() => {
     let isCurrent = true;
     const place = channel ?? channelToJoin(guild);
     setError(undefined);
+    // The former link has other terms, and must not be copied meanwhile.
+    setLink(undefined);
     const ask = async () => {
       try {
-        const invite = await client.api.post(`/channels/${place}/invites`, { max_age, max_uses });
+        const invite = await client.api.post(`/channels/${place}/invites`, { max_age, max_uses, temporary });
         // Only those who manage the channel get an event.
         client.queries.invalidate(`guild-invites/${guild}`);
         if (!isCurrent) return;
@@ -58,7 +62,7 @@ export function InviteLink({ guild, channel, validity = defaultValidity, onCreat
     return () => {
       isCurrent = false;
     };
-  }, [guild, channel, max_age, max_uses, tries]);
+  }, [guild, channel, max_age, max_uses, temporary, tries]);
 
   if (error) {
     return (

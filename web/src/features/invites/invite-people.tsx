@@ -1,12 +1,13 @@
 import { useState } from "react";
 import { inviteStrings } from "strings/invite";
 import { formatDuration } from "../../core/i18n/times";
+import { isGuest } from "../../core/model/guests";
 import { type Id, RelationshipType, type User } from "../../core/model/types";
 import { client } from "../../core/start";
 import { Avatar } from "../../ui/avatar";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
-import { Select } from "../../ui/field";
+import { Select, Switch } from "../../ui/field";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
@@ -21,6 +22,8 @@ export function InvitePeople({ guild, channel, onClose }: { guild: Id; channel?:
   const name = useValue(() => client.store.guilds.get(guild)?.name ?? "", [guild]);
   const [validity, setValidity] = useState(defaultValidity);
   const [link, setLink] = useState<string>();
+  // A guest's invites are always temporary.
+  const asGuest = useValue(() => isGuest(client.store.members(guild).get(client.store.me.get()?.id ?? "")), [guild]);
   const friends = useValue(
     () =>
       [...client.store.relationships.values()]
@@ -46,6 +49,13 @@ export function InvitePeople({ guild, channel, onClose }: { guild: Id; channel?:
           onChange={(value) => setValidity({ ...validity, max_uses: Number(value) })}
         />
       </div>
+      <Switch
+        label={t.temporary}
+        hint={t.temporaryHint}
+        checked={validity.temporary || asGuest}
+        disabled={asGuest}
+        onChange={(temporary) => setValidity({ ...validity, temporary })}
+      />
       {friends.length > 0 && (
         <section aria-label={t.friends}>
           <p>{t.friends}</p>

@@ -3,6 +3,7 @@ import { newMemberReasonsStrings } from "strings/newMemberReasons";
 import { subscribe } from "../../core/event-bus";
 import { addErrorMessages } from "../../core/i18n/error-messages";
 import { getStrings } from "../../core/i18n/strings";
+import { isGuest } from "../../core/model/guests";
 import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
 import { listKey } from "../../core/query/lists";
@@ -63,7 +64,11 @@ addErrorMessages(newMemberReasonsStrings);
 
 mount("over", Arrival, () => nextStep(openGuild()));
 mount("read-only", RulesBar, ({ guild }) => ownMember(guild)?.pending);
-mount("channel-list", SidebarLinks, ({ guild }) => isOn(guild, "onboarding") || isOn(guild, "screening"));
+mount(
+  "channel-list",
+  SidebarLinks,
+  ({ guild }) => isOn(guild, "onboarding") || isOn(guild, "screening") || isGuest(ownMember(guild)),
+);
 mount("rail", AppliedGuilds, () => appliedGuilds().data?.length);
 mount("start", AppliedCards, () => appliedGuilds().data?.length);
 mount("screen", Application, ({ address }) => /^\/member-verification\/\d+$/.test(address));

@@ -1,5 +1,6 @@
 import { newMemberStrings } from "strings/newMember";
 import { newMemberMenuStrings } from "strings/newMemberMenu";
+import { isGuest } from "../../core/model/guests";
 import { Permission } from "../../core/model/permissions";
 import type { Id } from "../../core/model/types";
 import { routePath } from "../../core/routes";
@@ -18,6 +19,7 @@ import { ownMember } from "./steps";
 export function SidebarLinks({ guild }: { guild: Id }) {
   const t = useStrings(newMemberStrings);
   const isPending = useValue(() => ownMember(guild)?.pending, [guild]);
+  const asGuest = useValue(() => isGuest(ownMember(guild)), [guild]);
   const hasOnboarding = useValue(() => isOn(guild, "onboarding"), [guild]);
   const reviews = useValue(
     () => isOn(guild, "approval") && Boolean(client.store.permissions({ guild }) & Permission.kickMembers),
@@ -26,6 +28,7 @@ export function SidebarLinks({ guild }: { guild: Id }) {
   const customize = () => openDialog((close) => <ChannelsAndRoles guild={guild} onClose={close} />);
   return (
     <>
+      {asGuest && <p className="guest-note">{t.guest}</p>}
       {isPending && (
         <button type="button" className="channel unread" onClick={() => openRules(guild)}>
           <Icon name="check" />

@@ -1,7 +1,7 @@
 import { inviteStrings } from "strings/invite";
 import { previewStrings } from "strings/preview";
 import { ApiError } from "../../core/api/api";
-import { acceptInvite } from "../../core/invites";
+import { acceptInvite, admitsGuest, takesApplications } from "../../core/invites";
 import { client } from "../../core/start";
 import { GuildIcon } from "../../ui/avatar";
 import { Button } from "../../ui/button";
@@ -18,7 +18,10 @@ export function InviteCard({ code }: { code: string }) {
   const { data: invite, error } = useQuery(`invites/${code}`, (signal) =>
     client.api.getPublic(path, { with_counts: true }, signal),
   );
-  const isMember = useValue(() => Boolean(invite && client.store.guilds.get(invite.guild.id)), [invite]);
+  const isMember = useValue(
+    () => Boolean(invite && client.store.guilds.get(invite.guild.id) && !admitsGuest(invite)),
+    [invite],
+  );
   if (error instanceof ApiError && error.status === 404) {
     return (
       <div className="preview-card">
@@ -39,6 +42,7 @@ export function InviteCard({ code }: { code: string }) {
         <small>{t.invited}</small>
         <b dir="auto">{guild.name}</b>
         <small>{t.people({ count, online })}</small>
+        {!isMember && invite.temporary && !takesApplications(invite) && <small>{t.temporaryMembership}</small>}
       </div>
       <Button kind={isMember ? "plain" : "main"} onClick={join}>
         {isMember ? words.joined : words.join}
