@@ -38,8 +38,13 @@ extension GuildState {
         return removals.indicesDue(toMemberSince: request.now).contains { removals[$0].member != nil }
     }
 
-    /// The statements that store what a plan's kicks, bans and prunes take. They follow from its audit entries.
     func removalStatements(for changes: [GuildChange]) -> [Statement] {
+        let removals = removals(in: changes)
+        return removals.isEmpty ? [] : [.insertRemovals(removals, from: id)]
+    }
+
+    /// What a plan's kicks, bans and prunes take, as far as the guild has it in memory. It follows from the plan's audit entries.
+    func removals(in changes: [GuildChange]) -> [Removal] {
         var removals: [Removal] = []
         for case .audited(let entry) in changes {
             let userIDs: [UserID] =
@@ -57,7 +62,7 @@ extension GuildState {
                 if let index = places[overwrite.id] { removals[index].overwrites[channel.id] = overwrite }
             }
         }
-        return [.insertRemovals(removals, from: id)]
+        return removals
     }
 }
 

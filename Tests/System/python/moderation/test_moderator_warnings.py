@@ -1,0 +1,93 @@
+"""The owner gets one direct message when a moderator deletes or bans a lot."""
+import re
+import signal
+from types import SimpleNamespace
+
+import pytest
+from harness.client import Client, until
+from harness.database import sql
+from harness.guilds import VOICE, make, promote, role
+from harness.moderation import log
+from harness.threads import start
+
+ADMINISTRATOR = 1 << 3
+
+
+def warnings(cluster, club):
+    """All that the owner gets for what has happened so far, newest first."""
+    until(lambda: sql(cluster, f"SELECT count(due) FROM moderator_warnings WHERE guild_id = {club.guild}") == "0", 60)
+    channels = [one["id"] for one in club.owner.get("/users/@me/channels") if one["recipients"][0].get("system")]
+    return [one for channel in channels for one in club.owner.get(f"/channels/{channel}/messages")]
+
+
+def delete_channels(club, who, count):
+    for _ in range(count):
+        who.delete(f"/channels/{make(club, 'old')}")
+
+
+def let_pass(cluster, club, minutes):
+    sql(cluster, f"""UPDATE moderator_warnings SET points = ARRAY(SELECT id - ({minutes} * 60000::bigint << 22) FROM unnest(points) id)
+                     WHERE guild_id = {club.guild}""")
+
+
+@pytest.mark.quick
+def test_the_owner_is_warned_once(cluster, club, person):
+    promote(club, ADMINISTRATOR)
+    moderator, guild = club.member, f"/guilds/{club.guild}"
+    club.owner.patch(guild, {"name": "` @everyone [here](http://a.test) `"})
+    delete_channels(club, moderator, 3)
+    moderator.delete(f"{guild}/roles/{role(club)}")
+    moderator.put(f"{guild}/bans/{person().id}")
+    assert warnings(cluster, club) == []
+
+    moderator.delete(f"/channels/{start(club.owner, club.channel)}")
+    [warning] = warnings(cluster, club)
+    assert warning["content"].split("\n")[1] == f"`@{moderator.name} in ' @everyone [here](http://a.test) ', within 10 minutes`"
+    assert not warning["mention_everyone"] and not warning["mentions"]
+    since = re.search(rf"/channels/{club.guild}/settings/audit\?undo={moderator.id}&since=(\d+)$", warning["content"])[1]
+    assert int(since) < (int(log(club, user_id=moderator.id)[-1]["id"]) >> 22) + 1420070400000
+
+    let_pass(cluster, club, 50)
+    delete_channels(club, moderator, 6)
+    assert len(warnings(cluster, club)) == 1
+    let_pass(cluster, club, 61)
+    delete_channels(club, moderator, 4)
+    let_pass(cluster, club, 11)
+    delete_channels(club, moderator, 4)
+    assert len(warnings(cluster, club)) == 1
+    delete_channels(club, moderator, 1)
+    assert len(warnings(cluster, club)) == 2
+
+
+def test_routine_work_causes_no_warning(cluster, club, person):
+    bot = club.owner.make_bot(club.guild)
+    delete_channels(club, club.owner, 5)
+    for _ in range(10):
+        bot.delete(f"/channels/{bot.post(f'/guilds/{club.guild}/channels', {'name': 'room', 'type': VOICE})['id']}")
+        bot.delete(f"/channels/{start(bot, club.channel)}")
+    assert warnings(cluster, club) == []
+    bot.post(f"/guilds/{club.guild}/bulk-ban", {"user_ids": [person().id for _ in range(8)]})
+    delete_channels(club, bot, 1)
+    [warning] = warnings(cluster, club)
+    assert f"undo={bot.id}&" in warning["content"]
+
+
+@pytest.mark.long
+def test_a_kill_neither_loses_nor_repeats_a_warning(own_cluster):
+    cluster = own_cluster(1)
+    node = cluster.nodes[0]
+    owner = Client(node.url).register()
+    club = SimpleNamespace(owner=owner, guild=owner.post("/guilds", {"name": "Club"})["id"])
+    first, second = owner.make_bot(club.guild), owner.make_bot(club.guild)
+    delete_channels(club, first, 5)
+    assert len(warnings(cluster, club)) == 1
+    delete_channels(club, second, 5)
+    node.end(signal.SIGKILL)
+    # As if the node had died between the first send and its note of it.
+    sql(cluster, "UPDATE moderator_warnings SET due = now()")
+    node.start()
+    assert len(warnings(cluster, club)) == 2
+    # The same after the channel has forgotten the nonces.
+    sql(cluster, """UPDATE moderator_warnings SET due = now(), warning_id = warning_id + 1;
+                    UPDATE messages SET nonce = format('"%s"', trim(nonce, '"')::bigint + 1) WHERE nonce IS NOT NULL""")
+    assert len(warnings(cluster, club)) == 2
