@@ -164,7 +164,8 @@ def test_a_failed_command_is_answered(cluster, club, first):
         'setmetatable({}, {__gc = function() while true do end end}) while true do local _ = {} end'])])
 def test_a_runaway_is_stopped_while_all_else_goes_on(cluster, club, code):
     echo = start(cluster, club, ECHO)
-    runaway = start(cluster, club, f'flux.on("MESSAGE_CREATE", function(m) if m.content == "run" then {code} end print("then " .. m.content) end)')
+    runaway = start(cluster, club, f"""flux.on("MESSAGE_CREATE", function(m) if m.author.bot then return end
+        if m.content == "run" then {code} end print("then " .. m.content) end)""")
     for text in "run", "walk":
         club.member.send(club.channel, text)
     until(lambda: len(echo.messages(club.channel)) == 2)

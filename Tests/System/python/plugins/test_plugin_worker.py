@@ -14,7 +14,8 @@ from nodes import process_tree
 
 
 def test_the_example_of_the_reference(cluster, club):
-    blocks = dict(re.findall(r"(?s)```(\w+)\n(.*?)```", (Path(__file__).parents[4] / "docs/plugins/reference.md").read_text()))
+    reference = (Path(__file__).parents[4] / "docs/plugins/reference.md").read_text()
+    blocks = {language: re.search(rf"(?s)```{language}\n(.*?)```", reference)[1] for language in ("yaml", "lua")}
     Operator(cluster.nodes[0]).put("/admin/plugins/pins", {"files": {"plugin.yaml": blocks["yaml"], "main.lua": blocks["lua"]}})
     wait_until_configured(cluster, Plugin(club.owner, club.guild, "pins").enable(votes=2))
     one, two = (f"/channels/{club.channel}/messages/{club.member.send(club.channel, text)['id']}" for text in ("one", "two"))
