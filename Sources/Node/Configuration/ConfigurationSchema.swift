@@ -174,7 +174,10 @@ public enum ConfigurationSchema {
     private static let guilds: [ConfigurationKey] = [
         ConfigurationKey(
             "guilds.creation", .choice(), \.guildCreation,
-            "Who may create guilds. Restricted means administrators and the accounts that they allow.")
+            "Who may create guilds. Restricted means administrators and the accounts that they allow."),
+        ConfigurationKey(
+            "guilds.restore_period", .duration(.zero ... .seconds(7 * 86_400)), \.restorePeriod,
+            "How long a guild's owner can restore a deleted channel, thread or role. With 0s they are purged at once."),
     ]
 
     private static let publicPages: [ConfigurationKey] = [

@@ -39,6 +39,8 @@ public struct NodeConfiguration: Sendable, Equatable {
     public var allowsPublicPages = false
     /// Who may create guilds.
     public var guildCreation = GuildCreation.everyone
+    /// How long a deleted channel, thread or role can be restored.
+    public var restorePeriod = Duration.seconds(7 * 86_400)
     /// Event loops; nil stands for one per core.
     public var loops: Int?
     /// A loop's index is one byte between nodes, and one bit of a `LoopSet`.

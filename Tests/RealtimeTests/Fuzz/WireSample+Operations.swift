@@ -101,6 +101,7 @@ extension WireSample {
         case .safety: SafetyOperation.allCases.map { .safety($0, rule: a) }
         case .voice: VoiceOperation.allCases.map { .voice($0, a) }
         case .scheduledEvent: ScheduledEventOperation.allCases.map { .scheduledEvent($0, a, exception: b) }
+        case .deletedItem: DeletedItemOperation.allCases.map { .deletedItem($0, a) }
         case .permissions: PermissionOperation.allCases.map { .permissions($0, a, member: b) }
         case .sound: SoundOperation.allCases.map { .sound($0, a) }
         case .newMembers: NewMemberOperation.allCases.map { .newMembers($0, request: a) }

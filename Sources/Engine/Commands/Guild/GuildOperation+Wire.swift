@@ -14,6 +14,7 @@ extension GuildOperation: WireCodable {
         case preview, setIncidentActions, listIntegrations, deleteIntegration, scheduledEvent, newMembers, setPublished
         case sound, imports, setRetention
         case permissions = 75
+        case deletedItem = 78
     }
 
     public func encode(to writer: inout WireWriter) {
@@ -91,6 +92,8 @@ extension GuildOperation: WireCodable {
         case .imports(let operation, let id):
             writer.variant(Tag.imports, operation.rawValue, id, since: operation.since)
         case .setRetention(let id): writer.variant(Tag.setRetention, id, since: .oldest)
+        case .deletedItem(let operation, let id):
+            writer.variant(Tag.deletedItem, operation.rawValue, id, since: operation.since)
         case .permissions(let operation, let id, let member):
             writer.variant(Tag.permissions, operation.rawValue, id, member, since: operation.since)
         }
@@ -169,6 +172,7 @@ extension GuildOperation: WireCodable {
         case .sound: self = .sound(try reader.numbered(), try reader.value())
         case .imports: self = .imports(try reader.numbered(), member: try reader.optional())
         case .setRetention: self = .setRetention(try reader.optional())
+        case .deletedItem: self = .deletedItem(try reader.numbered(), try reader.optional())
         case .permissions:
             self = .permissions(try reader.numbered(), try reader.optional(), member: try reader.optional())
         }

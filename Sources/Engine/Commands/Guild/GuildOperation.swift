@@ -72,6 +72,8 @@ public enum GuildOperation: Sendable, Equatable {
     /// Body: a list of `{id, position}`.
     case reorderRoles
     case deleteRole(RoleID)
+    /// A deleted channel, thread or role, or with nil all of them.
+    case deletedItem(DeletedItemOperation, Snowflake? = nil)
     case permissions(PermissionOperation, ChannelID? = nil, member: UserID? = nil)
 
     case listEmojis
@@ -154,6 +156,7 @@ extension GuildOperation: CommandOperation {
         case .scheduledEvent(let operation, _, _): operation.isRead
         case .voice(let operation, _): operation.isRead
         case .sticker(let operation): operation.isRead
+        case .deletedItem(let operation, _): operation.isRead
         case .sound(let operation, _): operation.isRead
         case .newMembers(let operation, _): operation.isRead
         case .get, .summary, .listChannels, .channel, .member, .listMembers, .searchMembers, .listBans, .getBan,

@@ -4,6 +4,8 @@ import FluxCore
 public struct ChatRules: Sendable {
     /// Characters of a message.
     public var messageLength = MessageLimits.content
+    /// For how many seconds a deleted channel, thread or role can be restored. With 0 it is purged at once.
+    package var restoreSeconds: Int64 = 0
     /// Rate limits per person and channel (protocol 3.6); a bucket without a rule is not limited.
     public var channelLimits: [ChannelBucket: RateWindow.Rule] = [:]
     /// Presence changes of one session; further ones are dropped.

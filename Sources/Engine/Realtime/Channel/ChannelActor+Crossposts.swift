@@ -62,10 +62,12 @@ extension ChannelActor {
     // MARK: Copies
 
     private func deliver(_ origin: MessageReference, by webhookID: WebhookID) async throws {
-        try requireMessages()
-        let source = try await services.messages.find(origin.messageID, in: origin.channelID, guildID: origin.guildID)
+        if !isDeleted { try requireMessages() }
+        var source = try await services.messages.find(origin.messageID, in: origin.channelID, guildID: origin.guildID)
         if let id = try await Crossposts(services.database).copy(of: origin.messageID, by: webhookID) {
-            try await withMessage(id) { channel, entry, copy in
+            // A restorable channel still has its messages.
+            if source != nil, try await services.channelReads.batch([origin.channelID]).isEmpty { source = nil }
+            try await withMessage(id) { [source] channel, entry, copy in
                 var changed = copy
                 changed.mirror(source)
                 // A blocked edit empties the copy, because its author may have taken the old text back.
@@ -73,7 +75,7 @@ extension ChannelActor {
                 guard changed != copy else { return try await channel.commitNothing() }
                 try await channel.store(changed, over: copy, in: entry, by: nil)
             }
-        } else if let source {
+        } else if let source, !isDeleted {
             guard let webhook = try await Webhooks(services.database).find(webhookID) else { return }
             // It was moved meanwhile. The next pass finds its new channel.
             guard webhook.channelID == channelID else { throw APIError.notCommitted }

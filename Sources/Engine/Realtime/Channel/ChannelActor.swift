@@ -84,6 +84,8 @@ distributed actor ChannelActor: KeyedActor {
 
     var services: RealtimeServices { loop.services }
     var lease: LeaseCheck { LeaseCheck(services: services, slot: slot, epoch: state.epoch) }
+    /// Whether its guild has deleted it. It may be restorable.
+    var isDeleted: Bool { home.map { $0.channel(channelID) == nil } ?? false }
     var isDirect: Bool { state.guildID == nil }
 
     /// Does nothing but bring the channel into memory, where it does what an earlier owner has left to do.
@@ -97,6 +99,7 @@ distributed actor ChannelActor: KeyedActor {
 
     private func carryOut(_ command: ChannelCommand) async throws -> CommandReply {
         guard !isOver else { throw SlotLoss.notBegun }
+        guard !isDeleted || command.operation.removesContent else { throw APIError.unknownChannel }
         return switch command.operation {
         case .get: try get(command)
         case .send(let attachments): try await send(command, attachments: attachments)
@@ -259,6 +262,16 @@ distributed actor ChannelActor: KeyedActor {
         guard state.hasUnsettled else { return }
         await withCheckedContinuation { continuation in
             state.whenSettled { continuation.resume() }
+        }
+    }
+}
+
+extension ChannelOperation {
+    /// Whether it also runs in a deleted channel, so that a restoration brings back nothing that was meant to be gone.
+    fileprivate var removesContent: Bool {
+        switch self {
+        case .expire, .expunge, .expungeMany, .crosspost(.deliver): true
+        default: false
         }
     }
 }

@@ -76,17 +76,24 @@ extension GuildActor {
             do {
                 try await home.retain([channelID])
                 defer { home.release([channelID]) }
-                guard home.state?.isDeleted == false, home.channel(channelID) != nil else { continue }
+                guard home.state?.isDeleted == false else { continue }
                 try await services.channel(channelID).purgeAuthors(
                     purge.authorIDs, since: purge.since, until: purge.until)
-                if home.state?.threads[channelID] != nil {
-                    try await applyUnaudited { guildPurge.changes(toThread: channelID, $0) }
-                }
+                guard home.state?.channels[channelID] == nil else { continue }
+                let kept = try await keptThread(channelID)
+                try await applyUnaudited { guildPurge.changes(toThread: channelID, kept: kept, $0) }
             } catch let error as APIError where error.code == APIError.unknownChannel.code {
                 // Deleted meanwhile, with its messages.
                 continue
             }
         }
+    }
+
+    private func keptThread(_ id: ChannelID) async throws -> Channel? {
+        guard home.channel(id) == nil else { return nil }
+        // Its count of messages is stored after this.
+        try await commit([])
+        return try await DeletedItems(services.database).threads(among: [id]).first
     }
 
     private func readAuditLog(for purge: MessagePurge, _ recent: RecentAuthors) async throws -> GuildPurge {

@@ -241,6 +241,8 @@ distributed actor GuildActor: KeyedActor {
     func write(_ plan: GuildPlan, with others: [Statement] = []) async throws {
         try await withCheckedContinuation { done in home.write(plan, with: others) { done.resume(returning: $0) } }
             .get()
+        guard plan.changes.contains(where: { $0.restoredChannel != nil }) else { return }
+        await services.logger.attempt("load the threads of a restored channel") { try await home.reloadThreadsInUse() }
     }
 
     /// Commits control changes; returns when they are durable.
@@ -258,6 +260,7 @@ distributed actor GuildActor: KeyedActor {
             now: .now(), cutoff: services.database.purgeCutoff, lookups: lookups,
             mint: { () throws(APIError) in try identifiers.next() })
         planning.isConnected = home.watchers.isListening
+        planning.restoreSeconds = services.settings.rules().restoreSeconds
         if case .create = command.operation {
             guard home.state == nil else { throw .missingAccess }
             return try GuildFounding.plan(home.guildID, command, planning)

@@ -115,9 +115,11 @@ struct GuildBans {
             let invites = state.invites.all.values.filter { $0.inviterID.map(banned.contains) == true }
             changes += GuildInvites.deletion(of: invites.map(\.code).sorted())
         }
-        let webhooks =
-            try deletions.webhooks
-            ? Integrations.webhooks(request, state).filter { banned.contains($0.creator.id) } : []
+        var webhooks: [Webhook] = []
+        if deletions.webhooks {
+            let kept = try request.lookups.find(Integrations.keptWebhooks, state.id) ?? []
+            webhooks = try (Integrations.webhooks(request, state) + kept).filter { banned.contains($0.creator.id) }
+        }
         changes += webhooks.map { GuildChange.subject(IntegrationChange.webhookDeleted($0)) }
         let purge = MessagePurge(
             authorIDs: ids + webhooks.map(\.id), since: now.adding(seconds: -Int64(deletions.seconds)),

@@ -119,6 +119,7 @@ final class GuildHome: Conversation, @unchecked Sendable {
     func applied(_ plan: GuildPlan) {
         changedAt = publisher.position
         reviewVoice(after: plan.changes)
+        restored(plan.changes)
         for thread in plan.changes.compactMap(\.updatedThread) where thread.thread?.isArchived == false {
             storedAsLoaded(thread.id)
             // `MentionCache` lacks an unloaded thread's imported mentions.
@@ -199,7 +200,9 @@ final class GuildHome: Conversation, @unchecked Sendable {
     func publish(_ kind: EventKind, body: [UInt8], in channelID: ChannelID, _ entry: LogMark?) {
         let head = entry.map { ChannelHead(channelID: channelID, sequence: $0.sequence, epoch: epoch) }
         let mark = head.map { StreamMark.log($0, kind, messageID: entry?.messageID) }
-        if state?.threads[channelID] != nil { count(kind, body: body, about: entry?.messageID, inThread: channelID) }
+        if state?.channels.index(forKey: channelID) == nil {
+            count(kind, body: body, about: entry?.messageID, inThread: channelID)
+        }
         let audience = state?.audience(of: channelID) ?? .nobody
         var mentioned = entry?.mentioned
         if kind == .messageCreate {

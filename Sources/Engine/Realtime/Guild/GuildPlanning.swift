@@ -9,6 +9,8 @@ package struct GuildPlanning {
     var now: Timestamp
     /// The purge cutoff, where it is not `now`.
     var cutoff: Timestamp?
+    /// For how many seconds a deleted channel, thread or role can be restored.
+    var restoreSeconds: Int64 = 0
     let lookups: Lookups<GuildActor>
     /// Whether a member has a session, also an invisible one.
     var isConnected: (UserID) -> Bool = { _ in false }

@@ -56,16 +56,18 @@ struct GuildPurge: Sendable {
     }
 
     /// Deletes their thread, once its messages are purged. If others have written there, it only loses their name.
-    func changes(toThread id: ChannelID, _ state: GuildState) -> [GuildChange] {
-        guard var thread = state.threads[id], let details = thread.thread else { return [] }
+    /// - Parameter kept: the thread, if it is restorable.
+    func changes(toThread id: ChannelID, kept: Channel? = nil, _ state: GuildState) -> [GuildChange] {
+        guard var thread = state.threads[id] ?? kept, let details = thread.thread else { return [] }
+        let isKept = state.threads[id] == nil
         // An earlier ban has left it standing for the replies that have gone now.
         let isLeftOver = thread.name == GuildThreads.deletedTitle && thread.ownerID.flatMap { state.bans[$0] } != nil
         if details.messageCount == 0, isLeftOver || covers(thread.ownerID, at: details.createdAt) {
-            return [.subject(ThreadChange.deleted(id))]
+            return [isKept ? .subject(KeepingChange.threadPurged(id)) : .subject(ThreadChange.deleted(id))]
         }
         guard let name = replacement(for: thread.name, of: id) else { return [] }
         thread.name = name
-        return [.subject(ThreadChange.updated(thread))]
+        return [isKept ? .subject(KeepingChange.threadRenamed(id, name)) : .subject(ThreadChange.updated(thread))]
     }
 
     private func deletions(of kind: (some GuildExpression).Type, _ state: GuildState) -> [GuildChange] {

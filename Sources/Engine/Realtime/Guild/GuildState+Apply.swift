@@ -114,7 +114,11 @@ extension GuildState {
 
     private mutating func delete(channel id: ChannelID, _ listens: (UserID) -> Bool) -> [GuildEvent] {
         guard let old = channels[id] else { return [] }
-        for thread in threads.all.values.compactMap({ $0.parentID == id ? $0.id : nil }) { forget(thread: thread) }
+        noteHead(ofDeleted: old)
+        for thread in threads.all.values.filter({ $0.parentID == id }) {
+            noteHead(ofDeleted: thread)
+            forget(thread: thread.id)
+        }
         return changingAccess(of: memberIDs, listens: listens) { state in
             if let index = state.removeChannel(id) { state.recomputeAccess(at: index) }
             state.refreshAccess(in: old)

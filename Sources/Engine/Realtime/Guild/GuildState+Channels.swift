@@ -69,7 +69,7 @@ extension GuildState {
         _ id: ChannelID, _ request: GuildRequest, _ actor: ActingMember
     ) throws(APIError) -> GuildPlan {
         let (channel, _) = try channelToManage(id, setsOverwrites: false, request)
-        var changes: [GuildChange] = []
+        var changes = request.keeping(.channel(channel, by: actor.userID))
         for var child in orderedChannels where child.parentID == id {
             child.parentID = nil
             changes.append(.channelUpdated(child))
@@ -77,10 +77,7 @@ extension GuildState {
         changes += GuildSubject.all.flatMap { $0.channelDeletion(id, self) }
         changes.append(.channelDeleted(id))
         var changed = guild
-        if changed.systemChannelID == id { changed.systemChannelID = nil }
-        if changed.afkChannelID == id { changed.afkChannelID = nil }
-        if changed.rulesChannelID == id { changed.rulesChannelID = nil }
-        if changed.publicUpdatesChannelID == id { changed.publicUpdatesChannelID = nil }
+        for (_, path) in Guild.channelSettings where changed[keyPath: path] == id { changed[keyPath: path] = nil }
         if changed != guild { changes.append(.guildUpdated(changed)) }
         return GuildPlan(changes: changes, reply: .ok { channel.write(to: &$0) })
     }

@@ -77,7 +77,8 @@ extension GuildState {
         case .createRole: return try createRole(request, actor)
         case .updateRole(let id): return try updateRole(id, request, actor)
         case .reorderRoles: return try reorderRoles(request, actor)
-        case .deleteRole(let id): return try deleteRole(id, actor)
+        case .deleteRole(let id): return try deleteRole(id, request, actor)
+        case .deletedItem(let operation, let id): return try plan(operation, id, request, actor)
         case .permissions(.explain, let id, let userID):
             return try explainPermissions(of: userID, in: id, request, actor)
         case .permissions(.viewAsRoles, _, _): return try viewAsRoles(request, actor)

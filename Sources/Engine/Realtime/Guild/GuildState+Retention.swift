@@ -33,7 +33,6 @@ extension GuildState {
             Retentions.set(new.retention, in: nil, of: guild.id)
         case .channelUpdated(let new) where new.retention != channels[new.id]?.retention:
             Retentions.set(new.retention, in: new.id, of: guild.id)
-        case .channelDeleted(let id) where channels[id]?.retention != nil: Retentions.set(nil, in: id, of: guild.id)
         default: []
         }
     }

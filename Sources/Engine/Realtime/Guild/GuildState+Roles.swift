@@ -57,13 +57,13 @@ extension GuildState {
         return GuildPlan(changes: role == old ? [] : [.roleUpdated(role)], reply: .ok { role.write(to: &$0) })
     }
 
-    func deleteRole(_ id: RoleID, _ actor: ActingMember) throws(APIError) -> GuildPlan {
+    func deleteRole(_ id: RoleID, _ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.manageRoles)
         guard let role = roles[id] else { throw .unknownRole }
         guard !role.isEveryone, !role.managed, hierarchy.mayManage(role, from: actor.place) else {
             throw .missingPermissions
         }
-        return GuildPlan(changes: deletions(of: [id]), reply: .nothing)
+        return GuildPlan(changes: request.keeping(.role(role, by: actor.userID)) + deletions(of: [id]), reply: .nothing)
     }
 
     func reorderRoles(_ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {

@@ -5,8 +5,14 @@ import FluxStore
 extension GuildState {
     /// The writes of the changes of one plan, which go into one transaction. Asked before they are applied.
     func statements(for changes: [GuildChange], cutoff: Timestamp? = nil) -> [Statement] {
-        removalStatements(for: changes) + warningStatements(for: changes)
-            + changes.flatMap { statements(for: $0, cutoff: cutoff) + retentionStatements(for: $0) }
+        var (state, all) = (self, removalStatements(for: changes) + warningStatements(for: changes))
+        for change in changes {
+            all += state.statements(for: change, cutoff: cutoff) + state.retentionStatements(for: change)
+            all += unstoredRoleStatements(for: change)
+            // An undo may go on to change the channel, and only the differences are written.
+            if let channel = change.restoredChannel?.channel, !channel.kind.isThread { state.insert(channel) }
+        }
+        return all
     }
 
     private func statements(for change: GuildChange, cutoff: Timestamp?) -> [Statement] {

@@ -23,6 +23,8 @@ package struct GuildState {
     private(set) var roleHolders: [RoleID: [UserID]] = [:]
     /// Deleted roles, with the members whose rows still name them.
     var staleRoles: [RoleID: [UserID]] = [:]
+    /// Restored roles, with the holders whose rows may not name them yet, by growing id.
+    var unstoredRoles: [RoleID: [UserID]] = [:]
     private(set) var botIDs: Set<UserID> = []
     private(set) var guestIDs: Set<UserID> = []
     /// When the time-outs end of people who have left: who comes back is met by theirs.
@@ -34,6 +36,8 @@ package struct GuildState {
     package var mentionChanges = MentionChanges()
     /// The channels whose last message may be deleted. Postgres knows.
     var deletedTails: Set<ChannelID> = []
+    /// The heads of deleted channels and threads whose actors are active.
+    var deletedHeads: [ChannelID: LogHead] = [:]
     var threads = ThreadTable()
     /// When members' timeouts end. Each stays until `endTimeouts` has seen it.
     var timeouts: [UserID: Timestamp] = [:]
@@ -81,6 +85,10 @@ package struct GuildState {
                 staleRoles[id, default: []].append(member.userID)
             }
             insert(member, entry.user)
+        }
+        for (id, holders) in loaded.unstoredRoles {
+            give(restoredRole: id, to: holders)
+            unstoredRoles[id] = holders
         }
         names = NameIndex(of: memberIDs, in: members)
         (self.invites, self.bans) = (GuildInvites(invites), GuildBans(bans))
@@ -150,12 +158,20 @@ extension GuildState {
 
     mutating func removeRole(_ id: RoleID) {
         roles[id] = nil
+        unstoredRoles[id] = nil
         let holders = roleHolders.removeValue(forKey: id) ?? []
         for userID in holders { members[userID]?.remove(role: id) }
         memberOrder?.changed.formUnion(holders)
         if holders.count > GuildLimits.cleanupRows { staleRoles[id] = holders.dropLast(GuildLimits.cleanupRows) }
         bodies.forgetGuild()
         memberOrder?.haveRolesChanged = true
+    }
+
+    mutating func give(restoredRole id: RoleID, to userIDs: [UserID]) {
+        for userID in userIDs { members[userID]?.add(role: id) }
+        roleHolders[id] = Set(roleHolders[id] ?? []).union(userIDs.filter(isMember)).sorted()
+        memberOrder?.changed.formUnion(userIDs)
+        staleRoles[id] = nil
     }
 
     /// A channel comes; its members' overwrites are counted.
@@ -268,6 +284,9 @@ extension GuildState {
         _ id: ChannelID, lastMessageID: MessageID?, lastSequence: SequenceNumber, epoch: Epoch
     ) {
         guard let index = channels.index(forKey: id) else {
+            if threads.all.index(forKey: id) == nil {
+                deletedHeads[id] = LogHead(seq: lastSequence, epoch: epoch, lastMessageID: lastMessageID)
+            }
             return threads.modify(id) {
                 ($0.lastMessageID, $0.lastSeq, $0.epoch) = (lastMessageID, lastSequence, epoch)
             }

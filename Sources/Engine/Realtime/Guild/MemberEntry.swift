@@ -32,6 +32,12 @@ struct MemberEntry: Sendable {
         return body
     }
 
+    mutating func add(role id: RoleID) {
+        guard !member.roles.contains(id) else { return }
+        member.roles.append(id)
+        access.roles = member.roles.sorted()
+    }
+
     mutating func remove(role id: RoleID) {
         member.roles.removeAll { $0 == id }
         access.roles.removeAll { $0 == id }

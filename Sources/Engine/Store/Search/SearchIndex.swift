@@ -178,7 +178,7 @@ public struct SearchIndex: Sendable {
                 OR own.title IS DISTINCT FROM s.title
                 OR (SELECT min(channel_id) FROM search_stale) IS NOT NULL AND EXISTS (SELECT FROM search_stale WHERE channel_id = c.id OFFSET 0))
                 IS TRUE AS is_changed) news
-            WHERE c.id = ANY ($1) AND c.deleted_at IS NULL AND (news.is_changed OR $2 AND s.renew_up_to > 0)
+            WHERE c.id = ANY ($1) AND (c.deleted_at IS NULL OR c.is_kept) AND (news.is_changed OR $2 AND s.renew_up_to > 0)
             """, [.int8Array, .bool])
 
         static let restart = PreparedQuery(

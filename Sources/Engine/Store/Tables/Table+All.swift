@@ -22,6 +22,7 @@ extension Table {
         Table("crosspost_copies", guild: .purge("channel_id"), account: .shared, export: .omitted),
         Table("search_stale", guild: .purge("channel_id"), export: .omitted),
         Table("thread_members", guild: .purge("thread_id"), account: .onLeaving, export: .omitted),
+        Table("deleted_overwrites", guild: .cascade, account: .trigger("forget_in_deleted_items"), export: .omitted),
         Table("channels", guild: .code("DeletedRows"), account: .shared, export: .both, files: .pictures(["icon"])),
         Table("threads", guild: .cascade, account: .shared, export: .both),
         Table("posts", guild: .cascade, export: .guild),
@@ -55,6 +56,10 @@ extension Table {
             files: .pictures(["avatar", "banner"])),
         Table("bans", guild: .sweep("guild_id"), account: .shared, export: .omitted),
         Table("overwrites", guild: .sweep("guild_id"), account: .trigger("forget_restrictions"), export: .guild),
+        Table(
+            "deleted_items", guild: .purge("guild_id"), account: .trigger("forget_in_deleted_items"), export: .omitted,
+            files: .pictures(["icon"])),
+        Table("restored_roles", guild: .cascade, account: .expire, export: .omitted),
         Table("roles", guild: .purge("guild_id"), export: .guild, files: .pictures(["icon"])),
         Table("audit_entries", guild: .purge("guild_id"), account: .expire, export: .omitted),
         Table("join_requests", guild: .purge("guild_id"), account: .trigger("forget_join_requests"), export: .person),

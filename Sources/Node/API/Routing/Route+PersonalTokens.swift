@@ -20,7 +20,7 @@ extension Route {
         "/channels/{channel}/webhooks", "/channels/{channel}/followers", "/guilds/{guild}/webhooks",
         "/guilds/{guild}/bridge", "/guilds/{guild}/import", "/guilds/{guild}/imported-authors",
         "/guilds/{guild}/author-claims", "/guilds/{guild}/plugins",
-        "/channels/{channel}/stream-key", "/channels/{channel}/encoder",
+        "/channels/{channel}/stream-key", "/channels/{channel}/encoder", "/guilds/{guild}/deleted",
     ]
 
     /// Besides every GET.

@@ -22,6 +22,8 @@ public struct Services: Sendable {
     public let multipart: @Sendable () -> MultipartLimits
     /// Characters of a message, for clients that ask.
     public var messageLength: @Sendable () -> Int = { MessageLimits.content }
+    /// For how many seconds a deleted channel, thread or role can be restored.
+    package var restoreSeconds: @Sendable () -> Int64 = { 0 }
     /// The operator's `web.colors`, for clients that ask; nil if it is the default.
     public var colors: @Sendable () -> String? = { nil }
     /// Gives the `proxy_url` of an outside picture. Messages get theirs without it.

@@ -61,6 +61,7 @@ extension NodeEdge {
             GIFFeature(
                 services: services, database: store.search,
                 provider: configuration.gifs.provider(http: outgoing, logger: logger)),
+            DeletedItemFeature(services: services, database: database),
             ModerationFeature(services: services, database: database),
             RetentionFeature(services: services, database: database),
             ModeratorWarningFeature(services: services, database: database, publicOrigin: origin),

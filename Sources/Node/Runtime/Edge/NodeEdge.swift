@@ -86,6 +86,7 @@ package struct NodeEdge: Sendable {
             owners: realtime, directory: StoreDirectory(store.database), accounts: accounts, storage: storage,
             files: StoredFiles(store.database), spool: spool, multipart: shared.current(\.uploads),
             publicOrigin: address.origin)
+        services.restoreSeconds = { shared.current(\.chat.restoreSeconds) }
         services.messageLength = { shared.current(\.chat.messageLength) }
         services.colors = { shared.current(\.colors) }
         let concurrentReads = 16 * max(2, engine.system.mesh.count)

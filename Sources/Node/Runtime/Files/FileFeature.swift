@@ -19,7 +19,11 @@ struct FileFeature: Feature {
     let readiness: Readiness
     let logger: Logger
 
-    var routes: [Route] { FileRoutes(storage: copier.storage, adminState: adminState, resizer: resizer).routes }
+    var routes: [Route] {
+        var files = FileRoutes(storage: copier.storage, adminState: adminState, resizer: resizer)
+        files.keptFiles = KeptFiles(database, logger: logger)
+        return files.routes
+    }
 
     var jobs: [Job] {
         let (own, delay) = (copier.storage.own, copier.storage.eraseDelay)

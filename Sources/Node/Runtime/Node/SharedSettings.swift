@@ -26,6 +26,7 @@ final class SharedSettings: AdministeredSettings {
             self.values = values
             var chat = ChatRules()
             chat.messageLength = configuration.limits.messageLength
+            chat.restoreSeconds = configuration.restorePeriod.components.seconds
             chat.channelLimits = configuration.rateLimits.forChannels
             chat.presenceChanges = configuration.rateLimits.presence.window
             self.chat = chat
@@ -88,6 +89,8 @@ final class SharedSettings: AdministeredSettings {
         let next = Rules(values, over: own)
         rules.withLockedValue { $0 = next }
         logChanges(from: before, to: values)
+        // A job may have run since the commit, and gone to sleep by the former values.
+        database.changes.signal()
     }
 
     private func logChanges(from before: StoredSettings.Values, to after: StoredSettings.Values) {

@@ -154,13 +154,19 @@ struct GuildExpressions {
             for sound in loaded.sounds { state.expressions.sounds[sound.id] = sound }
         })
 
+    /// Changes several emoji with one event.
+    static func replace(_ emojis: [GuildEmoji], _ state: inout GuildState) -> [GuildEvent] {
+        guard !emojis.isEmpty else { return [] }
+        for emoji in emojis { state.expressions.emojis[emoji.id] = emoji }
+        state.bodies.forgetGuild()
+        return [state.expressions.listEvent(.guildEmojisUpdate, "emojis", of: GuildEmoji.self, state)]
+    }
+
     /// Takes a deleted role from the emoji. One that had no other is for all members again.
     static func remove(role roleID: RoleID, _ state: inout GuildState) -> [GuildEvent] {
-        let restricted = state.expressions.emojis.values.filter { $0.roles.contains(roleID) }.map(\.id)
-        for id in restricted { state.expressions.emojis[id]?.roles.removeAll { $0 == roleID } }
-        state.bodies.forgetGuild()
-        return restricted.isEmpty
-            ? [] : [state.expressions.listEvent(.guildEmojisUpdate, "emojis", of: GuildEmoji.self, state)]
+        var restricted = state.expressions.emojis.values.filter { $0.roles.contains(roleID) }
+        for index in restricted.indices { restricted[index].roles.removeAll { $0 == roleID } }
+        return replace(restricted, &state)
     }
 }
 

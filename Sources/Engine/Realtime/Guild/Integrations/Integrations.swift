@@ -7,6 +7,9 @@ enum Integrations {
     private static let storedWebhooks = GuildLookup<GuildID, [Webhook]>(each: {
         try await Webhooks($1.services.database).list(in: $0)
     })
+    static let keptWebhooks = GuildLookup<GuildID, [Webhook]>(each: {
+        try await Webhooks($1.services.database).kept(in: $0)
+    })
     private static let commands = GuildLookup<Snowflake, ApplicationCommand>(each: {
         try await ApplicationCommands($1.services.database).find($0)
     })

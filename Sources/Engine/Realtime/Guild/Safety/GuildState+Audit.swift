@@ -80,6 +80,7 @@ extension GuildState {
         let (old, new) = (byID(channels[channel.id]?.overwrites ?? []), byID(channel.overwrites))
         return Set(old.keys).union(new.keys).sorted().filter { old[$0] != new[$0] }.flatMap { id in
             var options: JSON = ["id": JSON(id), "type": "1"]
+            if (new[id] ?? old[id])?.kind == .role { options = ["id": JSON(id), "type": "0"] }
             if let role = roles[id] { options = ["id": JSON(id), "type": "0", "role_name": .string(role.name)] }
             let action: AuditEntry.Action =
                 old[id] == nil ? .overwriteCreate : new[id] == nil ? .overwriteDelete : .overwriteUpdate

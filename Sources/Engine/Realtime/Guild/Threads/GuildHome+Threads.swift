@@ -45,7 +45,10 @@ extension GuildHome {
             channel.thread?.messageCount = max(0, count + step)
             channel.thread?.totalSent += max(0, step)
         }
-        guard step < 0, let thread = state?.threads[id] else { return }
+        guard step < 0 else { return }
+        guard let thread = state?.threads[id] else {
+            return commitInBackground(.uncount(deleted.compactMap(\.self), inKeptThread: id))
+        }
         // If the lane is full, the thread's next change stores the counts.
         commitInBackground(.setThreadCounts(thread))
         if let answerID = thread.post?.answerID, deleted.contains(answerID) {

@@ -99,10 +99,11 @@ extension GuildState {
 
     /// The sights of the listeners whom the changes may concern.
     mutating func threadSights(before changes: [GuildChange], listens: (UserID) -> Bool) -> [UserID: ThreadSights] {
-        guard !threads.active.isEmpty else { return [:] }
+        let restored = changes.compactMap(\.restoredChannel).filter { !$0.threads.isEmpty }.map(\.channel.id)
+        guard !threads.active.isEmpty || !restored.isEmpty else { return [:] }
         var users: Set<UserID> = []
         var changedChannels: [Channel] = []
-        var concernsAll = false
+        var concernsAll = !restored.isEmpty
         for change in changes {
             switch change {
             case .memberUpdated(let member): users.insert(member.userID)
@@ -112,14 +113,16 @@ extension GuildState {
             case .roleUpdated, .roleDeleted, .subject(NewMemberChange.pendingCleared):
                 concernsAll = true
             case .subject(let change):
-                if (change as? PluginRolesChange)?.changesStaff(self) == true { concernsAll = true }
+                if (change as? PluginRolesChange)?.changesStaff(self) == true || change is RestoredRole {
+                    concernsAll = true
+                }
             default: break
             }
         }
         let concerned = concernsAll ? memberIDs : users + membersAffected(byOverwritesOf: changedChannels)
         let listeners = concerned.filter(listens)
         guard !listeners.isEmpty else { return [:] }
-        let parents = Set(threads.active.compactMap { threads[$0]?.parentID })
+        let parents = Set(threads.active.compactMap { threads[$0]?.parentID } + restored)
         var known: [AccessKey: [ChannelID: ThreadSight]] = [:]
         var sights: [UserID: ThreadSights] = [:]
         for userID in listeners {

@@ -1,8 +1,13 @@
 import FluxCommands
 import FluxCore
+import FluxStore
 
 /// Starting, changing and deleting threads, and changing their members. `ThreadTable` stays with the channels, because permissions need it.
 enum GuildThreads {
+    private static let keptThreads = GuildLookup<ChannelID, Channel>(each: { id, guild in
+        try await DeletedItems(guild.services.database).threads(among: [id]).first
+    })
+
     static func plan(
         _ operation: ThreadOperation, _ id: ChannelID, target: Snowflake?, _ request: GuildRequest,
         _ state: inout GuildState
@@ -100,7 +105,12 @@ enum GuildThreads {
         keepDefaultSlowmode(of: parent, in: &channel, held: held)
         try reader.finish()
         try state.autoMod.screen(title: channel.name, by: userID, in: parentID, at: now, &state)
-        if let messageID, state.channel(messageID) != nil { throw .threadExists }
+        if let messageID {
+            // A restorable thread still has the message's id.
+            guard state.channel(messageID) == nil, try request.lookups.find(keptThreads, messageID) == nil else {
+                throw .threadExists
+            }
+        }
         try requireRoomForActiveThread(of: userID, under: parentID, &state)
         if state.authorKind(of: userID).isSubject(to: .slowmode), !held.contains(.bypassSlowmode) {
             try checkSlowmode(of: parent, for: userID, at: now, state)
@@ -217,7 +227,11 @@ enum GuildThreads {
         let thread = try viewed(id, request, &state)
         let isOwnPostWithoutReplies = thread.isStarter && thread.details.post != nil && thread.details.messageCount == 0
         guard thread.isModerator || isOwnPostWithoutReplies else { throw .missingPermissions }
-        return GuildPlan(changes: [.subject(ThreadChange.deleted(id))], reply: .ok { thread.channel.write(to: &$0) })
+        // Somebody who takes back their own words must be able to rely on that, as with a message.
+        let isTakenBack = thread.channel.ownerID == request.callerID && thread.details.messageCount == 0
+        let kept = isTakenBack ? [] : request.keeping(.channel(thread.channel, by: request.callerID))
+        return GuildPlan(
+            changes: kept + [.subject(ThreadChange.deleted(id))], reply: .ok { thread.channel.write(to: &$0) })
     }
 
     private static func reopen(

@@ -93,19 +93,24 @@ extension GuildThreads {
         let updated = GuildEvent(.threadUpdate, audience: state.audience(of: thread.id)) { thread.write(to: &$0) }
         guard !wasActive, state.threads.active.contains(thread.id) else { return [updated] }
         // Clients forget archived threads, and with them who had joined.
-        return [updated]
-            + state.presentMembers(of: thread).map { userID in
-                GuildEvent.object(.threadMemberUpdate, audience: .users([userID])) { writer in
-                    thread.writeThreadMember(userID, to: &writer)
-                    writer.field("guild_id", state.id)
-                }
+        return [updated] + membershipEvents(of: thread, &state)
+    }
+
+    /// Tells each member of a thread that they have joined it.
+    static func membershipEvents(of thread: Channel, _ state: inout GuildState) -> [GuildEvent] {
+        state.presentMembers(of: thread).map { userID in
+            GuildEvent.object(.threadMemberUpdate, audience: .users([userID])) { writer in
+                thread.writeThreadMember(userID, to: &writer)
+                writer.field("guild_id", state.id)
             }
+        }
     }
 
     static func delete(thread id: ChannelID, _ state: inout GuildState) -> [GuildEvent] {
         guard let thread = state.threads[id] else { return [] }
         let audience = state.audience(of: id)
         if thread.post != nil, let forumID = thread.parentID { state.noteTail(.messageDelete, of: id, in: forumID) }
+        state.noteHead(ofDeleted: thread)
         state.forget(thread: id)
         return [goneEvent(thread, for: audience, state)]
     }

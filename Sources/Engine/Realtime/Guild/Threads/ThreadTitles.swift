@@ -1,5 +1,6 @@
 import Distributed
 import FluxCore
+import FluxStore
 
 /// A title goes with the message that it came from. A thread has the id of that message.
 extension ChannelActor {
@@ -7,16 +8,21 @@ extension ChannelActor {
     func removeTitles(from messages: [Message], by right: WriteRight?) async throws {
         guard let home else { return }
         let starters = messages.filter {
-            $0.flags & ThreadDetails.starterFlag != 0 || home.state?.threads[$0.id] != nil
+            $0.flags & ThreadDetails.starterFlag != 0 || $0.id == channelID || home.state?.threads[$0.id] != nil
         }
         guard !starters.isEmpty else { return }
         try await home.retain(starters.map(\.id))
         defer { home.release(starters.map(\.id)) }
+        let kept: [Channel]
+        do {
+            kept = try await DeletedItems(services.database)
+                .threads(among: starters.map(\.id).filter { home.channel($0) == nil })
+        } catch { throw APIError.notCommitted }
         if let right { try check(right) }
         guard let guild = home.actor else { throw APIError.notCommitted }
         try await guild.whenLocal { (guild: isolated GuildActor) in
             try await guild.applyUnaudited { state in
-                starters.compactMap { GuildThreads.removalOfTitle(from: $0, state) }
+                starters.compactMap { GuildThreads.removalOfTitle(from: $0, kept: kept, state) }
             }
         }
     }
@@ -25,11 +31,15 @@ extension ChannelActor {
 extension GuildThreads {
     static let deletedTitle = "[deleted]"
 
-    fileprivate static func removalOfTitle(from message: Message, _ state: GuildState) -> GuildChange? {
+    fileprivate static func removalOfTitle(from message: Message, kept: [Channel], _ state: GuildState) -> GuildChange?
+    {
         // A post's first message is in the post itself, wherever that has been moved.
-        guard var thread = state.threads[message.id],
+        guard var thread = state.threads[message.id] ?? kept.first(where: { $0.id == message.id }),
             message.channelID == thread.id || message.mayBeSource(ofTitle: thread.name)
         else { return nil }
+        guard state.threads[thread.id] != nil else {
+            return .subject(KeepingChange.threadRenamed(thread.id, deletedTitle))
+        }
         thread.name = deletedTitle
         return thread == state.threads[message.id] ? nil : .subject(ThreadChange.updated(thread))
     }

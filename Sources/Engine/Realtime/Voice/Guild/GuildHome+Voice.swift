@@ -47,6 +47,7 @@ extension GuildHome: VoiceHostContext {
             case .guildUpdated, .guildDeleted, .channelUpdated, .channelDeleted, .roleUpdated, .roleDeleted,
                 .subject(AutoModChange.safetyChanged):
                 return coordinator.reviewAll()
+            case .subject(let change) where change is RestoredRole: return coordinator.reviewAll()
             default: break
             }
         }

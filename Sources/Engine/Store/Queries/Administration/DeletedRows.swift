@@ -1,12 +1,12 @@
 import FluxCore
 
-/// The rows that belong to deleted channels, or to deleted guilds. They are removed in pieces, and the owner's own row last, so that
+/// The rows that belong to deleted channels that cannot be restored, or to deleted guilds. They are removed in pieces, and the owner's own row last, so that
 /// any node can go on after a crash. `Table.all` says which tables have them.
 struct DeletedRows: Sendable {
     static let ofChannels = DeletedRows(
         owner: "channels",
         deleted: """
-            (SELECT id FROM channels WHERE deleted_at IS NOT NULL ORDER BY id LIMIT 100) UNION
+            (SELECT id FROM channels WHERE deleted_at IS NOT NULL AND NOT is_kept ORDER BY id LIMIT 100) UNION
             (SELECT c.id FROM guilds g CROSS JOIN LATERAL (SELECT id FROM channels WHERE guild_id = g.id ORDER BY id LIMIT 100) c
                 WHERE g.deleted_at IS NOT NULL LIMIT 100)
             """)
@@ -32,7 +32,7 @@ struct DeletedRows: Sendable {
         let isGone =
             owner == "guilds"
             ? "o.deleted_at IS NOT NULL"
-            : "coalesce(o.deleted_at, (SELECT deleted_at FROM guilds WHERE id = o.guild_id)) IS NOT NULL"
+            : "(o.deleted_at IS NOT NULL AND NOT o.is_kept OR (SELECT deleted_at FROM guilds WHERE id = o.guild_id) IS NOT NULL)"
         let doomed = "ARRAY(SELECT id FROM \(owner) o WHERE id = ANY ($1) AND \(isGone))"
         let missing = """
             ARRAY(SELECT id FROM unnest($1) AS asked (id) WHERE (SELECT true FROM \(owner) WHERE id = asked.id) IS NULL)

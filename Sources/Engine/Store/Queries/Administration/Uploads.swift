@@ -77,11 +77,11 @@ public struct Uploads: Sendable {
             LEFT JOIN users u ON u.id = f.user_id LEFT JOIN file_quotas q USING (user_id) ORDER BY f.bytes DESC, f.user_id
             """, [.int4])
 
-        // Files of deleted channels and guilds are left out: they are being removed already. A scheduled message outlives both.
+        // Files of channels and guilds that are being purged are left out. A scheduled message outlives both.
         private static let chosen = """
             FROM all_uploads f LEFT JOIN channels c ON c.id = f.channel_id
             LEFT JOIN guilds g ON g.id = c.guild_id LEFT JOIN users u ON u.id = f.user_id
-            WHERE (f.is_scheduled OR c.id IS NOT NULL AND c.deleted_at IS NULL AND g.deleted_at IS NULL)
+            WHERE (f.is_scheduled OR c.id IS NOT NULL AND (c.deleted_at IS NULL OR c.is_kept) AND g.deleted_at IS NULL)
                 AND ($1 IS NULL OR f.id = $1) AND ($2 IS NULL OR f.user_id = $2)
                 AND ($3 IS NULL OR c.guild_id = $3) AND ($4 IS NULL OR f.message_id < $4) AND ($5 IS NULL OR f.bytes > $5)
             """

@@ -63,7 +63,7 @@ public struct Channels: Sendable {
         self.noncePage = noncePage
     }
 
-    /// Where a channel belongs, or nil if there is none (any more).
+    /// Where a channel belongs, or nil if there is none. A restorable one counts.
     public func place(of id: ChannelID) async throws(StoreError) -> ChannelPlace? {
         guard let row = try await database.run(Statement(Queries.place, [.id(id)])).first else { return nil }
         let kind: Int = try row.integer(1)
@@ -152,21 +152,22 @@ public struct Channels: Sendable {
 
     enum Queries {
         // A channel is gone with its guild, and a thread with its channel, though its row is still to be removed.
-        static let alive = """
-            c.id = $1 AND c.deleted_at IS NULL
+        // The actor of a restorable channel still deletes its messages for a ban, a policy or an administrator.
+        private static let reachable = """
+            c.id = $1 AND (c.deleted_at IS NULL OR c.is_kept)
                 AND NOT EXISTS (SELECT FROM guilds g WHERE g.id = c.guild_id AND g.deleted_at IS NOT NULL)
-                AND (SELECT deleted_at FROM channels WHERE id = c.parent_id AND c.is_unloaded) IS NULL
+                AND (SELECT deleted_at IS NULL OR is_kept FROM channels WHERE id = c.parent_id AND c.is_unloaded) IS NOT FALSE
             """
 
         static let place = PreparedQuery(
-            "channels.place", "SELECT c.guild_id, c.kind FROM channels c WHERE \(alive)", [.int8])
+            "channels.place", "SELECT c.guild_id, c.kind FROM channels c WHERE \(reachable)", [.int8])
 
         static let findWithoutMessages = PreparedQuery(
             "channels.findWithoutMessages",
             """
             SELECT \(ChannelRow.columns) FROM channels c
             CROSS JOIN (VALUES (NULL::bigint, NULL::bigint, NULL::bigint)) AS newest (id, seq, epoch) \(ChannelRow.logHeads)
-            WHERE \(alive)
+            WHERE \(reachable)
             """, [.int8])
 
         static let batch = PreparedQuery(

@@ -5,14 +5,17 @@ enum ThreadRow {
     /// The guild is `wanted.id`, as in every `GuildPart`.
     static let ofGuild = "\(all) AND c.guild_id = wanted.id AND NOT c.is_unloaded ORDER BY c.id"
 
-    /// Every thread that is not deleted. More conditions may follow. OFFSET 0 keeps Postgres from walking all threads to join them.
-    static let all = """
+    /// Every thread that is not deleted. More conditions may follow.
+    static let all = "\(stored) AND c.deleted_at IS NULL"
+
+    /// The same with the deleted ones. OFFSET 0 keeps Postgres from walking all threads to join them.
+    static let stored = """
         SELECT \(columns) FROM channels c CROSS JOIN LATERAL (SELECT * FROM threads WHERE id = c.id OFFSET 0) t
         LEFT JOIN LATERAL (SELECT * FROM posts WHERE id = c.id OFFSET 0) p ON true \(ChannelRow.heads)
         CROSS JOIN LATERAL (
             SELECT count(*) AS sent, count(*) - count(deleted_seq) AS standing FROM messages
             WHERE channel_id = c.id AND id > t.counted_up_to AND id <= newest.id) later
-        WHERE c.deleted_at IS NULL AND c.kind BETWEEN 10 AND 12
+        WHERE c.kind BETWEEN 10 AND 12
         """
 
     static let members = """

@@ -103,14 +103,14 @@ package struct Threads: Sendable {
         }
     }
 
-    /// Marks a piece of the threads of deleted channels as deleted. Returns how many.
+    /// Marks a piece of the threads of channels that are being purged as deleted. Returns how many.
     func deleteOrphans() async throws(StoreError) -> Int { try await ids(Queries.deleteOrphans, []).count }
 
     private func ids(_ query: PreparedQuery, _ parameters: [SQLValue]) async throws(StoreError) -> [ChannelID] {
         try await database.run(Statement(query, parameters)).map { row throws(StoreError) in try row.id(0) }
     }
 
-    private enum Queries {
+    enum Queries {
         static let batch = PreparedQuery.forEach(
             "threads.batch", order: nil, [], "\(ThreadRow.all) AND c.id = wanted.id LIMIT 1")
 
@@ -187,7 +187,7 @@ package struct Threads: Sendable {
                 SELECT t.id FROM channels p CROSS JOIN LATERAL (
                     SELECT id FROM channels WHERE parent_id = p.id AND deleted_at IS NULL AND kind IN (10, 11, 12)
                     LIMIT \(pieceSize) FOR NO KEY UPDATE SKIP LOCKED) t
-                WHERE p.deleted_at IS NOT NULL AND p.kind NOT IN (10, 11, 12) LIMIT \(pieceSize)))
+                WHERE p.deleted_at IS NOT NULL AND NOT p.is_kept AND p.kind NOT IN (10, 11, 12) LIMIT \(pieceSize)))
             RETURNING id
             """)
     }

@@ -5,7 +5,7 @@ import FluxCore
 enum GuildPart: String, CaseIterable {
     case guild, roles, channels, overwrites, members, emojis, timeOuts, threads, threadMembers, rules, safety, stages
     case voiceStates, voids, absentMutes, stickers, scheduledEvents, newMembers, publications, sounds, retentions
-    case deletedTails, voiceStatuses, pluginRoles
+    case deletedTails, voiceStatuses, pluginRoles, restoredRoles
 
     private typealias Selection = (query: PreparedQuery, limit: Int)
 
@@ -99,6 +99,12 @@ enum GuildPart: String, CaseIterable {
         case .voiceStatuses:
             select(
                 "SELECT channel_id, status, was_occupied FROM voice_statuses WHERE guild_id = wanted.id", limit: 2_000)
+        case .restoredRoles:
+            select(
+                """
+                SELECT role_id, ARRAY(SELECT id FROM unnest(holders) AS id WHERE id <= up_to EXCEPT SELECT unnest(written) ORDER BY 1)
+                FROM restored_roles WHERE guild_id = wanted.id
+                """)
         case .pluginRoles:
             select(
                 "SELECT plugin_id, bot_id, source, offered, given, staff FROM plugin_roles WHERE guild_id = wanted.id")
@@ -171,6 +177,7 @@ enum GuildPart: String, CaseIterable {
                 loaded.voiceStatuses[try row.id(0)] = VoiceStatus(
                     text: try row.text(1), wasOccupied: try row.bool(2))
             }
+        case .restoredRoles: for row in rows { loaded.unstoredRoles[try row.id(0)] = try row.ids(1) }
         case .pluginRoles:
             for row in rows {
                 var roles = StoredPluginRoles()

@@ -25,7 +25,7 @@ extension Statement {
         Statement(Queries.delete, [.id(guildID), .id(id)])
     }
 
-    /// Takes a deleted role out of these members' rows.
+    /// Takes a deleted role out of these members' rows, unless it has been restored meanwhile.
     package static func removeRole(_ id: RoleID, from members: [UserID], guildID: GuildID) -> Statement {
         Statement(Queries.remove, [.id(guildID), .id(id), .ids(members)])
     }
@@ -79,7 +79,8 @@ extension Statement {
         static let remove = PreparedQuery(
             "roles.remove",
             """
-            UPDATE members SET roles = array_remove(roles, $2) WHERE ctid = ANY (ARRAY(
+            UPDATE members SET roles = array_remove(roles, $2)
+            WHERE NOT EXISTS (SELECT FROM roles WHERE guild_id = $1 AND id = $2) AND ctid = ANY (ARRAY(
                 SELECT (SELECT ctid FROM members WHERE guild_id = $1 AND user_id = wanted.id) FROM unnest($3) AS wanted (id)))
             """, [.int8, .int8, .int8Array])
     }

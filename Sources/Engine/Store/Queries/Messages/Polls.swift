@@ -56,8 +56,15 @@ public struct Polls: Sendable {
             ORDER BY v.user_id LIMIT $5
             """, [.int8, .int8, .int8, .int8, .int4])
 
+        // A poll in a restorable channel closes once that is restored.
         static let forget = PreparedQuery(
-            "polls.forget", "DELETE FROM polls WHERE channel_id = $1 AND message_id = $2", [.int8, .int8])
+            "polls.forget",
+            """
+            WITH postponed AS (
+                UPDATE polls SET due = now() + interval '10 minutes'
+                WHERE channel_id = $1 AND message_id = $2 AND (SELECT \(DeletedItems.isKept) FROM channels c WHERE id = $1) RETURNING 1)
+            DELETE FROM polls WHERE channel_id = $1 AND message_id = $2 AND NOT EXISTS (TABLE postponed)
+            """, [.int8, .int8])
 
         static let put = PreparedQuery(
             "polls.put",

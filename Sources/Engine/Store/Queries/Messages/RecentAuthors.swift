@@ -95,7 +95,8 @@ package struct RecentAuthors: Sendable {
         static let channels = PreparedQuery(
             "recentAuthors.channels",
             """
-            WITH RECURSIVE loaded AS (SELECT id FROM channels WHERE guild_id = $6 AND NOT is_unloaded AND deleted_at IS NULL),
+            WITH RECURSIVE loaded AS (
+                    SELECT id FROM channels WHERE guild_id = $6 AND NOT is_unloaded AND (deleted_at IS NULL OR is_kept)),
                 logged (id) AS (
                     SELECT 0::bigint UNION ALL
                     SELECT (SELECT min(channel_id) FROM channel_log

@@ -48,7 +48,8 @@ package struct ExpiredMessages: Sendable {
         private static let types: [SQLType] = [.int8, .int8, .int8, .int8, .bool]
         // A thread's messages are no older than its id, so a forum's young posts cost no look at messages.
         private static let channels = """
-            SELECT c.id FROM channels c WHERE c.guild_id = $1 AND c.deleted_at IS NULL AND (c.kind NOT IN (10, 11, 12) OR c.id < $4)
+            SELECT c.id FROM channels c WHERE c.guild_id = $1 AND (c.deleted_at IS NULL OR c.is_kept)
+                AND (c.kind NOT IN (10, 11, 12) OR c.id < $4)
                 AND CASE $2 WHEN 0 THEN \(policyChannel) NOT IN (SELECT channel_id FROM retentions WHERE guild_id = $1)
                     ELSE c.id = $2 AND c.kind NOT IN (10, 11, 12) OR c.parent_id = $2 AND c.kind IN (10, 11, 12) END
             """
@@ -83,7 +84,7 @@ package struct ExpiredMessages: Sendable {
         static let emptyThreads = PreparedQuery(
             "expiredMessages.emptyThreads",
             """
-            SELECT ARRAY(SELECT c.id FROM (\(channels) AND c.id < $3) c JOIN threads t ON t.id = c.id
+            SELECT ARRAY(SELECT c.id FROM (\(channels) AND c.id < $3 AND NOT \(DeletedItems.isKept)) c JOIN threads t ON t.id = c.id
                 WHERE t.archived AND NOT EXISTS (SELECT FROM imports WHERE guild_id = $1 AND is_adding)
                     AND (SELECT true FROM messages WHERE channel_id = c.id AND (deleted_at IS NULL OR id >= $3)
                         AND \(MessageSpans.bound(in: "c.id")) LIMIT 1) IS NULL

@@ -21,6 +21,11 @@ package struct Retentions: Sendable {
         try await database.run(Statement(Queries.inForce, [.id(guild), .id(channel)])).first.map(Self.columns.read)
     }
 
+    /// The policy that a channel, or a thread's channel, has instead of the guild's.
+    package func own(of channel: ChannelID, in guild: GuildID) async throws(StoreError) -> Retention? {
+        try await database.run(Statement(Queries.own, [.id(guild), .id(channel)])).first.map(Self.columns.read)
+    }
+
     /// Nil if the policy has been removed.
     package func pass(_ item: DueTable.Item) async throws(StoreError) -> Pass? {
         let key = item.keys.map { SQLValue.id($0) }
@@ -62,6 +67,12 @@ package struct Retentions: Sendable {
             SELECT \(columns) FROM retentions WHERE guild_id = $1
                 AND channel_id IN (0, (SELECT \(ExpiredMessages.policyChannel) FROM channels c WHERE c.id = $2))
             ORDER BY channel_id DESC LIMIT 1
+            """, [.int8, .int8])
+        static let own = PreparedQuery(
+            "retentions.own",
+            """
+            SELECT \(columns) FROM retentions WHERE guild_id = $1
+                AND channel_id = (SELECT \(ExpiredMessages.policyChannel) FROM channels c WHERE c.id = $2)
             """, [.int8, .int8])
         static let pass = PreparedQuery(
             "retentions.pass",

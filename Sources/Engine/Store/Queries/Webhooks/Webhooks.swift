@@ -16,6 +16,11 @@ public struct Webhooks: Sendable {
         try await database.run(Statement(Queries.list, [.id(guildID)])).map(Self.columns.read)
     }
 
+    /// The webhooks of a guild's restorable channels.
+    package func kept(in guildID: GuildID) async throws(StoreError) -> [Webhook] {
+        try await database.run(Statement(Queries.kept, [.id(guildID)])).map(Self.columns.read)
+    }
+
     /// Those of the channels that exist, as their followers show them.
     public func followedChannels(_ ids: [ChannelID]) async throws(StoreError) -> [ChannelID: FollowedChannel] {
         guard !ids.isEmpty else { return [:] }
@@ -54,6 +59,13 @@ public struct Webhooks: Sendable {
 
         static let find = PreparedQuery("webhooks.find", "\(standing) WHERE w.id = $1", [.int8])
         static let list = PreparedQuery("webhooks.list", "\(standing) WHERE w.guild_id = $1 ORDER BY w.id", [.int8])
+
+        static let kept = PreparedQuery(
+            "webhooks.kept",
+            """
+            SELECT \(columns) FROM webhooks w JOIN users u ON u.id = w.creator_id
+            WHERE w.guild_id = $1 AND (SELECT is_kept FROM channels WHERE id = w.channel_id) ORDER BY w.id
+            """, [.int8])
 
         static let followed = PreparedQuery(
             "webhooks.followed",

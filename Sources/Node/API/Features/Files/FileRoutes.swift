@@ -10,6 +10,8 @@ public struct FileRoutes: Sendable {
     private let storage: any ObjectStorage
     private let adminState: AdminStateCache?
     private let resizer: ImageResizer?
+    /// Without it, the attachments of restorable channels are served.
+    package var keptFiles: KeptFiles?
 
     /// Makes the routes over a storage. The admin state names the files in quarantine. Without a resizer every picture is served as it is stored.
     public init(storage: any ObjectStorage, adminState: AdminStateCache? = nil, resizer: ImageResizer? = nil) {
@@ -52,7 +54,7 @@ public struct FileRoutes: Sendable {
         to request: APIRequest
     ) async throws -> APIResponse {
         guard let key = AttachmentStore.key(channelID: channelID, attachmentID: id, filename: filename),
-            try await adminState?.isQuarantined(id) != true
+            try await adminState?.isQuarantined(id) != true, await keptFiles?.hides(id, in: channelID) != true
         else { throw APIError.notFound }
         let type = MediaType.of(filename) ?? MediaType.unknown
         var response = FileResponse(tag: Self.tag(of: key.description, variant), cache: cache)

@@ -12,7 +12,10 @@ public struct ServerFeature: Feature {
             .get, "/gateway", "Get the gateway's address", access: .anyone,
             response: [
                 "url": .text, "colors?": .text,
-                "limits": ["attachment_size": .integer, "attachments": .integer, "message_length": .integer],
+                "limits": [
+                    "attachment_size": .integer, "attachments": .integer, "message_length": .integer,
+                    "restore_seconds": .integer,
+                ],
             ]
         ) { request in
             .json(withColors(["url": .string(gatewayURL(for: request)), "limits": limits]))
@@ -53,7 +56,7 @@ public struct ServerFeature: Feature {
         let uploads = services.multipart()
         return [
             "attachment_size": JSON(uploads.fileBytes), "attachments": JSON(uploads.files),
-            "message_length": JSON(services.messageLength()),
+            "message_length": JSON(services.messageLength()), "restore_seconds": JSON(Int(services.restoreSeconds())),
         ]
     }
 

@@ -1,0 +1,14 @@
+import FluxCluster
+
+/// What the owner does with deleted channels, threads and roles. The raw value is its number between nodes.
+public enum DeletedItemOperation: UInt8, Sendable, CaseIterable {
+    /// Body: `before`, `limit`.
+    case list = 1
+    /// One item, with what its restoration would do.
+    case preview = 2
+    case restore = 3
+    case purge = 4
+
+    var since: WireVersion { .v19 }
+    var isRead: Bool { self == .list || self == .preview }
+}

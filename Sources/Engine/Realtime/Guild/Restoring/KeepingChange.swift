@@ -1,0 +1,55 @@
+import FluxCommands
+import FluxCore
+import FluxStore
+
+/// A change of what a guild keeps of its deleted channels, threads and roles. Only Postgres holds that, and no client sees it.
+enum KeepingChange: SubjectChange {
+    /// These precede all other changes of the deletion.
+    case channel(Channel, by: UserID)
+    case role(Role, by: UserID)
+
+    case purged(Snowflake)
+    /// These are for a thread that is restorable by itself or with its channel.
+    case threadPurged(ChannelID)
+    case threadRenamed(ChannelID, String)
+
+    func statements(_ state: GuildState) -> [Statement] {
+        switch self {
+        case .channel(let channel, let userID) where channel.kind.isThread: Statement.keep(channel, deletedBy: userID)
+        case .channel(let channel, let userID):
+            Statement.keep(
+                channel, children: state.orderedChannels.filter { $0.parentID == channel.id }.map(\.id),
+                details: Self.details(of: channel.id, state), deletedBy: userID)
+        case .role(let role, let userID): Statement.keep(role, holders: state.targets([role.id]), deletedBy: userID)
+        case .purged(let id): [.purgeDeletedItem(id, guildID: state.id)]
+        case .threadPurged(let id): Statement.purgeKeptThread(id, guildID: state.id)
+        case .threadRenamed(let id, let name): [.renameKeptThread(id, to: name)]
+        }
+    }
+
+    func deeds(of operation: GuildOperation, _ state: GuildState) -> [Deed] { [] }
+
+    func apply(at now: Timestamp, listens: (UserID) -> Bool, _ state: inout GuildState) -> [GuildEvent] { [] }
+
+    private static func details(of id: ChannelID, _ state: GuildState) -> DeletedChannel.Details {
+        DeletedChannel.Details(
+            settings: Guild.channelSettings.filter { state.guild[keyPath: $0.path] == id }.map(\.key),
+            invites: state.invites.all.values.count { $0.channelID == id },
+            events: state.schedule.all.values.count { $0.channelID == id && !$0.isFinished })
+    }
+}
+
+extension GuildRequest {
+    /// The change that makes a deletion restorable, unless the operator has turned that off.
+    func keeping(_ change: KeepingChange) -> [GuildChange] { planning.restoreSeconds > 0 ? [.subject(change)] : [] }
+}
+
+extension Guild {
+    /// The settings that name a channel, by their keys in the guild object.
+    static var channelSettings: [(key: String, path: WritableKeyPath<Guild, ChannelID?>)] {
+        [
+            ("system_channel_id", \.systemChannelID), ("afk_channel_id", \.afkChannelID),
+            ("rules_channel_id", \.rulesChannelID), ("public_updates_channel_id", \.publicUpdatesChannelID),
+        ]
+    }
+}
