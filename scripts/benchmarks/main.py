@@ -29,6 +29,7 @@ from benchmarks.search.size import search_size
 from benchmarks.search.speed import search
 from benchmarks.setup import Setup, fingerprint
 from benchmarks.unattended import unattended
+from benchmarks.undo import undo
 from benchmarks.voice.measure import voice
 from nodes import ROOT, Cluster
 
@@ -51,7 +52,7 @@ ON_PAGE: dict[str, Benchmark] = {
     "upgrade": upgrade.upgrade,
     "recovery": recovery.recovery,
 }
-OTHERS: dict[str, Benchmark] = {"database": database, "stalls": long_requests.costly, "old-stalls": long_requests.everyday}
+OTHERS: dict[str, Benchmark] = {"database": database, "stalls": long_requests.costly, "old-stalls": long_requests.everyday, "undo": undo}
 BENCHMARKS = ON_PAGE | OTHERS
 COMPARE_WITH_FORMER = {"reads", "search", "search-size", "upgrade"}
 PAGE = ROOT / "docs/internals/benchmarks.md"

@@ -62,6 +62,7 @@ import Testing
         (.bulkBan, ["user_ids": ["3", "4", "9"], "delete_message_seconds": 60]),
         (.setPublished(Snowflake(2001), true), ["include_past": true, "invite_code": "abc"]),
         (.setRetention(Snowflake(2001)), ["message_seconds": 600, "file_seconds": 60, "keep_pinned": false]),
+        (.undo(.start), ["user_id": "2", "since": "2026-01-01T00:00:00Z", "until": "9"]),
         (.permissions(.viewAsRoles), ["role_ids": ["3001"]]),
         (
             .permissions(.preview),

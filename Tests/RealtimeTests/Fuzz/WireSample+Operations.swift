@@ -57,6 +57,7 @@ extension WireSample {
         case .deleteOverwrite: [.deleteOverwrite(a, target: b)]
         case .setPublished: [.setPublished(a, true)]
         case .setRetention: [.setRetention(a)]
+        case .undo: UndoOperation.allCases.map { .undo($0) }
         case .member: [.member(a)]
         case .listMembers: [.listMembers(after: a, limit: 5)]
         case .searchMembers: [.searchMembers(query: "q", limit: 5)]

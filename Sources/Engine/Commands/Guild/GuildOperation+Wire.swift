@@ -15,6 +15,7 @@ extension GuildOperation: WireCodable {
         case sound, imports, setRetention
         case permissions = 75
         case deletedItem = 78
+        case undo = 80
     }
 
     public func encode(to writer: inout WireWriter) {
@@ -91,6 +92,7 @@ extension GuildOperation: WireCodable {
         case .sound(let operation, let id): writer.variant(Tag.sound, operation.rawValue, id, since: operation.since)
         case .imports(let operation, let id):
             writer.variant(Tag.imports, operation.rawValue, id, since: operation.since)
+        case .undo(let operation): writer.variant(Tag.undo, operation.rawValue, since: operation.since)
         case .setRetention(let id): writer.variant(Tag.setRetention, id, since: .oldest)
         case .deletedItem(let operation, let id):
             writer.variant(Tag.deletedItem, operation.rawValue, id, since: operation.since)
@@ -171,6 +173,7 @@ extension GuildOperation: WireCodable {
         case .setPublished: self = .setPublished(try reader.value(), try reader.bool())
         case .sound: self = .sound(try reader.numbered(), try reader.value())
         case .imports: self = .imports(try reader.numbered(), member: try reader.optional())
+        case .undo: self = .undo(try reader.numbered())
         case .setRetention: self = .setRetention(try reader.optional())
         case .deletedItem: self = .deletedItem(try reader.numbered(), try reader.optional())
         case .permissions:

@@ -114,6 +114,7 @@ public enum GuildOperation: Sendable, Equatable {
     case sound(SoundOperation, Snowflake)
     case newMembers(NewMemberOperation, request: Snowflake? = nil)
     case imports(ImportOperation, member: UserID? = nil)
+    case undo(UndoOperation)
 }
 
 /// One request to a guild.
@@ -159,6 +160,7 @@ extension GuildOperation: CommandOperation {
         case .deletedItem(let operation, _): operation.isRead
         case .sound(let operation, _): operation.isRead
         case .newMembers(let operation, _): operation.isRead
+        case .undo(let operation): operation.isRead
         case .get, .summary, .listChannels, .channel, .member, .listMembers, .searchMembers, .listBans, .getBan,
             .listRoles, .listEmojis, .emoji, .invite, .listInvites, .access, .publish, .preview, .countPrune, .role,
             .roleMemberCounts, .listIntegrations, .permissions:

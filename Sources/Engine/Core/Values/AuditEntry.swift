@@ -42,6 +42,8 @@ public struct AuditEntry: Sendable, Equatable {
         case onboardingUpdate = 167
         case voiceStatusCreate = 192
         case voiceStatusDelete
+
+        package var isAboutThread: Bool { self == .threadCreate || self == .threadUpdate || self == .threadDelete }
     }
 
     public var id: Snowflake
@@ -57,6 +59,14 @@ public struct AuditEntry: Sendable, Equatable {
     public var reason: String?
     /// Stored, but not shown. Nil stands for the channels that the entry names.
     public var scope: AuditScope?
+    /// The id of the last entry that the same request made. It is stored in a column, and an entry without it cannot be undone.
+    package var requestID: Snowflake?
+    /// What an undo needs besides the changes: an object, or null. Stored, but not shown.
+    package var details = JSON.null
+    /// The undo that made the change.
+    package var undoID: Snowflake?
+    /// Whether an undo has taken the change back.
+    private var isUndone = false
     /// Whether this is the `redacted` form of an entry.
     var isRedacted = false
 
@@ -85,6 +95,8 @@ public struct AuditEntry: Sendable, Equatable {
             targetID: json["target_id"]?.snowflakeValue, changes: json["changes"]?.arrayValue ?? [],
             options: json["options"] ?? .null, reason: json["reason"]?.stringValue)
         scope = json["scope"].map(AuditScope.init(json:))
+        (details, undoID) = (json["details"] ?? .null, json["undo_id"]?.snowflakeValue)
+        isUndone = json["undone"]?.boolValue ?? false
     }
 
     /// Gives the changes the form that strictly typed libraries need, also in entries that an older node has stored.
@@ -102,7 +114,7 @@ public struct AuditEntry: Sendable, Equatable {
     /// The entry object, which is also the body of its event.
     public var json: JSON { .written { write(to: &$0, withScope: false) } }
 
-    /// `json` in UTF-8. The stored form also has the scope.
+    /// `json` in UTF-8. The stored form also has the scope and the details.
     public func encoded(withScope: Bool = false) -> [UInt8] {
         JSONWriter.encode { write(to: &$0, withScope: withScope) }
     }
@@ -118,7 +130,10 @@ public struct AuditEntry: Sendable, Equatable {
         if !options.isNull { writer.field("options", options) }
         if let reason { writer.field("reason", reason) }
         if isRedacted { writer.field("redacted", true) }
+        if let undoID { writer.field("undo_id", undoID) }
+        if isUndone { writer.field("undone", true) }
         if withScope, let scope { writer.field("scope", scope.json) }
+        if withScope, !details.isNull { writer.field("details", details) }
         writer.endObject()
     }
 

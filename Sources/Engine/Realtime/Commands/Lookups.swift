@@ -65,9 +65,8 @@ final class Lookups<Owner: DistributedActor> {
     /// Plans until nothing is missing. A try that has missed something is discarded even if it caught the error.
     /// - Throws: the plan's refusal; `APIError.notCommitted` if Postgres cannot be read; `APIError.internalFailure` at `roundLimit`.
     static func resolve<Plan>(
-        on owner: isolated Owner, logger: Logger, _ plan: (Lookups) throws -> Plan
+        on owner: isolated Owner, logger: Logger, reusing lookups: Lookups = Lookups(), _ plan: (Lookups) throws -> Plan
     ) async throws -> Plan {
-        let lookups = Lookups()
         for _ in 0..<roundLimit {
             let result = Result { try plan(lookups) }
             guard let load = exchange(&lookups.miss, with: nil) else { return try result.get() }

@@ -28,7 +28,7 @@ distributed actor GuildActor: KeyedActor {
     /// AutoMod's actions run one hit at a time, so that a flood of them cannot hold up a moderator's command.
     let ruleTurns = AsyncLock()
     /// A guild's previews use one thread at most.
-    private let previewTurns = AsyncLock()
+    let previewTurns = AsyncLock()
 
     init(_ home: GuildHome, address: ActorAddress, loop: RealtimeLoop, system: ClusterActorSystem) {
         actorSystem = system
@@ -153,6 +153,7 @@ distributed actor GuildActor: KeyedActor {
         switch command.operation {
         case .thread(let list, let id, _) where list.listsArchived: return try await listArchived(list, in: id, command)
         case .permissions(.preview, _, _): return try await preview(command)
+        case .undo(.preview): return try await previewUndo(command)
         // A user's actor asks this within its own turn, for which the guild's turn may be waiting.
         case .channel: return try await plan(command).reply
         default: break
@@ -254,21 +255,25 @@ distributed actor GuildActor: KeyedActor {
         try await Lookups.resolve(on: self, logger: services.logger) { try plan(command, $0) }
     }
 
-    func plan(_ command: GuildCommand, _ lookups: Lookups<GuildActor>) throws(APIError) -> GuildPlan {
+    func planning(_ lookups: Lookups<GuildActor>) -> GuildPlanning {
         let identifiers = services.identifiers
         var planning = GuildPlanning(
             now: .now(), cutoff: services.database.purgeCutoff, lookups: lookups,
             mint: { () throws(APIError) in try identifiers.next() })
         planning.isConnected = home.watchers.isListening
         planning.restoreSeconds = services.settings.rules().restoreSeconds
+        return planning
+    }
+
+    func plan(_ command: GuildCommand, _ lookups: Lookups<GuildActor>) throws(APIError) -> GuildPlan {
+        let planning = planning(lookups)
         if case .create = command.operation {
             guard home.state == nil else { throw .missingAccess }
             return try GuildFounding.plan(home.guildID, command, planning)
         }
         guard var plan = try home.state?.plan(command, planning) else { throw .unknownGuild }
-        try home.state?.complete(&plan, GuildRequest(command, planning))
-        let entries = try home.state?.auditEntries(for: plan.changes, GuildRequest(command, planning)) ?? []
-        plan.changes += entries.map(GuildChange.audited)
+        // An undo's step has finished its plan, as the command that it stands for.
+        if command.operation != .undo(.step) { try home.state?.finish(&plan, GuildRequest(command, planning)) }
         return plan
     }
 

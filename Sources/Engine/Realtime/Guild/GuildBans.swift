@@ -171,8 +171,13 @@ enum BanChange: SubjectChange {
     func deeds(of operation: GuildOperation, _ state: GuildState) -> [Deed] {
         switch self {
         case .added(let ban, _, _): [Deed(action: .ban, target: ban.userID)]
-        case .repeated(let id): [Deed(action: .ban, target: id)]
-        case .removed(let user): [Deed(action: .unban, target: user.id)]
+        case .repeated(let id): [Deed(action: .ban, target: id, details: ["repeated": true])]
+        case .removed(let user):
+            [
+                Deed(
+                    action: .unban, target: user.id,
+                    details: ["reason": state.bans[user.id]?.reason.map(JSON.string) ?? .null])
+            ]
         }
     }
 

@@ -119,7 +119,7 @@ extension GuildState {
 
     /// The features that a guild may switch on and off by itself. `INVITES_DISABLED` lets nobody in, and `DISCOVERABLE` shows
     /// the preview to strangers. The others are for clients to show.
-    private static let switchableFeatures: Set<String> = [
+    static let switchableFeatures: Set<String> = [
         "COMMUNITY", "DISCOVERABLE", "INVITES_DISABLED", "RAID_ALERTS_DISABLED",
     ]
 

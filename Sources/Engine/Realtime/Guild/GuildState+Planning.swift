@@ -18,6 +18,7 @@ extension GuildState {
         case .integration(let operation): return try Integrations.plan(operation, request, &self)
         case .newMembers(let operation, let id): return try newMembers.plan(operation, id: id, request, &self)
         case .imports(let operation, let id): return try plan(operation, member: id, request)
+        case .undo(let operation): return try plan(operation, request)
         case .publish(let kind, let needed, let channelID):
             let readers = audience(holding: needed, in: channelID, at: request.now)
             return GuildPlan(
@@ -27,7 +28,7 @@ extension GuildState {
         let actor = try actor(of: request)
         switch command.operation {
         case .create, .invite, .preview, .acceptInvite, .publish, .thread, .integration: throw .missingAccess
-        case .scheduledEvent, .newMembers, .imports: throw .missingAccess
+        case .scheduledEvent, .newMembers, .imports, .undo: throw .missingAccess
         case .safety(let operation, let rule): return try autoMod.plan(operation, rule: rule, request, actor, &self)
         case .voice(let operation, let id): return try voice.plan(operation, id, request, &self)
         case .access(let scope): return try showAccess(scope, request, actor)

@@ -42,7 +42,8 @@ extension GuildState {
         case .userChanged: []
 
         case .subject(let change): change.statements(self)
-        case .audited(let entry): [.insertAuditEntry(entry)]
+        case .audited(let entry):
+            [.insertAuditEntry(entry)] + entry.replacedPictures.map { .keepFormerPicture($0, of: id) }
         }
     }
 

@@ -63,6 +63,7 @@ extension NodeEdge {
                 provider: configuration.gifs.provider(http: outgoing, logger: logger)),
             DeletedItemFeature(services: services, database: database),
             ModerationFeature(services: services, database: database),
+            UndoFeature(services: services, database: database),
             RetentionFeature(services: services, database: database),
             ModeratorWarningFeature(services: services, database: database, publicOrigin: origin),
             NewMemberFeature(services: services, database: database),

@@ -273,6 +273,10 @@ class Names:
         return stranger.id
 
     @per()
+    def undo(self):
+        return self.create("/guilds/{guild}/undos", {"user_id": "{user}", "since": "2020-01-01T00:00:00Z", "until": "1"})
+
+    @per()
     def friend(self):
         """Of everybody in the group, but not in it."""
         friend = self.scene.person()

@@ -51,6 +51,7 @@ class World:
     hooked = made("/webhooks/{webhook}/{token}?wait=1", {"content": "Hello"})
     role = made("/guilds/{guild}/roles", {})
     rule = made("/guilds/{guild}/auto-moderation/rules", RULE)
+    undo = made("/guilds/{guild}/undos", {"user_id": "1", "since": "2020-01-01T00:00:00Z", "until": "1"})
     command = made("/applications/{application}/commands", COMMAND)
     guild_command = made("/applications/{application}/guilds/{guild}/commands", COMMAND)
     event = made(EVENTS, EVENT)

@@ -9,7 +9,7 @@ from driver.world import ANY_CHANNEL, Draw, Nothing
 COUNTS = {"guild": (2, 3), "text": (3, 6), "role": (2, 7), "thread": (2, 7), "post": (1, 5), "forum": (1, 2), "news": (1, 2),
           "voice": (1, 2), "stage": (1, 2), "category": (1, 2), "visitor": (0, 2), "application": (0, 2), "group": (0, 3)}
 # Of these, the oldest is forgotten instead.
-RECENT = {"message": 40, "dm": 6, **dict.fromkeys("poll reaction pin overwrite invite hooked saved report request claim file".split(), 6)}
+RECENT = {"message": 40, "dm": 6, **dict.fromkeys("poll reaction pin overwrite invite hooked saved report request claim file undo".split(), 6)}
 # The error codes that say that a thing is gone.
 UNKNOWN = {10003: ANY_CHANNEL, 10004: "guild", 10008: "message poll hooked", 10011: "role", 10006: "invite", 10015: "webhook", 10070: "event",
            10067: "live", 10002: "application", 10063: "command"}

@@ -13,6 +13,7 @@ struct Deed {
     var target: Snowflake?
     var changes: [JSON] = []
     var options = JSON.null
+    var details = JSON.null
 
     /// No deed if no audited field differs.
     static func diff<Value: Audited>(
@@ -40,7 +41,8 @@ extension Channel: Audited {
         "name", "type", "topic", "nsfw", "parent_id", "rate_limit_per_user", "bitrate", "user_limit", "archived",
         "locked", "publication", "retention",
         "auto_archive_duration", "invitable", "default_auto_archive_duration", "default_thread_rate_limit_per_user",
-        "available_tags", "default_reaction_emoji", "applied_tags", "flags",
+        "available_tags", "default_reaction_emoji", "applied_tags", "flags", "position", "default_sort_order",
+        "default_forum_layout", "default_tag_setting",
     ]
     var auditedObject: JSON {
         // Overwrites have entries of their own.
@@ -59,8 +61,14 @@ extension Overwrite: Audited {
 }
 
 extension Role: Audited {
-    static let auditedKeys = ["name", "permissions", "color", "hoist", "mentionable", "icon_hash", "unicode_emoji"]
-    var auditedObject: JSON { .written { write(to: &$0) } }
+    static let auditedKeys = [
+        "name", "permissions", "color", "hoist", "mentionable", "icon_hash", "unicode_emoji", "secondary_color",
+        "tertiary_color",
+    ]
+    var auditedObject: JSON {
+        let object = JSON.written { write(to: &$0) }
+        return object.overlaid(with: object["colors"] ?? .null)
+    }
 }
 
 extension GuildEmoji: Audited {

@@ -4,6 +4,25 @@ import FluxStore
 
 /// Derives audit entries from a plan's changes, so that no operation can forget its entry.
 extension GuildState {
+    /// Adds what follows from a plan's changes: those of the subjects, and the audit entries.
+    /// - Parameter undoID: the undo that makes the changes.
+    func finish(_ plan: inout GuildPlan, _ request: GuildRequest, undoID: Snowflake? = nil) throws(APIError) {
+        try complete(&plan, request)
+        plan.changes += try auditEntries(for: plan.changes, request).map(GuildChange.audited)
+        var lastID: Snowflake?
+        for index in plan.changes.indices.reversed() {
+            guard case .audited(var entry) = plan.changes[index] else { continue }
+            lastID = lastID ?? entry.id
+            // An owner may lift one ban of many.
+            entry.requestID = request.command.operation == .bulkBan && entry.action == .ban ? entry.id : lastID
+            entry.undoID = undoID
+            if entry.action == .ban, plan.purge != nil {
+                entry.details = entry.details.overlaid(with: ["deletes_messages": true])
+            }
+            plan.changes[index] = .audited(entry)
+        }
+    }
+
     /// The entries to commit with a command's changes. Asked before these are applied.
     func auditEntries(for changes: [GuildChange], _ request: GuildRequest) throws(APIError) -> [AuditEntry] {
         let operation = request.command.operation
@@ -22,6 +41,7 @@ extension GuildState {
                     id: try request.mint(), guildID: guild.id, action: deed.action, userID: request.callerID,
                     targetID: deed.target, changes: deed.changes, options: deed.options, reason: request.reason)
                 entry.scope = auditScope(of: change, named: entry.namedChannelIDs)
+                entry.details = deed.details
                 entries.append(entry)
             }
         }

@@ -55,6 +55,7 @@ extension GuildCommand {
         case .permissions(.preview, _, _): [body["thread"]?["id"]?.snowflakeValue].compactMap(\.self)
         case .imports(.add, _): body.elements("channels").compactMap { $0["id"]?.snowflakeValue }
         case .imports: AuthorRights(json: body)?.threads ?? []
+        case .undo(.step): [body["thread_id"]?.snowflakeValue].compactMap(\.self)
         default: operation.channelID.map { [$0] } ?? []
         }
     }

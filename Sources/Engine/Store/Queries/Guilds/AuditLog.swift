@@ -5,7 +5,7 @@ public struct AuditLog: Sendable {
     /// How long an entry is kept: 45 days, in seconds.
     public static let seconds: Int64 = 45 * 86_400
 
-    private let database: Database
+    let database: Database
 
     public init(_ database: Database) { self.database = database }
 
@@ -21,7 +21,7 @@ public struct AuditLog: Sendable {
             guard let entry = try? JSON.parse(row.secretBytes(0, of: .auditEntry)) else {
                 throw .corrupt("audit entry")
             }
-            return entry
+            return try row.bool(1) ? entry.overlaid(with: ["undone": true]) : entry
         }
     }
 
@@ -40,7 +40,7 @@ public struct AuditLog: Sendable {
             PreparedQuery(
                 "auditLog.page\(order)",
                 """
-                SELECT body FROM audit_entries WHERE guild_id = $1 AND id > $2 AND id < $3
+                SELECT body, undone_by IS NOT NULL FROM audit_entries WHERE guild_id = $1 AND id > $2 AND id < $3
                     AND ($4::bigint IS NULL OR user_id = $4) AND ($5::integer IS NULL OR action = $5)
                     AND ($7::text IS NULL OR body ->> 'target_id' = $7)
                 ORDER BY id \(order) LIMIT $6
@@ -50,9 +50,9 @@ public struct AuditLog: Sendable {
         static let insert = PreparedQuery(
             "auditLog.insert",
             """
-            INSERT INTO audit_entries (guild_id, id, user_id, action, body) VALUES ($1, $2, $3, $4, $5)
+            INSERT INTO audit_entries (guild_id, id, user_id, action, body, request_id) VALUES ($1, $2, $3, $4, $5, $6)
             ON CONFLICT DO NOTHING
-            """, [.int8, .int8, .int8, .int2, .json])
+            """, [.int8, .int8, .int8, .int2, .json, .int8])
 
         static let purge = PreparedQuery.purge(
             "audit_entries", key: "guild_id, id", where: "id < $1 ORDER BY id", [.int8])
@@ -68,6 +68,7 @@ extension Statement {
                 .id(entry.guildID), .id(entry.id), .id(entry.userID), .int(entry.action.rawValue),
                 SealedColumn.inviteActions.contains(Int(entry.action.rawValue))
                     ? .secret(entry.encoded(withScope: true), in: .auditEntry) : .json(entry.encoded(withScope: true)),
+                .id(entry.requestID),
             ])
     }
 }

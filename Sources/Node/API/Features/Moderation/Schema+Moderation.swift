@@ -4,6 +4,7 @@ extension Schema {
         [
             "id": .id, "action_type": .integer, "user_id": .nullable(.id), "target_id": .nullable(.id),
             "changes?": .list(["key": .text]), "options?": .object, "reason?": .nullable(.text), "redacted?": .bool,
+            "undo_id?": .id, "undone?": .bool,
         ])
     static let ruleAction = named(
         "RuleAction",

@@ -1,0 +1,19 @@
+import FluxCluster
+
+/// An operation that undoes audit entries (docs/api/undo.md). The raw value is its number between nodes.
+public enum UndoOperation: UInt8, Sendable, CaseIterable {
+    /// Body: an `UndoSelection` and an `UndoPage`.
+    case preview = 1
+    /// Body: an `UndoSelection`.
+    case start = 2
+    /// From the job: undoes one item of the running undo, if it is the next one. Body: `id`, `position`, and the `thread_id` to load.
+    case step = 3
+
+    var since: WireVersion {
+        switch self {
+        case .preview, .start, .step: .v19
+        }
+    }
+
+    var isRead: Bool { self == .preview }
+}

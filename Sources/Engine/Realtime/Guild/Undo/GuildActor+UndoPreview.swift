@@ -1,0 +1,69 @@
+import FluxCommands
+import FluxCore
+import FluxStore
+
+extension GuildActor {
+    /// Plans every item on a copy of the guild, as the undo would on the guild itself. It holds no turn, and gives way after each item.
+    func previewUndo(_ command: GuildCommand) async throws -> CommandReply {
+        try requireOwner(command)
+        let selection = try UndoSelection(json: command.body, needsUntil: false)
+        let page = try UndoPage(json: command.body)
+        guard await previewTurns.enter() else { throw APIError.notCommitted }
+        defer { previewTurns.leave() }
+        let (scope, threads) = try await load(selection)
+        let lookups = try await lookUpPeople(of: scope.items)
+        guard var state = home.state else { throw APIError.unknownGuild }
+
+        var (counts, shown, matches): ([UndoOutcome: Int], [JSON], Int) = ([:], [], 0)
+        for item in scope.items {
+            // Its channel may have been restored only just now.
+            if let id = item.targetID, state.threads[id] == nil, let thread = threads[id] { state.load(thread: thread) }
+            let (result, changes) = try await Lookups.resolve(on: self, logger: services.logger, reusing: lookups) {
+                let planner = try UndoPlanner(item, of: selection, GuildRequest(command, planning($0)), state)
+                return (planner.result, planner.plan.changes)
+            }
+            _ = state.apply(changes, at: .now()) { _ in false }
+            counts[result.outcome, default: 0] += 1
+            if page.outcome ?? result.outcome == result.outcome {
+                if matches >= page.offset, shown.count < page.limit { shown.append(result.json(withChanges: true)) }
+                matches += 1
+            }
+            await Task.yield()
+        }
+        try requireOwner(command)
+        let reply: JSON = [
+            "until": scope.until.map { JSON($0) } ?? .null, "next_until": scope.nextUntil.map { JSON($0) } ?? .null,
+            "total": JSON(scope.items.count), "counts": UndoOutcome.json(counts), "items": .array(shown),
+        ]
+        return .ok { $0.json(reply) }
+    }
+
+    private func requireOwner(_ command: GuildCommand) throws(APIError) { _ = try plan(command, Lookups()) }
+
+    /// The items, and the archived threads among them, which the guild may not hold.
+    private func load(_ selection: UndoSelection) async throws -> (UndoScope, threads: [ChannelID: Channel]) {
+        do {
+            guard let scope = try await UndoScope.load(selection, of: home.guildID, from: services.database) else {
+                throw APIError.unknownAuditEntry
+            }
+            let ids = scope.items.filter { $0.kind == .thread }.compactMap(\.targetID)
+            let archived = try await Threads(services.database).batch(ids).filter { $0.thread?.isArchived == true }
+            return (scope, Dictionary(archived.map { ($0.id, $0) }) { first, _ in first })
+        } catch is StoreError { throw APIError.notCommitted }
+    }
+
+    /// Bans come by the thousand, so their queries are made once for all.
+    private func lookUpPeople(of items: [UndoItem]) async throws -> Lookups<GuildActor> {
+        let lookups = Lookups<GuildActor>()
+        let ids = items.filter { $0.kind == .member }.compactMap(\.targetID)
+        for start in stride(from: 0, to: ids.count, by: Users.batchLimit) {
+            let piece = Array(ids[start...].prefix(Users.batchLimit))
+            try await Lookups.resolve(on: self, logger: services.logger, reusing: lookups) {
+                _ = try $0.find(GuildPlanning.accounts, all: piece)
+                _ = try $0.find(UndoPlanner.banEntries, all: piece)
+                _ = try $0.find(Returns.removals, all: piece)
+            }
+        }
+        return lookups
+    }
+}

@@ -1,0 +1,120 @@
+import FluxCommands
+import FluxCore
+import FluxStore
+
+/// The items of a selection, as a preview and the start of an undo see them.
+struct UndoScope: Sendable {
+    let items: [UndoItem]
+    /// The newest entry.
+    let until: Snowflake?
+    /// The newest entry that is left over, because there were too many.
+    let nextUntil: Snowflake?
+
+    /// - Parameter entries: newest first.
+    init(_ entries: [AuditEntry]) {
+        var covered = entries.prefix(UndoSelection.entryLimit)
+        let next = entries.dropFirst(covered.count).first
+        // The entries of one request stay together.
+        while let last = covered.last, let request = next?.requestID, last.requestID == request { covered.removeLast() }
+        items = UndoItem.items(of: Array(covered))
+        (until, nextUntil) = (covered.first?.id, entries.dropFirst(covered.count).first?.id)
+    }
+
+    /// Reads and groups the entries off the guild's loop. Nil if the selection names an unknown entry.
+    static func load(_ selection: UndoSelection, of guildID: GuildID, from database: Database) async throws(StoreError)
+        -> UndoScope?
+    {
+        try await AuditLog(database).entries(selection, of: guildID).map(UndoScope.init)
+    }
+}
+
+/// Starts an undo, and undoes its items.
+extension GuildState {
+    static let undoScopes = GuildLookup<UndoSelection, UndoScope>(each: { selection, guild in
+        try await UndoScope.load(selection, of: guild.home.guildID, from: guild.services.database)
+    })
+    static let undoSteps = GuildLookup<GuildID, Undos.Step>(each: { id, guild in
+        try await Undos(guild.services.database).nextStep(of: id)
+    })
+
+    mutating func plan(_ operation: UndoOperation, _ request: GuildRequest) throws(APIError) -> GuildPlan {
+        // Also for somebody who has left, so that their undo ends.
+        if operation == .step { return try undoNextItem(request) }
+        guard try actor(of: request).isOwner else { throw .missingPermissions }
+        // The actor counts a preview after this check.
+        return operation == .start ? try startUndo(request) : GuildPlan(reply: .nothing)
+    }
+
+    private func startUndo(_ request: GuildRequest) throws(APIError) -> GuildPlan {
+        let selection = try UndoSelection(json: request.body, needsUntil: true)
+        if let running = try request.lookups.find(Self.undoSteps, id)?.undo {
+            guard running.selection.json == selection.json, running.ownerID == request.callerID else {
+                throw .undoIsRunning
+            }
+            return GuildPlan(reply: CommandReply(status: 202, body: running.json.encoded()))
+        }
+        guard let items = try request.lookups.find(Self.undoScopes, selection)?.items else { throw .unknownAuditEntry }
+        let undo = Undo(
+            id: try request.mint(), guildID: id, ownerID: request.callerID, selection: selection, total: items.count)
+        let start = UndoChange.started(undo, reason: request.reason, items: items.map { $0.entries.map(\.id) })
+        return GuildPlan(changes: [.subject(start)], reply: CommandReply(status: 202, body: undo.json.encoded()))
+    }
+
+    /// The item, its marks and the undo's progress are one transaction. So a step that comes again finds another position, and does nothing.
+    private func undoNextItem(_ request: GuildRequest) throws(APIError) -> GuildPlan {
+        guard let step = try request.lookups.find(Self.undoSteps, id), step.undo.ownerID == request.callerID,
+            request.body["id"]?.snowflakeValue == step.undo.id, request.body["position"]?.intValue == step.undo.finished
+        else { return GuildPlan(reply: .nothing) }
+        var undo = step.undo
+        guard undo.ownerID == guild.ownerID else {
+            undo.status = .cancelled
+            return GuildPlan(changes: [.subject(UndoChange.cancelled(undo))], reply: .nothing)
+        }
+        let item = UndoItem.items(of: step.entries).first ?? .expired(in: id)
+        let planner = try UndoPlanner(item, of: undo.selection, request, self)
+        var (plan, result) = (planner.plan, planner.result)
+        do { try finish(&plan, GuildRequest(planner.command, request.planning), undoID: undo.id) } catch {
+            guard error.status < 500 else { throw error }
+            (plan, result.error) = (GuildPlan(reply: .nothing), error)
+        }
+        undo.advance(with: result.outcome)
+        let marked = result.isSettled ? item.entries.map(\.id) : []
+        plan.changes.append(
+            .subject(UndoChange.advanced(undo, result.outcome, result.json(withChanges: false), undone: marked)))
+        return plan
+    }
+}
+
+enum UndoChange: SubjectChange {
+    case started(Undo, reason: String?, items: [[Snowflake]])
+    /// An item has ended, with this result.
+    case advanced(Undo, UndoOutcome, JSON, undone: [Snowflake])
+    case cancelled(Undo)
+    /// A channel is restored with another retention than the one that is stored.
+    case retentionReset(ChannelID, Retention?)
+
+    /// The owner hears of the progress after so many items.
+    private static let itemsPerEvent = 25
+
+    func statements(_ state: GuildState) -> [Statement] {
+        switch self {
+        case .started(let undo, let reason, let items): [.insertUndo(undo, reason: reason, items: items)]
+        case .advanced(let undo, let outcome, let result, let undone):
+            [.updateUndo(undo), .insertUndoResult(result, outcome, of: undo), .markUndone(undone, by: undo)]
+        case .cancelled(let undo): [.updateUndo(undo)]
+        case .retentionReset(let id, let retention): Retentions.set(retention, in: id, of: state.id)
+        }
+    }
+
+    /// The item's own changes have the entries.
+    func deeds(of operation: GuildOperation, _ state: GuildState) -> [Deed] { [] }
+
+    func apply(at now: Timestamp, listens: (UserID) -> Bool, _ state: inout GuildState) -> [GuildEvent] {
+        switch self {
+        case .retentionReset: return []
+        case .started(let undo, _, _), .advanced(let undo, _, _, _), .cancelled(let undo):
+            guard undo.status != .running || undo.finished.isMultiple(of: Self.itemsPerEvent) else { return [] }
+            return [GuildEvent(.guildUndoUpdate, body: undo.json.encoded(), audience: .users([state.guild.ownerID]))]
+        }
+    }
+}

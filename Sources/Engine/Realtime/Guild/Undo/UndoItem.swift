@@ -1,0 +1,159 @@
+import FluxCore
+
+/// All that the entries of an undo did to one thing. It is undone as a whole, so the states in between never return.
+struct UndoItem: Sendable {
+    /// The raw value is the item's `type`.
+    enum Kind: String, Sendable {
+        case guild, channel, thread, role, member, prune, bot, webhook, invite, rule, emoji, sticker, sound, event
+        case roleOrder = "role_order"
+        case messages, other
+    }
+
+    private struct Key: Hashable {
+        let kind: Kind
+        let targetID: Snowflake?
+        /// Tells the items apart that have no target of their own.
+        var name = ""
+    }
+
+    let kind: Kind
+    let targetID: Snowflake?
+    /// Newest first, and never empty.
+    private(set) var entries: [AuditEntry]
+
+    /// Groups entries, which come newest first, and orders the items so that each finds what it refers to.
+    static func items(of entries: [AuditEntry]) -> [UndoItem] {
+        var botsByRequest: [Snowflake?: UserID] = [:]
+        for entry in entries where entry.action == .integrationCreate || entry.action == .integrationDelete {
+            botsByRequest[entry.requestID] = entry.targetID
+        }
+        var (items, places): ([UndoItem], [Key: Int]) = ([], [:])
+        for entry in entries {
+            let key = key(of: entry, bot: botsByRequest[entry.requestID])
+            if let place = places[key] {
+                items[place].entries.append(entry)
+            } else {
+                places[key] = items.count
+                items.append(UndoItem(kind: key.kind, targetID: key.targetID, entries: [entry]))
+            }
+        }
+        // Roles come and go in the reverse order of time, which retraces their positions.
+        return items.map { ($0.stage, ($0.creation ?? $0.deletion ?? $0.newest).id, $0) }
+            .sorted { ($0.0, $1.1) < ($1.0, $0.1) }.map(\.2)
+    }
+
+    /// Stands for an item whose entries the log has dropped while the server was down.
+    static func expired(in guildID: GuildID) -> UndoItem {
+        let entry = AuditEntry(id: Snowflake(0), guildID: guildID, action: .guildUpdate, userID: nil, targetID: nil)
+        return UndoItem(kind: .other, targetID: nil, entries: [entry])
+    }
+
+    var newest: AuditEntry { entries[0] }
+    var oldest: AuditEntry { entries[entries.count - 1] }
+
+    /// The entry with which the thing began, if the item has it.
+    var creation: AuditEntry? { entries.last { Self.creations.contains($0.action) } }
+
+    /// The entry that deleted the thing, unless a later one has restored it.
+    var deletion: AuditEntry? {
+        let last = entries.first { Self.deletions.contains($0.action) || Self.creations.contains($0.action) }
+        return last.flatMap { Self.deletions.contains($0.action) ? $0 : nil }
+    }
+
+    /// Whether the thing did not exist before these entries.
+    var isNew: Bool {
+        let first = entries.last { Self.deletions.contains($0.action) || Self.creations.contains($0.action) }
+        return first.map { Self.creations.contains($0.action) } ?? false
+    }
+
+    /// The entries that change the thing's own fields.
+    var updates: [AuditEntry] { entries.filter { Self.updates.contains($0.action) } }
+
+    func entries(of actions: AuditEntry.Action...) -> [AuditEntry] { entries.filter { actions.contains($0.action) } }
+
+    /// Ways back in go first, and what was created makes room. Lifted bans can be thousands, so they wait for the channels.
+    private var stage: Int {
+        switch kind {
+        case .bot, .invite: 0
+        // Before their webhooks, which say whose messages they hold.
+        case .channel where isNew, .thread where isNew: 1
+        case .webhook where isNew, .rule where isNew: 2
+        case .role, .roleOrder: 3
+        case .member where !entries(of: .memberRolesUpdate).isEmpty: 4
+        case .channel where deletion?.value(of: "type", "old_value").intValue == ChannelKind.category.rawValue: 5
+        case .channel: 6
+        case .thread: 7
+        case .guild, .webhook, .rule, .emoji, .sticker, .sound, .event: 8
+        case .member, .prune: 9
+        case .messages, .other: 10
+        }
+    }
+
+    private static let creations: Set<AuditEntry.Action> = [
+        .channelCreate, .threadCreate, .roleCreate, .integrationCreate, .webhookCreate, .inviteCreate, .ruleCreate,
+        .emojiCreate, .stickerCreate, .soundCreate, .eventCreate,
+    ]
+    private static let deletions: Set<AuditEntry.Action> = [
+        .channelDelete, .threadDelete, .roleDelete, .integrationDelete, .webhookDelete, .inviteDelete, .ruleDelete,
+        .emojiDelete, .stickerDelete, .soundDelete, .eventDelete,
+    ]
+    private static let updates: Set<AuditEntry.Action> = [
+        .guildUpdate, .channelUpdate, .threadUpdate, .roleUpdate, .memberUpdate, .webhookUpdate, .ruleUpdate,
+        .emojiUpdate, .stickerUpdate, .soundUpdate, .eventUpdate,
+    ]
+
+    /// - Parameter bot: the bot that the entry's request added or removed. Its managed role comes and goes with it.
+    private static func key(of entry: AuditEntry, bot: UserID?) -> Key {
+        func own(_ kind: Kind) -> Key { Key(kind: kind, targetID: entry.targetID) }
+        let other = Key(kind: .other, targetID: nil, name: String(entry.action.rawValue))
+        if entry.action == .messageDelete || entry.action == .messageBulkDelete {
+            return Key(kind: .messages, targetID: entry.options["channel_id"]?.snowflakeValue)
+        }
+        guard let requestID = entry.requestID else { return other }
+        switch entry.action {
+        case .roleCreate where bot != nil, .roleDelete where bot != nil, .kick where bot != nil:
+            return Key(kind: .bot, targetID: bot)
+        case .botAdd, .integrationCreate, .integrationDelete: return own(.bot)
+        case .guildUpdate: return own(.guild)
+        case .channelCreate, .channelUpdate, .channelDelete, .overwriteCreate, .overwriteUpdate, .overwriteDelete:
+            return own(.channel)
+        case .threadCreate, .threadUpdate, .threadDelete: return own(.thread)
+        case .roleUpdate where entry.change(of: "position") != .none:
+            return Key(kind: .roleOrder, targetID: nil, name: requestID.description)
+        case .roleCreate, .roleUpdate, .roleDelete: return own(.role)
+        case .kick, .ban, .unban, .memberUpdate, .memberRolesUpdate: return own(.member)
+        case .prune: return Key(kind: .prune, targetID: nil, name: entry.id.description)
+        case .webhookCreate, .webhookUpdate, .webhookDelete: return own(.webhook)
+        case .inviteCreate, .inviteDelete:
+            return Key(
+                kind: .invite, targetID: entry.knownValue(of: "channel_id").snowflakeValue,
+                name: entry.knownValue(of: "code").stringValue ?? "")
+        case .ruleCreate, .ruleUpdate, .ruleDelete: return own(.rule)
+        case .emojiCreate, .emojiUpdate, .emojiDelete: return own(.emoji)
+        case .stickerCreate, .stickerUpdate, .stickerDelete: return own(.sticker)
+        case .soundCreate, .soundUpdate, .soundDelete: return own(.sound)
+        case .eventCreate, .eventUpdate, .eventDelete: return own(.event)
+        default: return other
+        }
+    }
+}
+
+extension AuditEntry {
+    func change(of key: String) -> JSON? { changes.first { $0["key"]?.stringValue == key } }
+
+    /// The `old_value` or `new_value` of a change; null if there is none.
+    func value(of key: String, _ side: String) -> JSON { change(of: key)?[side] ?? JSON.null }
+
+    /// The hashes of the icons and banners that an undo of the entry would show again.
+    var replacedPictures: [String] {
+        guard action == .guildUpdate || action == .roleUpdate || action == .webhookUpdate else { return [] }
+        return changes.filter { $0["key"]?.stringValue?.hasSuffix("_hash") == true }
+            .compactMap { $0["old_value"]?.stringValue }
+    }
+
+    /// The old value, or the new one of a thing that the entry created.
+    func knownValue(of key: String) -> JSON {
+        let old = value(of: key, "old_value")
+        return old.isNull ? value(of: key, "new_value") : old
+    }
+}

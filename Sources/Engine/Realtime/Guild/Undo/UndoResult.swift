@@ -1,0 +1,90 @@
+import FluxCore
+
+/// What the undo of one item does, or did: the item object of docs/api/undo.md.
+struct UndoResult {
+    /// The raw value is the item's `action`.
+    enum Action: String {
+        case restore, delete, update, unban, ban
+        case returnRoles = "return_roles"
+        case nothing = "none"
+    }
+
+    /// Why a field stays as it is.
+    enum Reason: String {
+        case changedSince = "changed_since"
+        case gone, impossible
+    }
+
+    let item: UndoItem
+    var name: String?
+    var action = Action.nothing
+    /// Replaces the outcome that follows from the fields.
+    var verdict: UndoOutcome?
+    var error: APIError?
+    var remarks: [JSON] = []
+    private var changes: [JSON] = []
+    private var skipped: [(key: String, id: Snowflake?, reason: Reason)] = []
+
+    init(_ item: UndoItem) { self.item = item }
+
+    var outcome: UndoOutcome {
+        if error != nil { return .failed }
+        if let verdict { return verdict }
+        if action != .nothing { return .undone }
+        if skipped.contains(where: { $0.reason == .changedSince }) { return .changedSince }
+        return skipped.isEmpty ? .unchanged : .impossible
+    }
+
+    /// Whether its entries count as undone. What is gone may be restored, and then a second undo finishes the item.
+    var isSettled: Bool {
+        (outcome == .undone || outcome == .unchanged) && !skipped.contains { $0.reason == .gone }
+    }
+
+    mutating func change(_ key: String, from old: JSON, to new: JSON) {
+        if action == .nothing { action = .update }
+        var change = JSONObject()
+        change["key"] = .string(key)
+        if !old.isNull { change["old_value"] = old }
+        if !new.isNull { change["new_value"] = new }
+        changes.append(.object(change))
+    }
+
+    mutating func skip(_ key: String, id: Snowflake? = nil, because reason: Reason) {
+        skipped.append((key, id, reason))
+    }
+
+    mutating func remark(_ type: String, count: Int? = nil) {
+        remarks.append(count.map { ["type": .string(type), "count": JSON($0)] } ?? ["type": .string(type)])
+    }
+
+    /// - Parameter withChanges: false for the stored form, which would otherwise outlive the nickname of a deleted account.
+    func json(withChanges: Bool) -> JSON {
+        var object = JSONObject()
+        object["type"] = .string(item.kind.rawValue)
+        object["target_id"] = item.targetID.map { JSON($0) } ?? JSON.null
+        object["name"] = name.map(JSON.string) ?? JSON.null
+        object["action"] = .string(action.rawValue)
+        object["outcome"] = .string(outcome.rawValue)
+        object["count"] = JSON(count)
+        if item.kind == .other { object["action_type"] = JSON(item.newest.action.rawValue) }
+        if withChanges { object["changes"] = .array(changes) }
+        object["skipped"] = .array(
+            skipped.map { key, id, reason -> JSON in
+                let fields: JSON = ["key": .string(key), "reason": .string(reason.rawValue)]
+                return id.map { fields.overlaid(with: ["id": JSON($0)]) } ?? fields
+            })
+        object["remarks"] = .array(remarks)
+        if let error {
+            // "Invalid Form Body" would not name the limit that is full.
+            let message = error.form?.entries.first?.message ?? error.message
+            object["error"] = ["code": JSON(error.code), "message": .string(message)]
+        }
+        return .object(object)
+    }
+
+    private var count: Int {
+        guard item.kind == .messages || item.kind == .prune else { return item.entries.count }
+        let key = item.kind == .prune ? "members_removed" : "count"
+        return item.entries.reduce(0) { $0 + ($1.options[key]?.coercedInt ?? 1) }
+    }
+}

@@ -1,0 +1,135 @@
+import FluxCommands
+import FluxCore
+import FluxStore
+
+/// Lets a guild's owner undo audit entries (docs/api/undo.md). The guild decides everything, and a job hands it one item at a time.
+public struct UndoFeature: Feature {
+    public let tag = "Moderation"
+    private let services: Services
+    private let database: Database
+
+    public init(services: Services, database: Database) {
+        self.services = services
+        self.database = database
+    }
+
+    public var jobs: [Job] {
+        [
+            Job("undos.run", due: .undos, in: database) { try await run($0) },
+            Job("undos.purge", every: .seconds(3_600)) {
+                let cutoff = database.purgeCutoff
+                try await Undos(database).purge(
+                    at: cutoff, picturesBefore: cutoff.adding(seconds: -services.restoreSeconds()))
+            }.deferrable,
+        ]
+    }
+
+    public var routes: [Route] {
+        Route(
+            .get, "/guilds/{guild}/undos/preview", "Preview an undo", access: .person, limit: .search,
+            query: [
+                "entry_id?": .id, "user_id?": .id, "since?": .time, "until?": .id, "outcome?": .undoOutcome,
+                "offset?": .range(0, UndoSelection.entryLimit), "limit?": .range(1, 1_000),
+            ],
+            response: [
+                "until": .nullable(.id), "next_until": .nullable(.id), "total": .integer, "counts": .map(.integer),
+                "items": .list(.undoItem), "users": .list(.user),
+            ]
+        ) { request in
+            let body = try Self.body(of: request.query)
+            let reply = try await services.guildReply(.undo(.preview), on: request.id("guild"), request, body: body)
+            return .json(try await addingUsers(to: JSON.parse(reply.body), actor: body["user_id"]?.snowflakeValue))
+        }
+        Route(
+            .post, "/guilds/{guild}/undos", "Undo audit log entries", access: .person, limit: .guildChange,
+            body: ["entry_id?": .id, "user_id?": .id, "since?": .time, "until?": .id], responses: [202: .undo]
+        ) { request in
+            try await services.perform(.undo(.start), on: request.id("guild"), request, body: request.json())
+        }
+        Route(.get, "/guilds/{guild}/undos", "List undos", access: .person, response: .list(.undo)) { request in
+            .json(.array(try await Undos(database).list(of: ownGuild(of: request)).map(\.json)))
+        }
+        Route(
+            .get, "/guilds/{guild}/undos/{undo}", "Get an undo", access: .person,
+            query: [
+                "outcome?": .undoOutcome, "offset?": .range(0, UndoSelection.entryLimit), "limit?": .range(1, 1_000),
+            ], response: .all(.undo, ["items": .list(.undoItem), "users": .list(.user)])
+        ) { request in
+            let guild = try await ownGuild(of: request)
+            let page = try UndoPage(json: Self.body(of: request.query))
+            guard let undo = try await Undos(database).find(request.id("undo"), of: guild) else {
+                throw APIError.unknownUndo
+            }
+            let items = try await Undos(database).results(of: undo, page)
+            let json = undo.json.overlaid(with: ["items": .array(items)])
+            return .json(try await addingUsers(to: json, actor: json["user_id"]?.snowflakeValue))
+        }
+    }
+
+    private func ownGuild(of request: APIRequest) async throws -> GuildID {
+        let guild = try request.id("guild")
+        guard try await services.access(of: request.caller.userID, in: guild).isOwner else {
+            throw APIError.missingPermissions
+        }
+        return guild
+    }
+
+    private static func body(of query: QueryParameters) throws -> JSON {
+        var body = JSONObject()
+        for key in ["entry_id", "user_id", "until", "outcome", "offset", "limit"] {
+            if let text = query[key] { body[key] = .string(text) }
+        }
+        if let since = try query.timestamp("since") { body["since"] = .string(since.iso8601) }
+        return .object(body)
+    }
+
+    private func addingUsers(to page: JSON, actor: UserID?) async throws -> JSON {
+        var ids = Set([actor].compactMap(\.self))
+        for item in page.elements("items") {
+            let overwrites = item.elements("changes").flatMap { [$0["old_value"]?["id"], $0["new_value"]?["id"]] }
+            let named = [item["target_id"]] + overwrites + item.elements("skipped").map { $0["id"] }
+            ids.formUnion(named.compactMap { $0?.snowflakeValue })
+        }
+        let users = try await Users(database).batch(Array(ids)).values.sorted { $0.id < $1.id }
+        return page.overlaid(with: ["users": .array(users.map { user in JSON.written { user.write(to: &$0) } })])
+    }
+
+    /// Each item is a command of its own, so the guild's other commands get their turns in between.
+    private func run(_ due: DueTable.Item) async throws {
+        let guild = due.keys[0]
+        while !Task.isCancelled, let step = try await Undos(database).nextStep(of: guild), step.undo.id == due.keys[1] {
+            let threadID = step.entries.first { $0.action.isAboutThread }?.targetID
+            let command = GuildCommand(
+                caller: Caller(userID: step.undo.ownerID, isBot: false), reason: step.reason,
+                idempotencyKey: .newIdempotencyKey(), operation: .undo(.step),
+                body: [
+                    "id": JSON(step.undo.id), "position": JSON(step.undo.finished),
+                    "thread_id": threadID.map { JSON($0) } ?? .null,
+                ])
+            do { _ = try await services.owners.perform(command, on: guild) } catch let error as APIError
+                where error == .unknownGuild
+            {
+                return try await DueTable.undos.clear(due, in: database)
+            }
+        }
+    }
+}
+
+extension Schema {
+    fileprivate static let undoOutcome: Schema = .choice("undone", "unchanged", "changed_since", "impossible", "failed")
+    fileprivate static let undo = named(
+        "Undo",
+        [
+            "id": .id, "guild_id": .id, "owner_id": .id, "entry_id": .nullable(.id), "user_id": .nullable(.id),
+            "since": .nullable(.time), "until": .nullable(.id), "status": .choice("running", "finished", "cancelled"),
+            "total": .integer, "counts": .map(.integer),
+        ])
+    fileprivate static let undoItem = named(
+        "UndoItem",
+        [
+            "type": .text, "target_id": .nullable(.id), "name": .nullable(.text), "action": .text,
+            "outcome": .undoOutcome, "count": .integer, "action_type?": .integer, "changes?": .list(["key": .text]),
+            "skipped": .list(["key": .text, "reason": .text, "id?": .id]), "remarks": .list(["type": .text]),
+            "error?": .error,
+        ])
+}

@@ -1,0 +1,56 @@
+"""Previewing and running an undo, and the state of a guild that it must bring back."""
+from datetime import UTC, datetime
+
+from harness.client import TIMEOUT, until
+
+
+def since_now(person):
+    """Selects what somebody does from here on."""
+    return {"user_id": person.id, "since": datetime.now(UTC).isoformat()}
+
+
+def preview(owner, guild, **selection):
+    return owner.get(f"/guilds/{guild}/undos/preview", params=selection)
+
+
+def start(owner, guild, **selection):
+    """Starts what a preview shows."""
+    bound = {} if "entry_id" in selection else {"until": preview(owner, guild, **selection)["until"]}
+    return owner.post(f"/guilds/{guild}/undos", bound | selection)
+
+
+def ended(owner, guild, id, seconds=TIMEOUT):
+    until(lambda: owner.get(f"/guilds/{guild}/undos/{id}?limit=1")["status"] != "running", seconds)
+    return owner.get(f"/guilds/{guild}/undos/{id}")
+
+
+def undo(owner, guild, **selection):
+    """Returns the preview's items, once the undo has ended exactly as they said."""
+    shown = preview(owner, guild, **selection)
+    done = ended(owner, guild, start(owner, guild, **selection)["id"])
+    assert (done["status"], done["counts"]) == ("finished", shown["counts"]), done
+    assert done["items"] == [{key: value for key, value in item.items() if key != "changes"} for item in shown["items"]]
+    return shown["items"]
+
+
+def comparable(channel):
+    """The order of overwrites has no meaning, and the head of a log moves with its owner."""
+    overwrites = sorted(channel.get("permission_overwrites", []), key=lambda one: one["id"])
+    return {key: value for key, value in channel.items() if key not in ("epoch", "last_seq")} | {"permission_overwrites": overwrites}
+
+
+def settings_of(owner, guild):
+    """The guild with its roles, channels and safety settings."""
+    path = f"/guilds/{guild}"
+    return {"guild": owner.get(path), "safety": owner.get(f"{path}/safety"), "bans": owner.get(f"{path}/bans"),
+            "channels": {one["id"]: comparable(one) for one in owner.get(f"{path}/channels")}}
+
+
+def members_of(owner, guild):
+    """With `settings_of`, this is all that permissions follow from."""
+    found, after = {}, 0
+    while page := owner.get(f"/guilds/{guild}/members?limit=1000&after={after}"):
+        for one in page:
+            found[after := one["user"]["id"]] = {key: one.get(key) for key in (
+                "nick", "joined_at", "pending", "mute", "deaf", "communication_disabled_until")} | {"roles": sorted(one["roles"])}
+    return found

@@ -1,0 +1,28 @@
+"""The routes of undo."""
+from datetime import UTC, datetime
+
+from entries import NO_BODY, Op, Read, Try, route
+from entries.places import GUILD, VIEW
+
+LONG_AGO = "2020-01-01T00:00:00Z"
+
+
+def some_entries(d):
+    """One of the last entries, or what their author has done since."""
+    entries = d.call(d.owner, "GET", "/guilds/{guild}/audit-logs?limit=8")["audit_log_entries"]
+    entry = d.one(*(one for one in entries if one["user_id"]))
+    milliseconds = (int(entry["id"]) >> 22) + 1_420_070_400_000
+    since = datetime.fromtimestamp(milliseconds / 1000, UTC).isoformat()
+    return d.one({"entry_id": entry["id"]}, {"user_id": entry["user_id"], "since": since, "until": entries[0]["id"]})
+
+
+route("GET /guilds/{guild}/undos/preview",
+      access=Try(GUILD, VIEW, query=f"user_id={{user}}&since={LONG_AGO}", by="owner"),
+      cost=NO_BODY,
+      driver=Read("guild", f"?user_id=1&since={LONG_AGO}"))
+route("POST /guilds/{guild}/undos",
+      access=Try(GUILD, VIEW, {"user_id": "{user}", "since": LONG_AGO, "until": "1"}, by="owner"),
+      cost=lambda w: {"user_id": w.user, "since": LONG_AGO, "until": "1"},
+      driver=Op(6, "guild", "owner", some_entries, makes="undo"))
+route("GET /guilds/{guild}/undos", access=Try(GUILD, VIEW, by="owner"), cost=NO_BODY, driver=Read("guild"))
+route("GET /guilds/{guild}/undos/{undo}", access=Try(GUILD, VIEW, by="owner"), cost=NO_BODY, driver=Read("undo"))

@@ -1,0 +1,23 @@
+"""The undo of a hijacked moderator's rampage on the large demo."""
+from benchmarks.old_server import copy_of_demo
+from benchmarks.results import Figures, column
+from benchmarks.setup import Setup
+from harness.client import Client
+from harness.takeover import BANS, Takeover
+from large_demo import sign_in_members
+
+
+def undo(setup: Setup) -> list[Figures]:
+    """Undoing a moderator's rampage on the old server
+
+    A moderator deletes 50 channels and 20 roles, and bans 200 members. One of three nodes is killed during the undo.
+    A run fails unless history, search and every member's permissions equal those before.
+    """
+    with copy_of_demo(setup, 3) as workshop:
+        people = []
+        for person in sign_in_members(workshop, BANS + 2):
+            people.append(Client(workshop.cluster.nodes[0].url, person["access_token"]))
+            people[-1].id = person["user_id"]
+        workshop.unload()
+        takeover = Takeover(workshop.cluster, workshop.id, workshop.owner, workshop.moderator, people[:BANS], people[BANS:], ["plywood"])
+        return [column({f"{name}, ms": seconds * 1e3 for name, seconds in takeover.run().items()})]
