@@ -1013,6 +1013,7 @@ CREATE INDEX logins_user ON logins USING btree (user_id) WHERE ended_at IS NULL;
 CREATE TRIGGER last_seen AFTER INSERT OR UPDATE OF last_used_at ON logins FOR EACH ROW EXECUTE FUNCTION follow_logins();
 CREATE TRIGGER locked BEFORE INSERT ON logins FOR EACH ROW EXECUTE FUNCTION refuse_locked_login();
 CREATE TRIGGER remote_logins AFTER UPDATE OF ended_at ON logins FOR EACH ROW WHEN (old.ended_at IS NULL AND new.ended_at < (new.last_used_at + '30 days'::interval)) EXECUTE FUNCTION end_remote_logins();
+CREATE TRIGGER stream_key_of_ended AFTER UPDATE OF ended_at ON logins FOR EACH ROW WHEN (new.ended_at IS NOT NULL) EXECUTE FUNCTION forget_stream_key();
 
 -- guild deletion: expire
 -- export: omitted
@@ -1058,6 +1059,7 @@ CREATE TABLE members (
 );
 CREATE INDEX members_avatar ON members USING btree (avatar) WHERE avatar IS NOT NULL;
 CREATE INDEX members_banner ON members USING btree (banner) WHERE banner IS NOT NULL;
+CREATE INDEX members_guests ON members USING btree (guild_id) WHERE (flags & 1073741824) <> 0;
 CREATE INDEX members_user ON members USING btree (user_id, guild_id);
 CREATE TRIGGER lost_nickname AFTER DELETE ON members FOR EACH ROW WHEN (old.nick IS NOT NULL) EXECUTE FUNCTION note_lost_nickname();
 CREATE TRIGGER pictures_of_changed AFTER UPDATE ON members FOR EACH ROW WHEN (old.avatar IS DISTINCT FROM new.avatar OR old.banner IS DISTINCT FROM new.banner) EXECUTE FUNCTION follow_pictures('avatar', 'banner');
@@ -1069,6 +1071,8 @@ CREATE TRIGGER public_pages_of_new AFTER INSERT ON members FOR EACH ROW WHEN (ha
 CREATE TRIGGER public_pages_of_removed AFTER DELETE ON members FOR EACH ROW WHEN (has_publication(old.guild_id)) EXECUTE FUNCTION outdate_pages_of_row('user_id');
 CREATE TRIGGER role_periods BEFORE UPDATE OF roles ON members FOR EACH ROW WHEN (old.roles <> new.roles) EXECUTE FUNCTION note_role_periods();
 CREATE TRIGGER role_periods_of_new BEFORE INSERT ON members FOR EACH ROW WHEN (new.joined_at > (now() - '00:01:00'::interval) AND new.period_roles = '{}'::bigint[]) EXECUTE FUNCTION note_role_periods();
+CREATE TRIGGER stream_keys_of_removed AFTER DELETE ON members FOR EACH ROW EXECUTE FUNCTION forget_stream_keys();
+CREATE TRIGGER stream_keys_of_timed_out AFTER UPDATE OF timed_out_until ON members FOR EACH ROW WHEN (new.timed_out_until IS DISTINCT FROM old.timed_out_until AND new.timed_out_until > now()) EXECUTE FUNCTION forget_stream_keys();
 
 -- guild deletion: trigger("index_mentions")
 -- account deletion: keep("they belong to a guild or a conversation")
@@ -1173,6 +1177,20 @@ CREATE TABLE moderation_rules (
     CONSTRAINT moderation_rules_guild_id_fkey FOREIGN KEY (guild_id) REFERENCES guilds(id) ON DELETE CASCADE,
     CONSTRAINT moderation_rules_pkey PRIMARY KEY (guild_id, id)
 );
+
+-- guild deletion: cascade
+-- account deletion: expire
+-- export: omitted
+CREATE TABLE moderator_warnings (
+    guild_id bigint NOT NULL,
+    user_id bigint NOT NULL,
+    points bigint[] NOT NULL,
+    warning_id bigint,
+    due timestamp with time zone,
+    CONSTRAINT moderator_warnings_guild_id_fkey FOREIGN KEY (guild_id) REFERENCES guilds(id) ON DELETE CASCADE,
+    CONSTRAINT moderator_warnings_pkey PRIMARY KEY (guild_id, user_id)
+);
+CREATE INDEX moderator_warnings_due ON moderator_warnings USING btree (due) WHERE due IS NOT NULL;
 
 -- guild deletion: purge("channel_id")
 -- export: omitted
@@ -1940,6 +1958,23 @@ CREATE TABLE remotes (
 ) WITH (fillfactor=70);
 CREATE INDEX remotes_due ON remotes USING btree (due) WHERE due IS NOT NULL;
 
+-- guild deletion: purge("guild_id")
+-- account deletion: purge("user_id")
+-- export: omitted
+CREATE TABLE removals (
+    user_id bigint NOT NULL,
+    guild_id bigint NOT NULL,
+    entry_id bigint NOT NULL,
+    thread_ids bigint[] NOT NULL,
+    followed_ids bigint[] NOT NULL,
+    option_ids bigint[] NOT NULL,
+    body json NOT NULL,
+    CONSTRAINT removals_guild_id_fkey FOREIGN KEY (guild_id) REFERENCES guilds(id) ON DELETE CASCADE,
+    CONSTRAINT removals_pkey PRIMARY KEY (user_id, guild_id, entry_id)
+);
+CREATE INDEX removals_entry ON removals USING btree (entry_id);
+CREATE INDEX removals_guild ON removals USING btree (guild_id);
+
 -- guild deletion: keep("evidence")
 -- account deletion: keep("evidence")
 -- export: omitted
@@ -2298,6 +2333,21 @@ CREATE TABLE stickers (
 );
 CREATE INDEX stickers_guild ON stickers USING btree (guild_id, id);
 CREATE TRIGGER pictures AFTER INSERT OR DELETE ON stickers FOR EACH ROW EXECUTE FUNCTION follow_emojis();
+
+-- guild deletion: trigger("forget_stream_keys")
+-- account deletion: purge("user_id")
+-- export: omitted
+CREATE TABLE stream_keys (
+    login_id bigint NOT NULL,
+    user_id bigint NOT NULL,
+    digest bytea NOT NULL,
+    token text NOT NULL,
+    channel_id bigint NOT NULL,
+    guild_id bigint,
+    CONSTRAINT stream_keys_digest_key UNIQUE (digest),
+    CONSTRAINT stream_keys_pkey PRIMARY KEY (login_id)
+);
+CREATE INDEX stream_keys_user ON stream_keys USING btree (user_id);
 
 -- export: omitted
 CREATE TABLE system_account (
@@ -3304,6 +3354,26 @@ BEGIN
     DELETE FROM reminders WHERE user_id = NEW.id;
     RETURN NULL;
 END $function$;
+
+CREATE OR REPLACE FUNCTION forget_stream_key()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    DELETE FROM stream_keys WHERE login_id = OLD.id;
+    RETURN NULL;
+END
+$function$;
+
+CREATE OR REPLACE FUNCTION forget_stream_keys()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    DELETE FROM stream_keys WHERE user_id = OLD.user_id AND guild_id = OLD.guild_id;
+    RETURN NULL;
+END
+$function$;
 
 CREATE OR REPLACE FUNCTION forward_file(file text)
  RETURNS boolean
