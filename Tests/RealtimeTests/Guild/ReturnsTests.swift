@@ -169,6 +169,18 @@ struct ReturnsTests {
         #expect(scene.member?.roles == [Scene.role] && scene.overwrite?.allow == [])
     }
 
+    @Test func aTimeOutOfALaterMembershipHolds() throws {
+        var scene = try Scene()
+        let entry = try scene.kick()
+        try scene.join()
+        let end = scene.world.now.adding(seconds: 86_400)
+        try scene.run(.updateMember(Scene.person), ["communication_disabled_until": .string(end.description)])
+        try scene.run(.leave, by: Scene.person)
+        try scene.undo(entry)
+        try scene.join()
+        #expect(scene.hasAll && scene.member?.isTimedOut(at: scene.world.now) == true)
+    }
+
     @Test func anAmendedRemovalReturnsAsAmended() throws {
         var scene = try Scene()
         let end = scene.world.now.adding(seconds: 86_400)

@@ -71,7 +71,8 @@ struct GuildInvites {
         if invite.maxUses > 0, invite.uses + 1 >= invite.maxUses { use += Self.deletion(of: [code]) }
         guard needsApproval, try !state.isReturning(user.id, request) else {
             var member = state.newMember(user, roles: [], request)
-            member.isGuest = invite.temporary
+            // Somebody who returns without an application stays a guest if they were one.
+            member.isGuest = invite.temporary || needsApproval
             return GuildPlan(
                 changes: (admission.isEmpty ? state.arrival(of: user, as: member) : admission) + use,
                 reply: try reply(with: invite, request, counts: false, state))

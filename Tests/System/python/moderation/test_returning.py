@@ -101,6 +101,17 @@ def test_nothing_returns_after_a_later_ban(club, person):
     assert member(club, banned)["roles"] == []
 
 
+def test_a_guest_who_returns_without_an_application_is_still_a_guest(club, person):
+    guest, lasting = person(), new_invite(club)
+    guest.post(f"/invites/{new_invite(club, temporary=True)}", {})
+    flags = member(club, guest)["flags"]
+    screen(club, RULES, *QUESTIONS)
+    club.owner.delete(f"/guilds/{club.guild}/members/{guest.id}")
+    undo(club, KICK_ENTRY)
+    guest.post(f"/invites/{lasting}", {})
+    assert member(club, guest)["flags"] == flags == 1 << 30
+
+
 def test_the_record_goes_with_the_account_and_the_guild(cluster, club, person):
     def records():
         return sql(cluster, f"SELECT user_id FROM removals WHERE guild_id = {club.guild}").split()

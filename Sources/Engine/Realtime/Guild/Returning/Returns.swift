@@ -128,12 +128,11 @@ struct Returns {
     private mutating func giveBack(to member: inout Member, isJoining: Bool, at now: Timestamp) -> [GuildChange]? {
         var list = current[member.userID] ?? []
         let due = list.indicesDue(toMemberSince: member.joinedAt)
-        let formers = due.compactMap { list[$0].member }
+        let formers = due.map { list[$0] }.filter { $0.member != nil }
         // Clients hold a member's own `joined_at` with the guild, so it changes only before they have that.
         if isJoining, let newest = formers.first {
-            member.joinedAt = formers.map(\.joinedAt).reduce(member.joinedAt, min)
-            (member.mute, member.deaf) = (newest.mute, newest.deaf)
-            member.timedOutUntil = newest.timedOutUntil.flatMap { $0 > now ? $0 : nil }
+            member.joinedAt = formers.compactMap(\.member?.joinedAt).reduce(member.joinedAt, min)
+            member.resumeRestrictions(of: newest, at: now)
         }
         var (given, changes) = (ReturnChange.Belongings(userID: member.userID, at: now), [GuildChange]())
         for index in due {
@@ -197,6 +196,17 @@ extension Member {
         if bio.isEmpty { bio = former.bio }
         pending = pending && former.pending
         flags = Self.flags(flags, resuming: former.flags)
+    }
+
+    /// Replaces the mute and the time-out that a removal left behind with what the undo made of them. Those of a later membership stay.
+    fileprivate mutating func resumeRestrictions(of removal: Removal, at now: Timestamp) {
+        guard let former = removal.member else { return }
+        let left = removal.restrictions
+        mute = former.mute || mute && !left.mute
+        deaf = former.deaf || deaf && !left.deaf
+        if timedOutUntil == nil || timedOutUntil == left.timedOutUntil {
+            timedOutUntil = former.timedOutUntil.flatMap { $0 > now ? $0 : nil }
+        }
     }
 
     /// Somebody who never had the onboarding before them need not begin it. A guest stays one only if they were one before.

@@ -2,6 +2,12 @@ import FluxCore
 
 /// What one kick, ban or prune took from a person. Roles and overwrites that they have got back are taken out of it.
 package struct Removal: Sendable, Equatable {
+    package struct Restrictions: Sendable, Equatable {
+        package let mute: Bool
+        package let deaf: Bool
+        package let timedOutUntil: Timestamp?
+    }
+
     /// How long it is kept: twice as long as its audit entry, so that a late undo leaves time to return.
     package static let seconds = 2 * AuditLog.seconds
 
@@ -10,6 +16,8 @@ package struct Removal: Sendable, Equatable {
     package let entryID: Snowflake
     /// As they were, without their pictures. Nil after the ban of somebody who was no member.
     package var member: Member?
+    /// Their mute and time-out at the removal. An undo may lift them in `member`, but not here.
+    package private(set) var restrictions: Restrictions
     /// Their own overwrites.
     package var overwrites: [ChannelID: Overwrite] = [:]
     /// The threads that they had joined, and those that they only followed as staff.
@@ -23,6 +31,8 @@ package struct Removal: Sendable, Equatable {
 
     package init(of userID: UserID, entryID: Snowflake, member: Member?) {
         (self.userID, self.entryID, self.member) = (userID, entryID, member)
+        restrictions = Restrictions(
+            mute: member?.mute ?? false, deaf: member?.deaf ?? false, timedOutUntil: member?.timedOutUntil)
     }
 
     /// Whether it ended the membership that they had at that time.
@@ -47,9 +57,13 @@ extension Removal {
                 "timed_out_until": time(member.timedOutUntil),
             ]
         }
+        let restricted: JSON = [
+            "mute": .bool(restrictions.mute), "deaf": .bool(restrictions.deaf),
+            "timed_out_until": time(restrictions.timedOutUntil),
+        ]
         return [
             "member": former ?? .null, "overwrites": .array(listed), "undone": .bool(isUndone),
-            "returned_to": time(returnedTo),
+            "returned_to": time(returnedTo), "restrictions": restricted,
         ]
     }
 
@@ -63,6 +77,10 @@ extension Removal {
                 roles: json.elements("roles").compactMap(\.snowflakeValue), joinedAt: joinedAt,
                 flags: json["flags"]?.intValue ?? 0, deaf: json["deaf"] == true, mute: json["mute"] == true,
                 pending: json["pending"] == true, timedOutUntil: time(json["timed_out_until"]))
+        }
+        if let json = body["restrictions"] {
+            restrictions = Restrictions(
+                mute: json["mute"] == true, deaf: json["deaf"] == true, timedOutUntil: time(json["timed_out_until"]))
         }
         for json in body.elements("overwrites") {
             guard let id = json["channel_id"]?.snowflakeValue else { continue }
