@@ -26,7 +26,8 @@ def delete_channels(club, who, count):
 
 
 def let_pass(cluster, club, minutes):
-    sql(cluster, f"""UPDATE moderator_warnings SET points = ARRAY(SELECT id - ({minutes} * 60000::bigint << 22) FROM unnest(points) id)
+    span = minutes * 60_000 << 22
+    sql(cluster, f"""UPDATE moderator_warnings SET points = ARRAY(SELECT id - {span} FROM unnest(points) id), warning_id = warning_id - {span}
                      WHERE guild_id = {club.guild}""")
 
 
@@ -50,13 +51,25 @@ def test_the_owner_is_warned_once(cluster, club, person):
     let_pass(cluster, club, 50)
     delete_channels(club, moderator, 6)
     assert len(warnings(cluster, club)) == 1
-    let_pass(cluster, club, 61)
+    # An hour after the warning, although the moderator has never paused that long.
+    let_pass(cluster, club, 11)
     delete_channels(club, moderator, 4)
     let_pass(cluster, club, 11)
     delete_channels(club, moderator, 4)
     assert len(warnings(cluster, club)) == 1
     delete_channels(club, moderator, 1)
     assert len(warnings(cluster, club)) == 2
+
+
+def test_closed_direct_messages_do_not_stop_a_warning(cluster, club):
+    promote(club, ADMINISTRATOR)
+    club.owner.patch("/users/@me/settings", {"default_guilds_restricted": True, "restricted_guilds": [club.guild]})
+    direct = club.member.post("/users/@me/channels", {"recipient_id": club.owner.id})["id"]
+    assert club.member.refusal("POST", f"/channels/{direct}/messages", {"content": "Hi"}) == (403, 50007)
+    session = club.owner.connect()
+    delete_channels(club, club.member, 5)
+    [warning] = warnings(cluster, club)
+    session.expect("MESSAGE_CREATE", id=warning["id"])
 
 
 def test_routine_work_causes_no_warning(cluster, club, person):

@@ -5,7 +5,7 @@ package struct ModeratorWarnings: Sendable {
     /// So many points within `windowSeconds` cause a warning.
     package static let threshold = 10
     package static let windowSeconds: Int64 = 600
-    /// A further warning needs a pause of this length first.
+    /// The least time between two warnings about one moderator.
     package static let pauseSeconds: Int64 = 3_600
 
     /// An audit entry that counts.
@@ -32,7 +32,7 @@ package struct ModeratorWarnings: Sendable {
 
     package init(_ database: Database) { self.database = database }
 
-    /// Nil if it has been sent, if the guild is deleted, or if the moderator now owns it.
+    /// Nil if it has been sent, if the guild is deleted, or if a bot or the moderator owns it.
     package func waiting(about userID: UserID, in guildID: GuildID) async throws(StoreError) -> Warning? {
         guard let row = try await database.run(Statement(Queries.waiting, [.id(guildID), .id(userID)])).first else {
             return nil
@@ -62,7 +62,7 @@ package struct ModeratorWarnings: Sendable {
                     AND e.user_id = $2 AND e.action = \(AuditEntry.Action.channelCreate.rawValue) AND e.body ->> 'target_id' = channel_id::text)
             HAVING count(*) > 0
             ON CONFLICT (guild_id, user_id) DO UPDATE SET points = (excluded.points || w.points)[:\(threshold)],
-                warning_id = CASE WHEN w.due IS NOT NULL OR excluded.points[1] - w.points[1] < \(span(pauseSeconds)) THEN w.warning_id END
+                warning_id = CASE WHEN w.due IS NOT NULL OR excluded.points[1] - w.warning_id < \(span(pauseSeconds)) THEN w.warning_id END
             """, [.int8, .int8, .int8Array, .int8Array, .int8Array])
 
         static let queue = PreparedQuery(
@@ -77,6 +77,7 @@ package struct ModeratorWarnings: Sendable {
             """
             SELECT w.warning_id, g.owner_id, g.name FROM moderator_warnings w JOIN guilds g ON g.id = w.guild_id
             WHERE w.guild_id = $1 AND w.user_id = $2 AND w.due IS NOT NULL AND g.deleted_at IS NULL AND g.owner_id <> $2
+                AND (SELECT NOT is_bot FROM users WHERE id = g.owner_id)
             """, [.int8, .int8])
 
         static let purge = PreparedQuery.purge(
