@@ -42,7 +42,7 @@ def applied_tags(d):
 
 
 def invite(d):
-    return d.call(d.owner, "POST", f"/channels/{d.text}/invites", {})["code"]
+    return d.call(d.owner, "POST", f"/channels/{d.text}/invites", {"temporary": d.chance(0.3)})["code"]
 
 
 def related(d, kind):
