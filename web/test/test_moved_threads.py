@@ -1,5 +1,7 @@
 """A moderator moves a thread into a forum and on to a private channel, while a member has it open."""
 
+import re
+
 from playwright.sync_api import expect
 from support.chat import message
 from support.themes import look
@@ -16,7 +18,8 @@ def test_a_thread_is_moved_under_its_reader(server, people):
     forum = ada.call("POST", channels, {"name": "help", "type": 15, "flags": 16, "available_tags": [{"name": "Gear"}]})["id"]
     staff = ada.call("POST", channels, {"name": "staff", "permission_overwrites": [{"id": guild, "type": 0, "deny": "1024"}]})["id"]
     ada.call("PUT", f"/channels/{staff}/retention", {"message_seconds": 86400})
-    thread = ben.call("POST", f"/channels/{general}/threads", {"name": "Which stove?", "type": 11})["id"]
+    thread = ben.call("POST", f"/channels/{general}/messages", {"content": "I need advice"})["id"]
+    ben.call("POST", f"/channels/{general}/messages/{thread}/threads", {"name": "Which stove?"})
     ben.call("POST", f"/channels/{thread}/messages", {"content": "It has to work in winter"})
     link = f"/channels/{guild}/{general}/threads/{thread}"
     moderator, reader = ada.go(link), ben.go(link)
@@ -30,6 +33,7 @@ def test_a_thread_is_moved_under_its_reader(server, people):
     dialog = moderator.get_by_role("dialog")
     confirm = dialog.get_by_role("button", name="Move", exact=True)
     expect(confirm).to_be_disabled()
+    expect(dialog).to_contain_text("The message that started it stays in #general.")
     dialog.get_by_label("Move to").select_option(label="help")
     expect(dialog).to_contain_text("Nobody gains or loses access.")
     confirm.click()
@@ -49,6 +53,9 @@ def test_a_thread_is_moved_under_its_reader(server, people):
     moderator.get_by_role("menuitem", name="Move post").click()
     dialog.get_by_label("Move to").select_option(label="staff")
     expect(dialog).to_contain_text("1 member loses access. This channel deletes messages or files sooner.")
+    dialog.get_by_text("Who loses access").click()
+    expect(dialog.get_by_role("list", name="Who loses access").get_by_role("listitem")).to_have_text([re.compile("ben", re.I)])
+    expect(dialog.get_by_text("Who gains access")).to_have_count(0)
     look(ada, "move-post")
     confirm.click()
     moderator.wait_for_url(f"**/{staff}/threads/{thread}")

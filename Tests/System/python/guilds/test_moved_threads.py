@@ -5,9 +5,11 @@ import pytest
 from harness.client import Client
 from harness.discord_py import World
 from harness.moving import bring, flux
+from harness.machine import upload
 from harness.permissions import MANAGE_THREADS, VIEW
 from harness.search import found
 from harness.threads import ids, listen, start
+from harness.undo import undo
 
 
 def make(club, name, kind=0, only=None, **more):
@@ -46,7 +48,8 @@ def test_a_thread_goes_to_other_readers_and_its_starter_stays(club, guest):
     said = member.send(thread, "Leather lasts")["id"]
     assert found(member, f"/guilds/{club.guild}", "saddle") == ["Only for us"]
     assert preview(club, thread, new) == {
-        "gained": 1, "lost": 1, "warnings": [], "channels": [{"id": thread, "gained": 1, "lost": 1, "lost_by_me": False}]}
+        "gained": 1, "lost": 1, "gained_ids": [guest.id], "lost_ids": [member.id], "warnings": [],
+        "channels": [{"id": thread, "gained": 1, "lost": 1, "lost_by_me": False}]}
     losers = [member.connect(), member.connect(watch=[thread])]
     gainer, keeper = guest.connect(watch=[thread]), owner.connect()
     for session in *losers, gainer, keeper:
@@ -74,6 +77,46 @@ def test_a_thread_goes_to_other_readers_and_its_starter_stays(club, guest):
     move(owner, thread, old)
     assert losers[1].expect("THREAD_CREATE", id=thread)["member"]["user_id"] == member.id
     assert losers[1].expect("MENTIONS_UPDATE", channel_id=thread)["mention_count"] == 1
+
+
+@pytest.mark.parametrize("archived", [False, True], ids=["active", "archived"])
+def test_mentions_bookmarks_files_and_links_follow_at_once(club, guest, archived):
+    owner, member = club.owner, club.member
+    old, new = make(club, "old", only=member), make(club, "new", only=guest)
+    thread = start(owner, old)
+    said = owner.send(thread, f"Leather <@{member.id}>")["id"]
+    upload(owner, thread, b"pattern")
+    member.put(f"/users/@me/saved-messages/{thread}/{said}", {})
+    owner.patch(f"/channels/{thread}", {"archived": archived})
+    forward = {"message_reference": {"type": 1, "channel_id": thread, "message_id": said}}
+
+    def reads(who):
+        return {"link": who.request("GET", f"/channels/{thread}/messages/{said}").is_success,
+                "file": bool(found(who, f"/guilds/{club.guild}", has="file")),
+                "mention": bool(found(who, f"/guilds/{club.guild}", mentions=member.id)),
+                "forward": who.request("POST", f"/channels/{club.channel}/messages", forward).is_success,
+                **({name: "Leather" in str(who.get(f"/users/@me/{name}")) for name in ("mentions", "saved-messages")} if who is member else {})}
+
+    for parent, reader, other in (old, member, guest), (new, guest, member), (old, member, guest):
+        move(owner, thread, parent)
+        assert not any((seen := reads(other)).values()), seen
+        assert all((seen := reads(reader)).values()), seen
+    move(owner, thread, new)
+    owner.delete(f"/channels/{old}")
+    assert all(reads(guest).values())
+
+
+def test_a_move_is_undone_with_its_tags(club):
+    forum = make(club, "help", 15, flags=16, available_tags=[{"name": "Bug"}])
+    tags = [club.owner.get(f"/channels/{forum}")["available_tags"][0]["id"]]
+    post = club.member.post(f"/channels/{forum}/threads", {"name": "Stove", "message": {"content": "Hi"}, "applied_tags": tags})["id"]
+    before = club.owner.patch(f"/channels/{post}", {"archived": True})
+    move(club.owner, post, make(club, "news", 5), name="Moved", archived=False)
+    entry = club.owner.get(f"/guilds/{club.guild}/audit-logs?action_type=111")["audit_log_entries"][0]
+    undo(club.owner, club.guild, entry_id=entry["id"])
+    after = club.owner.get(f"/channels/{post}")
+    assert [after[key] for key in ("parent_id", "type", "name", "applied_tags")] == [forum, before["type"], "Stove", tags]
+    assert after["thread_metadata"]["archived"]
 
 
 def test_a_thread_becomes_a_post_and_a_post_a_thread(club):
@@ -119,7 +162,7 @@ def test_a_private_thread_stays_private(club, guest):
     thread, new = start(member, club.channel, 12), make(club, "new", only=guest)
     assert [preview(club, thread, new)[key] for key in ("gained", "lost")] == [0, 1]
     owner.put(f"/channels/{new}/permissions/{guest.id}", {"type": 1, "allow": str(VIEW | MANAGE_THREADS)})
-    assert [preview(club, thread, new)[key] for key in ("gained", "lost")] == [1, 1]
+    assert [preview(club, thread, new)[key] for key in ("gained_ids", "lost_ids")] == [[guest.id], [member.id]]
     loser, gainer = member.connect(), guest.connect()
     for session in loser, gainer:
         heard_of(club, session, thread)

@@ -76,6 +76,8 @@ export function AccessPreview({ guild, change, label, onShown }: AccessPreviewPr
         </Button>
       )}
       {channels.length > 0 && <Channels guild={guild} channels={channels} />}
+      {counts?.gained_ids && <Members guild={guild} label={t.gainers} ids={counts.gained_ids} total={counts.gained} />}
+      {counts?.lost_ids && <Members guild={guild} label={t.losers} ids={counts.lost_ids} total={counts.lost} />}
     </div>
   );
 }
@@ -85,6 +87,28 @@ function Totals({ gained, lost, ofThread }: Pick<Counts, "gained" | "lost"> & { 
   return (
     [gained > 0 && t.gained(gained), lost > 0 && t.lost(lost)].filter(Boolean).join(" ") ||
     (ofThread ? t.sameReaders : t.nobody)
+  );
+}
+
+/** Names the first of those who gain or lose a thread. */
+function Members({ guild, label, ids, total }: { guild: Id; label: string; ids: Id[]; total: number }) {
+  const t = useStrings(accessPreviewStrings);
+  useEffect(() => client.needMembers(guild, ids), [guild, ids]);
+  const names = useValue(() => ids.map((id) => client.store.nameOf(id, guild)), [guild, ids]);
+  if (total === 0) return null;
+  return (
+    <details>
+      <summary>{label}</summary>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
+      <ul tabIndex={0} aria-label={label}>
+        {ids.map((id, index) => (
+          <li key={id}>
+            <bdi>{names[index]}</bdi>
+          </li>
+        ))}
+        {total > ids.length && <li>{t.more(total - ids.length)}</li>}
+      </ul>
+    </details>
   );
 }
 

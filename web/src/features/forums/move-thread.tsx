@@ -2,7 +2,7 @@ import { useState } from "react";
 import { moveThreadStrings } from "strings/moveThread";
 import { postStrings } from "strings/post";
 import { requiresTag } from "../../core/model/forum";
-import { type Channel, type Id, isForum, isPost } from "../../core/model/types";
+import { type Channel, type Id, isForum, isPost, MessageType } from "../../core/model/types";
 import { client } from "../../core/start";
 import { ErrorText, useAttempt } from "../../ui/attempt";
 import { Button } from "../../ui/button";
@@ -12,6 +12,7 @@ import { useStrings } from "../../ui/strings";
 import { toast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
 import { AccessPreview } from "../access-preview/preview";
+import { useMessage } from "../message-card/use-message";
 import { destinationsOf, tagsAfterMove } from "./destinations";
 import { TagPicker } from "./tags";
 
@@ -72,6 +73,7 @@ export function MoveThread({ thread, onClose }: { thread: Channel; onClose(): vo
         ]}
         data-autofocus
       />
+      {source && !isForum(source) && <StarterNote thread={thread.id} source={source} />}
       {forum && (
         <TagPicker
           forum={forum}
@@ -95,4 +97,11 @@ export function MoveThread({ thread, onClose }: { thread: Channel; onClose(): vo
       </div>
     </Dialog>
   );
+}
+
+/** The thread's view shows the message at which it was started, so people expect that to move too. */
+function StarterNote({ thread, source }: { thread: Id; source: Channel }) {
+  const t = useStrings(moveThreadStrings);
+  const starter = useMessage(source.id, thread);
+  return starter && starter.type !== MessageType.thread ? <p>{t.starterStays(source.name ?? "")}</p> : null;
 }

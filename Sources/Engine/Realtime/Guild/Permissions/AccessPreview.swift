@@ -24,6 +24,9 @@ struct AccessPreview: Sendable, Equatable {
         let after: [UserID]
     }
 
+    /// The most members whom the preview of a move names on each side.
+    private static let namedLimit = 50
+
     let guildID: GuildID
     let ownerID: UserID
     let callerID: UserID
@@ -53,7 +56,13 @@ struct AccessPreview: Sendable, Equatable {
             ])
         }
         var body: JSON = ["gained": JSON(total.gained.count), "lost": JSON(total.lost.count), "channels": .array(rows)]
-        if let warnings { body = body.overlaid(with: ["warnings": .array(warnings.map { .string($0.rawValue) })]) }
+        if let warnings {
+            func ids(_ set: MemberSet) -> JSON { JSON(ids: set.indices(limit: Self.namedLimit).map { memberIDs[$0] }) }
+            body = body.overlaid(with: [
+                "gained_ids": ids(total.gained), "lost_ids": ids(total.lost),
+                "warnings": .array(warnings.map { .string($0.rawValue) }),
+            ])
+        }
         return .ok { $0.json(body) }
     }
 

@@ -17,6 +17,9 @@ struct MemberSet: Hashable {
 
     var firstIndex: Int? { words.firstIndex { $0 != 0 }.map { $0 * 64 + words[$0].trailingZeroBitCount } }
 
+    /// The lowest indices.
+    func indices(limit: Int) -> [Int] { Array((0..<words.count * 64).lazy.filter(contains(index:)).prefix(limit)) }
+
     func contains(index: Int) -> Bool { words[index / 64] & (1 << UInt64(index % 64)) != 0 }
 
     mutating func formUnion(_ other: MemberSet) {

@@ -46,6 +46,7 @@ struct PermissionRoutes {
             response: [
                 "gained": .integer, "lost": .integer,
                 "channels": .list(["id": .id, "gained": .integer, "lost": .integer, "lost_by_me": .bool]),
+                "gained_ids?": .list(.id), "lost_ids?": .list(.id),
                 "warnings?": .list(
                     .choice("published", "age_restriction_lifted", "shorter_retention", "deletes_history")),
             ]
