@@ -13,7 +13,9 @@ extension GuildHome {
             publish(GuildEvent(.guildUpdate, body: [], audience: .nobody), .headAndVersion(head, version: version))
         }
         guard let heads = state?.deletedHeads, !heads.isEmpty else { return }
-        state?.deletedHeads = heads.filter { threadUses.uses[$0.key] != nil && channel($0.key) == nil }
+        // `channel` reads `state`, which an assignment through `state?` already holds exclusively.
+        let inUse = heads.filter { threadUses.uses[$0.key] != nil && channel($0.key) == nil }
+        state?.deletedHeads = inUse
     }
 
     /// Loads a restored channel's archived threads whose actors have stayed active, because those do not ask again.
