@@ -37,9 +37,13 @@ struct RestoredChannel: SubjectChange {
             return events
         }
         state.load(thread: state.withLatestHead(channel))
-        guard let thread = state.threads[channel.id], state.threads.active.contains(thread.id) else { return [] }
-        return [GuildEvent(.threadCreate, audience: state.audience(of: thread.id)) { thread.write(to: &$0) }]
-            + GuildThreads.membershipEvents(of: thread, &state)
+        guard let thread = state.threads[channel.id] else { return [] }
+        let readers =
+            thread.kind == .privateThread
+            ? state.readers(ofPrivate: thread) : state.holders(of: .viewChannel, in: thread.parentID, at: nil)
+        // As after a move, the update makes sessions look again at what is unread in the thread and in its forum.
+        return GuildThreads.arrivals(of: thread.id, for: readers, listens: listens, &state)
+            + GuildThreads.update(thread: thread, &state)
     }
 }
 

@@ -27,10 +27,7 @@ struct MovedThread: SubjectChange {
         state.threads.move(new)
         let updates = GuildThreads.update(thread: new, &state)
         var events = [GuildThreads.goneEvent(old, for: losers, state)]
-        let listening = gainers.filter(listens)
-        // As in `changingAccess`: a relay whose listeners were not known must see a control.
-        if listening.count < gainers.count { events.append(.access([])) }
-        events += arrivals(for: listening, &state) + updates
+        events += GuildThreads.arrivals(of: new.id, for: gainers, listens: listens, &state) + updates
 
         if old.post != nil { state.noteTail(.messageDelete, of: old.id, in: from) }
         if new.post != nil, state.channels[to]?.lastMessageID.map({ $0 < new.id }) != false {
@@ -39,16 +36,23 @@ struct MovedThread: SubjectChange {
         }
         return events
     }
+}
 
+extension GuildThreads {
     /// THREAD_CREATE, which also brings a person's read state back. Every bot that sees the thread gets it, because libraries do not
     /// take a parent from THREAD_UPDATE. Bots hold no archived threads.
-    private func arrivals(for gainers: [UserID], _ state: inout GuildState) -> [GuildEvent] {
-        guard let thread = state.threads[new.id], let details = thread.thread else { return [] }
+    static func arrivals(of id: ChannelID, for gainers: [UserID], listens: (UserID) -> Bool, _ state: inout GuildState)
+        -> [GuildEvent]
+    {
+        guard let thread = state.threads[id], let details = thread.thread else { return [] }
+        let listening = gainers.filter(listens)
+        // As in `changingAccess`: a relay whose listeners were not known must see a control.
+        let control: [GuildEvent] = listening.count < gainers.count ? [.access([])] : []
         let bots = details.isArchived ? [] : state.botIDs.filter { state.sees($0, thread) }
-        let readers = Set(gainers).subtracting(state.botIDs).union(bots).sorted()
+        let readers = Set(listening).subtracting(state.botIDs).union(bots).sorted()
         let others = readers.filter { details.members[$0] == nil }
         let shared = GuildEvent(.threadCreate, audience: .users(others)) { thread.write(to: &$0) }
-        return (others.isEmpty ? [] : [shared])
+        return control + (others.isEmpty ? [] : [shared])
             + readers.filter { details.members[$0] != nil }.map { userID in
                 GuildEvent(.threadCreate, audience: .users([userID])) { thread.write(to: &$0, reader: userID) }
             }

@@ -93,17 +93,13 @@ extension GuildThreads {
         let updated = GuildEvent(.threadUpdate, audience: state.audience(of: thread.id)) { thread.write(to: &$0) }
         guard !wasActive, state.threads.active.contains(thread.id) else { return [updated] }
         // Clients forget archived threads, and with them who had joined.
-        return [updated] + membershipEvents(of: thread, &state)
-    }
-
-    /// Tells each member of a thread that they have joined it.
-    static func membershipEvents(of thread: Channel, _ state: inout GuildState) -> [GuildEvent] {
-        state.presentMembers(of: thread).map { userID in
-            GuildEvent.object(.threadMemberUpdate, audience: .users([userID])) { writer in
-                thread.writeThreadMember(userID, to: &writer)
-                writer.field("guild_id", state.id)
+        return [updated]
+            + state.presentMembers(of: thread).map { userID in
+                GuildEvent.object(.threadMemberUpdate, audience: .users([userID])) { writer in
+                    thread.writeThreadMember(userID, to: &writer)
+                    writer.field("guild_id", state.id)
+                }
             }
-        }
     }
 
     static func delete(thread id: ChannelID, _ state: inout GuildState) -> [GuildEvent] {
