@@ -37,7 +37,8 @@ public struct AuthoredMessages: Sendable {
         "messages.findAuthored",
         """
         SELECT * FROM (SELECT channel_id, id FROM messages WHERE author_id = $1 AND deleted_seq IS NULL OFFSET 0) m
-        WHERE (channel_id, id) > ($2, $3) ORDER BY channel_id, id LIMIT \(placeLimit)
+        WHERE (channel_id, id) > ($2, $3) AND (SELECT \(DeletedItems.isKept) FROM channels c WHERE c.id = m.channel_id) IS NOT TRUE
+        ORDER BY channel_id, id LIMIT \(placeLimit)
         """, [.int8, .int8, .int8])
 
     private static let read = PreparedQuery(
