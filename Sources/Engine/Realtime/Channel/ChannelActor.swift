@@ -270,7 +270,7 @@ extension ChannelOperation {
     /// Whether it also runs in a deleted channel, so that a restoration brings back nothing that was meant to be gone.
     fileprivate var removesContent: Bool {
         switch self {
-        case .expire, .expunge, .expungeMany, .crosspost(.deliver): true
+        case .expire, .expunge, .expungeMany, .crosspost(.deliver), .imports(.forget, _): true
         default: false
         }
     }

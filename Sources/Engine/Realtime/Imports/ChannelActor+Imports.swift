@@ -6,7 +6,7 @@ import FluxStore
 /// A channel's part in later imports, claims and the bridge (docs/internals/moving.md).
 extension ChannelActor {
     func perform(_ operation: HistoryOperation, on id: MessageID, body: JSON) async throws -> CommandReply {
-        try requireMessages()
+        if !isDeleted { try requireMessages() }
         do {
             switch operation {
             case .announce: try await announceHistory(upTo: id)

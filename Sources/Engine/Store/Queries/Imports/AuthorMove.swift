@@ -49,7 +49,7 @@ public struct AuthorMove: Sendable {
         "authorMove.next",
         """
         SELECT guild_id, array_agg(user_id), array_agg(coalesce(claimed_by, user_id)),
-            ARRAY(SELECT id FROM channels WHERE guild_id = a.guild_id AND deleted_at IS NULL)
+            ARRAY(SELECT id FROM channels WHERE guild_id = a.guild_id AND (deleted_at IS NULL OR is_kept))
         FROM imported_authors a WHERE is_moving AND EXISTS (SELECT FROM leases WHERE slot = 0 AND node = $1) GROUP BY 1 LIMIT 1
         """, [.int2])
 

@@ -242,7 +242,8 @@ public struct ImportRun: Sendable {
             "imports.channels",
             """
             SELECT coalesce(array_agg(id) FILTER (WHERE is_own), '{}'), coalesce(array_agg(id) FILTER (WHERE NOT is_own), '{}')
-            FROM (SELECT id, (guild_id = $1 AND deleted_at IS NULL) IS TRUE AS is_own FROM channels WHERE id = ANY ($2)) c
+            FROM (SELECT id, (guild_id = $1 AND deleted_at IS NULL AND NOT \(DeletedItems.isKept)) IS TRUE AS is_own
+                FROM channels c WHERE id = ANY ($2)) found
             """, [.int8, .int8Array])
 
         static let known = PreparedQuery(

@@ -224,8 +224,10 @@ package struct MoveManifest: Sendable {
             "manifest.channels",
             """
             SELECT \(columns) FROM moved_channels m
-                LEFT JOIN LATERAL (SELECT id, name, deleted_at FROM channels WHERE id = m.channel_id LIMIT 1) c ON true
-            WHERE m.guild_id = $1 AND m.channel_id > $2 AND c.deleted_at IS NULL ORDER BY m.channel_id LIMIT \(pageSize)
+                LEFT JOIN LATERAL (
+                    SELECT id, name, deleted_at IS NOT NULL OR \(DeletedItems.isKept) AS is_deleted
+                    FROM channels c WHERE id = m.channel_id LIMIT 1) c ON true
+            WHERE m.guild_id = $1 AND m.channel_id > $2 AND c.is_deleted IS NOT TRUE ORDER BY m.channel_id LIMIT \(pageSize)
             """, [.int8, .int8])
 
         // `imported_ids` knows the deleted messages, also after their rows have gone. The bridge's copy counts only while it stands.
