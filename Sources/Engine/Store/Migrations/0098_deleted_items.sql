@@ -17,6 +17,8 @@ CREATE TABLE deleted_items (
     former_row       jsonb,
     -- The guild's settings that named a channel, and how many invites and events went with it.
     details          json        NOT NULL DEFAULT '{}',
+    -- Whether a post had a public page.
+    was_public       boolean     NOT NULL DEFAULT false,
     -- The roles when a channel or thread was deleted, and their permissions. Restorable ones are among them, and in `deleted_roles`.
     roles            bigint[]    NOT NULL DEFAULT '{}',
     role_permissions bigint[]    NOT NULL DEFAULT '{}',
@@ -94,7 +96,7 @@ END $$;
 CREATE TRIGGER purged AFTER DELETE ON channels FOR EACH ROW
     WHEN (OLD.guild_id IS NOT NULL AND OLD.deleted_at IS NOT NULL) EXECUTE FUNCTION forget_purged_channel();
 
--- An older node purges every deleted channel. So none is restorable while one runs, and its start ends those that were.
+-- An older node purges every deleted channel. So none is restorable while one runs, and none starts while one is restorable.
 ALTER TABLE nodes ADD COLUMN keeping_incarnation bigint NOT NULL DEFAULT 0;
 
 CREATE FUNCTION may_keep_channels() RETURNS boolean LANGUAGE sql STABLE AS $$
@@ -102,13 +104,26 @@ CREATE FUNCTION may_keep_channels() RETURNS boolean LANGUAGE sql STABLE AS $$
         AND heartbeat_at > now() - interval '1 hour')
 $$;
 
+CREATE FUNCTION protect_deleted_channels() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    IF EXISTS (SELECT FROM deleted_items WHERE kind <> 2) THEN
+        RAISE 'this version would purge deleted channels that their owners can still restore; upgrade this node, '
+            'or purge them first by running "flux config set guilds.restore_period 0s" on a newer one';
+    END IF;
+    RETURN NULL;
+END $$;
+CREATE TRIGGER older_start AFTER INSERT OR UPDATE OF started_at ON nodes FOR EACH ROW
+    WHEN (NEW.state = 'active' AND NEW.keeping_incarnation <> NEW.incarnation) EXECUTE FUNCTION protect_deleted_channels();
+
+-- One that returns after an hour's absence cannot be stopped, and what it has begun to purge must not be restored.
 CREATE FUNCTION release_deleted_channels() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
     DELETE FROM deleted_items WHERE kind <> 2;
     RETURN NULL;
 END $$;
-CREATE TRIGGER older_purge AFTER INSERT OR UPDATE OF incarnation, heartbeat_at ON nodes FOR EACH ROW
-    WHEN (NEW.state IN ('active', 'draining') AND NEW.keeping_incarnation <> NEW.incarnation)
+CREATE TRIGGER older_purge AFTER UPDATE OF heartbeat_at ON nodes FOR EACH ROW
+    WHEN (NEW.state IN ('active', 'draining') AND NEW.keeping_incarnation <> NEW.incarnation
+        AND NEW.incarnation = OLD.incarnation AND NEW.heartbeat_at >= now())
     EXECUTE FUNCTION release_deleted_channels();
 
 -- Fails the transaction of a restoration whose item has been released since it was read. The lock keeps a later release waiting.

@@ -16,6 +16,7 @@ extension GuildState {
         let former = deleted.access
         let reading = Self.reading(withPrivateThreads: deleted.hasPrivateThreads)
         var access = RestoredAccess(overwrites: former.overwrites.filter { $0.kind == .member || roles[$0.id] != nil })
+        withholdAllowances(of: deleted, &access)
         for permission in reading { keepOut(gainersOf: permission, since: former, &access) }
 
         let gone = goneDenials(in: former).filter { !$0.deny.isDisjoint(with: Permissions(reading)) }
@@ -33,11 +34,12 @@ extension GuildState {
         return access
     }
 
-    /// Whether a member could read a thread whose roles did not let them when it was deleted. Administrators do not count.
+    /// Whether a visitor could newly read a thread, or a member whose roles did not let them when it was deleted. Administrators do not count.
     func wouldOpen(_ thread: Channel, in parent: Channel, was former: FormerAccess) -> Bool {
         let isPrivate = thread.kind == .privateThread
         let reading = Permissions(Self.reading(withPrivateThreads: isPrivate))
-        guard goneDenials(in: former).allSatisfy({ $0.deny.isDisjoint(with: reading) }) else { return true }
+        guard !former.isPublishedSince, goneDenials(in: former).allSatisfy({ $0.deny.isDisjoint(with: reading) })
+        else { return true }
         let isUnchanged =
             Set(former.overwrites) == Set(parent.overwrites)
             && roles.values.allSatisfy { $0.permissions.intersection(reading).isSubset(of: former.roles[$0.id] ?? []) }
@@ -69,6 +71,16 @@ extension GuildState {
     /// The overwrites of the roles that existed at the deletion and do not now.
     private func goneDenials(in former: FormerAccess) -> [Overwrite] {
         former.overwrites.filter { $0.kind == .role && roles[$0.id] == nil && !former.deletedRoles.contains($0.id) }
+    }
+
+    /// A role that was deleted before the channel and restored before it gets the same overwrite as if it were restored last.
+    private func withholdAllowances(of deleted: DeletedChannel, _ access: inout RestoredAccess) {
+        let (before, denied) = (access.overwrites, access.overwrites.overwrite(ofRole: id).deny)
+        for (index, overwrite) in before.enumerated() {
+            guard let earlier = deleted.access.earlierDenials[overwrite.id] else { continue }
+            access.overwrites[index].allow.subtract(denied.subtracting(earlier))
+        }
+        if access.overwrites != before { access.remarks.append(.withheld([deleted.channel.id])) }
     }
 
     /// If roles have gained a permission that the channel leaves to them, the channel grants it to those that had it instead.

@@ -48,6 +48,10 @@ package struct FormerAccess: Sendable {
     package var roles: [RoleID: Permissions] = [:]
     /// The roles that were restorable then.
     package var deletedRoles: Set<RoleID> = []
+    /// For those of them with an overwrite: what the channel denied to `@everyone` when the role was deleted.
+    package var earlierDenials: [RoleID: Permissions] = [:]
+    /// Whether a post would get a public page that it did not have.
+    package var isPublishedSince = false
 }
 
 package struct DeletedChannel: Sendable {

@@ -10,6 +10,13 @@ package struct DeletedItems: Sendable {
         (c.is_kept OR c.deleted_at IS NULL AND (SELECT is_kept FROM channels WHERE id = c.parent_id AND c.is_unloaded) IS TRUE)
         """
 
+    /// Whether its forum's publication covers a post, given as a row with `id` and `parent_id`.
+    static func isPublic(post: String) -> String {
+        """
+        EXISTS (SELECT FROM publications p WHERE p.channel_id = \(post).parent_id AND \(post).id > \(PublicContent.Queries.afterID))
+        """
+    }
+
     /// Takes the period in seconds.
     package static let nextExpiry = NextDue(
         "deletedItems", "SELECT min(deleted_at) + $1 * interval '1 second' FROM deleted_items", types: [.int8])
@@ -78,10 +85,16 @@ package struct DeletedItems: Sendable {
 
     private static func access(_ row: Row, overwrites: Rows) throws(StoreError) -> FormerAccess {
         let held = try row.ids("role_permissions").map { Permissions(rawValue: $0.rawValue) }
-        return FormerAccess(
-            overwrites: try overwrites.map(OverwriteRow.read).map(\.overwrite),
+        var access = FormerAccess(
             roles: Dictionary(zip(try row.ids("roles"), held)) { first, _ in first },
             deletedRoles: Set(try row.ids("deleted_roles")))
+        for row in overwrites {
+            let overwrite = try OverwriteRow.read(row).overwrite
+            access.overwrites.append(overwrite)
+            guard access.deletedRoles.contains(overwrite.id) else { continue }
+            access.earlierDenials[overwrite.id] = try permissions(row, "everyone_deny")
+        }
+        return access
     }
 
     private func channel(_ item: Row, _ key: [SQLValue]) async throws(StoreError) -> DeletedChannel? {
@@ -118,11 +131,13 @@ package struct DeletedItems: Sendable {
     {
         guard var thread = try await threads(among: [id]).first else { return nil }
         let answers = try await database.lookUp([Statement(Queries.overwrites, key), Statement(Queries.post, key)])
+        var access = try Self.access(item, overwrites: answers[0])
         if let row = answers[1].first {
             thread.thread?.post = PostDetails(
                 tags: try row.ids(0), isPinned: try row.bool(1), answerID: try row.optionalID(2))
+            access.isPublishedSince = try row.bool(3)
         }
-        return .thread(thread, try Self.access(item, overwrites: answers[0]))
+        return .thread(thread, access)
     }
 
     private func role(_ item: Row, _ key: [SQLValue]) async throws(StoreError) -> DeletedRole? {
@@ -180,7 +195,7 @@ package struct DeletedItems: Sendable {
 
         static let overwrites = ofItem(
             "overwrites",
-            "SELECT \(OverwriteRow.columns) FROM deleted_overwrites o WHERE guild_id = $1 AND channel_id = $2 ORDER BY target_id"
+            "SELECT \(OverwriteRow.columns), everyone_deny FROM deleted_overwrites o WHERE guild_id = $1 AND channel_id = $2 ORDER BY target_id"
         )
 
         static let around = ofItem(
@@ -206,7 +221,8 @@ package struct DeletedItems: Sendable {
         static let post = ofItem(
             "post",
             """
-            SELECT p.tags, p.is_pinned, (SELECT id FROM messages WHERE channel_id = $2 AND id = p.answer_id AND deleted_seq IS NULL)
+            SELECT p.tags, p.is_pinned, (SELECT id FROM messages WHERE channel_id = $2 AND id = p.answer_id AND deleted_seq IS NULL),
+                NOT d.was_public AND \(isPublic(post: "d"))
             FROM deleted_items d, jsonb_populate_record(NULL::posts, d.former_row) p
             WHERE d.guild_id = $1 AND d.id = $2 AND d.former_row IS NOT NULL
             """)

@@ -81,11 +81,11 @@ extension Statement {
                 SELECT id, (former_row ->> 'permissions')::bigint, true FROM deleted_items WHERE guild_id = $1 AND kind = 2
             ), item AS (
                 INSERT INTO deleted_items (guild_id, id, kind, deleted_by, lifetime, parent_id, children, former_row, details,
-                    roles, role_permissions, deleted_roles)
+                    was_public, roles, role_permissions, deleted_roles)
                 SELECT $1, $2, $3, $4, \(lifetime(since: "$5")), c.parent_id,
                     $6 || ARRAY(SELECT id FROM channels WHERE $3 = 0 AND guild_id = $1 AND NOT is_unloaded AND parent_id = $2
                         AND deleted_at IS NULL AND kind IN (10, 11, 12)),
-                    (SELECT to_jsonb(p) FROM posts p WHERE id = $2), $7,
+                    (SELECT to_jsonb(p) FROM posts p WHERE id = $2), $7, \(DeletedItems.isPublic(post: "c")),
                     ARRAY(SELECT id FROM known ORDER BY id), ARRAY(SELECT permissions FROM known ORDER BY id),
                     ARRAY(SELECT id FROM known WHERE is_deleted)
                 FROM channels c WHERE c.id = $2 AND may_keep_channels()
