@@ -13,7 +13,7 @@ import Testing
         try await TestNode.run { node in
             let answer = try await node.client.send("GET", prefix + "/gateway", as: nil)
             #expect(answer.status == 200)
-            let limits = #"{"attachment_size":26214400,"attachments":10,"message_length":2000}"#
+            let limits = #"{"attachment_size":26214400,"attachments":10,"message_length":2000,"restore_seconds":0}"#
             #expect(answer.text == #"{"url":"ws://127.0.0.1:8080/","limits":"# + limits + "}")
             #expect(answer["content-type"] == "application/json")
             #expect(answer["via"] == "1.1 flux")

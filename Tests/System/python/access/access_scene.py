@@ -207,6 +207,24 @@ class Names:
     def role(self):
         return self.create("/guilds/{guild}/roles", {"name": self.scene.secret(GUILD, VIEW), "permissions": "0"})
 
+    def deleted_channel(self):
+        made = self.create("/guilds/{guild}/channels", {"name": self.scene.secret(TEXT, VIEW), "permission_overwrites": [
+            {"id": self.guild, "type": 0, "deny": str(VIEW_CHANNEL)}]})
+        self.boss.delete(f"/channels/{made}")
+        return made
+
+    @per()
+    def item(self):
+        return self.deleted_channel()
+
+    @per()
+    def restorable(self):
+        return self.deleted_channel()
+
+    @per()
+    def purgeable(self):
+        return self.deleted_channel()
+
     @per()
     def emoji(self):
         return self.create("/guilds/{guild}/emojis", {"name": self.scene.secret(GUILD, VIEW), "image": self.picture})

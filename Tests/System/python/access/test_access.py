@@ -14,7 +14,7 @@ import pytest
 from access_scene import KEEPER, Names, Scene
 from access_table import EVENTS, EXEMPT, OPCODES, SCOPES, TRIES
 from entries import AFTER_EVENTS
-from entries.places import ANYWHERE, DM, GROUP, GUILD, GUILD_CHATS, HISTORY, LOSSES, TEXT, VIEW
+from entries.places import ANYWHERE, DM, FORUM, GROUP, GUILD, GUILD_CHATS, HISTORY, LOSSES, POST, STAGE, TEXT, VIEW, VOICE
 from entries.reasons import ADMINISTRATORS
 from entries.table import ENTRIES, check_entries, operations_of
 from harness.client import Client
@@ -24,6 +24,8 @@ from websockets.exceptions import ConnectionClosed
 
 SOURCES = Path(__file__).parents[4] / "Sources"
 EVENT_NEEDS = {name: (places, need) for places, need, names in EVENTS for name in names.split()}
+# These have copies of their own, or are the owner's list.
+OUTLAST_CHANNELS = "GET /guilds/{guild}/audit-logs", "GET /guilds/{guild}/deleted"
 
 
 @pytest.fixture(scope="module")
@@ -85,6 +87,7 @@ class Run:
         self.make_with_access([one for one in kept if one.entry.turn != AFTER_EVENTS])
         scene.drain()
         self.check_events(sessions, requests)
+        self.try_in_restorable_channels([one for one in kept if one.entry.turn != AFTER_EVENTS])
         self.make_with_access([one for one in kept if one.entry.turn == AFTER_EVENTS])
         scene.owner.session.wait("GUILD_DELETE")
 
@@ -187,6 +190,25 @@ class Run:
             else:
                 self.faults["access"].append(f"{request.title}: {response.status_code} {response.text[:200]}")
 
+    def try_in_restorable_channels(self, requests):
+        """The last tries have deleted the guild's places. The member who has kept access repeats the requests there, and all reads."""
+        scene, places = self.scene, [*GUILD_CHATS, VOICE, STAGE, FORUM, POST]
+        scene.owner.delete(f"/channels/{scene.channels[FORUM]}")
+        restorable = {one["id"] for one in scene.owner.get(f"{scene.path}/deleted")}
+        assert restorable >= {scene.channels[place] for place in places if place is not POST}
+        inside = tuple(f"/channels/{scene.channels[place]}" for place in places)
+        keeper = scene.members[KEEPER]
+        seen = [("READY", json.dumps(scene.listen(client).frames)) for client in (keeper, keeper.bot, scene.owner)]
+        for request in requests:
+            if request.method == "GET" or request.method and request.path.startswith(inside):
+                response = request.make()
+                if request.path.startswith(inside) and not is_refusal(response):
+                    self.faults["restorable"].append(f"{request.title}: {response.status_code} {response.text[:80]}")
+                if not request.entry.route.startswith(OUTLAST_CHANNELS):
+                    seen.append((request.title, response.text))
+        self.faults["restorable"] += [f"{source} shows a secret of the {place.name}" for (place, _), secret in scene.secrets.items()
+                                      for source, text in seen if place in places and secret in text]
+
     def check_events(self, sessions, requests):
         for request in requests:
             if request.answer and request.is_lost and request.client.session.has(request.answer):
@@ -240,6 +262,10 @@ def test_refused_requests_change_nothing(run):
 @pytest.mark.parametrize("subject", ["refusals", "secrets", "events"])
 def test_after_a_loss(run, subject, loss):
     assert_none(run.faults[subject, loss])
+
+
+def test_a_restorable_channel_is_gone_from_every_route(run):
+    assert_none(run.faults["restorable"])
 
 
 def test_a_visitor_reads_only_what_is_published(run, cluster, operations):

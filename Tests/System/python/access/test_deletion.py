@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 from harness.client import Client, until
 from harness.database import tables_with
+from harness.guilds import purge
 from harness.invoker import Invoker
 from harness.machine import run, sql
 from harness.messages import address, log, word
@@ -70,7 +71,7 @@ def test_words_go_however_they_are_removed(club, cluster, person):
     node = cluster.nodes[0]
     admin(node, "file", "clean", "--id", with_file["attachments"][0]["id"], "--yes")
     until(lambda: admin(node, "message", "clean", "--user", cleaned.name, "--older-than", "1s", "--include-pinned", "--yes")["deleted"])
-    owner.delete(f"/channels/{doomed}")
+    purge(owner, club.guild, doomed)
 
     history = until(lambda: secret not in json.dumps(now := owner.get(f"/channels/{channel}/messages?limit=100")) and now)
     for place in channel, direct, thread:

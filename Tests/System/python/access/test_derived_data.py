@@ -1,5 +1,6 @@
 """What comes from a message or a channel ends with it, and keeps its restrictions."""
 from harness.client import until
+from harness.guilds import purge
 from harness.machine import sql
 from harness.scheduling import SCHEDULED, schedule
 from harness.times import later
@@ -39,7 +40,7 @@ def test_bookmarks_reminders_and_scheduled_messages_go_with_their_channel(cluste
     gateway.expect("REMINDER_CREATE", id=saved[0])
 
     gateway = member.connect()
-    club.owner.delete(f"/channels/{places[0]}")
+    purge(club.owner, club.guild, places[0])
     gateway.expect("SAVED_MESSAGE_DELETE", message_id=saved[0])
     gateway.expect("REMINDER_DELETE", id=saved[0])
     gateway.expect("SCHEDULED_MESSAGE_UPDATE")

@@ -71,6 +71,13 @@ class World:
     webhook = property(lambda self: self.hook["id"])
     token = property(lambda self: self.hook["token"])
 
+    @property
+    def item(self):
+        """A restorable role."""
+        made = self.owner.post(f"/guilds/{self.guild}/roles", {})["id"]
+        self.owner.delete(f"/guilds/{self.guild}/roles/{made}")
+        return made
+
     @functools.cached_property
     def picture(self):
         return httpx.get(f"{self.node.url}/embed/avatars/0.png", trust_env=False).content

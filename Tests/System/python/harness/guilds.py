@@ -42,3 +42,9 @@ def make_channel(club, **fields):
 
 def new_invite(club, **more):
     return club.owner.post(f"/channels/{club.channel}/invites", {"unique": True, **more})["code"]
+
+
+def purge(owner, guild, channel):
+    """Deletes a channel or thread for good."""
+    owner.delete(f"/channels/{channel}")
+    owner.delete(f"/guilds/{guild}/deleted/{channel}")

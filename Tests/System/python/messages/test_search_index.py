@@ -5,6 +5,7 @@ import random
 import pytest
 from harness.client import Client, until
 from harness.database import sql, tables_with
+from harness.guilds import purge
 from harness.search import found, search
 
 INSERT = "INSERT INTO messages (channel_id, id, seq, epoch, author_id, flags, kind, tts, mention_everyone, content)"
@@ -177,5 +178,5 @@ def test_the_index_keeps_itself(cluster, club):
     sql(cluster, f"""UPDATE messages SET content = 'pear' WHERE channel_id = {club.channel};
                      INSERT INTO channel_floors VALUES ({club.channel}, 2, 1, 0)""")
     until(lambda: entries("pear") == "1")
-    club.owner.delete(f"/channels/{club.channel}")
+    purge(club.owner, club.guild, club.channel)
     until(lambda: entries("pear") == "0")

@@ -7,6 +7,7 @@ import httpx
 import pytest
 from harness.client import Client, until
 from harness.database import tables_with
+from harness.guilds import purge
 from harness.machine import sql
 from harness.messages import address, log, word
 from harness.moving import administrator, history, move, texts
@@ -62,9 +63,9 @@ def test_administrators_set_it_and_members_see_it(cluster, club):
         [{"key": "retention", "new_value": value}] for value in (own, policy)]
     assert admin(node, *command, "--channel", club.channel, "--inherit", "--yes")["channels"] == []
     owner.put(channel, {})
-    owner.delete(f"/channels/{club.channel}")
+    purge(owner, club.guild, club.channel)
     assert "retention" not in owner.put(guild, {})
-    assert sql(cluster.database, f"SELECT count(*) FROM retentions WHERE guild_id = {club.guild}") == "0"
+    until(lambda: sql(cluster.database, f"SELECT count(*) FROM retentions WHERE guild_id = {club.guild}") == "0")
 
 
 def test_expiry_removes_every_copy_and_nothing_else(cluster, club):

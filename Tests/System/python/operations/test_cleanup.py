@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 from harness.client import Client, until
 from harness.conversations import begin
+from harness.guilds import purge
 from harness.holds import Hold
 from harness.machine import log_in, run, sql
 from harness.owners import guild_on, person_on
@@ -48,7 +49,7 @@ def test_what_is_deleted_or_expired_leaves_no_row(own_cluster):
     # More than two pieces of each.
     sql(database, f"""INSERT INTO bans (guild_id, user_id, created_at) SELECT {doomed}, n, now() FROM generate_series(1, 11000) n;
         INSERT INTO read_states SELECT n, {deleted[0]}, 1 FROM generate_series(1, 11000) n""")
-    ada.delete(f"/channels/{deleted[0]}")
+    purge(ada, kept, deleted[0])
     ada.delete(f"/guilds/{doomed}")
     gone = [doomed, *deleted, *along]
     until(lambda: not tables_naming(database, gone))
