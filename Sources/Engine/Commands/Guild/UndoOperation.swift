@@ -7,6 +7,7 @@ public enum UndoOperation: UInt8, Sendable, CaseIterable {
     /// Body: an `UndoSelection`.
     case start = 2
     /// From the job: undoes one item of the running undo, if it is the next one. Body: `id`, `position`, and the `thread_id` to load.
+    /// With the `error` of an earlier try, it only records that the item has failed.
     case step = 3
 
     var since: WireVersion {

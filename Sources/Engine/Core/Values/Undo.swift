@@ -48,6 +48,11 @@ package enum UndoOutcome: String, Sendable, CaseIterable {
     package static func json(_ counts: [UndoOutcome: Int]) -> JSON {
         .object(JSONObject(allCases.map { .init(key: $0.rawValue, value: JSON(counts[$0] ?? 0)) }))
     }
+
+    /// The `error` of an item that has failed. "Invalid Form Body" would not name the limit that is full.
+    package static func json(of error: APIError) -> JSON {
+        ["code": JSON(error.code), "message": .string(error.form?.entries.first?.message ?? error.message)]
+    }
 }
 
 /// The part of an undo's items that a request asks for.

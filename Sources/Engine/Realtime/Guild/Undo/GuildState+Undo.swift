@@ -71,11 +71,13 @@ extension GuildState {
             return GuildPlan(changes: [.subject(UndoChange.cancelled(undo))], reply: .nothing)
         }
         let item = UndoItem.items(of: step.entries).first ?? .expired(in: id)
-        let planner = try UndoPlanner(item, of: undo.selection, request, self)
-        var (plan, result) = (planner.plan, planner.result)
-        do { try finish(&plan, GuildRequest(planner.command, request.planning), undoID: undo.id) } catch {
-            guard error.status < 500 else { throw error }
-            (plan, result.error) = (GuildPlan(reply: .nothing), error)
+        var (plan, result) = (GuildPlan(reply: .nothing), UndoResult(item))
+        if let failure = request.body["error"], let message = failure["message"]?.stringValue {
+            result.error = APIError(status: 400, code: failure["code"]?.intValue ?? 0, message: message)
+        } else {
+            let planner = try UndoPlanner(item, of: undo.selection, request, self)
+            (plan, result) = (planner.plan, planner.result)
+            try finish(&plan, GuildRequest(planner.command, request.planning), undoID: undo.id)
         }
         undo.advance(with: result.outcome)
         let marked = result.isSettled ? item.entries.map(\.id) : []

@@ -30,7 +30,6 @@ struct UndoPlanner {
             guard error.status < 500 else { throw error }
             (result.error, plan) = (error, GuildPlan(reply: .nothing))
         }
-        if item.kind != .member, result.name == nil { result.name = nameInEntries }
     }
 
     private mutating func undo() throws(APIError) {
@@ -51,11 +50,6 @@ struct UndoPlanner {
         case .messages: (result.name, result.verdict) = (state.channel(id)?.name, .impossible)
         case .other: result.verdict = .impossible
         }
-    }
-
-    /// The oldest name that the entries give their target.
-    private var nameInEntries: String? {
-        item.kind == .other ? nil : item.entries.reversed().compactMap { $0.knownValue(of: "name").stringValue }.first
     }
 
     // MARK: Commands

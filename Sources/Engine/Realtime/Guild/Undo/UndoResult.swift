@@ -27,6 +27,12 @@ struct UndoResult {
 
     init(_ item: UndoItem) { self.item = item }
 
+    /// The oldest name that the entries give their target.
+    private var nameInEntries: String? {
+        guard item.kind != .other, item.kind != .member else { return nil }
+        return item.entries.reversed().lazy.compactMap { $0.knownValue(of: "name").stringValue }.first
+    }
+
     var outcome: UndoOutcome {
         if error != nil { return .failed }
         if let verdict { return verdict }
@@ -62,23 +68,19 @@ struct UndoResult {
         var object = JSONObject()
         object["type"] = .string(item.kind.rawValue)
         object["target_id"] = item.targetID.map { JSON($0) } ?? JSON.null
-        object["name"] = name.map(JSON.string) ?? JSON.null
+        object["name"] = (name ?? nameInEntries).map(JSON.string) ?? JSON.null
         object["action"] = .string(action.rawValue)
         object["outcome"] = .string(outcome.rawValue)
         object["count"] = JSON(count)
         if item.kind == .other { object["action_type"] = JSON(item.newest.action.rawValue) }
-        if withChanges { object["changes"] = .array(changes) }
+        if withChanges { object["changes"] = .array(error == nil ? changes : []) }
         object["skipped"] = .array(
             skipped.map { key, id, reason -> JSON in
                 let fields: JSON = ["key": .string(key), "reason": .string(reason.rawValue)]
                 return id.map { fields.overlaid(with: ["id": JSON($0)]) } ?? fields
             })
         object["remarks"] = .array(remarks)
-        if let error {
-            // "Invalid Form Body" would not name the limit that is full.
-            let message = error.form?.entries.first?.message ?? error.message
-            object["error"] = ["code": JSON(error.code), "message": .string(message)]
-        }
+        if let error { object["error"] = UndoOutcome.json(of: error) }
         return .object(object)
     }
 

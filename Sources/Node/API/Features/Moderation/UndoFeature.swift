@@ -98,20 +98,24 @@ public struct UndoFeature: Feature {
     private func run(_ due: DueTable.Item) async throws {
         let guild = due.keys[0]
         while !Task.isCancelled, let step = try await Undos(database).nextStep(of: guild), step.undo.id == due.keys[1] {
-            let threadID = step.entries.first { $0.action.isAboutThread }?.targetID
-            let command = GuildCommand(
-                caller: Caller(userID: step.undo.ownerID, isBot: false), reason: step.reason,
-                idempotencyKey: .newIdempotencyKey(), operation: .undo(.step),
-                body: [
-                    "id": JSON(step.undo.id), "position": JSON(step.undo.finished),
-                    "thread_id": threadID.map { JSON($0) } ?? .null,
-                ])
-            do { _ = try await services.owners.perform(command, on: guild) } catch let error as APIError
-                where error == .unknownGuild
-            {
-                return try await DueTable.undos.clear(due, in: database)
+            do { try await perform(step) } catch let error as APIError where error.status != 503 {
+                guard error != .unknownGuild else { return try await DueTable.undos.clear(due, in: database) }
+                // Another try would fail too, and the undo would never end.
+                try await perform(step, failingWith: error)
             }
         }
+    }
+
+    private func perform(_ step: Undos.Step, failingWith error: APIError? = nil) async throws {
+        let threadID = step.entries.first { $0.action.isAboutThread }?.targetID
+        let command = GuildCommand(
+            caller: Caller(userID: step.undo.ownerID, isBot: false), reason: step.reason,
+            idempotencyKey: .newIdempotencyKey(), operation: .undo(.step),
+            body: [
+                "id": JSON(step.undo.id), "position": JSON(step.undo.finished),
+                "thread_id": threadID.map { JSON($0) } ?? .null, "error": error.map(UndoOutcome.json(of:)) ?? .null,
+            ])
+        _ = try await services.owners.perform(command, on: step.undo.guildID)
     }
 }
 
