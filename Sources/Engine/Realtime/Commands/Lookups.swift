@@ -58,6 +58,8 @@ final class Lookups<Owner: DistributedActor> {
 
     func give<Key, Value>(_ values: [Key: Value], to lookup: Lookup<Owner, Key, Value>, asked: [Key] = []) {
         var known = table(of: lookup)
+        // Otherwise each addition would copy the table.
+        tables[ObjectIdentifier(lookup)] = nil
         for key in asked + values.keys { known[key] = .some(values[key]) }
         tables[ObjectIdentifier(lookup)] = known
     }

@@ -70,6 +70,8 @@ package struct GuildState {
     var bodies = GuildBodyCache()
     /// Kept while somebody looks at the member list.
     var memberOrder: MemberOrder?
+    /// Kept while an undo runs, because each of its restorations would read the same entries.
+    var undoneAccess: UndoneAccess?
 
     /// The guild as it was loaded.
     package init(_ loaded: LoadedGuild, invites: [Invite], bans: [Ban]) {

@@ -12,7 +12,11 @@ extension GuildActor {
         defer { previewTurns.leave() }
         let (scope, threads) = try await load(selection)
         let lookups = try await lookUpPeople(of: scope.items)
+        let access = try await Lookups.resolve(on: self, logger: services.logger) {
+            try $0.find(UndoneAccess.lookup, selection)
+        }
         guard var state = home.state else { throw APIError.unknownGuild }
+        state.undoneAccess = access
 
         var (counts, shown, matches): ([UndoOutcome: Int], [JSON], Int) = ([:], [], 0)
         for item in scope.items {

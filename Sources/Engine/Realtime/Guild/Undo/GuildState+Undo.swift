@@ -61,7 +61,7 @@ extension GuildState {
     }
 
     /// The item, its marks and the undo's progress are one transaction. So a step that comes again finds another position, and does nothing.
-    private func undoNextItem(_ request: GuildRequest) throws(APIError) -> GuildPlan {
+    private mutating func undoNextItem(_ request: GuildRequest) throws(APIError) -> GuildPlan {
         guard let step = try request.lookups.find(Self.undoSteps, id), step.undo.ownerID == request.callerID,
             request.body["id"]?.snowflakeValue == step.undo.id, request.body["position"]?.intValue == step.undo.finished
         else { return GuildPlan(reply: .nothing) }
@@ -75,6 +75,7 @@ extension GuildState {
         if let failure = request.body["error"], let message = failure["message"]?.stringValue {
             result.error = APIError(status: 400, code: failure["code"]?.intValue ?? 0, message: message)
         } else {
+            if undoneAccess == nil { undoneAccess = try request.lookups.find(UndoneAccess.lookup, undo.selection) }
             let planner = try UndoPlanner(item, of: undo.selection, request, self)
             (plan, result) = (planner.plan, planner.result)
             try finish(&plan, GuildRequest(planner.command, request.planning), undoID: undo.id)
@@ -115,6 +116,7 @@ enum UndoChange: SubjectChange {
         switch self {
         case .retentionReset: return []
         case .started(let undo, _, _), .advanced(let undo, _, _, _), .cancelled(let undo):
+            if undo.status != .running { state.undoneAccess = nil }
             guard undo.status != .running || undo.finished.isMultiple(of: Self.itemsPerEvent) else { return [] }
             return [GuildEvent(.guildUndoUpdate, body: undo.json.encoded(), audience: .users([state.guild.ownerID]))]
         }

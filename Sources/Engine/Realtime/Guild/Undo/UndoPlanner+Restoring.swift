@@ -4,10 +4,6 @@ import FluxStore
 
 /// Restores a deleted channel, thread or role as it was before all of the undo's entries, not as it was when it was deleted.
 extension UndoPlanner {
-    static let accessEntries = GuildLookup<UndoSelection, [AuditEntry]>(each: { selection, guild in
-        try await AuditLog(guild.services.database).accessEntries(selection, of: guild.home.guildID)
-    })
-
     /// - Parameter id: the guild does not have it.
     mutating func restore(_ id: Snowflake) throws(APIError) {
         guard !item.isNew else { return }
@@ -24,12 +20,11 @@ extension UndoPlanner {
             return
         }
         result.action = .restore
-        let others = AccessEntries(
-            all: try request.lookups.find(Self.accessEntries, selection) ?? [], deletion: deletion.id)
+        let (others, moment) = (state.undoneAccess ?? UndoneAccess(), deletion.id)
         switch deleted.content {
         case .channel(let channel):
             var former = try undoingChanges(of: channel)
-            others.revertRoles(in: &former.access)
+            others.revertRoles(in: &former.access, before: moment)
             deleted.content = .channel(former)
             try add(restorationOf: deleted)
             if former.channel.retention != channel.channel.retention {
@@ -39,13 +34,13 @@ extension UndoPlanner {
             role.role = try undoingChanges(of: role.role)
             for index in role.overwrites.indices {
                 guard let channel = state.channels[role.overwrites[index].channelID] else { continue }
-                role.overwrites[index].everyoneDeny.formUnion(others.laterDenials(in: channel))
+                role.overwrites[index].everyoneDeny.formUnion(others.denials(in: channel, after: moment))
             }
             deleted.content = .role(role)
             try add(restorationOf: deleted)
         case .thread(let thread, var access):
-            others.revertRoles(in: &access)
-            if let parentID = thread.parentID { others.revertOverwrites(of: parentID, in: &access) }
+            others.revertRoles(in: &access, before: moment)
+            if let parentID = thread.parentID { others.revertOverwrites(of: parentID, in: &access, before: moment) }
             deleted.content = .thread(thread, access)
             try add(restorationOf: deleted)
             guard !item.updates.isEmpty else { return }
@@ -86,42 +81,5 @@ extension UndoPlanner {
         for case .roleUpdated(let updated) in plan.changes { former = updated }
         startOver(from: original)
         return former
-    }
-}
-
-/// The changes of roles and overwrites that the same undo takes back.
-///
-/// A restoration keeps out whoever has gained access since the deletion. Those who lost it only by these entries must not count as such.
-private struct AccessEntries {
-    /// Newest first.
-    let all: [AuditEntry]
-    /// The id of the entry that deleted the item.
-    let deletion: Snowflake
-
-    func revertRoles(in access: inout FormerAccess) {
-        for entry in all where entry.id < deletion {
-            guard let id = entry.targetID else { continue }
-            if entry.action == .roleDelete { access.deletedRoles.remove(id) }
-            if entry.action == .roleUpdate, let held = access.roles[id], let change = entry.change(of: "permissions") {
-                access.roles[id] = FieldHistory(changes: [change]).former(bits: held)
-            }
-        }
-    }
-
-    func revertOverwrites(of channelID: ChannelID, in access: inout FormerAccess) {
-        for history in OverwriteHistory.all(in: all.filter { $0.id < deletion && $0.targetID == channelID }) {
-            let former = history.former(access.overwrites.first { $0.id == history.targetID }).overwrite
-            access.overwrites.removeAll { $0.id == history.targetID }
-            if let former { access.overwrites.append(former) }
-        }
-    }
-
-    /// What a channel denies to `@everyone` only by the entries after the deletion.
-    func laterDenials(in channel: Channel) -> Permissions {
-        guard let everyone = channel.overwrites.first(where: { $0.id == channel.guildID }),
-            let history = OverwriteHistory.all(in: all.filter { $0.id > deletion && $0.targetID == channel.id })
-                .first(where: { $0.targetID == everyone.id })
-        else { return [] }
-        return everyone.deny.subtracting(history.former(everyone).overwrite?.deny ?? [])
     }
 }
