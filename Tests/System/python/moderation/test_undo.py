@@ -141,7 +141,9 @@ def test_what_was_created_goes_unless_others_wrote_there(club):
     code = moderator.post(f"/channels/{club.channel}/invites", {})["code"]
     moderator.post(f"{path}/auto-moderation/rules", rule(keyword_filter=["a"]))
     moderator.post(f"{path}/emojis", {"name": "spam", "image": PICTURE})
-    moderator.make_bot(club.guild)
+    bot = moderator.make_bot(club.guild)
+    moderator.put(f"{path}/members/{bot.id}/roles/{backdoor}")
+    moderator.put(f"/channels/{club.channel}/permissions/{bot.id}", {"type": 1, "allow": str(SEND)})
 
     items = club.undo(**selection)
     kept, = (item for item in items if item["outcome"] not in ("undone", "unchanged"))
@@ -245,15 +247,58 @@ def test_a_full_limit_is_named_and_a_second_undo_finishes(club):
     owner.put(f"{path}/members/{club.member.id}/roles/{lost}")
     selection = since_now(moderator)
     moderator.patch(f"{path}/roles/{lost}", {"name": "x"})
+    moderator.put(f"{path}/members/{moderator.id}/roles/{lost}")
+    moderator.put(f"/channels/{club.channel}/permissions/{lost}", {"type": 0, "allow": str(VIEW)})
     moderator.delete(f"{path}/roles/{lost}")
     moderator.patch(path, {"name": "Hacked"})
     fillers = [role(club) for _ in range(248)]
-    full, _ = club.undo(**selection)
+    full, member, channel, _ = club.undo(**selection)
+    assert [item["skipped"] for item in (member, channel)] == [
+        [{"key": key, "id": lost, "reason": "gone"}] for key in ("$remove", "permission_overwrite")]
     assert (full["outcome"], full["error"]["code"]) == ("failed", 30005) and "250" in full["error"]["message"]
     assert owner.get(path)["name"] == "Club" and owner.get(f"{path}/members/{club.member.id}")["roles"] == []
     owner.delete(f"{path}/roles/{fillers[0]}")
-    assert summary(club.undo(**selection)) == [("role", "restore", "undone")]
+    assert summary(club.undo(**selection)) == [("channel", "update", "undone"), ("member", "update", "undone"), ("role", "restore", "undone")]
+    assert lost not in owner.get(f"{path}/members/{moderator.id}")["roles"]
+    assert owner.get(f"/channels/{club.channel}")["permission_overwrites"] == []
     assert owner.get(f"{path}/members/{club.member.id}")["roles"] == [lost] and owner.get(f"{path}/roles/{lost}")["name"] == "new role"
+
+
+def test_what_was_created_in_a_deleted_channel_does_not_return_with_it(club):
+    owner, moderator, selection = club.owner, club.moderator, since_now(club.moderator)
+    others = make(club, "others")
+    for channel, deleter in (club.channel, moderator), (others, owner):
+        moderator.post(f"/channels/{channel}/webhooks", {"name": "Backdoor"})
+        moderator.post(f"/channels/{channel}/threads", {"name": "spam", "type": 11})
+        deleter.delete(f"/channels/{channel}")
+    items = club.undo(**selection)
+    assert sorted(item["type"] for item in items if item["action"] == "delete") == ["thread", "webhook"]
+    owner.post(f"{club.path}/deleted/{others}/restore")
+    assert summary(club.undo(**selection)) == [("thread", "delete", "undone"), ("webhook", "delete", "undone")]
+    assert owner.get(f"{club.path}/webhooks") == owner.get(f"{club.path}/threads/active")["threads"] == []
+
+
+def test_a_kicked_bot_gets_its_roles_when_it_is_added_again(club):
+    owner, trusted = club.owner, role(club)
+    bot = owner.make_bot(club.guild, 0)
+    owner.put(f"{club.path}/members/{bot.id}/roles/{trusted}")
+    club.moderator.delete(f"{club.path}/members/{bot.id}")
+    assert summary(club.undo(entry_id=newest(club, 20))) == [("bot", "none", "impossible"), ("member", "return_roles", "undone")]
+    owner.post(f"/oauth2/authorize?client_id={bot.application}&scope=bot", {"guild_id": club.guild, "permissions": "0", "authorize": True})
+    assert trusted in owner.get(f"{club.path}/members/{bot.id}")["roles"]
+
+
+def test_an_item_that_the_database_refuses_fails_alone(club, cluster):
+    before, selection = club.state(), since_now(club.moderator)
+    club.moderator.delete(f"/channels/{club.channel}")
+    club.moderator.patch(club.path, {"name": "Hacked"})
+    hold = Hold(cluster, "INSERT ON undo_results", when=f"new.guild_id = {club.guild} AND new.position = 0 AND new.outcome = 'undone'")
+    hold.release(fails=True)
+    done = ended(club.owner, club.guild, start(club.owner, club.guild, **selection)["id"])
+    assert [(item["name"], item["outcome"], "error" in item) for item in done["items"]] == [("talk", "failed", True), ("Club", "undone", False)]
+    assert club.owner.refusal("GET", f"/channels/{club.channel}") == (404, 10003)
+    hold.release()
+    assert summary(club.undo(**selection)) == [("channel", "restore", "undone")] and club.state() == before
 
 
 def test_only_the_owner_in_person(club):
@@ -268,6 +313,8 @@ def test_only_the_owner_in_person(club):
     other = club.member.post("/guilds", {"name": "Other"})["id"]
     assert club.member.refusal("POST", f"/guilds/{other}/undos", {"entry_id": entry}) == (404, 910100)
     assert owner.refusal("GET", f"{path}/1") == (404, 910102)
+    for since in "0001-01-01T00:00:00Z", "9999-12-31T23:59:59Z":
+        assert preview(owner, club.guild, user_id="1", since=since, until=2**63 - 1)["total"] == 0
     assert fields(owner, "POST", path, {"user_id": "1"}) == ["since", "until"]
     for query in "", f"entry_id={entry}&user_id=1", "user_id=1&since=soon", f"entry_id={entry}&limit=1001", f"entry_id={entry}&outcome=x":
         assert owner.refusal("GET", f"{path}/preview?{query}") == (400, 50035)

@@ -4,7 +4,7 @@ import FluxStore
 
 /// A guild's webhooks, bots and rules about commands. Their rows stay in Postgres.
 enum Integrations {
-    private static let storedWebhooks = GuildLookup<GuildID, [Webhook]>(each: {
+    static let storedWebhooks = GuildLookup<GuildID, [Webhook]>(each: {
         try await Webhooks($1.services.database).list(in: $0)
     })
     static let keptWebhooks = GuildLookup<GuildID, [Webhook]>(each: {

@@ -12,11 +12,17 @@ extension GuildActor {
         defer { previewTurns.leave() }
         let (scope, threads) = try await load(selection)
         let lookups = try await lookUpPeople(of: scope.items)
-        let access = try await Lookups.resolve(on: self, logger: services.logger) {
-            try $0.find(UndoneAccess.lookup, selection)
+        let guildID = home.guildID
+        let (access, stored, kept) = try await Lookups.resolve(on: self, logger: services.logger, reusing: lookups) {
+            (
+                try $0.find(UndoneAccess.lookup, selection), try $0.find(Integrations.storedWebhooks, guildID) ?? [],
+                try $0.find(Integrations.keptWebhooks, guildID) ?? []
+            )
         }
         guard var state = home.state else { throw APIError.unknownGuild }
         state.undoneAccess = access
+        // Only Postgres has the webhooks, so the preview follows them itself. A restoration drops those of former members.
+        var webhooks = stored + kept.filter { state.isMember($0.creator.id) }
 
         var (counts, shown, matches): ([UndoOutcome: Int], [JSON], Int) = ([:], [], 0)
         for item in scope.items {
@@ -27,6 +33,16 @@ extension GuildActor {
                 return (planner.result, planner.plan.changes)
             }
             _ = state.apply(changes, at: .now()) { _ in false }
+            if item.kind == .channel || item.kind == .webhook {
+                for case .subject(IntegrationChange.webhookDeleted(let old)) in changes {
+                    webhooks.removeAll { $0.id == old.id }
+                }
+                for case .subject(IntegrationChange.webhookChanged(let new, _)) in changes {
+                    webhooks = webhooks.map { $0.id == new.id ? new : $0 }
+                }
+                let standing = webhooks.filter { state.channels[$0.channelID] != nil }
+                lookups.give([guildID: standing], to: Integrations.storedWebhooks)
+            }
             counts[result.outcome, default: 0] += 1
             if page.outcome ?? result.outcome == result.outcome {
                 if matches >= page.offset, shown.count < page.limit { shown.append(result.json(withChanges: true)) }

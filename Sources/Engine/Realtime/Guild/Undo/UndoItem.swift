@@ -23,13 +23,10 @@ struct UndoItem: Sendable {
 
     /// Groups entries, which come newest first, and orders the items so that each finds what it refers to.
     static func items(of entries: [AuditEntry]) -> [UndoItem] {
-        var botsByRequest: [Snowflake?: UserID] = [:]
-        for entry in entries where entry.action == .integrationCreate || entry.action == .integrationDelete {
-            botsByRequest[entry.requestID] = entry.targetID
-        }
+        let bots = Bots(in: entries)
         var (items, places): ([UndoItem], [Key: Int]) = ([], [:])
         for entry in entries {
-            let key = key(of: entry, bot: botsByRequest[entry.requestID])
+            let key = key(of: entry, bot: bots.bot(of: entry))
             if let place = places[key] {
                 items[place].entries.append(entry)
             } else {
@@ -37,8 +34,9 @@ struct UndoItem: Sendable {
                 items.append(UndoItem(kind: key.kind, targetID: key.targetID, entries: [entry]))
             }
         }
+        let restored = Set(items.filter { $0.deletion != nil && !$0.isNew }.compactMap(\.targetID))
         // Roles come and go in the reverse order of time, which retraces their positions.
-        return items.map { ($0.stage, ($0.creation ?? $0.deletion ?? $0.newest).id, $0) }
+        return items.map { ($0.stage(restoring: restored), ($0.creation ?? $0.deletion ?? $0.newest).id, $0) }
             .sorted { ($0.0, $1.1) < ($1.0, $0.1) }.map(\.2)
     }
 
@@ -66,14 +64,23 @@ struct UndoItem: Sendable {
         return first.map { Self.creations.contains($0.action) } ?? false
     }
 
+    /// The channel in which the entries left a thread or a webhook, if they name it.
+    var channelID: ChannelID? {
+        guard kind == .thread || kind == .webhook else { return nil }
+        let key = kind == .thread ? "parent_id" : "channel_id"
+        return entries.lazy.compactMap { $0.value(of: key, "new_value").snowflakeValue }.first
+    }
+
     /// The entries that change the thing's own fields.
     var updates: [AuditEntry] { entries.filter { Self.updates.contains($0.action) } }
 
     func entries(of actions: AuditEntry.Action...) -> [AuditEntry] { entries.filter { actions.contains($0.action) } }
 
     /// Ways back in go first, and what was created makes room. Lifted bans can be thousands, so they wait for the channels.
-    private var stage: Int {
-        switch kind {
+    private func stage(restoring restored: Set<Snowflake>) -> Int {
+        // What is in a deleted channel returns with it, and can be deleted only then.
+        let isNew = isNew && channelID.map(restored.contains) != true
+        return switch kind {
         case .bot, .invite: 0
         // Before their webhooks, which say whose messages they hold.
         case .channel where isNew, .thread where isNew: 1
@@ -102,7 +109,7 @@ struct UndoItem: Sendable {
         .emojiUpdate, .stickerUpdate, .soundUpdate, .eventUpdate,
     ]
 
-    /// - Parameter bot: the bot that the entry's request added or removed. Its managed role comes and goes with it.
+    /// - Parameter bot: the bot with whose arrival or removal the entry belongs.
     private static func key(of entry: AuditEntry, bot: UserID?) -> Key {
         func own(_ kind: Kind) -> Key { Key(kind: kind, targetID: entry.targetID) }
         let other = Key(kind: .other, targetID: nil, name: String(entry.action.rawValue))
@@ -110,9 +117,8 @@ struct UndoItem: Sendable {
             return Key(kind: .messages, targetID: entry.options["channel_id"]?.snowflakeValue)
         }
         guard let requestID = entry.requestID else { return other }
+        if let bot { return Key(kind: .bot, targetID: bot) }
         switch entry.action {
-        case .roleCreate where bot != nil, .roleDelete where bot != nil, .kick where bot != nil:
-            return Key(kind: .bot, targetID: bot)
         case .botAdd, .integrationCreate, .integrationDelete: return own(.bot)
         case .guildUpdate: return own(.guild)
         case .channelCreate, .channelUpdate, .channelDelete, .overwriteCreate, .overwriteUpdate, .overwriteDelete:
@@ -134,6 +140,36 @@ struct UndoItem: Sendable {
         case .soundCreate, .soundUpdate, .soundDelete: return own(.sound)
         case .eventCreate, .eventUpdate, .eventDelete: return own(.event)
         default: return other
+        }
+    }
+}
+
+/// The bots that some entries added or removed.
+private struct Bots {
+    private var byRequest: [Snowflake?: UserID] = [:]
+    /// Those that an undo removes, by their own id and by that of their managed role.
+    private var added: [Snowflake?: UserID] = [:]
+
+    /// - Parameter entries: newest first.
+    init(in entries: [AuditEntry]) {
+        for entry in entries.reversed() where entry.action == .integrationCreate || entry.action == .integrationDelete {
+            byRequest[entry.requestID] = entry.targetID
+            added[entry.targetID] = entry.action == .integrationCreate ? entry.targetID : nil
+        }
+        for entry in entries where entry.action == .roleCreate {
+            if let bot = byRequest[entry.requestID] { added[entry.targetID] = added[bot] }
+        }
+    }
+
+    /// A bot's managed role comes and goes with it, and its removal takes whatever it was given.
+    func bot(of entry: AuditEntry) -> UserID? {
+        switch entry.action {
+        case .roleCreate, .roleDelete: byRequest[entry.requestID]
+        case .memberUpdate, .memberRolesUpdate: added[entry.targetID]
+        case .roleUpdate where entry.change(of: "position") == .none: added[entry.targetID]
+        case .overwriteCreate, .overwriteUpdate, .overwriteDelete:
+            entry.options["type"] == "1" ? added[entry.options["id"]?.snowflakeValue] : nil
+        default: nil
         }
     }
 }

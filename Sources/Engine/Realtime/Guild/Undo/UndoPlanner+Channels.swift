@@ -94,7 +94,7 @@ extension UndoPlanner {
         let (former, isChangedSince) = history.former(current)
         if history.kind == .role, state.roles[id] == nil, !isDeleted {
             let existed = history.entries.last?.action != .overwriteCreate
-            if existed { result.skip("permission_overwrite", id: id, because: .gone) }
+            if existed || isMissing(id) { result.skip("permission_overwrite", id: id, because: .gone) }
             return present
         }
         if isChangedSince { result.skip("permission_overwrite", id: id, because: .changedSince) }

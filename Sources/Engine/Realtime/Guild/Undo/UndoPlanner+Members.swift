@@ -90,6 +90,9 @@ extension UndoPlanner {
         let missing = wasHeld.filter { $1 && !member.roles.contains($0) }.keys.sorted()
         let given = missing.filter { state.roles[$0] != nil }
         for id in missing where state.roles[id] == nil { result.skip("$add", id: id, because: .gone) }
+        for id in wasHeld.filter({ !$1 && isMissing($0) }).keys.sorted() {
+            result.skip("$remove", id: id, because: .gone)
+        }
         for (key, ids) in [("$add", given), ("$remove", taken)] where !ids.isEmpty {
             let named = ids.map { id -> JSON in ["id": JSON(id), "name": .string(state.roles[id]?.name ?? "")] }
             result.change(key, from: .null, to: .array(named))

@@ -6,7 +6,7 @@ import FluxStore
 extension UndoPlanner {
     /// - Parameter id: the guild does not have it.
     mutating func restore(_ id: Snowflake) throws(APIError) {
-        guard !item.isNew else { return }
+        guard !skipIfChannelIsGone(), !item.isNew else { return }
         guard let deletion = item.deletion else {
             result.verdict = .changedSince
             return

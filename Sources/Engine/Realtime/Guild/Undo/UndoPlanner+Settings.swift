@@ -68,6 +68,7 @@ extension UndoPlanner {
         switch item.kind {
         case .webhook:
             let webhook = try Integrations.webhooks(request, state).first { $0.id == id }
+            if webhook == nil, skipIfChannelIsGone() { return }
             try undoObject(
                 webhook?.auditedObject, .integration(.updateWebhook(id, origin: "")), .integration(.deleteWebhook(id)))
         case .emoji: try undoObject(expressions.emojis[id]?.auditedObject, .updateEmoji(id), .deleteEmoji(id))

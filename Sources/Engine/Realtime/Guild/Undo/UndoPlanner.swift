@@ -52,6 +52,21 @@ struct UndoPlanner {
         }
     }
 
+    /// Whether a channel or a role is deleted, and older than the entries. It may be restored with what they did to it.
+    func isMissing(_ id: Snowflake) -> Bool {
+        guard state.channels[id] == nil, state.roles[id] == nil else { return false }
+        guard case .person(_, let since, _) = selection else { return true }
+        return id < .lowest(atMilliseconds: since.milliseconds)
+    }
+
+    /// Whether the item's thread or webhook is in a deleted channel, so that only a later undo can reach it. The result notes that.
+    mutating func skipIfChannelIsGone() -> Bool {
+        guard item.deletion == nil, let id = item.channelID, item.isNew ? isMissing(id) : state.channels[id] == nil
+        else { return false }
+        result.skip(item.kind == .thread ? "parent_id" : "channel_id", because: .gone)
+        return true
+    }
+
     // MARK: Commands
 
     /// Plans a command of the owner after the former ones.
