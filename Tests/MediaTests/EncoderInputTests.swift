@@ -21,6 +21,11 @@ import Testing
         }
     }
 
+    @Test func anSSRCMayBeNamedOnlyInItsGroup() throws {
+        let offer = try EncoderOffer(SimulatedCall.offer() + "a=ssrc-group:FID 11 12\n")
+        #expect(offer.sdp.sections.map(\.ssrcs) == [[10], [11, 12]])
+    }
+
     /// Sequence parameters from x264 at 1280 by 720.
     @Test func sequenceParametersGiveTheHeightAndTheFlaw() async throws {
         let samples: [(hex: String, flaw: H264Payload.Flaw?)] = [

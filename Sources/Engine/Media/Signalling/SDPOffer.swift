@@ -136,7 +136,9 @@ private struct Part {
             // Sound is never throttled, so feedback on its arrivals would only cost packets.
             if isVideo || name != .transportSequence { section.extensions[name] = id }
         }
-        section.ssrcs = Set(self["ssrc"].prefix(64).compactMap { $0.first.flatMap { UInt32($0) } })
+        // ffmpeg names the SSRC of its retransmissions only in the group.
+        let ssrcs = self["ssrc"].compactMap(\.first) + self["ssrc-group"].flatMap { $0.dropFirst() }
+        section.ssrcs = Set(ssrcs.prefix(64).compactMap { UInt32($0) })
         if isVideo { section.layers = self["rid"].filter { $0.dropFirst().first == "send" }.compactMap(\.first) }
         guard section.layers.count <= MediaLimits.layers, section.layers.allSatisfy(Self.isName) else {
             throw .layers
