@@ -16,7 +16,6 @@ extension APIError {
     package init(_ problem: EncoderProblem) {
         switch problem.code {
         case .noSeat: self = .callIsConnecting
-        case .screenShared: self = .screenIsShared
         case .full: self.init(status: 503, code: Self.refusedOfferCode, message: problem.message, retryAfter: 30)
         default:
             self.init(status: problem.code == .offer ? 400 : 422, code: Self.refusedOfferCode, message: problem.message)

@@ -20,8 +20,6 @@ public struct EncoderProblem: Error, Equatable, Sendable {
         case offer = "OFFER"
         /// The owner has no media connection to the call.
         case noSeat = "NO_SEAT"
-        /// The owner's browser shares a screen. Only the channel's owner knows that.
-        case screenShared = "SCREEN_SHARED"
         /// The node has as many encoders as it takes.
         case full = "FULL"
         case videoCodec = "VIDEO_CODEC"

@@ -23,7 +23,7 @@ extension EncoderProblem {
     static let timeout = Self(
         code: .timeout, message: "No video has come for \(MediaLimits.encoderSilence / 1_000_000) seconds.")
     static let keyFrames = Self(
-        code: .keyFrames, message: "New viewers have to wait for a key frame. Set Keyframe Interval to 2 s (-g 60).")
+        code: .keyFrames, message: "New viewers have to wait for a key frame. Set Keyframe Interval to 1 s (-g 30).")
     static let loss = Self(
         code: .loss,
         message: "Packets to the server are lost, so the picture freezes. Lower Bitrate (-b:v), "

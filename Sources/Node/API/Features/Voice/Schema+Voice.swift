@@ -5,7 +5,7 @@ extension Schema {
             "guild_id": .id, "channel_id": .id, "user_id": .id, "session_id": .text, "member": .member, "mute": .bool,
             "deaf": .bool,
             "self_mute": .bool, "self_deaf": .bool, "self_video": .bool, "self_stream": .bool, "suppress": .bool,
-            "request_to_speak_timestamp": .nullable(.time),
+            "request_to_speak_timestamp": .nullable(.time), "encoder?": .choice("allowed", "live"),
         ])
     static let stageInstance = named(
         "StageInstance",
