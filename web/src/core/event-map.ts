@@ -118,6 +118,7 @@ export interface GatewayEvents {
   USER_REMOTES_UPDATE: { home?: { mentions: number; ringing: boolean; reachable: boolean } };
   USER_SETTINGS_UPDATE: Settings;
   USER_UPDATE: OwnUser;
+  STREAM_REFUSAL: { code: number; message: string };
   VOICE_CHANNEL_EFFECT_SEND: OfChannel<{
     user_id: Id;
     sound_id?: Id;

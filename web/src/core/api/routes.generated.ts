@@ -127,6 +127,7 @@ export interface Routes {
   "GET /channels/{}/application-command-index": { response: CommandIndex };
   "POST /channels/{}/call/ring": { body: CallRecipients; response: undefined };
   "POST /channels/{}/call/stop-ringing": { body: CallRecipients; response: undefined };
+  "DELETE /channels/{}/encoder": { response: undefined };
   "GET /channels/{}/events": { query: { after_seq?: number; epoch?: number; limit?: number }; response: EventPage };
   "POST /channels/{}/followers": { body: { webhook_channel_id: Snowflake }; response: { channel_id: Snowflake; webhook_id: Snowflake } };
   "GET /channels/{}/invites": { response: Invite[] };
@@ -167,6 +168,7 @@ export interface Routes {
   "DELETE /channels/{}/retention": { response: Channel };
   "PUT /channels/{}/retention": { body: Retention; response: Channel };
   "POST /channels/{}/send-soundboard-sound": { body: { sound_id: Snowflake; source_guild_id?: Snowflake | null }; response: undefined };
+  "POST /channels/{}/stream-key": { body: { reset?: boolean }; response: { url: string; token: string } };
   "PUT /channels/{}/stream-preview": { body: { image?: string | null }; response: undefined };
   "GET /channels/{}/stream-previews/{}": { response: { image: string | null } };
   "GET /channels/{}/thread-members": { query: { with_member?: boolean; after?: Snowflake; limit?: number }; response: ThreadMember[] };
@@ -455,6 +457,11 @@ export interface Routes {
   "GET /webhooks/{}/{}/messages/{}": { query: { thread_id?: Snowflake }; response: Message };
   "PATCH /webhooks/{}/{}/messages/{}": { query: { thread_id?: Snowflake; with_components?: boolean }; body: MessageEdit | FormData; response: Message };
   "POST /webhooks/{}/{}/slack": { query: { thread_id?: Snowflake }; body: { text?: string; username?: string; icon_url?: string; attachments?: SlackAttachment[]; blocks?: object[] }; response: unknown };
+  "GET /whip": { response: undefined };
+  "POST /whip": { response: unknown };
+  "DELETE /whip/{}": { response: undefined };
+  "GET /whip/{}": { response: undefined };
+  "PATCH /whip/{}": { response: undefined };
 }
 export type Account = { id: Snowflake; username: string; global_name: string | null; avatar: ImageHash; email: string | null; bot: boolean; administrator: boolean; locked: boolean; lock_reason: string | null; created_at: string; last_seen_at: string | null; home?: string | null };
 export type AccountDetails = (Account) & ({ owner_id: Snowflake | null; file_bytes: number; quota_bytes: number | null; online: boolean; password?: string; bio: string; pronouns: string; banner: ImageHash; notices: ServerNotice[]; guild_creator: boolean; origin: { address: string | null; invite: string | null } | null; logins: Array<{ id: Snowflake; address: string | null; client_info: string | null; last_used_at: string; ended_at: string | null }>; guilds: Array<{ id: Snowflake; name: string; owner: boolean }>; bots: Array<{ id: Snowflake; name: string }> });

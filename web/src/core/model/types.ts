@@ -372,6 +372,8 @@ export interface VoiceState {
   self_deaf: boolean;
   self_video?: boolean;
   self_stream?: boolean;
+  /** An encoder, such as OBS, may stream for the person, or does. */
+  encoder?: "allowed" | "live";
   /** The person listens only, as a stage's audience does. */
   suppress?: boolean;
   request_to_speak_timestamp?: string | null;

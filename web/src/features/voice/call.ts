@@ -12,6 +12,7 @@ import { toast, tryOrToast } from "../../ui/toast";
 import { playCue } from "./call-sounds";
 import { findEfficientCodec, type VideoCodec } from "./codecs";
 import { type DroppedCall, droppedCall } from "./dropped-call";
+import { noteEncoderProblem } from "./encoder-problem";
 import { camera, microphone, screen, stopVideo, voice, voiceFlags, voicePermissions } from "./local-media";
 import { listenToMediaKeys } from "./media-keys";
 import {
@@ -202,7 +203,8 @@ function connect({ guild, channel }: VoiceChannel, token: string): void {
       received: (tracks) => received.set(tracks),
       onQuality: (quality) => qualities.put(quality.user_id, quality),
       onViewers: (told) => viewers.put(told.user_id, told),
-      onLimit({ code, user_id = "" }) {
+      onLimit({ code, user_id = "", problem = "", message = "" }) {
+        if (code === "ENCODER") return noteEncoderProblem({ code: problem, message });
         const t = getStrings(voiceStrings);
         toast(code === "CODEC" ? t.noCodec(client.store.nameOf(user_id, guild ?? undefined)) : t.tooMuch);
       },

@@ -7,6 +7,7 @@ import { useValue } from "../../ui/value";
 import { leave, playback } from "./call";
 import { startCamera } from "./camera-dialog";
 import { DevicesButton } from "./device-options";
+import { isEncoderLive, stopEncoder } from "./encoder";
 import { icons } from "./icons";
 import { keyLabel } from "./key-settings";
 import { microphone, screen, stopScreen, voiceFlags, voicePermissions, wantsCamera } from "./local-media";
@@ -22,7 +23,8 @@ import { ownState } from "./state";
 export function Controls({ compact }: { compact?: boolean }) {
   const t = useStrings(voiceStrings);
   const { speaks, streams } = useValue(() => voicePermissions.get(), []);
-  const { self_mute, self_deaf, self_stream } = useValue(voiceFlags, []);
+  const { self_mute, self_deaf } = useValue(voiceFlags, []);
+  const isLive = useValue(() => Boolean(screen.get()) || isEncoderLive(), []);
   const hasCamera = useValue(() => wantsCamera.get(), []);
   const hangUp = () => {
     leave();
@@ -62,12 +64,12 @@ export function Controls({ compact }: { compact?: boolean }) {
           <small>{t.camera}</small>
         </IconButton>
       )}
-      {streams && (!compact || self_stream) && "getDisplayMedia" in (navigator.mediaDevices ?? {}) && (
+      {streams && (isLive || (!compact && "getDisplayMedia" in (navigator.mediaDevices ?? {}))) && (
         <IconButton
           icon="screen"
           label={t.share}
-          aria-pressed={self_stream}
-          onClick={() => (screen.get() ? stopScreen() : openShareDialog())}
+          aria-pressed={isLive}
+          onClick={() => (screen.get() ? stopScreen() : isLive ? stopEncoder() : openShareDialog())}
         >
           <small>{t.shareCaption}</small>
         </IconButton>

@@ -1,6 +1,7 @@
 // Everything of voice that loads when somebody first needs it, in one file.
 export { join } from "./call";
 export { DroppedNotice } from "./dropped-notice";
+export { EncoderNotice } from "./encoder-notice";
 export { IncomingCall } from "./incoming";
 export { Panel, PhonePanel } from "./panel";
 export { VoiceMembers } from "./participants";

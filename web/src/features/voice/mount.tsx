@@ -11,6 +11,7 @@ import { tryOrToast } from "../../ui/toast";
 import { contribute, mount } from "../slots/slots";
 import { joinAnsweredCalls } from "./answered";
 import { droppedCall, savedCall } from "./dropped-call";
+import { encoderProblem, noteEncoderProblem } from "./encoder-problem";
 import { icons } from "./icons";
 import { MuteButtons } from "./mute-buttons";
 import { RecordButton } from "./record-button";
@@ -18,6 +19,7 @@ import { incomingCall, myId, voiceSession, voiceStatesIn } from "./state";
 
 const load = () => import("./lazy");
 const DroppedNotice = lazy(async () => (await load()).DroppedNotice);
+const EncoderNotice = lazy(async () => (await load()).EncoderNotice);
 const IncomingCall = lazy(async () => (await load()).IncomingCall);
 const Panel = lazy(async () => (await load()).Panel);
 const PhonePanel = lazy(async () => (await load()).PhonePanel);
@@ -55,6 +57,7 @@ function readIfDeclined({ id, channel_id: channel, call }: Message): void {
 subscribe({
   MESSAGE_CREATE: readIfDeclined,
   MESSAGE_UPDATE: readIfDeclined,
+  STREAM_REFUSAL: noteEncoderProblem,
   CHANNEL_PRESSED: (channel: Channel) => isVoice(channel) && !client.store.isAgeGated(channel) && join(channel),
 });
 joinAnsweredCalls(join);
@@ -71,6 +74,7 @@ mount("channel-link", VoiceMembers, ({ channel }) => isVoice(channel) && voiceSt
 mount("side", Panel, () => voiceSession.get());
 mount("strip", PhonePanel, () => voiceSession.get());
 mount("strip", DroppedNotice, () => droppedCall.get());
+mount("strip", EncoderNotice, () => encoderProblem.get());
 mount("over", IncomingCall, incomingCall);
 mount("over", StreamPlayer, () => voiceSession.get());
 contribute("guild-settings", ({ guild }) => [

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from "react";
+import { encoderStrings } from "strings/encoder";
 import { voiceStrings } from "strings/voice";
 import { Permission } from "../../core/model/permissions";
 import { type Channel, ChannelType } from "../../core/model/types";
@@ -11,6 +12,7 @@ import { join, playback, ring } from "./call";
 import { previewCamera } from "./camera-dialog";
 import { ChatButton } from "./chat-button";
 import { AudioWarning, Controls, TalkButton } from "./controls";
+import { openEncoderDialog } from "./encoder-dialog";
 import { useFullScreen } from "./full-screen";
 import { icons } from "./icons";
 import { featuredTile } from "./layout";
@@ -31,12 +33,14 @@ export function Room(props: Slots["call"]) {
 
 function OneRoom({ channel, message }: Slots["call"]) {
   const t = useStrings(voiceStrings);
+  const withOBS = useStrings(encoderStrings).title;
   const { id } = channel;
   const element = useRef<HTMLElement>(null);
   const speakers = useSpeakers(channel);
   const status = useValue(() => (voiceSession.get()?.channel === id ? voiceSession.get()?.status : undefined), [id]);
   const mayJoin = useValue(() => Boolean(client.store.permissions({ channel: id }) & Permission.connect), [id]);
   const isLive = useValue(() => Boolean(screen.get()), []);
+  const mayEncode = useValue(() => voicePermissions.get().streams && !screen.get(), []);
   const mayPreview = useValue(() => voicePermissions.get().streams && !wantsCamera.get(), []);
   const { isFull, isIdle, toggle } = useFullScreen(element, Boolean(status));
   const isStage = channel.type === ChannelType.stage;
@@ -77,6 +81,7 @@ function OneRoom({ channel, message }: Slots["call"]) {
         {status && (
           <>
             {isLive && <IconButton icon="settings" label={t.streamSettings} onClick={openShareDialog} />}
+            {mayEncode && <IconButton icon={icons.encoder} label={withOBS} onClick={openEncoderDialog} />}
             {mayPreview && <IconButton icon={icons.preview} label={t.previewCamera} onClick={previewCamera} />}
             <OverlayButton />
             <IconButton

@@ -1,3 +1,4 @@
+import { encoderStrings } from "strings/encoder";
 import { voiceStrings } from "strings/voice";
 import { Button } from "../../ui/button";
 import { Dialog } from "../../ui/dialog";
@@ -6,6 +7,8 @@ import { RadioGroup, Select, Switch } from "../../ui/field";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
+import { openEncoderDialog } from "./encoder-dialog";
+import { icons } from "./icons";
 import { applyStreamQuality, screen, shareScreen } from "./local-media";
 import { updateVoiceSettings, voiceSettings } from "./preferences";
 import { type StreamQuality, streamPresets } from "./stream";
@@ -17,6 +20,7 @@ export function openShareDialog(): void {
 /** A stream's quality, before it starts or while it runs. The browser's own picker chooses the source. */
 function ShareDialog({ onClose }: { onClose(): void }) {
   const t = useStrings(voiceStrings);
+  const withOBS = useStrings(encoderStrings).title;
   const chosen = useValue(() => voiceSettings.get(), []);
   const isLive = useValue(() => Boolean(screen.get()), []);
   const change = (quality: Partial<StreamQuality>) => {
@@ -26,6 +30,10 @@ function ShareDialog({ onClose }: { onClose(): void }) {
   const start = () => {
     onClose();
     void shareScreen();
+  };
+  const chooseOBS = () => {
+    onClose();
+    openEncoderDialog();
   };
   return (
     <Dialog title={isLive ? t.streamSettings : t.share} onClose={onClose} onSubmit={isLive ? onClose : start}>
@@ -56,9 +64,13 @@ function ShareDialog({ onClose }: { onClose(): void }) {
         onChange={(hideStreamPreview) => updateVoiceSettings({ hideStreamPreview })}
       />
       <div className="answers">
-        {isLive && (
+        {isLive ? (
           <Button kind="plain" icon="screen" onClick={start}>
             {t.changeSource}
+          </Button>
+        ) : (
+          <Button kind="plain" icon={icons.encoder} onClick={chooseOBS}>
+            {withOBS}
           </Button>
         )}
         <Button submit data-autofocus>

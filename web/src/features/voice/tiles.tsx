@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef } from "react";
+import { encoderStrings } from "strings/encoder";
 import { voiceStrings } from "strings/voice";
 import type { Id, VoiceState } from "../../core/model/types";
 import { useStrings } from "../../ui/strings";
@@ -73,7 +74,9 @@ function Tile({
     if (isOwn) return isScreen ? screen.get()?.getVideoTracks()[0] : camera.track.get();
     return received.get().get(id);
   }, [id, isOwn, isScreen, state.channel_id]);
-  const title = isScreen ? t.screenOf(name) : name;
+  const { fromOBS } = useStrings(encoderStrings);
+  // The browser does not get the picture of its own encoder.
+  const title = !isScreen ? name : isOwn && state.encoder === "live" ? fromOBS : t.screenOf(name);
   const isWatched = useValue(() => isScreen && watched.get().includes(state.user_id), [isScreen, state.user_id]);
   const isClosed = isScreen && !isOwn && !isWatched;
   const isSmallRoom = useValue(() => voiceStatesIn(state.channel_id ?? "").length <= previewLimit, [state.channel_id]);
@@ -98,7 +101,7 @@ function Tile({
           <StreamTools user={state.user_id} />
         </div>
       )}
-      {isScreen && track && <StreamViewers state={state} />}
+      {isScreen && (track || isOwn) && <StreamViewers state={state} />}
       {emoji && (
         <span className="voice-effect">
           <EmojiGlyph emoji={emoji} />

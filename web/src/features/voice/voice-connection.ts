@@ -55,7 +55,7 @@ interface VoiceConnectionDeps extends Pick<PeerDeps, "received" | "connected"> {
   onInterrupted(): void;
   onQuality(quality: Quality): void;
   onViewers(viewers: Viewers): void;
-  onLimit(limit: { code: string; user_id?: Id }): void;
+  onLimit(limit: { code: string; user_id?: Id; problem?: string; message?: string }): void;
   /** Instead of `onLost`. */
   onRefused(reason: string): void;
   /** Called once at most. Media may go on flowing until `close`. */
