@@ -14,6 +14,7 @@ import { volumes } from "./preferences";
 import { maxVolume } from "./settings";
 import { VolumeSlider } from "./slider";
 import { voiceSession } from "./state";
+import { StreamStatus } from "./stream-status";
 import { Video } from "./video";
 import { popOut, poppedOut, stopWatching, watched } from "./watching";
 
@@ -76,6 +77,7 @@ function Player({ user }: { user: Id }) {
   return (
     <section className="voice-tile voice-floating" style={place} aria-label={title} {...drag}>
       {track && <Video track={track} reportAs={key} />}
+      <StreamStatus user={user} />
       <span className="voice-person">
         <bdi>{title}</bdi>
       </span>

@@ -14,6 +14,7 @@ import { playedEmoji } from "./sounds";
 import { myId, voiceSession, voiceStatesIn } from "./state";
 import { StreamTools } from "./stream-player";
 import { StreamPreview, useMayWatch } from "./stream-preview";
+import { StreamStatus } from "./stream-status";
 import { StreamViewers } from "./stream-viewers";
 import type { TrackKey } from "./tracks";
 import { Video } from "./video";
@@ -96,6 +97,7 @@ function Tile({
         {isClosed ? <span className="button main">{t.watch}</span> : <VoiceAvatar state={state} size="big" />}
         {track && <Video track={track} reportAs={id} isSharp={isScreen && isLarge} isMirrored={isOwn && !isScreen} />}
       </button>
+      {isWatched && <StreamStatus user={state.user_id} />}
       {isWatched && (
         <div className="voice-stream-tools">
           <StreamTools user={state.user_id} />

@@ -2,6 +2,7 @@ import type { Payload } from "../../core/gateway/payloads";
 import type { Id } from "../../core/model/types";
 import { onActivity } from "./activity";
 import { hasOnlyLoopback } from "./codecs";
+import { type Interruption, interruptions } from "./interruptions";
 import { type DesiredMedia, Peer, type PeerDeps } from "./peer";
 import { prioritySpeakers, wantsPriority } from "./priority";
 import type { Source } from "./tracks";
@@ -21,6 +22,7 @@ const Op = {
   demand: 104,
   activity: 105,
   viewers: 106,
+  interruptions: 107,
 } as const;
 /** The flags of `Op.speaking`. */
 const Speaking = { microphone: 1, priority: 4 } as const;
@@ -117,6 +119,7 @@ export class VoiceConnection {
     else if (op === Op.gone) this.#deps.onQuality({ ...(d as { user_id: Id }), quality: "good", reason: null });
     else if (op === Op.limit) this.#deps.onLimit(d as { code: string });
     else if (op === Op.viewers) this.#deps.onViewers(d as Viewers);
+    else if (op === Op.interruptions) interruptions.set((d as { streams: Interruption[] }).streams);
     else if (op === Op.codec) {
       this.#peer?.fallBackToVP8((d as { source: Source }).source);
       this.update();
@@ -131,6 +134,7 @@ export class VoiceConnection {
     this.#ready = ready;
     this.#isConnected = false;
     this.#heights = undefined;
+    interruptions.set([]);
     this.#peer?.close();
     this.#peer = new Peer(ready.ice_servers ?? [], ready.bitrate, {
       offer: (sdp, tracks) =>
