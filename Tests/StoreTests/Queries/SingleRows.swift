@@ -7,7 +7,7 @@ import FluxCore
 extension Channels {
     /// A channel with its head, without overwrites.
     func find(_ id: ChannelID) async throws -> Channel? {
-        let sql = "SELECT \(ChannelRow.columns) FROM channels c \(ChannelRow.heads) WHERE \(Queries.alive)"
+        let sql = "SELECT \(ChannelRow.columns) FROM channels c \(ChannelRow.heads) WHERE \(Queries.reachable)"
         let query = PreparedQuery("test.channel", sql, [.int8])
         return try await database.lookUp(Statement(query, [.id(id)])).first.map(ChannelRow.columns.read)
     }

@@ -153,7 +153,7 @@ public struct Channels: Sendable {
     enum Queries {
         // A channel is gone with its guild, and a thread with its channel, though its row is still to be removed.
         // The actor of a restorable channel still deletes its messages for a ban, a policy or an administrator.
-        private static let reachable = """
+        static let reachable = """
             c.id = $1 AND (c.deleted_at IS NULL OR c.is_kept)
                 AND NOT EXISTS (SELECT FROM guilds g WHERE g.id = c.guild_id AND g.deleted_at IS NOT NULL)
                 AND (SELECT deleted_at IS NULL OR is_kept FROM channels WHERE id = c.parent_id AND c.is_unloaded) IS NOT FALSE
