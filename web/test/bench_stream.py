@@ -4,18 +4,20 @@
 
 The stream has 720p, 30 frames a second and one key frame in 250, as with OBS's defaults. For each run the viewer joins the call anew,
 so that the node knows nothing of their bandwidth, and waits for a random part of the key frame interval. The time is from their click on
-Watch stream until the browser presents the first frame. All is on the loopback.
+Watch stream until the browser presents the first frame. All is on the loopback. The memory is the most by which the node has grown since before the
+first stream, sampled after each run.
 """
 
 import argparse
 import os
 import random
 from contextlib import ExitStack
+from pathlib import Path
 from statistics import median
 
 from playwright.sync_api import sync_playwright
 from support.encoders import clip, streaming
-from support.nodes import serve
+from support.nodes import Node, serve
 from support.people import CHROMIUM, Person
 from voices import button, gather, join
 
@@ -30,6 +32,11 @@ FIRST_FRAME = """(button) => new Promise((done) => {
   observer.observe(document.body, { childList: true, subtree: true });
   button.click();
 })"""
+
+
+def megabytes(node: Node) -> float:
+    """The node's own memory, without its Postgres and its mapped files."""
+    return int(Path(f"/proc/{node.process.pid}/status").read_text().split("RssAnon:")[1].split()[0]) * 1024 / 1e6
 
 
 def first_picture(viewer: Person, streamer: Person, wait: float) -> float:
@@ -54,11 +61,16 @@ def main() -> None:
         lounge = gather(ada, ben, isMuted=True)["id"]
         join(ada)
         token = ada.call("POST", f"/channels/{lounge}/stream-key", {})["token"]
+        before = megabytes(node)
         for kilobits in options.kilobits:
             for encoder in "ffmpeg", "libdatachannel":
+                times, grown = [], 0.0
                 with streaming(encoder, clip(kilobits), node, token):
-                    times = [first_picture(ben, ada, 1 + chance.uniform(0, 250 / 30)) for _ in range(options.runs)]
-                print(f"{encoder} at {kilobits} kbit/s: median {median(times):.2f} s, worst {max(times):.2f} s; load {os.getloadavg()[0]:.1f}")
+                    for _ in range(options.runs):
+                        times.append(first_picture(ben, ada, 1 + chance.uniform(0, 250 / 30)))
+                        grown = max(grown, megabytes(node) - before)
+                print(f"{encoder} at {kilobits} kbit/s: median {median(times):.2f} s, worst {max(times):.2f} s; {grown:.0f} MB;", end=" ")
+                print(f"load {os.getloadavg()[0]:.1f}", flush=True)
 
 
 if __name__ == "__main__":

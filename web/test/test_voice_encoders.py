@@ -9,7 +9,7 @@ from support.encoders import ARE_INSTALLED, clip, streaming
 from support.media_line import MediaLine
 from support.nodes import free_port, serve
 from support.themes import look
-from voices import button, gather, grows, hears, hears_only_on_the_left, join, media_nodes, panel, room, sees, total, watch
+from voices import AUDIBLE, button, gather, grows, hears_only_on_the_left, join, media_nodes, panel, room, sees, stats, total, watch
 
 pytestmark = pytest.mark.skipif(not ARE_INSTALLED, reason="ffmpeg 8 and Python 3.13 come from conda-forge, and micromamba is not installed")
 HOST = "10.77.0.1"
@@ -117,7 +117,9 @@ def test_a_slow_viewer_is_told_keeps_the_sound_and_recovers(relayed, call, endin
     grows(ben, "audio", "packetsReceived", 500)
     lost, received = (now - then for now, then in zip(samples(), before))
     assert lost < received / 50
-    hears(ben)
+    # Both Ada's microphone and her stream are heard.
+    energies = {one["id"]: one["totalAudioEnergy"] + AUDIBLE for one in stats(ben, kind="audio")}
+    ben.until(lambda: [one["totalAudioEnergy"] > energies[one["id"]] for one in stats(ben, kind="audio")], [True, True])
     look(ben, "slow-stream")
     wide = ben.page.viewport_size
     ben.page.set_viewport_size({"width": 360, "height": 640})
