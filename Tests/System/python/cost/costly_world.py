@@ -257,4 +257,5 @@ VOICE = {
     "selectProtocol": (1, lambda w: offer(1)), "speaking": (5, lambda w: {"speaking": 1}), "heights": (100, lambda w: {"heights": {"0": 1}}),
     "heartbeat": (3, lambda w: {"t": 1}), "activity": (105, lambda w: {}),
 }
-VOICE_DOWN = {"ready", "sessionDescription", "resumed", "clientsConnect", "clientDisconnect", "quality", "limit", "codec", "demand", "viewers"}
+VOICE_DOWN = {"ready", "sessionDescription", "resumed", "clientsConnect", "clientDisconnect", "quality", "limit", "codec", "demand", "viewers",
+              "interruptions"}
