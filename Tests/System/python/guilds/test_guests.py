@@ -100,7 +100,7 @@ def test_roles_that_anybody_gets_keep_no_guest(own_cluster):
     greeted, chosen, given = role(club), role(club), role(club)
     bot = club.owner.make_bot(club.guild)
     club.owner.patch(f"/guilds/{club.guild}/roles", [{"id": member(club, bot)["roles"][0], "position": 4}])
-    plugin = Plugin(club.owner, club.guild, "greeting").enable(roles=[greeted])
+    plugin = Plugin(club.owner, club.guild, "greeting").enable(channel=club.channel, roles=[greeted])
     club.owner.patch(f"/guilds/{club.guild}/roles", [{"id": member(club, SimpleNamespace(id=plugin.bot))["roles"][0], "position": 5}])
     prompt = {"title": "Which?", "options": [{"title": "This", "role_ids": [chosen]}]}
     option = club.owner.put(f"/guilds/{club.guild}/onboarding", {"enabled": True, "prompts": [prompt]})["prompts"][0]["options"][0]["id"]

@@ -1,5 +1,6 @@
 """Moving a thread or a post: who reads it afterwards, and what follows it."""
 import signal
+from unittest.mock import ANY
 
 import pytest
 from harness.client import Client
@@ -218,7 +219,8 @@ def test_a_move_survives_a_kill_and_an_export(own_cluster, tmp_path):
     moved = [move(owner, thread, forum), move(owner, post, text)]
     here.nodes[0].end(signal.SIGKILL)
     here.nodes[0].start()
-    assert [owner.get(f"/channels/{one}") for one in (thread, post)] == moved
+    for before in moved:
+        assert owner.get(f"/channels/{before['id']}") == before | {"epoch": ANY}
 
     flux(here, "export", "guild", guild, "--out", tmp_path / "export")
     bring(there, tmp_path / "export", heir)
