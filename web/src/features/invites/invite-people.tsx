@@ -49,13 +49,15 @@ export function InvitePeople({ guild, channel, onClose }: { guild: Id; channel?:
           onChange={(value) => setValidity({ ...validity, max_uses: Number(value) })}
         />
       </div>
-      <Switch
-        label={t.temporary}
-        hint={t.temporaryHint}
-        checked={validity.temporary || asGuest}
-        disabled={asGuest}
-        onChange={(temporary) => setValidity({ ...validity, temporary })}
-      />
+      <div className="options">
+        <Switch
+          label={t.temporary}
+          hint={t.temporaryHint}
+          checked={validity.temporary || asGuest}
+          disabled={asGuest}
+          onChange={(temporary) => setValidity({ ...validity, temporary })}
+        />
+      </div>
       {friends.length > 0 && (
         <section aria-label={t.friends}>
           <p>{t.friends}</p>
