@@ -1,5 +1,5 @@
 import FluxCore
-import Fuzzing
+import FluxFuzzing
 import Testing
 
 @testable import FluxCommands
