@@ -303,7 +303,7 @@ def test_removals_reach_what_is_kept(cluster, club, person):
         delete(club, item)
     session = club.member.connect()
 
-    owner.put(f"{place}/bans/{banned.id}", {"delete_message_seconds": 3600})
+    owner.put(f"{place}/bans/{banned.id}", {"delete_message_seconds": 3600, "delete_webhooks": True})
     owner.delete(f"{place}/members/{kicked.id}")
     leaver.post("/users/@me/delete", {"password": leaver.password})
     until(lambda: admin(cluster.nodes[0], "message", "clean", "--user", cleaned.name, "--older-than", "1s", "--yes")["deleted"])
@@ -455,7 +455,8 @@ def test_a_large_role_and_restored_heads_outlive_their_node(own_cluster):
     owner, place, fans = club.owner, f"/guilds/{club.guild}", role(club)
     owner.send(club.channel, "first")
     node.end(signal.SIGTERM)
-    sql(database, f"""INSERT INTO users (id, username) SELECT n, 'fan' || n FROM generate_series(1, 20000) n;
+    sql(database, f"""INSERT INTO users (id, is_bot, username, discriminator, created_at)
+        SELECT n, false, 'fan' || n, '0', now() FROM generate_series(1, 20000) n;
         INSERT INTO members (guild_id, user_id, roles, joined_at) SELECT {club.guild}, n, ARRAY[{fans}], '2020-01-01' FROM generate_series(1, 20000) n""")
     node.start()
 
