@@ -167,6 +167,7 @@ CREATE TABLE applications (
 );
 CREATE INDEX applications_icon ON applications USING btree (icon) WHERE icon IS NOT NULL;
 CREATE INDEX applications_owner ON applications USING btree (owner_id, id);
+CREATE TRIGGER deleted_items_of_deleted AFTER DELETE ON applications FOR EACH ROW EXECUTE FUNCTION forget_in_deleted_items();
 CREATE TRIGGER pictures_of_changed AFTER UPDATE ON applications FOR EACH ROW WHEN (old.icon IS DISTINCT FROM new.icon) EXECUTE FUNCTION follow_pictures('icon');
 CREATE TRIGGER pictures_of_new AFTER INSERT ON applications FOR EACH ROW WHEN (new.icon IS NOT NULL) EXECUTE FUNCTION follow_pictures('icon');
 CREATE TRIGGER pictures_of_removed AFTER DELETE ON applications FOR EACH ROW WHEN (old.icon IS NOT NULL) EXECUTE FUNCTION follow_pictures('icon');
@@ -183,10 +184,13 @@ CREATE TABLE audit_entries (
     user_id bigint,
     action smallint NOT NULL,
     body json NOT NULL,
+    request_id bigint,
+    undone_by bigint,
     CONSTRAINT audit_entries_guild_id_fkey FOREIGN KEY (guild_id) REFERENCES guilds(id) ON DELETE CASCADE,
     CONSTRAINT audit_entries_pkey PRIMARY KEY (guild_id, id)
 );
 CREATE INDEX audit_entries_age ON audit_entries USING btree (id);
+CREATE INDEX audit_entries_bans ON audit_entries USING btree (guild_id, "substring"(body::text, '"target_id":"([0-9]+)"'::text)) WHERE action = 22;
 CREATE INDEX audit_entries_members ON audit_entries USING btree ("substring"(body::text, '"target_id":"([0-9]+)"'::text)) WHERE action = 24;
 CREATE TRIGGER renamed AFTER INSERT ON audit_entries FOR EACH ROW WHEN (new.action = 111) EXECUTE FUNCTION note_rename();
 
@@ -355,12 +359,14 @@ CREATE TABLE channels (
     forum json,
     is_unloaded boolean NOT NULL DEFAULT false,
     joined_after jsonb,
+    is_kept boolean NOT NULL DEFAULT false,
     CONSTRAINT channels_pkey PRIMARY KEY (id)
 );
 CREATE INDEX channels_deleted ON channels USING btree (id) WHERE deleted_at IS NOT NULL;
 CREATE INDEX channels_guild ON channels USING btree (guild_id, id) WHERE guild_id IS NOT NULL;
 CREATE INDEX channels_icon ON channels USING btree (icon) WHERE icon IS NOT NULL;
 CREATE INDEX channels_loaded ON channels USING btree (guild_id, id) WHERE guild_id IS NOT NULL AND NOT is_unloaded;
+CREATE INDEX channels_purged ON channels USING btree (id) WHERE deleted_at IS NOT NULL AND NOT is_kept;
 CREATE INDEX channels_thread_owner ON channels USING btree (owner_id, id) WHERE guild_id IS NOT NULL AND owner_id IS NOT NULL;
 CREATE INDEX channels_threads ON channels USING btree (parent_id, id) WHERE deleted_at IS NULL AND (kind = ANY (ARRAY[10, 11, 12]));
 CREATE TRIGGER first_forum BEFORE INSERT ON channels FOR EACH ROW WHEN (new.kind = ANY (ARRAY[15, 16])) EXECUTE FUNCTION require_forum_readers();
@@ -371,6 +377,7 @@ CREATE TRIGGER manifest AFTER DELETE ON channels FOR EACH ROW WHEN (old.guild_id
 CREATE TRIGGER orphaned_entries AFTER DELETE ON channels FOR EACH ROW EXECUTE FUNCTION orphan_entries();
 CREATE TRIGGER plugin_posts_of_deleted AFTER UPDATE OF deleted_at ON channels FOR EACH ROW WHEN (new.deleted_at IS NOT NULL) EXECUTE FUNCTION withdraw_plugin_posts();
 CREATE TRIGGER public_pages AFTER UPDATE ON channels FOR EACH ROW WHEN (old.name IS DISTINCT FROM new.name OR old.topic IS DISTINCT FROM new.topic OR old.kind IS DISTINCT FROM new.kind OR old.nsfw IS DISTINCT FROM new.nsfw OR old.forum::text IS DISTINCT FROM new.forum::text OR old.deleted_at IS DISTINCT FROM new.deleted_at) EXECUTE FUNCTION outdate_pages_of_channel();
+CREATE TRIGGER purged AFTER DELETE ON channels FOR EACH ROW WHEN (old.guild_id IS NOT NULL AND old.deleted_at IS NOT NULL) EXECUTE FUNCTION forget_purged_channel();
 CREATE TRIGGER remaining_threads AFTER DELETE ON channels FOR EACH ROW WHEN (old.deleted_at IS NOT NULL AND (old.kind = ANY (ARRAY[0, 5, 15, 16]))) EXECUTE FUNCTION delete_remaining_threads();
 CREATE TRIGGER search AFTER INSERT OR DELETE ON channels FOR EACH ROW EXECUTE FUNCTION queue_for_search();
 CREATE TRIGGER search_of_changed AFTER UPDATE OF name, is_unloaded ON channels FOR EACH ROW WHEN (new.is_unloaded OR new.name <> old.name) EXECUTE FUNCTION queue_for_search();
@@ -454,6 +461,56 @@ CREATE TABLE crossposts (
 );
 CREATE INDEX crossposts_channel ON crossposts USING btree (channel_id, published_at);
 CREATE INDEX crossposts_due ON crossposts USING btree (due) WHERE due IS NOT NULL;
+
+-- guild deletion: purge("guild_id")
+-- account deletion: code("forget_in_deleted_items")
+-- files: pictures(["icon"])
+-- export: omitted
+CREATE TABLE deleted_items (
+    guild_id bigint NOT NULL,
+    id bigint NOT NULL,
+    kind smallint NOT NULL,
+    deleted_by bigint NOT NULL,
+    deleted_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
+    lifetime bigint NOT NULL,
+    parent_id bigint,
+    children bigint[] NOT NULL DEFAULT '{}'::bigint[],
+    former_row jsonb,
+    details json NOT NULL DEFAULT '{}'::json,
+    was_public boolean NOT NULL DEFAULT false,
+    roles bigint[] NOT NULL DEFAULT '{}'::bigint[],
+    role_permissions bigint[] NOT NULL DEFAULT '{}'::bigint[],
+    deleted_roles bigint[] NOT NULL DEFAULT '{}'::bigint[],
+    icon text,
+    holders bigint[] NOT NULL DEFAULT '{}'::bigint[],
+    lower_roles bigint[] NOT NULL DEFAULT '{}'::bigint[],
+    higher_roles bigint[] NOT NULL DEFAULT '{}'::bigint[],
+    CONSTRAINT deleted_items_guild_id_fkey FOREIGN KEY (guild_id) REFERENCES guilds(id) ON DELETE CASCADE,
+    CONSTRAINT deleted_items_pkey PRIMARY KEY (guild_id, id)
+);
+CREATE INDEX deleted_items_age ON deleted_items USING btree (deleted_at);
+CREATE INDEX deleted_items_icon ON deleted_items USING btree (icon) WHERE icon IS NOT NULL;
+CREATE INDEX deleted_items_lifetime ON deleted_items USING btree (guild_id, kind, lifetime);
+CREATE INDEX deleted_items_parent ON deleted_items USING btree (parent_id) WHERE parent_id IS NOT NULL;
+CREATE TRIGGER pictures AFTER INSERT OR DELETE ON deleted_items FOR EACH ROW EXECUTE FUNCTION follow_pictures('icon');
+CREATE TRIGGER released AFTER DELETE ON deleted_items FOR EACH ROW EXECUTE FUNCTION release_deleted_item();
+
+-- guild deletion: cascade
+-- account deletion: trigger("forget_in_deleted_items")
+-- export: omitted
+CREATE TABLE deleted_overwrites (
+    guild_id bigint NOT NULL,
+    channel_id bigint NOT NULL,
+    target_id bigint NOT NULL,
+    allow_bits bigint NOT NULL,
+    deny_bits bigint NOT NULL,
+    target_kind smallint NOT NULL,
+    everyone_deny bigint NOT NULL DEFAULT 0,
+    closed_bits bigint NOT NULL DEFAULT 0,
+    CONSTRAINT deleted_overwrites_channel_id_fkey FOREIGN KEY (channel_id) REFERENCES channels(id) ON DELETE CASCADE,
+    CONSTRAINT deleted_overwrites_pkey PRIMARY KEY (channel_id, target_id)
+);
+CREATE INDEX deleted_overwrites_target ON deleted_overwrites USING btree (target_id);
 
 -- guild deletion: keep("only ids")
 -- account deletion: code("PersonalTable.forgetting")
@@ -610,6 +667,20 @@ CREATE TABLE former_members (
     CONSTRAINT former_members_pkey PRIMARY KEY (guild_id, user_id)
 );
 CREATE INDEX former_members_left ON former_members USING btree (left_at);
+
+-- guild deletion: purge("guild_id")
+-- files: pictures(["picture"])
+-- export: omitted
+CREATE TABLE former_pictures (
+    guild_id bigint NOT NULL,
+    picture text NOT NULL,
+    replaced_at timestamp with time zone NOT NULL DEFAULT now(),
+    CONSTRAINT former_pictures_guild_id_fkey FOREIGN KEY (guild_id) REFERENCES guilds(id) ON DELETE CASCADE,
+    CONSTRAINT former_pictures_pkey PRIMARY KEY (guild_id, picture)
+);
+CREATE INDEX former_pictures_age ON former_pictures USING btree (replaced_at);
+CREATE INDEX former_pictures_picture ON former_pictures USING btree (picture);
+CREATE TRIGGER pictures AFTER DELETE ON former_pictures FOR EACH ROW EXECUTE FUNCTION follow_pictures('picture');
 
 -- account deletion: trigger("forget_origin")
 -- export: omitted
@@ -1287,6 +1358,7 @@ CREATE TABLE nodes (
     sealing_incarnation bigint NOT NULL DEFAULT 0,
     worker_id smallint,
     vocabulary_incarnation bigint NOT NULL DEFAULT 0,
+    keeping_incarnation bigint NOT NULL DEFAULT 0,
     CONSTRAINT nodes_id_check CHECK (id >= 0 AND id <= 1023),
     CONSTRAINT nodes_incarnation_check CHECK (incarnation > 0),
     CONSTRAINT nodes_key_fingerprint_check CHECK (octet_length(key_fingerprint) = 32),
@@ -1296,6 +1368,8 @@ CREATE TABLE nodes (
     CONSTRAINT nodes_weight_check CHECK (weight >= 0::double precision)
 );
 CREATE UNIQUE INDEX nodes_name ON nodes USING btree (name) WHERE state <> 'removed'::text;
+CREATE TRIGGER older_purge AFTER UPDATE OF heartbeat_at ON nodes FOR EACH ROW WHEN ((new.state = ANY (ARRAY['active'::text, 'draining'::text])) AND new.keeping_incarnation <> new.incarnation AND new.incarnation = old.incarnation AND new.heartbeat_at >= now()) EXECUTE FUNCTION release_deleted_channels();
+CREATE TRIGGER older_start AFTER INSERT OR UPDATE OF started_at ON nodes FOR EACH ROW WHEN (new.state = 'active'::text AND new.keeping_incarnation <> new.incarnation) EXECUTE FUNCTION protect_deleted_channels();
 
 -- account deletion: code("PersonalTable.forgetting")
 -- export: person
@@ -2005,6 +2079,19 @@ CREATE INDEX reports_queue ON reports USING btree (queue, state, id);
 CREATE INDEX reports_reporter ON reports USING btree (reporter_id, created_at);
 CREATE TRIGGER forum BEFORE INSERT ON reports FOR EACH ROW EXECUTE FUNCTION note_forum();
 
+-- guild deletion: cascade
+-- account deletion: expire
+-- export: omitted
+CREATE TABLE restored_roles (
+    guild_id bigint NOT NULL,
+    role_id bigint NOT NULL,
+    holders bigint[] NOT NULL,
+    up_to bigint NOT NULL,
+    written bigint[] NOT NULL DEFAULT '{}'::bigint[],
+    CONSTRAINT restored_roles_guild_id_role_id_fkey FOREIGN KEY (guild_id, role_id) REFERENCES roles(guild_id, id) ON DELETE CASCADE,
+    CONSTRAINT restored_roles_pkey PRIMARY KEY (guild_id, role_id)
+);
+
 -- account deletion: trigger("forget_resumable_uploads")
 -- export: omitted
 CREATE TABLE resumable_uploads (
@@ -2408,6 +2495,39 @@ CREATE TABLE time_outs (
 );
 CREATE INDEX time_outs_end ON time_outs USING btree (ends_at);
 
+-- guild deletion: purge("guild_id")
+-- account deletion: expire
+-- export: omitted
+CREATE TABLE undo_results (
+    guild_id bigint NOT NULL,
+    undo_id bigint NOT NULL,
+    "position" integer NOT NULL,
+    outcome text NOT NULL,
+    body json NOT NULL,
+    CONSTRAINT undo_results_guild_id_fkey FOREIGN KEY (guild_id) REFERENCES guilds(id) ON DELETE CASCADE,
+    CONSTRAINT undo_results_pkey PRIMARY KEY (guild_id, undo_id, "position")
+);
+CREATE INDEX undo_results_age ON undo_results USING btree (undo_id);
+
+-- guild deletion: purge("guild_id")
+-- account deletion: expire
+-- export: omitted
+CREATE TABLE undos (
+    guild_id bigint NOT NULL,
+    id bigint NOT NULL,
+    body json NOT NULL,
+    reason text,
+    entry_ids bigint[] NOT NULL,
+    item_ends integer[] NOT NULL,
+    finished integer NOT NULL DEFAULT 0,
+    due timestamp with time zone,
+    CONSTRAINT undos_guild_id_fkey FOREIGN KEY (guild_id) REFERENCES guilds(id) ON DELETE CASCADE,
+    CONSTRAINT undos_pkey PRIMARY KEY (guild_id, id)
+);
+CREATE INDEX undos_age ON undos USING btree (id);
+CREATE INDEX undos_due ON undos USING btree (due) WHERE due IS NOT NULL;
+CREATE UNIQUE INDEX undos_running ON undos USING btree (guild_id) WHERE due IS NOT NULL;
+
 -- account deletion: cascade
 -- export: omitted
 CREATE TABLE upload_chunks (
@@ -2484,6 +2604,7 @@ CREATE INDEX users_banner ON users USING btree (banner) WHERE banner IS NOT NULL
 CREATE UNIQUE INDEX users_email_key ON users USING btree (lower(email)) WHERE email IS NOT NULL;
 CREATE UNIQUE INDEX users_username_key ON users USING btree (username) WHERE NOT is_bot;
 CREATE TRIGGER administration_of_deleted AFTER UPDATE OF username ON users FOR EACH ROW WHEN (is_deleted_person(new.is_bot, new.username)) EXECUTE FUNCTION forget_administered_person();
+CREATE TRIGGER deleted_items_of_deleted AFTER UPDATE OF username ON users FOR EACH ROW WHEN (is_deleted_person(new.is_bot, new.username)) EXECUTE FUNCTION forget_in_deleted_items();
 CREATE TRIGGER join_requests_of_deleted AFTER UPDATE OF username ON users FOR EACH ROW WHEN (is_deleted_person(new.is_bot, new.username)) EXECUTE FUNCTION forget_join_requests();
 CREATE TRIGGER names_of_deleted AFTER UPDATE OF username ON users FOR EACH ROW WHEN (is_deleted_person(new.is_bot, new.username)) EXECUTE FUNCTION forget_names_of_deleted();
 CREATE TRIGGER notices_of_deleted AFTER UPDATE OF username ON users FOR EACH ROW WHEN (is_deleted_person(new.is_bot, new.username)) EXECUTE FUNCTION forget_notices();
@@ -3172,6 +3293,16 @@ BEGIN
     RETURN NULL;
 END $function$;
 
+CREATE OR REPLACE FUNCTION forget_in_deleted_items()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    DELETE FROM deleted_overwrites WHERE target_id = OLD.id AND target_kind = 1;
+    UPDATE deleted_items SET holders = array_remove(holders, OLD.id) WHERE kind = 2 AND OLD.id = ANY (holders);
+    RETURN NULL;
+END $function$;
+
 CREATE OR REPLACE FUNCTION forget_join_requests()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -3302,6 +3433,18 @@ CREATE OR REPLACE FUNCTION forget_poll()
 AS $function$
 BEGIN
     DELETE FROM polls WHERE channel_id = OLD.channel_id AND message_id = OLD.id;
+    RETURN NULL;
+END $function$;
+
+CREATE OR REPLACE FUNCTION forget_purged_channel()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    DELETE FROM deleted_items WHERE guild_id = OLD.guild_id AND id = OLD.id AND kind <> 2;
+    DELETE FROM deleted_items WHERE parent_id = OLD.id AND kind = 1;
+    DELETE FROM retentions WHERE guild_id = OLD.guild_id AND channel_id = OLD.id;
+    DELETE FROM plugin_posts WHERE channel_id = OLD.id;
     RETURN NULL;
 END $function$;
 
@@ -3507,7 +3650,8 @@ AS $function$
         OR EXISTS (SELECT FROM members WHERE banner = $1) OR EXISTS (SELECT FROM roles WHERE icon = $1)
         OR EXISTS (SELECT FROM applications WHERE icon = $1) OR EXISTS (SELECT FROM channels WHERE icon = $1)
         OR EXISTS (SELECT FROM webhooks WHERE avatar = $1) OR EXISTS (SELECT FROM webhook_pictures p WHERE p.picture = $1)
-        OR EXISTS (SELECT FROM guild_events WHERE image = $1)
+        OR EXISTS (SELECT FROM guild_events WHERE image = $1) OR EXISTS (SELECT FROM deleted_items WHERE icon = $1)
+        OR EXISTS (SELECT FROM former_pictures p WHERE p.picture = $1)
 $function$;
 
 CREATE OR REPLACE FUNCTION keep_former_identity()
@@ -3556,6 +3700,15 @@ BEGIN
             AND EXISTS (SELECT FROM thread_members WHERE thread_id = c.id AND user_id <> c.owner_id));
     RETURN NEW;
 END $function$;
+
+CREATE OR REPLACE FUNCTION may_keep_channels()
+ RETURNS boolean
+ LANGUAGE sql
+ STABLE
+AS $function$
+    SELECT NOT EXISTS (SELECT FROM nodes WHERE state IN ('active', 'draining') AND keeping_incarnation <> incarnation
+        AND heartbeat_at > now() - interval '1 hour')
+$function$;
 
 CREATE OR REPLACE FUNCTION mention_targets(users bigint[], roles bigint[], everyone boolean, guild bigint)
  RETURNS bigint[]
@@ -3957,6 +4110,18 @@ BEGIN
     DELETE FROM push_fanouts WHERE due <= now() AND message_id IS NULL;
 END $function$;
 
+CREATE OR REPLACE FUNCTION protect_deleted_channels()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    IF EXISTS (SELECT FROM deleted_items WHERE kind <> 2) THEN
+        RAISE 'this version would purge deleted channels that their owners can still restore; upgrade this node, '
+            'or purge them first by running "flux config set guilds.restore_period 0s" on a newer one';
+    END IF;
+    RETURN NULL;
+END $function$;
+
 CREATE OR REPLACE FUNCTION push_audience(channel bigint, reason text, target bigint)
  RETURNS bigint[]
  LANGUAGE plpgsql
@@ -4202,6 +4367,34 @@ BEGIN
             SELECT channel_id FROM dm_pairs WHERE low_user_id = least(bot, sender) AND high_user_id = greatest(bot, sender)));
 END $function$;
 
+CREATE OR REPLACE FUNCTION release_deleted_channels()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    DELETE FROM deleted_items WHERE kind <> 2;
+    RETURN NULL;
+END $function$;
+
+CREATE OR REPLACE FUNCTION release_deleted_item()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    IF OLD.kind <> 2 THEN
+        UPDATE channels SET is_kept = false
+        WHERE id = ANY (OLD.id || OLD.children) AND is_kept AND (id = OLD.id OR kind IN (10, 11, 12));
+    ELSIF NOT EXISTS (SELECT FROM roles WHERE guild_id = OLD.guild_id AND id = OLD.id) THEN
+        -- A channel that waited for this role stays closed. A restorable one has to know what the role denied.
+        WITH gone AS (
+            DELETE FROM deleted_overwrites o WHERE target_id = OLD.id AND guild_id = OLD.guild_id
+                AND NOT (SELECT is_kept FROM channels WHERE id = o.channel_id) RETURNING channel_id, deny_bits)
+        DELETE FROM deleted_overwrites o USING gone
+        WHERE o.channel_id = gone.channel_id AND o.target_id = OLD.guild_id AND o.closed_bits & gone.deny_bits <> 0;
+    END IF;
+    RETURN NULL;
+END $function$;
+
 CREATE OR REPLACE FUNCTION release_file(file text)
  RETURNS void
  LANGUAGE plpgsql
@@ -4372,6 +4565,27 @@ BEGIN
     RETURN FOUND;
 END $function$;
 
+CREATE OR REPLACE FUNCTION take_deleted_item(guild bigint, item bigint)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+    taken deleted_items;
+BEGIN
+    SELECT * INTO taken FROM deleted_items WHERE guild_id = guild AND id = item AND (kind = 2 OR may_keep_channels()) FOR UPDATE;
+    IF NOT FOUND THEN
+        RAISE integrity_constraint_violation USING MESSAGE = format('%s is being purged', item), CONSTRAINT = 'deleted_items_gone';
+    END IF;
+    IF taken.kind <> 2 THEN
+        UPDATE channels SET deleted_at = NULL, is_kept = false, is_unloaded = false
+        WHERE id = ANY (item || taken.children) AND is_kept AND (id = item OR kind IN (10, 11, 12));
+    END IF;
+    IF taken.kind = 1 AND taken.former_row IS NOT NULL THEN
+        INSERT INTO posts SELECT * FROM jsonb_populate_record(NULL::posts, taken.former_row);
+    END IF;
+    DELETE FROM deleted_items WHERE guild_id = guild AND id = item;
+END $function$;
+
 CREATE OR REPLACE FUNCTION take_from_outbox(wanted bigint)
  RETURNS void
  LANGUAGE plpgsql
@@ -4440,7 +4654,7 @@ BEGIN
     IF TG_TABLE_NAME = 'users' THEN
         UPDATE plugin_posts SET is_withdrawn = true, due = coalesce(due, now()), user_id = NULL WHERE user_id = OLD.id;
     ELSIF TG_TABLE_NAME = 'channels' THEN
-        DELETE FROM plugin_posts WHERE channel_id = OLD.id;
+        IF NOT NEW.is_kept THEN DELETE FROM plugin_posts WHERE channel_id = OLD.id; END IF;
         UPDATE plugin_posts SET is_withdrawn = true, due = coalesce(due, now())
         WHERE source_channel_id = ANY (OLD.id || ARRAY(
             SELECT id FROM channels WHERE parent_id = OLD.id AND deleted_at IS NULL AND kind IN (10, 11, 12)));

@@ -57,7 +57,7 @@ extension Table {
         Table("bans", guild: .sweep("guild_id"), account: .shared, export: .omitted),
         Table("overwrites", guild: .sweep("guild_id"), account: .trigger("forget_restrictions"), export: .guild),
         Table(
-            "deleted_items", guild: .purge("guild_id"), account: .trigger("forget_in_deleted_items"), export: .omitted,
+            "deleted_items", guild: .purge("guild_id"), account: .code("forget_in_deleted_items"), export: .omitted,
             files: .pictures(["icon"])),
         Table("restored_roles", guild: .cascade, account: .expire, export: .omitted),
         Table("roles", guild: .purge("guild_id"), export: .guild, files: .pictures(["icon"])),
