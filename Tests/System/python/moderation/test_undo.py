@@ -191,8 +191,8 @@ def test_what_was_changed_and_then_deleted_returns_as_it_was_first(club):
     assert owner.get(f"/channels/{thread}")["name"] == "plans"
     assert [one | {"id": filter["id"]} for one in owner.get(f"{path}/auto-moderation/rules")] == [filter]
     # Not even for a moment is the channel open, or the role an administrator's.
-    owner.patch(path, {"name": "Later"})
-    session.expect("GUILD_UPDATE", name="Later")
+    owner.patch(path, {"description": "Later"})
+    session.expect("GUILD_UPDATE", description="Later")
     assert [event["t"] for event in session.passed if event["t"].startswith(("CHANNEL", "THREAD")) and secret in str(event)] == []
     assert "boss" not in str(session.passed[1:])
 
@@ -295,7 +295,7 @@ def test_an_item_that_the_database_refuses_fails_alone(club, cluster):
     hold = Hold(cluster, "INSERT ON undo_results", when=f"new.guild_id = {club.guild} AND new.position = 0 AND new.outcome = 'undone'")
     hold.release(fails=True)
     done = ended(club.owner, club.guild, start(club.owner, club.guild, **selection)["id"])
-    assert [(item["name"], item["outcome"], "error" in item) for item in done["items"]] == [("talk", "failed", True), ("Club", "undone", False)]
+    assert [(item["type"], item["outcome"], "error" in item) for item in done["items"]] == [("channel", "failed", True), ("guild", "undone", False)]
     assert club.owner.refusal("GET", f"/channels/{club.channel}") == (404, 10003)
     hold.release()
     assert summary(club.undo(**selection)) == [("channel", "restore", "undone")] and club.state() == before

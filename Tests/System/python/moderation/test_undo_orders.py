@@ -6,7 +6,7 @@ from harness.guilds import CATEGORY, FORUM, PRIVATE_THREAD, PUBLIC_THREAD, join,
 from harness.permissions import HISTORY, KICK, MANAGE_THREADS, SEND, VIEW
 from harness.takeover import ADMINISTRATOR, Cache
 from harness.times import later
-from harness.undo import members_of, settings_of, since_now, undo
+from harness.undo import members_of, preview, settings_of, since_now, undo
 
 BITS = [0, VIEW, SEND, HISTORY, VIEW | HISTORY, KICK, MANAGE_THREADS]
 
@@ -109,4 +109,4 @@ def test_a_random_rampage_is_undone_exactly(club, person, seed):
     assert scene.state() == before
     for cache in caches:
         cache.check()
-    assert undo(club.owner, club.guild, **selection) == []
+    assert preview(club.owner, club.guild, **selection)["total"] == 0
