@@ -8,7 +8,6 @@ extension UndoPlanner {
 
     mutating func undoGuild() throws(APIError) {
         let (guild, safety) = (state.guild, state.autoMod.safety)
-        result.name = guild.name
         let known = Set(Guild.auditedKeys + GuildSafety.auditedKeys).subtracting(["owner_id"])
         // The other features follow from settings that have their own keys, or cannot be switched on again.
         func fixed(_ list: JSON) -> Set<String> {
@@ -20,6 +19,7 @@ extension UndoPlanner {
         let fields = try formerFields(of: guild.auditedObject.overlaid(with: safety.json), in: item.updates) {
             known.contains($0) && ($0 != "features" || switchesFeatures)
         }
+        result.name = fields["name"]?.stringValue ?? guild.name
         let elsewhere = Self.incidentKeys + GuildSafety.auditedKeys + ["retention"]
         try update(.update, fields.without(elsewhere))
         try update(.setIncidentActions, fields.keeping(Self.incidentKeys))

@@ -149,11 +149,11 @@ struct UndoPlanner {
 
     private func formerValue(of key: String, _ present: JSON, _ history: FieldHistory) -> JSON? {
         if key == "permissions" { return JSON(bits: history.former(bits: present.bits)) }
-        // A channel's deletion clears the fields that name it, perhaps in this undo.
-        let isCleared =
-            Self.namesChannel(key) && present.isNull
-            && history.newest.snowflakeValue.map { state.channel($0) == nil } == true
-        return history.former(isCleared ? history.newest : present)
+        guard Self.namesChannel(key) else { return history.former(present) }
+        // A channel's deletion clears the fields that name it, and its restoration sets them again, perhaps in this undo.
+        let isCleared = present.isNull && history.newest.snowflakeValue.map { state.channel($0) == nil } == true
+        let isRestored = history.changes.contains { $0["old_value"] == present && $0["new_value"] == .none }
+        return history.former(isCleared || isRestored ? history.newest : present)
     }
 
     private func exists(_ value: JSON, as key: String) throws(APIError) -> Bool {
