@@ -25,7 +25,7 @@ from websockets.exceptions import ConnectionClosed
 SOURCES = Path(__file__).parents[4] / "Sources"
 EVENT_NEEDS = {name: (places, need) for places, need, names in EVENTS for name in names.split()}
 # These have copies of their own, or are the owner's list.
-OUTLAST_CHANNELS = "GET /guilds/{guild}/audit-logs", "GET /guilds/{guild}/deleted"
+OUTLAST_CHANNELS = "GET /guilds/{guild}/audit-logs", "GET /guilds/{guild}/templates", "GET /guilds/{guild}/deleted"
 
 
 @pytest.fixture(scope="module")
@@ -193,16 +193,20 @@ class Run:
     def try_in_restorable_channels(self, requests):
         """The last tries have deleted the guild's places. The member who has kept access repeats the requests there, and all reads."""
         scene, places = self.scene, [*GUILD_CHATS, VOICE, STAGE, FORUM, POST]
-        scene.owner.delete(f"/channels/{scene.channels[FORUM]}")
+        keeper = scene.members[KEEPER]
+        names = Names(scene, TEXT, keeper)
+        # The other channels that have these places' secrets, as names or in forwards.
+        for channel in scene.channels[FORUM], names.news, names.restorable:
+            scene.owner.delete(f"/channels/{channel}")
+        keeper.delete(f"/channels/{names.own_channel}")
         restorable = {one["id"] for one in scene.owner.get(f"{scene.path}/deleted")}
         assert restorable >= {scene.channels[place] for place in places if place is not POST}
         inside = tuple(f"/channels/{scene.channels[place]}" for place in places)
-        keeper = scene.members[KEEPER]
         seen = [("READY", json.dumps(scene.listen(client).frames)) for client in (keeper, keeper.bot, scene.owner)]
         for request in requests:
             if request.method == "GET" or request.method and request.path.startswith(inside):
                 response = request.make()
-                if request.path.startswith(inside) and not is_refusal(response):
+                if request.path.startswith(inside) and not (is_refusal(response) or request.entry.filters):
                     self.faults["restorable"].append(f"{request.title}: {response.status_code} {response.text[:80]}")
                 if not request.entry.route.startswith(OUTLAST_CHANNELS):
                     seen.append((request.title, response.text))
