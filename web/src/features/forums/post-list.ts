@@ -73,6 +73,7 @@ export class PostList {
     const unsubscribe = subscribe({
       READY: reload,
       GUILD_CREATE: ({ id }: { id: Id }) => id === client.store.channels.peek(this.#forum)?.guild_id && reload(),
+      CHANNEL_CREATE: ({ id }) => id === this.#forum && reload(),
       RESUMED: () => this.request.get().error && this.retry(),
       WATCH_RESUMED: () => this.request.get().isLoading || this.#refresh(),
     });

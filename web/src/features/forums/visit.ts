@@ -1,3 +1,4 @@
+import { subscribe } from "../../core/event-bus";
 import { defaultLayout, ForumLayout, SortOrder } from "../../core/model/forum";
 import type { Channel, Id } from "../../core/model/types";
 import { parseStringRecord, persisted } from "../../core/persisted";
@@ -21,6 +22,15 @@ export const setGallery = (forum: Id, isOn: boolean): void =>
 /** The state of an open forum. It outlives the page while the reader is in one of its posts. */
 export class Visit {
   static #kept: Visit | undefined;
+
+  static {
+    subscribe({
+      // The store loses the forum's archived posts, and does not get them back with the forum.
+      CHANNEL_DELETE({ id }) {
+        if (Visit.#kept?.forum === id) Visit.#kept = undefined;
+      },
+    });
+  }
 
   readonly forum: Id;
   /** Posts after this id are marked as new. */

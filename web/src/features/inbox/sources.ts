@@ -22,6 +22,7 @@ const limit = 25;
 export const accessEvents: (keyof Handlers)[] = [
   "READY",
   "CHANNEL_ROLLBACK",
+  "CHANNEL_CREATE",
   "CHANNEL_UPDATE",
   "CHANNEL_DELETE",
   "THREAD_DELETE",
@@ -36,6 +37,7 @@ function commonHandlers(list: MessageList): Handlers {
   return {
     ...Object.fromEntries(accessEvents.map((name) => [name, () => list.refresh()])),
     WATCH_RESUMED: () => list.refresh(),
+    THREAD_CREATE: (thread) => thread.newly_created || list.refresh(),
     GUILD_MEMBER_UPDATE: ({ user }: { user: { id: Id } }) => user.id === client.store.me.get()?.id && list.refresh(),
     MESSAGE_UPDATE: (message: Message) => list.update(message),
     MESSAGE_DELETE: ({ id }: { id: Id }) => list.remove([id]),

@@ -1,4 +1,5 @@
 import { ApiError } from "../../core/api/api";
+import { onChannelReturn } from "../../core/channel-return";
 import { subscribe } from "../../core/event-bus";
 import { type Id, isThread } from "../../core/model/types";
 import { client } from "../../core/start";
@@ -7,8 +8,8 @@ import { Throttle } from "../../core/throttle";
 /** One message can mention hundreds of made-up ids. Beyond this many, those that have waited longest stay unknown. */
 const maxQueued = 100;
 
-/** Returns a function that loads each id once, at a limited rate. */
-function finder(load: (id: Id) => Promise<void>): (id: Id) => void {
+/** Returns a function that loads each id once, at a limited rate. Those that are `isHidden` are loaded again when a channel returns. */
+function finder(load: (id: Id) => Promise<void>, isHidden?: (id: Id) => boolean): (id: Id) => void {
   const asked = new Set<Id>();
   let queue: Id[] = [];
   const requests = new Throttle(askNext, { burst: 15, intervalMs: 2000 });
@@ -18,6 +19,10 @@ function finder(load: (id: Id) => Promise<void>): (id: Id) => void {
     LOGGED_OUT() {
       queue = [];
     },
+  });
+
+  onChannelReturn(() => {
+    for (const id of [...asked]) if (isHidden?.(id) && asked.delete(id)) find(id);
   });
 
   async function askNext(): Promise<void> {
@@ -33,18 +38,23 @@ function finder(load: (id: Id) => Promise<void>): (id: Id) => void {
     }
   }
 
-  return (id) => {
+  function find(id: Id): void {
     if (asked.has(id) || queue.includes(id)) return;
     queue = [...queue, id].slice(-maxQueued);
     requests.request();
-  };
+  }
+
+  return find;
 }
 
 /** A mentioned channel that the store lacks may be an archived post or thread. */
-export const findPost = finder(async (id) => {
-  const found = await client.api.get(`/channels/${id}`);
-  if (isThread(found) && !client.store.channels.peek(id)) client.applyOptimistic("THREAD_CREATE", found);
-});
+export const findPost = finder(
+  async (id) => {
+    const found = await client.api.get(`/channels/${id}`);
+    if (isThread(found) && !client.store.channels.peek(id)) client.applyOptimistic("THREAD_CREATE", found);
+  },
+  (id) => !client.store.channels.peek(id),
+);
 
 /** A message brings only the users whom it notifies, and a bot's log or leaderboard notifies nobody. */
 export const findUser = finder(async (id) => {

@@ -39,14 +39,19 @@ function refreshRequests(d: { guild_id: Id; user_id?: Id; request?: JoinRequest 
   queries.invalidate(isOwn ? listKey("join_requests") : `join-requests/${d.guild_id}`);
 }
 
+/** The settings leave out the roles and channels that are deleted. */
+const refreshSettings = ({ guild_id = "" }: { guild_id?: Id }) => queries.invalidate(settingsKey(guild_id));
+
 subscribe({
   GUILD_JOIN_REQUEST_CREATE: refreshRequests,
   GUILD_JOIN_REQUEST_UPDATE: refreshRequests,
   GUILD_JOIN_REQUEST_DELETE: refreshRequests,
   GUILD_UPDATE: ({ id }: { id: Id }) => queries.invalidate(settingsKey(id)),
   GUILD_DELETE: ({ id }: { id: Id }) => queries.invalidate(settingsKey(id)),
-  GUILD_ROLE_DELETE: ({ guild_id }: { guild_id: Id }) => queries.invalidate(settingsKey(guild_id)),
-  CHANNEL_DELETE: ({ guild_id = "" }: { guild_id?: Id }) => queries.invalidate(settingsKey(guild_id)),
+  GUILD_ROLE_CREATE: refreshSettings,
+  GUILD_ROLE_DELETE: refreshSettings,
+  CHANNEL_CREATE: refreshSettings,
+  CHANNEL_DELETE: refreshSettings,
   GUILD_PAGE_PRESSED({ guild = "", page }) {
     if (page === "guide" && isOn(guild, "welcome")) {
       openDialog((close) => <WelcomeDialog guild={guild} onClose={close} />);

@@ -37,8 +37,10 @@ function followPlugins(guild: Id): () => void {
     GUILD_INTEGRATIONS_UPDATE: changed,
     GUILD_MEMBER_REMOVE: memberChanged,
     GUILD_MEMBER_UPDATE: memberChanged,
+    GUILD_ROLE_CREATE: changed,
     GUILD_ROLE_UPDATE: changed,
     GUILD_ROLE_DELETE: changed,
+    CHANNEL_CREATE: changed,
     CHANNEL_DELETE: changed,
   });
   return () => {

@@ -1,5 +1,6 @@
 import { threadStrings } from "strings/thread";
 import { threadReasonsStrings } from "strings/threadReasons";
+import { onChannelReturn } from "../../core/channel-return";
 import { subscribe } from "../../core/event-bus";
 import { addErrorMessages } from "../../core/i18n/error-messages";
 import { getStrings } from "../../core/i18n/strings";
@@ -59,9 +60,14 @@ subscribe({
   },
   READY: forgetSizes,
   RESUMED: forgetSizes,
+  THREAD_CREATE: forget,
   THREAD_UPDATE: forget,
   THREAD_DELETE: forget,
   THREAD_MEMBERS_UPDATE: ({ id }: { id: Id }) => client.queries.invalidate(`thread-members/${id}`),
+});
+onChannelReturn(({ id }) => {
+  client.queries.invalidate("thread/");
+  client.queries.invalidate(`archived-threads/${id}`);
 });
 
 addErrorMessages(threadReasonsStrings);

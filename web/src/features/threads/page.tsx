@@ -1,6 +1,7 @@
 import type { ReactElement } from "react";
 import { useEffect, useState } from "react";
 import { threadStrings } from "strings/thread";
+import { onChannelReturn } from "../../core/channel-return";
 import { type Channel, type Id, isPost, MessageType } from "../../core/model/types";
 import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
@@ -17,10 +18,13 @@ export function FindThread({ id, children }: { id: Id; children: ReactElement })
   const [isAsked, setAsked] = useState(false);
   useEffect(() => {
     if (connection !== "open") return;
-    client.api
-      .get(`/channels/${id}`)
-      .then(cacheThread, () => {})
-      .then(() => setAsked(true));
+    const ask = () =>
+      client.api
+        .get(`/channels/${id}`)
+        .then(cacheThread, () => {})
+        .then(() => setAsked(true));
+    void ask();
+    return onChannelReturn(ask);
   }, [id, connection]);
   return isAsked || (connection !== "connecting" && connection !== "open") ? (
     children

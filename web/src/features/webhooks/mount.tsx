@@ -11,7 +11,7 @@ import { contribute } from "../slots/slots";
 const WebhooksPage = lazy(async () => (await import("./page")).WebhooksPage);
 const refresh = () => client.queries.invalidate("webhooks/");
 
-subscribe({ WEBHOOKS_UPDATE: refresh, CHANNEL_DELETE: refresh, READY: refresh });
+subscribe({ WEBHOOKS_UPDATE: refresh, CHANNEL_CREATE: refresh, CHANNEL_DELETE: refresh, READY: refresh });
 addErrorMessages(webhookReasonsStrings);
 contribute("guild-settings", ({ guild }) => [
   Boolean(client.store.permissions({ guild }) & Permission.manageWebhooks) && {

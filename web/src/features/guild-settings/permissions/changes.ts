@@ -13,6 +13,7 @@ export function onPermissionChange(guild: Id, user: Id | undefined, refresh: () 
     READY: soon,
     GUILD_UPDATE: ({ id }) => id === guild && soon(),
     GUILD_MEMBER_UPDATE: (member) => member.user.id === user && ifHere(member),
+    GUILD_ROLE_CREATE: ifHere,
     GUILD_ROLE_UPDATE: ifHere,
     GUILD_ROLE_DELETE: ifHere,
     CHANNEL_CREATE: ifHere,
