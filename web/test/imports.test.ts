@@ -24,6 +24,7 @@ const forAll = [
   "log-out",
   "members",
   "message-card",
+  "restore-note",
   "slots",
 ];
 /** The parts of core/ that ui/ may use: the reactive values, the person's language, and the query cache. */

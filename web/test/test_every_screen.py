@@ -55,6 +55,7 @@ def furnish(nia) -> dict[str, str]:
     call("POST", f"/oauth2/authorize?client_id={bot}&scope=bot", {"guild_id": guild})
     call("PUT", f"/applications/{bot}/commands", COMMANDS)
     call("PATCH", f"{api}/plugins/greeting", {"enabled": True, "settings": {"channel": channels[0]}})
+    call("DELETE", f"/channels/{call('POST', f'{api}/channels', {'name': 'old-plans'})['id']}")
     start = (datetime.now(UTC) + timedelta(days=2)).isoformat()
     event = {"name": "Winter talk", "entity_type": 2, "channel_id": channels[2], "privacy_level": 2, "scheduled_start_time": start}
     thread = call("POST", f"{text}/threads", {"name": "Ropes", "type": 11})["id"]
@@ -81,6 +82,7 @@ def furnish(nia) -> dict[str, str]:
         "not found": "/nowhere",
         "community settings": f"{home}/settings",
         **{f"{name} settings": f"{home}/settings/channels/{channels[kind]}" for name, kind in {"text": 0, "voice": 2, "forum": 15}.items()},
+        "undo": f"{home}/settings/audit?undo={call('GET', '/users/@me')['id']}",
         "settings": "/settings",
         "administration": "/admin",
         "another account": f"/admin/users/{author}",

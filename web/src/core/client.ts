@@ -20,11 +20,12 @@ export type ConnectionStatus =
   | { state: "offline" }
   | { state: "reconnecting"; retryAt: number };
 
-/** The server's limits: bytes of a file, files of a message, characters of its text. */
+/** The server's limits: bytes of a file, files of a message, characters of its text, and how long a deleted channel can be restored. */
 export interface Limits {
   readonly fileSize: number;
   readonly files: number;
   readonly text: number;
+  readonly restoreSeconds: number;
 }
 
 /** Members by id, by name prefix, or those online. Only the guild last queried with `online` sends presences. */

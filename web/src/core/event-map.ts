@@ -16,6 +16,7 @@ import type {
   User,
   VoiceState,
 } from "./model/types";
+import type { Undo } from "./model/undo";
 import type { Reminder } from "./reminders";
 import type { ServerStatus } from "./server-status";
 import type { EventSummary, VoiceStatus } from "./store/live-tables";
@@ -74,6 +75,7 @@ export interface GatewayEvents {
   GUILD_SOUNDBOARD_SOUND_DELETE: OfGuild;
   GUILD_SOUNDBOARD_SOUND_UPDATE: OfGuild;
   GUILD_STICKERS_UPDATE: OfGuild<{ stickers: Sticker[] }>;
+  GUILD_UNDO_UPDATE: Undo;
   GUILD_UPDATE: Guild & { roles: Role[] };
   INTERACTION_FAILURE: { nonce: string };
   INTERACTION_SUCCESS: { nonce: string };

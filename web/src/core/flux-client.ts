@@ -51,7 +51,7 @@ export class FluxClient implements Client {
   readonly phase = new Cell<Phase>("starting");
   hasLogin = readLogin() !== undefined;
   readonly isSynced = new Cell(false);
-  readonly limits = new Cell<Limits>({ fileSize: 25 << 20, files: 10, text: defaultMessageLength });
+  readonly limits = new Cell<Limits>({ fileSize: 25 << 20, files: 10, text: defaultMessageLength, restoreSeconds: 0 });
   readonly hasStorage = new Cell(true);
   readonly upgrade = new Cell<(() => void) | null>(null);
   readonly queries = queries;
@@ -359,6 +359,7 @@ export class FluxClient implements Client {
       fileSize: limits.attachment_size,
       files: limits.attachments,
       text: limits.message_length ?? defaultMessageLength,
+      restoreSeconds: limits.restore_seconds ?? 0,
     });
   }
 
@@ -453,7 +454,7 @@ interface ServerInfo {
   time?: string;
   client?: string[];
   colors?: string;
-  limits?: { attachment_size: number; attachments: number; message_length?: number };
+  limits?: { attachment_size: number; attachments: number; message_length?: number; restore_seconds?: number };
 }
 
 const globalFetch: typeof fetch = (...request) => fetch(...request);

@@ -188,7 +188,7 @@ export interface Routes {
   "PUT /channels/{}/voice-status": { body: { status?: string | null }; response: undefined };
   "GET /channels/{}/webhooks": { response: Webhook[] };
   "POST /channels/{}/webhooks": { body: { name: string; avatar?: ImageData }; response: Webhook };
-  "GET /gateway": { response: { url: string; colors?: string; limits: { attachment_size: number; attachments: number; message_length: number } } };
+  "GET /gateway": { response: { url: string; colors?: string; limits: { attachment_size: number; attachments: number; message_length: number; restore_seconds: number } } };
   "GET /gateway/bot": { response: { url: string; shards: number; session_start_limit: { total: number; remaining: number; reset_after: number; max_concurrency: number } } };
   "GET /gifs/provider": { response: { name: string | null } };
   "GET /gifs/search": { query: { q?: string; page?: number }; response: GIFPage };
@@ -221,6 +221,10 @@ export interface Routes {
   "PATCH /guilds/{}/channels": { body: Array<{ id: Snowflake; position?: number; parent_id?: Snowflake | null; lock_permissions?: boolean }>; response: undefined };
   "POST /guilds/{}/channels": { body: NewChannel; response: Channel };
   "POST /guilds/{}/delete": { response: undefined };
+  "GET /guilds/{}/deleted": { query: { before?: string; limit?: number }; response: Array<{ id: Snowflake; type: "channel" | "thread" | "role"; name: string; channel_type: number | null; parent_id: Snowflake | null; deleted_by: User; deleted_at: string; purge_at: string }> };
+  "DELETE /guilds/{}/deleted/{}": { response: undefined };
+  "GET /guilds/{}/deleted/{}": { response: ({ id: Snowflake; type: "channel" | "thread" | "role"; name: string; channel_type: number | null; parent_id: Snowflake | null; deleted_by: User; deleted_at: string; purge_at: string }) & ({ remarks: Array<{ type: string; count?: number; permissions?: Permissions; role_ids?: Snowflake[]; channel_ids?: Snowflake[] }>; error: { code: number; message: string } | null }) };
+  "POST /guilds/{}/deleted/{}/restore": { response: ({ id: Snowflake; type: "channel" | "thread" | "role"; name: string; channel_type: number | null; parent_id: Snowflake | null; deleted_by: User; deleted_at: string; purge_at: string }) & ({ remarks: Array<{ type: string; count?: number; permissions?: Permissions; role_ids?: Snowflake[]; channel_ids?: Snowflake[] }>; error: { code: number; message: string } | null }) };
   "GET /guilds/{}/emojis": { response: GuildEmoji[] };
   "POST /guilds/{}/emojis": { body: { name: string; image: ImageData; roles?: Snowflake[] | null }; response: GuildEmoji };
   "DELETE /guilds/{}/emojis/{}": { response: undefined };
@@ -320,6 +324,10 @@ export interface Routes {
   "PATCH /guilds/{}/templates/{}": { body: { name?: string; description?: string | null }; response: GuildTemplate };
   "PUT /guilds/{}/templates/{}": { response: GuildTemplate };
   "GET /guilds/{}/threads/active": { response: ThreadList };
+  "GET /guilds/{}/undos": { response: Undo[] };
+  "POST /guilds/{}/undos": { body: { entry_id?: Snowflake; user_id?: Snowflake; since?: string; until?: Snowflake }; response: Undo };
+  "GET /guilds/{}/undos/preview": { query: { entry_id?: Snowflake; user_id?: Snowflake; since?: string; until?: Snowflake; outcome?: "undone" | "unchanged" | "changed_since" | "impossible" | "failed"; offset?: number; limit?: number }; response: { until: Snowflake | null; next_until: Snowflake | null; total: number; counts: Record<string, number>; items: UndoItem[]; users: User[] } };
+  "GET /guilds/{}/undos/{}": { query: { outcome?: "undone" | "unchanged" | "changed_since" | "impossible" | "failed"; offset?: number; limit?: number }; response: (Undo) & ({ items: UndoItem[]; users: User[] }) };
   "GET /guilds/{}/vanity-url": { response: { code: null; uses: number } };
   "GET /guilds/{}/voice-states/{}": { response: VoiceState };
   "PATCH /guilds/{}/voice-states/{}": { body: { channel_id?: Snowflake; suppress?: boolean; request_to_speak_timestamp?: string | null }; response: undefined };
@@ -471,7 +479,7 @@ export type AllowedMentions = { parse?: Array<"users" | "roles" | "everyone">; u
 export type Application = { id: Snowflake; name: string; icon: ImageHash; description: string; bot_public: boolean; verify_key: string; owner: User; flags: number; approximate_guild_count: number; interactions_endpoint_url: string | null; bot?: User; redirect_uris: string[]; public_client: boolean; approximate_user_authorization_count: number; tags: string[] };
 export type ApplicationEdit = { name?: string; description?: string; bot_public?: boolean; icon?: ImageData; interactions_endpoint_url?: string | null; redirect_uris?: string[]; public_client?: boolean; tags?: string[] | null };
 export type Attachment = { id: Snowflake; filename: string; size: number; url: string; proxy_url: string; content_type?: string; width?: number; height?: number; placeholder?: string; description?: string; duration_secs?: number; waveform?: string; title?: string; flags?: number };
-export type AuditEntry = { id: Snowflake; action_type: number; user_id: Snowflake | null; target_id: Snowflake | null; changes?: Array<{ key: string }>; options?: object; reason?: string | null; redacted?: boolean };
+export type AuditEntry = { id: Snowflake; action_type: number; user_id: Snowflake | null; target_id: Snowflake | null; changes?: Array<{ key: string }>; options?: object; reason?: string | null; redacted?: boolean; undo_id?: Snowflake; undone?: boolean };
 export type Ban = { reason: string | null; user: User };
 export type Bridge = { enabled: boolean; error: string | null; channels: Array<{ id: Snowflake; error: string | null; interrupted: boolean; lag_seconds: number; skipped_at: string | null }>; available_channel_ids: Snowflake[] };
 export type CallRecipients = { recipients?: Snowflake[] | null };
@@ -596,6 +604,8 @@ export type ThreadList = { threads: Channel[]; members: ThreadMember[]; has_more
 export type ThreadMember = { id: Snowflake; user_id: Snowflake; join_timestamp: string; flags: number; member?: Member };
 export type ThreadMetadata = { archived: boolean; locked: boolean; auto_archive_duration: number; archive_timestamp: string; create_timestamp: string; invitable?: boolean };
 export type Translations = Record<string, string> | null;
+export type Undo = { id: Snowflake; guild_id: Snowflake; owner_id: Snowflake; entry_id: Snowflake | null; user_id: Snowflake | null; since: string | null; until: Snowflake | null; status: "running" | "finished" | "cancelled"; total: number; counts: Record<string, number> };
+export type UndoItem = { type: string; target_id: Snowflake | null; name: string | null; action: string; outcome: "undone" | "unchanged" | "changed_since" | "impossible" | "failed"; count: number; action_type?: number; changes?: Array<{ key: string }>; skipped: Array<{ key: string; reason: string; id?: Snowflake }>; remarks: Array<{ type: string }>; error?: Error };
 export type User = { id: Snowflake; username: string; discriminator: string; global_name: string | null; avatar: ImageHash; bot?: boolean; system?: boolean; public_flags: number; flags: number; banner: ImageHash; accent_color: number | null };
 export type VoiceState = { guild_id: Snowflake; channel_id: Snowflake; user_id: Snowflake; session_id: string; member: Member; mute: boolean; deaf: boolean; self_mute: boolean; self_deaf: boolean; self_video: boolean; self_stream: boolean; suppress: boolean; request_to_speak_timestamp: string | null; encoder?: "allowed" | "live" };
 export type Webhook = { id: Snowflake; type: number; guild_id: Snowflake; channel_id: Snowflake; name: string; avatar: ImageHash; application_id: Snowflake | null; token?: string; url?: string; user?: User; source_guild?: { id: Snowflake; name: string; icon: ImageHash }; source_channel?: { id: Snowflake; name: string } };

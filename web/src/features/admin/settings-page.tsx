@@ -22,7 +22,16 @@ const guildCreation = "guilds.creation";
 const rateLimits = "rate_limits.enabled";
 const homes = { enabled: "auth.homes.enabled", allowed: "auth.homes.allowed", blocked: "auth.homes.blocked" };
 const colors = "web.colors";
-const hasOwnControl = [registration, colors, publicPages, guildCreation, rateLimits, ...Object.values(homes)];
+const restorePeriod = "guilds.restore_period";
+const hasOwnControl = [
+  registration,
+  colors,
+  publicPages,
+  guildCreation,
+  restorePeriod,
+  rateLimits,
+  ...Object.values(homes),
+];
 const isRate = (key: string) => key.startsWith("rate_limits.") && key !== rateLimits;
 const levels = ["trace", "debug", "info", "notice", "warning", "error", "critical"];
 
@@ -64,6 +73,7 @@ export function SettingsPage() {
               onChange={(isOn) => mutate(() => save(publicPages, isOn ? "on" : "off"))}
             />
           </div>
+          <RestorePeriod setting={settings.find(({ key }) => key === restorePeriod)} />
           <DefaultColors value={settings.find(({ key }) => key === colors)?.value} />
           <LogLevel />
           {settings.some(({ key }) => key === homes.enabled) && <Homes settings={settings} />}
@@ -85,6 +95,30 @@ export function SettingsPage() {
         </div>
       )}
     </Query>
+  );
+}
+
+/** An older node has no such setting. */
+function RestorePeriod({ setting }: { setting: { value: string; default: string } | undefined }) {
+  const t = useStrings(adminStrings);
+  const { title, off, field, hint } = useStrings(adminLimitStrings).restorePeriod;
+  if (!setting) return null;
+  return (
+    <List>
+      {[
+        <Row key={restorePeriod} title={title} facts={[Number.parseInt(setting.value, 10) ? setting.value : off]}>
+          <Prompt
+            label={t.change}
+            subject={title}
+            field={field}
+            hint={`${hint} ${t.emptyMeans(setting.default)}`}
+            initial={setting.value}
+            submitLabel={t.save}
+            onSubmit={(text) => save(restorePeriod, text.trim() || setting.default)}
+          />
+        </Row>,
+      ]}
+    </List>
   );
 }
 

@@ -17,6 +17,7 @@ import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
+import { RestoreNote } from "../restore-note/restore-note";
 import { useContributions } from "../slots/slots";
 import { duplicateItem } from "./duplicate";
 import { movesForStep } from "./order";
@@ -103,6 +104,7 @@ function DeleteChannel({ channel, onClose }: { channel: Channel; onClose(): void
       onClose={onClose}
     >
       <p>{channel.type === ChannelType.category ? t.deleteCategoryText : t.deleteText}</p>
+      <RestoreNote />
     </ConfirmDialog>
   );
 }

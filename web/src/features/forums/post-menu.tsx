@@ -16,6 +16,7 @@ import type { Anchor } from "../../ui/popover";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
+import { RestoreNote } from "../restore-note/restore-note";
 import { useContributions } from "../slots/slots";
 import { deleteThread, setMember } from "../threads/actions";
 import { changePost, postPermissions } from "./requests";
@@ -40,6 +41,7 @@ export function PostMenu({ id, at, onClose }: { id: Id; at: Anchor; onClose(): v
         onClose={close}
       >
         <p>{shared.deleteHint}</p>
+        <RestoreNote thread={post} />
       </ConfirmDialog>
     ));
   return (

@@ -19,6 +19,7 @@ import { useValue } from "../../ui/value";
 import { AccessPreview } from "../access-preview/preview";
 import { confirmMove } from "../category-sync/move";
 import { overwritesOf } from "../category-sync/sync";
+import { RestoreNote } from "../restore-note/restore-note";
 import { Slot } from "../slots/slots";
 import { ChannelAccess, type OverwritesProps } from "./channel-access";
 import { ForumFields, forumValues } from "./forum-fields";
@@ -188,6 +189,7 @@ export function ChannelForm({ guild, channel }: { guild: Guild; channel: Channel
           onConfirm={remove}
         >
           <p>{isCategory ? words.deleteCategoryText : t.deleteChannelText}</p>
+          <RestoreNote />
         </ConfirmButton>
       </div>
       <UnsavedBar edit={edit} onSave={submit}>

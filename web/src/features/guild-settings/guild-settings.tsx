@@ -22,7 +22,7 @@ interface GuildSettingsProps {
 const order = {
   community: ["overview", "channels", "retention", "template", "import", "end"],
   people: ["members", "roles"],
-  moderation: ["safety", "reports", "filters", "bans", "audit"],
+  moderation: ["safety", "reports", "filters", "bans", "audit", "deleted"],
   joining: ["invites", "access", "applications", "onboarding", "welcome"],
   expressions: ["emoji", "stickers", "soundboard"],
   apps: ["plugins", "integrations", "webhooks", "commands"],

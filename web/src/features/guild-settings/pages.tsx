@@ -3,13 +3,16 @@ import { notificationStrings } from "strings/notification";
 import { permissionStrings } from "strings/permission";
 import { permissionEntryStrings } from "strings/permissionEntry";
 import { pruneStrings } from "strings/prune";
+import { recentlyDeletedStrings } from "strings/recentlyDeleted";
 import { safetyStrings } from "strings/safety";
 import { securityActionsStrings } from "strings/securityActions";
 import { toolStrings } from "strings/tool";
+import { undoStrings } from "strings/undo";
 import { getStrings } from "../../core/i18n/strings";
 import { Permission } from "../../core/model/permissions";
 import type { Guild } from "../../core/model/types";
 import { client } from "../../core/start";
+import { currentPath } from "../../ui/router";
 import type { PageDefinition } from "../../ui/settings-layout";
 import { BansPage } from "./bans-page";
 import { ChannelsPage } from "./channels-page";
@@ -23,6 +26,8 @@ import { RolesPage } from "./roles-page";
 import { AuditPage } from "./safety/audit-page";
 import { FiltersPage } from "./safety/filters-page";
 import { SafetyPage } from "./safety/safety-page";
+import { DeletedPage } from "./undo/deleted-page";
+import { parsePreviewPath } from "./undo/link";
 
 /** This feature's settings pages that the person may open. Read it inside `useValue`. */
 export function pagesOf(guild: Guild, item: string | undefined): PageDefinition[] {
@@ -30,7 +35,10 @@ export function pagesOf(guild: Guild, item: string | undefined): PageDefinition[
   const safety = getStrings(safetyStrings);
   const pauses = getStrings(securityActionsStrings);
   const tools = getStrings(toolStrings);
+  const undo = getStrings(undoStrings);
+  const deleted = getStrings(recentlyDeletedStrings);
   const { store } = client;
+  const isOwner = store.me.get()?.id === guild.owner_id;
   const { manageGuild, manageRoles, manageChannels, banMembers, kickMembers } = Permission;
   const may = (any: bigint) => Boolean(store.permissions({ guild: guild.id }) & any);
   const channel = store.channels.get(item ?? "");
@@ -72,7 +80,7 @@ export function pagesOf(guild: Guild, item: string | undefined): PageDefinition[
       ],
       view: () => <ChannelsPage guild={guild} item={item} />,
     },
-    store.me.get()?.id === guild.owner_id && {
+    isOwner && {
       id: "end",
       label: t.end,
       icon: "crown",
@@ -136,8 +144,17 @@ export function pagesOf(guild: Guild, item: string | undefined): PageDefinition[
     may(Permission.viewAuditLog) && {
       id: "audit",
       label: t.audit,
+      heading: isOwner && (item || parsePreviewPath(currentPath.get(), 0)) ? undo.undo : undefined,
       icon: "clock",
-      view: () => <AuditPage guild={guild.id} />,
+      keywords: isOwner ? [undo.undo] : [],
+      view: () => <AuditPage guild={guild.id} item={item} />,
+    },
+    isOwner && {
+      id: "deleted",
+      label: deleted.title,
+      icon: "delete",
+      keywords: [deleted.restore],
+      view: () => <DeletedPage guild={guild.id} />,
     },
     may(manageGuild) && {
       id: "integrations",

@@ -22,6 +22,7 @@ import { tryOrToast } from "../../ui/toast";
 import { discardChanges } from "../../ui/unsaved-changes";
 import { useValue } from "../../ui/value";
 import { AccessPreview } from "../access-preview/preview";
+import { RestoreNote } from "../restore-note/restore-note";
 import { viewAsRole } from "./permissions/entries";
 import { RoleMembers } from "./role-members";
 import { RolePermissions } from "./role-permissions";
@@ -170,6 +171,7 @@ export function RoleForm({ guild, role, tab: chosen, onTab }: RoleFormProps) {
                 onConfirm={remove}
               >
                 <p>{t.deleteRoleText}</p>
+                <RestoreNote />
                 <AccessPreview guild={guild.id} change={{ deleted_role_id: role.id }} />
               </ConfirmButton>
             </div>

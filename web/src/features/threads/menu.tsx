@@ -16,6 +16,7 @@ import { navigate } from "../../ui/router";
 import { useStrings } from "../../ui/strings";
 import { tryOrToast } from "../../ui/toast";
 import { useValue } from "../../ui/value";
+import { RestoreNote } from "../restore-note/restore-note";
 import { useContributions } from "../slots/slots";
 import { changeThread, deleteThread, setMember, threadPermissions } from "./actions";
 import { ThreadMembers } from "./members";
@@ -88,6 +89,7 @@ export function ThreadMenu({ id, at, onClose }: { id: Id; at: Anchor; onClose():
                 onClose={close}
               >
                 <p>{t.deleteHint}</p>
+                <RestoreNote thread={thread} />
               </ConfirmDialog>
             )),
         },

@@ -2,6 +2,8 @@ import { useEffect, useState } from "react";
 import { actionStrings } from "strings/action";
 import { auditStrings } from "strings/audit";
 import { safetyStrings } from "strings/safety";
+import { undoStrings } from "strings/undo";
+import { serverNow } from "../../../core/clock";
 import { errorMessage } from "../../../core/i18n/error-messages";
 import { formatDateTime } from "../../../core/i18n/times";
 import { timeOf } from "../../../core/model/ids";
@@ -9,25 +11,55 @@ import type { Id, User } from "../../../core/model/types";
 import { client } from "../../../core/start";
 import { Avatar } from "../../../ui/avatar";
 import { Button } from "../../../ui/button";
+import { openDialog } from "../../../ui/dialog-host";
 import { Select } from "../../../ui/field";
 import { Icon } from "../../../ui/icon";
+import { Link } from "../../../ui/link";
 import { useQuery } from "../../../ui/query";
+import { currentPath } from "../../../ui/router";
 import { useStrings } from "../../../ui/strings";
 import { useValue } from "../../../ui/value";
 import { SubjectPicker } from "../subject-picker";
+import { mayBeUndone, UndoEntryDialog } from "../undo/entry-dialog";
+import { parsePreviewPath, previewPath } from "../undo/link";
+import { PastUndos, PreviewPage, RunningUndo, UndoPage } from "../undo/pages";
 import { type AuditEntry, detailsOf, sentenceOf } from "./audit-text";
+import { Details } from "./details";
+import { namesInGuild } from "./names";
 
 const limit = 50;
 
+const useIsOwner = (guild: Id) =>
+  useValue(() => client.store.guilds.get(guild)?.owner_id === client.store.me.get()?.id, [guild]);
+
+/** The log, or for the owner the undo or the preview that the address names. */
+export function AuditPage({ guild, item }: { guild: Id; item: string | undefined }) {
+  const t = useStrings(undoStrings);
+  const isOwner = useIsOwner(guild);
+  const preview = useValue(() => parsePreviewPath(currentPath.get(), serverNow()), []);
+  if (isOwner && item) return <UndoPage key={item} guild={guild} id={item} />;
+  if (isOwner && preview) return <PreviewPage key={preview.user} guild={guild} selection={preview} />;
+  return (
+    <div className="sheet">
+      {(item || preview) && <p className="undo-notice">{t.onlyOwner}</p>}
+      {isOwner && <RunningUndo guild={guild} />}
+      {isOwner && <PastUndos guild={guild} />}
+      <Log guild={guild} />
+    </div>
+  );
+}
+
 /** Who changed what, newest first. */
-export function AuditPage({ guild }: { guild: Id }) {
+function Log({ guild }: { guild: Id }) {
+  const { allByUser } = useStrings(undoStrings);
+  const isOwner = useIsOwner(guild);
   const t = useStrings(safetyStrings);
   const actions = useStrings(actionStrings);
   const [action, setAction] = useState("");
   const words = useStrings(auditStrings);
   const [user, setUser] = useState<Id>();
   return (
-    <div className="sheet">
+    <>
       <div className="list-filters audit-filters">
         <Select
           label={t.action}
@@ -52,10 +84,15 @@ export function AuditPage({ guild }: { guild: Id }) {
           <Button kind="plain" icon="close" autoFocus onClick={() => setUser(undefined)}>
             {words.only(client.store.nameOf(user, guild))}
           </Button>
+          {isOwner && (
+            <Link className="button plain" to={previewPath(guild, user)}>
+              {allByUser}
+            </Link>
+          )}
         </div>
       )}
       <Entries key={`${action} ${user}`} guild={guild} action={action} user={user} />
-    </div>
+    </>
   );
 }
 
@@ -97,50 +134,48 @@ function Entries({ guild, action, user, before }: { guild: Id; user: Id | undefi
 
 function Row({ guild, entry, users }: { guild: Id; entry: AuditEntry; users: User[] }) {
   const t = useStrings(safetyStrings);
+  const words = useStrings(undoStrings);
+  const isOwner = useIsOwner(guild);
   const actor = users.find(({ id }) => id === entry.user_id);
-  // Usernames, because anybody can take another's display name.
-  const nameOf = (id: Id) =>
-    users.find((user) => user.id === id)?.username ??
-    client.store.users.get(id)?.username ??
-    client.store.channels.get(id)?.name ??
-    client.store.roles(guild).get(id)?.name;
   useEffect(() => {
     // The response lacks the member whom an override is for.
     if (entry.options?.type === "1" && entry.options.id) client.needMembers(guild, [entry.options.id]);
   }, [guild, entry]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `nameOf` follows from the users
-  const sentence = useValue(() => sentenceOf(entry, nameOf), [entry, users]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `nameOf` follows from the users
-  const facts = useValue(() => detailsOf(entry, nameOf), [entry, users]);
+  const sentence = useValue(() => sentenceOf(entry, namesInGuild(guild, users)), [guild, entry, users]);
+  const facts = useValue(() => detailsOf(entry, namesInGuild(guild, users)), [guild, entry, users]);
   const head = (
     <>
       {actor && <Avatar user={actor} />}
       <span dir="auto">
-        <b>{sentence}</b>
+        <b>{sentence}</b> {entry.undone && <span className="tag">{words.undone}</span>}
         <small>
           {formatDateTime(timeOf(entry.id))}
+          {entry.undo_id && ` · ${words.byUndo}`}
           {entry.reason && ` · ${t.reason}: ${entry.reason}`}
         </small>
       </span>
     </>
   );
-  if (facts.length === 0) return <li className="option">{head}</li>;
+  const undo = () =>
+    openDialog((close) => <UndoEntryDialog guild={guild} entry={entry} sentence={sentence} onClose={close} />);
   return (
     <li>
-      <details open={facts.length <= 2}>
-        <summary className="option">
-          {head}
-          <Icon name="down" />
-        </summary>
-        <dl>
-          {facts.map(([key, text]) => (
-            <div key={key}>
-              <dt>{key}</dt>
-              <dd dir="auto">{text}</dd>
-            </div>
-          ))}
-        </dl>
-      </details>
+      {facts.length === 0 ? (
+        <div className="option">{head}</div>
+      ) : (
+        <details open={facts.length <= 2}>
+          <summary className="option">
+            {head}
+            <Icon name="down" />
+          </summary>
+          <Details details={facts} />
+        </details>
+      )}
+      {isOwner && mayBeUndone(entry) && (
+        <Button kind="quiet" aria-label={`${words.undo}: ${sentence}`} onClick={undo}>
+          {words.undo}
+        </Button>
+      )}
     </li>
   );
 }

@@ -23,17 +23,20 @@ export interface AuditEntry {
   changes?: Change[];
   /** The reader cannot view its channel, so the values of its changes may be placeholders. */
   redacted?: boolean;
+  undone?: boolean;
+  /** The undo that made this change. */
+  undo_id?: Id;
 }
 
-interface Change {
+export interface Change {
   key: string;
   old_value?: unknown;
   new_value?: unknown;
 }
 
 /** Finds the name of a user, a channel or a role. */
-type NameOf = (id: Id) => string | undefined;
-type Detail = readonly [label: string, text: string];
+export type NameOf = (id: Id) => string | undefined;
+export type Detail = readonly [label: string, text: string];
 
 const sentences: Readonly<Record<number, keyof StringsOf<typeof auditStrings>["did"]>> = {
   10: "createChannel",
@@ -79,27 +82,31 @@ export function sentenceOf(entry: AuditEntry, nameOf: NameOf): string {
 export function detailsOf(entry: AuditEntry, nameOf: NameOf): Detail[] {
   const { options = {} } = entry;
   const changes = entry.redacted ? [] : (entry.changes ?? []);
-  if (isOverwrite(entry)) return overwriteDetails(changes).filter(([, text]) => text);
+  if (isOverwrite(entry)) return overwriteDetails(changes);
   const facts = ["channel_id", "count", "members_removed", "delete_member_days", "status"].map((key) => ({
     key,
     new_value: options[key],
   }));
-  return [...facts, ...changes].flatMap((change) => describe(change, nameOf)).filter(([, text]) => text);
+  return describeChanges([...facts, ...changes], nameOf);
+}
+
+export function describeChanges(changes: readonly Change[], nameOf: NameOf): Detail[] {
+  return changes.flatMap((change) => describe(change, nameOf)).filter(([, text]) => text);
 }
 
 const bitsOf = (value: unknown) => BigInt(typeof value === "string" ? value : 0);
 
-function permissionNames(bits: bigint): string {
+export function permissionNames(bits: bigint): string {
   return Object.entries(getStrings(permissionStrings).names)
     .flatMap(([key, { name }]) => (bits & Permission[key as keyof typeof Permission] ? name : []))
     .join(", ");
 }
 
-function overwriteDetails(changes: readonly Change[]): Detail[] {
+export function overwriteDetails(changes: readonly Change[]): Detail[] {
   const fields = getStrings(fieldStrings);
   const before = (key: string) => bitsOf(changes.find((one) => one.key === key)?.old_value);
   const after = (key: string) => bitsOf(changes.find((one) => one.key === key)?.new_value);
-  return [
+  const details: Detail[] = [
     [fields.allow, permissionNames(after("allow") & ~before("allow"))],
     [fields.deny, permissionNames(after("deny") & ~before("deny"))],
     [
@@ -107,12 +114,13 @@ function overwriteDetails(changes: readonly Change[]): Detail[] {
       permissionNames((before("allow") | before("deny")) & ~(after("allow") | after("deny"))),
     ],
   ];
+  return details.filter(([, text]) => text);
 }
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
-function labelOf(key: string): string {
+export function labelOf(key: string): string {
   const { keyword_filter, regex_patterns, allow_list, allowed_domains, mentions, action, presetsText } =
     getStrings(safetyStrings);
   const t = getStrings(guildSettingsStrings);

@@ -1,0 +1,76 @@
+import { recentlyDeletedStrings } from "strings/recentlyDeleted";
+import { uiStrings } from "strings/ui";
+import type { ResponseOf } from "../../../core/api/route-types";
+import type { Id } from "../../../core/model/types";
+import { client } from "../../../core/start";
+import { ErrorText, useAttempt } from "../../../ui/attempt";
+import { Button } from "../../../ui/button";
+import { ConfirmDialog, Dialog } from "../../../ui/dialog";
+import { useQuery } from "../../../ui/query";
+import { useStrings } from "../../../ui/strings";
+import { toast, tryOrToast } from "../../../ui/toast";
+import { useValue } from "../../../ui/value";
+import { namesInGuild } from "../safety/names";
+import { describeRefusal, describeRemark } from "./item-text";
+import { Loading } from "./loading";
+
+export type DeletedItem = ResponseOf<"GET", "/guilds/{}/deleted">[number];
+
+export const deletedKey = (guild: Id) => `deleted/${guild}/`;
+
+interface ItemDialogProps {
+  guild: Id;
+  item: DeletedItem;
+  onClose(): void;
+}
+
+/** Says first what will differ from before, or what is in the way. */
+export function RestoreDialog({ guild, item: { id, name }, onClose }: ItemDialogProps) {
+  const t = useStrings(recentlyDeletedStrings);
+  const { cancel } = useStrings(uiStrings);
+  const path = `/guilds/${guild}/deleted/${id}` as const;
+  const key = deletedKey(guild) + id;
+  const { data, error, loading } = useQuery(key, (signal) => client.api.get(path, {}, signal), 0);
+  const remarks = useValue(
+    () => (data?.remarks ?? []).flatMap((remark) => describeRemark(remark, namesInGuild(guild, [])) ?? []),
+    [guild, data],
+  );
+  const request = useAttempt(t.notRestored, { translated: true });
+  const restore = () =>
+    request.attempt(async () => {
+      await client.api.post(`${path}/restore`, {}).then(onClose).finally(refresh(guild));
+      toast(t.restored(name));
+    });
+  return (
+    <Dialog title={t.restoreTitle(name)} onClose={onClose}>
+      {(!data || error) && <Loading error={error} prefix={key} />}
+      {data && !data.error && <p>{data.type === "role" ? t.restoreRoleText : t.restoreText}</p>}
+      {remarks.map((text) => (
+        <p key={text}>{text}</p>
+      ))}
+      <ErrorText text={data?.error ? `${t.refused}: ${describeRefusal(data.error)}` : request.error} />
+      <div className="answers">
+        <Button kind="plain" onClick={onClose} data-autofocus>
+          {cancel}
+        </Button>
+        <Button disabled={!data || Boolean(data.error) || (loading && !request.busy)} onClick={restore}>
+          {t.restore}
+        </Button>
+      </div>
+    </Dialog>
+  );
+}
+
+export function PurgeDialog({ guild, item: { id, name }, onClose }: ItemDialogProps) {
+  const t = useStrings(recentlyDeletedStrings);
+  const purge = () =>
+    tryOrToast(t.notPurged, () => client.api.delete(`/guilds/${guild}/deleted/${id}`).finally(refresh(guild)));
+  return (
+    <ConfirmDialog title={t.purgeTitle(name)} confirmLabel={t.purge} danger onConfirm={purge} onClose={onClose}>
+      <p>{t.purgeText}</p>
+    </ConfirmDialog>
+  );
+}
+
+/** Neither a purge nor an archived thread's return has an event, and a refusal may mean that the list is out of date. */
+const refresh = (guild: Id) => () => client.queries.invalidate(deletedKey(guild));

@@ -1,0 +1,69 @@
+import { undoStrings } from "strings/undo";
+import type { Id } from "../../../core/model/types";
+import type { Undo } from "../../../core/model/undo";
+import { client } from "../../../core/start";
+import { LiveRegion } from "../../../ui/live-region";
+import { useQuery } from "../../../ui/query";
+import { useStrings } from "../../../ui/strings";
+import { useValue } from "../../../ui/value";
+import { Items } from "./items";
+import { Loading } from "./loading";
+import { doneOf, fetchItems, useUndo } from "./requests";
+
+/** An undo while it runs, and its result. */
+export function Progress({ guild, id }: { guild: Id; id: Id }) {
+  const { data: undo, error } = useUndo(guild, id);
+  if (!undo) return <Loading error={error} prefix={`undos/${guild}/${id}/`} />;
+  return (
+    <>
+      <Status undo={undo} />
+      {undo.status !== "running" && <Result undo={undo} />}
+    </>
+  );
+}
+
+export function Status({ undo }: { undo: Undo }) {
+  const t = useStrings(undoStrings);
+  const isConnected = useValue(() => client.connection.get().state === "open", []);
+  const { status, total } = undo;
+  const done = doneOf(undo);
+  return (
+    <div className="undo-status">
+      <LiveRegion>
+        <b>{useStatusText(undo)}</b>
+        {status === "running" && <p>{isConnected ? t.goesOn : t.goesOnOffline}</p>}
+      </LiveRegion>
+      {status === "running" && (
+        <>
+          <progress aria-label={t.running} value={done} max={total || 1} />
+          <p>{t.progress({ done, total })}</p>
+        </>
+      )}
+    </div>
+  );
+}
+
+export function useStatusText({ status, counts }: Undo): string {
+  const t = useStrings(undoStrings);
+  if (status === "running") return t.running;
+  if (status === "cancelled") return t.cancelled;
+  const { undone = 0, failed = 0 } = counts;
+  return [t.finished(undone), failed > 0 && t.someFailed(failed)].filter(Boolean).join(" ");
+}
+
+function Result({ undo }: { undo: Undo }) {
+  const t = useStrings(undoStrings);
+  const { id, guild_id: guild } = undo;
+  const key = `undos/${guild}/${id}/items`;
+  const { data, error } = useQuery(key, (signal) => fetchItems(guild, id, {}, signal), Number.POSITIVE_INFINITY);
+  if (!data) return <Loading error={error} prefix={key} />;
+  return (
+    <Items
+      guild={guild}
+      first={data}
+      total={doneOf(undo)}
+      headings={t.ended}
+      fetchFrom={(offset) => fetchItems(guild, id, { offset })}
+    />
+  );
+}

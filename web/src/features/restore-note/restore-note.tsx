@@ -1,0 +1,26 @@
+import { restoreNoteStrings } from "strings/restoreNote";
+import { formatDuration } from "../../core/i18n/times";
+import type { Channel } from "../../core/model/types";
+import { client } from "../../core/start";
+import { useQuery } from "../../ui/query";
+import { useStrings } from "../../ui/strings";
+import { useValue } from "../../ui/value";
+
+/** For how many seconds a deleted channel, thread or role can be restored. It is asked for, because no event tells of a change. */
+export function useRestorePeriod(): number {
+  const { data } = useQuery("restore-period", (signal) => client.api.get("/gateway", {}, signal), 0);
+  const known = useValue(() => client.limits.get().restoreSeconds, []);
+  return data?.limits.restore_seconds ?? known;
+}
+
+/** Says in a dialog for deleting one of those how long it is kept. A thread without replies that its author deletes is not kept. */
+export function RestoreNote({ thread }: { thread?: Channel }) {
+  const t = useStrings(restoreNoteStrings);
+  const seconds = useRestorePeriod();
+  const isTakenBack = useValue(() => {
+    const { me, threadSizes } = client.store;
+    return thread && thread.owner_id === me.get()?.id && !threadSizes.get(thread.id);
+  }, [thread]);
+  if (isTakenBack) return <p>{t.ownThread}</p>;
+  return <p>{seconds > 0 ? t.kept(formatDuration(seconds)) : t.notKept}</p>;
+}
