@@ -19,7 +19,7 @@ from mocks.discord_api import Discord  # isort: skip
 # A picture's name, and the part of the screen that it shows. The scene waits while the picture is taken.
 Scenes = Generator[tuple[str, Locator], None, None]
 SCREEN = {"color_scheme": "light", "reduced_motion": "reduce", "device_scale_factor": 1.5}
-SEND_MESSAGES, ATTACH_FILES = 1 << 11, 1 << 15
+ADMINISTRATOR, SEND_MESSAGES, ATTACH_FILES = 1 << 3, 1 << 11, 1 << 15
 RAIDERS = ("free.coins.1", "free.coins.2", "free.coins.3", "prize.desk")
 
 
@@ -115,6 +115,17 @@ def moderators(nia, node: Node) -> Scenes:
     page.get_by_label("Select all").check()
     page.get_by_role("button", name=f"Ban {len(RAIDERS)} members").wait_for()
     yield "raid", settings
+
+    rogue = call("GET", f"/guilds/{guild}/members/search?query=lin")[0]["user"]["id"]
+    role = call("POST", f"/guilds/{guild}/roles", {"name": "Caretakers", "permissions": str(ADMINISTRATOR)})["id"]
+    call("PUT", f"/guilds/{guild}/members/{rogue}/roles/{role}")
+    with closing(HTTPConnection("127.0.0.1", node.client)) as line:
+        ask(line, lin, f"/guilds/{guild}", {"name": "Free coins"}, "PATCH")
+        for path in (f"{talk}/messages/{spam['id']}", repairs, board):
+            ask(line, lin, f"/channels/{path}", {}, "DELETE")
+    resize(page, 1020, 940)
+    nia.go(f"{club}/settings/audit?undo={rogue}").get_by_text("Will be undone").wait_for()
+    yield "undo", settings
 
 
 def paddlers() -> Discord:
