@@ -44,6 +44,7 @@ def test_the_owner_restores_and_purges(server, people):
     club = Club(server, people)
     ada, mal = club.ada, club.mal
     thread = mal.call("POST", f"/channels/{club.huts}/threads", {"name": "knots", "type": 11})["id"]
+    say(club.ben, {"channel": thread}, "a bowline")
     ada.call("PUT", f"/channels/{club.huts}/permissions/{club.guides}", {"type": 0, "deny": VIEW})
     page = ada.go(f"{club.settings}/deleted")
     expect(page.get_by_text("There is nothing to restore.")).to_be_visible()
@@ -73,7 +74,9 @@ def test_the_owner_restores_and_purges(server, people):
     expect(page.get_by_text("There is nothing to restore.")).to_be_visible()
     assert club.names() == ["general", "huts"]
     page.get_by_role("link", name="Audit log").click()
-    expect(page.get_by_text("Undone", exact=True)).to_have_count(3)
+    press(page, f"Undo: {mal.name} deleted the channel huts")
+    expect(dialog).to_contain_text("Already as before")
+    expect(dialog.get_by_role("button", name="Undo")).to_be_disabled()
 
 
 def test_a_long_list_has_pages_on_a_phone(server, people):
@@ -101,7 +104,6 @@ def test_every_dialog_for_deleting_says_how_long_it_is_kept(server, people):
     def check(page: Page, text: str = KEPT) -> None:
         expect(page.get_by_role("dialog")).to_contain_text(text)
         assert ("cannot be undone" in page.get_by_role("dialog").inner_text()) == ("cannot" in text)
-        look(ada, f"delete-{text[:20]}")
         press(page, "Cancel")
 
     for address, *buttons in [
@@ -162,6 +164,7 @@ def test_an_open_channel_comes_back_with_its_draft_threads_and_order(server, peo
     expect(page).to_have_title(re.compile(r"^\(1\)"))
     look(ben, "channel-restored")
     field(page).press("Enter")
+    ada.until(lambda: ada.stored(club.huts)[-1]["content"], "half a thought")
     say(ada, place, "welcome back")
     expect(message(page, "welcome back")).to_be_visible()
     expect(message(page, "half a thought")).not_to_have_class(re.compile("waits"))
@@ -204,6 +207,8 @@ def test_what_was_purged_meanwhile_does_not_come_back_from_a_cache(server, peopl
     if where == "elsewhere":
         link(page, "general").click()
     elif where == "offline":
+        # The browser logs an error if the network goes while it fetches the service worker.
+        page.wait_for_function("() => navigator.serviceWorker.controller !== null")
         mal.set_offline(True)
     elif where == "closed":
         page.goto(PLAIN)
