@@ -288,6 +288,8 @@ def test_a_retry_goes_with_its_place(target, discord, bridged, kind):
     discord.add_message(bridged.talk, bridged.ada, "our boat", {"late.txt": b"late"})
     until(lambda: waiting(target, bridged))
     bridged.owner.delete(f"/channels/{bridged.talk}" if kind == "channel" else bridged.place)
+    if kind == "channel":
+        bridged.owner.delete(f"{bridged.place}/deleted/{bridged.talk}")
     until(lambda: not waiting(target, bridged))
 
 
