@@ -2,10 +2,11 @@
 
     .venv/bin/python test/bench_stream.py PATH_OF_FLUX [--kilobits 2500 6000] [--runs 10]
 
-The stream has 720p, 30 frames a second and one key frame in 250, as with OBS's defaults. For each run the viewer joins the call anew,
-so that the node knows nothing of their bandwidth, and waits for a random part of the key frame interval. The time is from their click on
-Watch stream until the browser presents the first frame. All is on the loopback. The memory is the most by which the node has grown since before the
-first stream, sampled after each run.
+The stream has 720p, 30 frames a second and one key frame in 250, as with OBS's defaults. A grain that stands still makes its key
+frames large, as a game's are. For each run the viewer joins the call anew, so that the node knows nothing of their bandwidth, and
+waits for a random part of the key frame interval. The time is from their click on Watch stream until the browser presents the first
+frame. All is on the loopback. The memory is the most by which the node has grown since before the first stream, sampled after each
+run.
 """
 
 import argparse
@@ -15,10 +16,10 @@ from contextlib import ExitStack
 from pathlib import Path
 from statistics import median
 
-from playwright.sync_api import sync_playwright
+from playwright.sync_api import expect, sync_playwright
 from support.encoders import clip, streaming
 from support.nodes import Node, serve
-from support.people import CHROMIUM, Person
+from support.people import CHROMIUM, TIMEOUT, Person
 from voices import button, gather, join
 
 FIRST_FRAME = """(button) => new Promise((done) => {
@@ -53,6 +54,7 @@ def main() -> None:
     parser.add_argument("--kilobits", type=int, nargs="+", default=[2500, 6000])
     parser.add_argument("--runs", type=int, default=10)
     options, chance = parser.parse_args(), random.Random(1)
+    expect.set_options(timeout=TIMEOUT)
     with ExitStack() as stack:
         server = serve(options.flux, 1, ["--rate-limits", "off"])
         stack.callback(server.stop)
@@ -65,7 +67,7 @@ def main() -> None:
         for kilobits in options.kilobits:
             for encoder in "ffmpeg", "libdatachannel":
                 times, grown = [], 0.0
-                with streaming(encoder, clip(kilobits), node, token):
+                with streaming(encoder, clip(kilobits, "-vf", "noise=alls=30"), node, token):
                     for _ in range(options.runs):
                         times.append(first_picture(ben, ada, 1 + chance.uniform(0, 250 / 30)))
                         grown = max(grown, megabytes(node) - before)
