@@ -9,7 +9,10 @@ from playwright.sync_api import WebSocket
 from .people import Person
 
 # These would end the tour, hide a part of it, or wait for the browser's own dialogs.
-AVOIDED = re.compile(r"Log out|Sign out|Not you|Join|Listen|Start a call|Start a video|Record|Block$|Close|Back|Hide|View as|Leave|Archive|Copy|Download|Upload|.*(with|Use) a passkey")
+AVOIDED = re.compile(
+    r"Log out|Sign out|Not you|Join|Listen|Start a call|Start a video|Record|Block$|Close|Back|Hide|View as|Leave|Archive|Copy|Download|Upload"
+    r"|Undo( \d|$)|.*(with|Use) a passkey"
+)
 SCRIPT = Path(__file__).with_suffix(".js")
 CATALOGUE = (Path(__file__).parents[2] / "locales/en.json").read_text()
 Step = Callable[[], object]
