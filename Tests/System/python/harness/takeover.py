@@ -19,6 +19,15 @@ ADMINISTRATOR = 8
 PATIENCE = 180
 
 
+def differences(old, new, path=""):
+    """Where two values differ, because the whole of a large guild is too long to read."""
+    if isinstance(old, list | tuple) and isinstance(new, list | tuple):
+        old, new = dict(enumerate(old)), dict(enumerate(new))
+    if isinstance(old, dict) and isinstance(new, dict):
+        return [line for key in old | new for line in differences(old.get(key), new.get(key), f"{path}/{key}")]
+    return [] if old == new else [f"{path}: {old!r:.200} became {new!r:.200}"]
+
+
 class Chat(threading.Thread):
     """Somebody who keeps writing in another guild. `times` has the seconds of each send."""
 
@@ -128,13 +137,12 @@ class Takeover:
         found = {"rows": sql(self.cluster.database, f"""SELECT count(*), sum(hashtext(concat(m.id, author_id, content, extras, pinned_at)))
             FROM messages m JOIN channels c ON c.id = channel_id
             WHERE (c.id IN ({ids}) OR c.parent_id IN ({ids})) AND m.deleted_at IS NULL AND c.deleted_at IS NULL""")}
-        for channel in self.channels:
-            reads = {0: ["messages", "messages?after=0", "pins", "threads/archived/public"], 15: ["threads/archived/public"]}
-            for read in reads.get(channel["type"], []):
-                answer = self.owner.get(path := f"/channels/{channel['id']}/{read}")
-                found[path] = [comparable(one) for one in answer["threads"]] if "threads" in read else answer
-        found["threads"] = {one["id"]: comparable(one) for one in self.owner.get(f"{self.path}/threads/active")["threads"]}
-        return found
+        reads = [f"/channels/{one['id']}/{read}" for one in self.channels if one["type"] == 0 for read in ("messages", "messages?after=0", "pins")]
+        return found | {path: self.owner.get(path) for path in reads}
+
+    def threads(self):
+        lists = [f"/channels/{one['id']}/threads/archived/public" for one in self.channels if one["type"] in (0, 15)]
+        return {one["id"]: comparable(one) for path in (f"{self.path}/threads/active", *lists) for one in self.owner.get(path)["threads"]}
 
     def searches(self):
         answers = [search(person, self.path, word) for person in (self.owner, self.onlookers[0]) for word in self.words]
@@ -161,7 +169,7 @@ class Takeover:
         owner, guild = self.owner, self.guild
         until(lambda: all(total for total, _ in self.searches()[:len(self.words)]), PATIENCE)
         settings, members, history, sights = settings_of(owner, guild), members_of(owner, guild), self.history(), self.sights()
-        searches = self.searches()
+        searches, threads = self.searches(), self.threads()
         caches = [Cache(person, guild) for person in (owner, *self.onlookers)]
         near, far = Chat(self.dying, self.onlookers[0]), Chat(self.staying, self.onlookers[1])
         near.wait_for(20)
@@ -200,7 +208,7 @@ class Takeover:
         assert own_entries() == [f"10|{CHANNELS}", f"23|{BANS}", f"30|{ROLES}"]
         assert owner.post(f"{self.path}/undos", selection | {"until": shown["until"]})["total"] == 0
         # Before the returns, whose notices are messages too.
-        assert self.history() == history
+        faults = differences(history, self.history())
         until(lambda: self.searches() == searches, PATIENCE)
         code = owner.post(f"/channels/{next(one['id'] for one in self.channels if one['type'] == 0)}/invites", {"max_uses": 0})["code"]
         for person in self.victims:
@@ -209,13 +217,14 @@ class Takeover:
         for cache in caches:
             cache.check()
 
-        def check_permissions():
+        def changes():
+            """Threads count the banned again only after their return."""
             now = settings_of(owner, guild)
             for state in now, settings:
                 state["channels"] = {id: Cache.channel(one) for id, one in state["channels"].items()}
-            assert now == settings and members_of(owner, guild) == members and self.sights() == sights
+            return differences([settings, members, sights, threads], [now, members_of(owner, guild), self.sights(), self.threads()])
 
-        check_permissions()
+        faults += changes()
         # Once more from what is stored.
         self.dying.start()
         self.cluster.wait_until_whole()
@@ -223,7 +232,8 @@ class Takeover:
         present.end(signal.SIGTERM)
         for person in owner, *self.victims:
             person.url = next(node.url for node in self.cluster.nodes if node is not present)
-        check_permissions()
+        faults += changes()
+        assert not faults, "\n".join(faults[:40])
         return times | {"longest send on the same node, before": max(near.times[:quiet]),
                         "longest send on the same node, during the preview and the undo": max(beside, default=0),
                         "longest send on another node": max(far.times)}
