@@ -1258,6 +1258,7 @@ CREATE TABLE moderator_warnings (
     points bigint[] NOT NULL,
     warning_id bigint,
     due timestamp with time zone,
+    messages integer NOT NULL DEFAULT 0,
     CONSTRAINT moderator_warnings_guild_id_fkey FOREIGN KEY (guild_id) REFERENCES guilds(id) ON DELETE CASCADE,
     CONSTRAINT moderator_warnings_pkey PRIMARY KEY (guild_id, user_id)
 );

@@ -84,7 +84,8 @@ extension BatchPlan {
                 }
                 deleting.append(position)
                 if let audit = entry.audit {
-                    control.append(Step(statement: .insertAuditEntry(audit), mutations: [position]))
+                    let statements = [.insertAuditEntry(audit)] + Statement.countDeletedMessages(ids.count, of: audit)
+                    control += statements.map { Step(statement: $0, mutations: [position]) }
                 }
                 reacting.append(position)
                 append(LoggedEntry(entry), at: position)

@@ -8,6 +8,8 @@ CREATE TABLE moderator_warnings (
     -- The entry with which they reached the threshold.
     warning_id bigint,
     due        timestamptz,
+    -- The deleted messages that do not make a whole point yet.
+    messages   integer  NOT NULL DEFAULT 0,
     PRIMARY KEY (guild_id, user_id)
 );
 CREATE INDEX moderator_warnings_due ON moderator_warnings (due) WHERE due IS NOT NULL;

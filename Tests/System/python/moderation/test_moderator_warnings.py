@@ -61,6 +61,25 @@ def test_the_owner_is_warned_once(cluster, club, person):
     assert len(warnings(cluster, club)) == 2
 
 
+def test_deleted_messages_and_webhooks_count(cluster, club):
+    promote(club, ADMINISTRATOR)
+    channel = f"/channels/{club.channel}"
+
+    def delete_messages(who, count):
+        who.post(f"{channel}/messages/bulk-delete", {"messages": [club.owner.send(club.channel, "old")["id"] for _ in range(count)]})
+
+    for _ in range(8):
+        club.member.delete(f"/webhooks/{club.owner.post(f'{channel}/webhooks', {'name': 'Hook'})['id']}")
+    for who, count in (club.member, 30), (club.owner, 2), (club.member, 69):
+        delete_messages(who, count)
+    assert warnings(cluster, club) == []
+    club.member.delete(f"{channel}/messages/{club.owner.send(club.channel, 'the hundredth')['id']}")
+    assert len(warnings(cluster, club)) == 1
+    let_pass(cluster, club, 61)
+    delete_messages(club.member, 2)
+    assert len(warnings(cluster, club)) == 1
+
+
 def test_closed_direct_messages_do_not_stop_a_warning(cluster, club):
     promote(club, ADMINISTRATOR)
     club.owner.patch("/users/@me/settings", {"default_guilds_restricted": True, "restricted_guilds": [club.guild]})
@@ -78,6 +97,7 @@ def test_routine_work_causes_no_warning(cluster, club, person):
     for _ in range(10):
         bot.delete(f"/channels/{bot.post(f'/guilds/{club.guild}/channels', {'name': 'room', 'type': VOICE})['id']}")
         bot.delete(f"/channels/{start(bot, club.channel)}")
+        bot.delete(f"/webhooks/{bot.post(f'/channels/{club.channel}/webhooks', {'name': 'Bridge'})['id']}")
     assert warnings(cluster, club) == []
     bot.post(f"/guilds/{club.guild}/bulk-ban", {"user_ids": [person().id for _ in range(8)]})
     delete_channels(club, bot, 1)

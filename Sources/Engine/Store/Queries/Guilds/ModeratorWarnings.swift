@@ -7,15 +7,17 @@ package struct ModeratorWarnings: Sendable {
     package static let windowSeconds: Int64 = 600
     /// The least time between two warnings about one moderator.
     package static let pauseSeconds: Int64 = 3_600
+    /// So many deleted messages of other people make a point.
+    static let messagesPerPoint = 50
 
     /// An audit entry that counts.
     package struct Action: Sendable, Equatable {
         package let entryID: Snowflake
         package let points: Int
-        /// A deleted channel that does not count if the log shows that the same account created it.
-        package let unlessCreated: ChannelID?
+        /// A deleted channel or webhook that does not count if the log shows that the same account created it.
+        package let unlessCreated: Snowflake?
 
-        package init(entryID: Snowflake, points: Int, unlessCreated: ChannelID? = nil) {
+        package init(entryID: Snowflake, points: Int, unlessCreated: Snowflake? = nil) {
             (self.entryID, self.points, self.unlessCreated) = (entryID, points, unlessCreated)
         }
     }
@@ -50,20 +52,34 @@ package struct ModeratorWarnings: Sendable {
         /// The difference between ids that are so far apart.
         private static func span(_ seconds: Int64) -> Int64 { (seconds * 1_000) << 22 }
 
-        // A channel's id is minted just before the entry of its creation, so the search for that reads few rows.
+        // An id is minted just before the entry of its creation, so the search for that reads few rows.
         static let count = PreparedQuery(
             "moderatorWarnings.count",
             """
             INSERT INTO moderator_warnings AS w (guild_id, user_id, points)
             SELECT $1, $2, (array_agg(entry_id ORDER BY entry_id DESC))[:\(threshold)]
-            FROM unnest($3, $4, $5) AS action (entry_id, points, channel_id), generate_series(1, action.points)
-            WHERE channel_id = 0 OR NOT EXISTS (
-                SELECT FROM audit_entries e WHERE e.guild_id = $1 AND e.id BETWEEN channel_id AND channel_id + \(span(10))
-                    AND e.user_id = $2 AND e.action = \(AuditEntry.Action.channelCreate.rawValue) AND e.body ->> 'target_id' = channel_id::text)
+            FROM unnest($3, $4, $5) AS action (entry_id, points, own_id), generate_series(1, action.points)
+            WHERE own_id = 0 OR NOT EXISTS (
+                SELECT FROM audit_entries e WHERE e.guild_id = $1 AND e.id BETWEEN own_id AND own_id + \(span(10))
+                    AND e.action IN (\(AuditEntry.Action.channelCreate.rawValue), \(AuditEntry.Action.webhookCreate.rawValue))
+                    AND e.user_id = $2 AND e.body ->> 'target_id' = own_id::text)
             HAVING count(*) > 0
             ON CONFLICT (guild_id, user_id) DO UPDATE SET points = (excluded.points || w.points)[:\(threshold)],
                 warning_id = CASE WHEN w.due IS NOT NULL OR excluded.points[1] - w.warning_id < \(span(pauseSeconds)) THEN w.warning_id END
             """, [.int8, .int8, .int8Array, .int8Array, .int8Array])
+
+        // Without a new point the last warning stays, or the old points would cause it again.
+        static let countMessages = PreparedQuery(
+            "moderatorWarnings.countMessages",
+            """
+            INSERT INTO moderator_warnings AS w (guild_id, user_id, points, messages)
+            SELECT $1, $2, array_fill($3, ARRAY[$4 / \(messagesPerPoint)]), $4 % \(messagesPerPoint)
+            FROM guilds WHERE id = $1 AND owner_id <> $2
+            ON CONFLICT (guild_id, user_id) DO UPDATE SET messages = (w.messages + $4) % \(messagesPerPoint),
+                points = (array_fill($3, ARRAY[(w.messages + $4) / \(messagesPerPoint)]) || w.points)[:\(threshold)],
+                warning_id = CASE WHEN w.due IS NOT NULL OR w.messages + $4 < \(messagesPerPoint)
+                    OR $3 - w.warning_id < \(span(pauseSeconds)) THEN w.warning_id END
+            """, [.int8, .int8, .int8, .int4])
 
         static let queue = PreparedQuery(
             "moderatorWarnings.queue",
@@ -81,7 +97,8 @@ package struct ModeratorWarnings: Sendable {
             """, [.int8, .int8])
 
         static let purge = PreparedQuery.purge(
-            "moderator_warnings", key: "guild_id, user_id", where: "due IS NULL AND points[1] < $1", [.int8])
+            "moderator_warnings", key: "guild_id, user_id", where: "due IS NULL AND coalesce(points[1], 0) < $1",
+            [.int8])
     }
 }
 
@@ -91,6 +108,16 @@ extension DueTable {
 }
 
 extension Statement {
+    /// Counts the messages of a moderator's deletion, and queues the warning if they reach the threshold.
+    static func countDeletedMessages(_ count: Int, of entry: AuditEntry) -> [Statement] {
+        guard let userID = entry.userID else { return [] }
+        let keys: [SQLValue] = [.id(entry.guildID), .id(userID)]
+        return [
+            Statement(ModeratorWarnings.Queries.countMessages, keys + [.id(entry.id), .int(count)]),
+            Statement(ModeratorWarnings.Queries.queue, keys),
+        ]
+    }
+
     /// Counts one moderator's actions, and queues the warning if they reach the threshold.
     package static func countActions(_ actions: [ModeratorWarnings.Action], by userID: UserID, in guildID: GuildID)
         -> [Statement]
@@ -98,7 +125,7 @@ extension Statement {
         let keys: [SQLValue] = [.id(guildID), .id(userID)]
         let lists: [SQLValue] = [
             .ids(actions.map(\.entryID)), .intArray(actions.map { Int64($0.points) }),
-            .ids(actions.map { $0.unlessCreated ?? ChannelID(0) }),
+            .ids(actions.map { $0.unlessCreated ?? Snowflake(0) }),
         ]
         return [
             Statement(ModeratorWarnings.Queries.count, keys + lists), Statement(ModeratorWarnings.Queries.queue, keys),
