@@ -91,6 +91,16 @@ def test_closed_direct_messages_do_not_stop_a_warning(cluster, club):
     session.expect("MESSAGE_CREATE", id=warning["id"])
 
 
+def test_a_warning_that_the_owner_has_blocked_is_logged(cluster, club):
+    first, second = club.owner.make_bot(club.guild), club.owner.make_bot(club.guild)
+    delete_channels(club, first, 5)
+    [warning] = warnings(cluster, club)
+    club.owner.put(f"/users/@me/relationships/{warning['author']['id']}", {"type": 2})
+    delete_channels(club, second, 5)
+    assert len(warnings(cluster, club)) == 1
+    until(lambda: any(re.search(f"was not warned.*{second.id}", node.log.read_text()) for node in cluster.nodes))
+
+
 def test_routine_work_causes_no_warning(cluster, club, person):
     bot = club.owner.make_bot(club.guild)
     delete_channels(club, club.owner, 5)

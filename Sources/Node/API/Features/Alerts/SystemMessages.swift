@@ -9,13 +9,17 @@ struct SystemMessages: Sendable {
 
     /// Sends a message once, however often and late it is called with the same `id`.
     /// - Parameter skipsRepeat: whether to send nothing if the account's last message there says the same.
+    /// - Returns: false if the recipient has blocked the account.
+    @discardableResult
     func send(_ text: AlertText, id: Snowflake, to recipient: UserID, isSilent: Bool = false, skipsRepeat: Bool = false)
-        async throws
+        async throws -> Bool
     {
         let account = SystemAccount(database)
         let sender = Caller(userID: try await account.findOrCreate(proposing: services.owners.mintID()), isBot: true)
         let pair = DirectAccess.Pair(sender: sender.userID, recipient: recipient)
-        guard try await DirectAccessReads(database).find([pair], at: .now())[pair]?.isBlocked != true else { return }
+        guard try await DirectAccessReads(database).find([pair], at: .now())[pair]?.isBlocked != true else {
+            return false
+        }
         let opening = UserCommand(
             caller: sender, operation: .openDirectMessage, body: ["recipient_id": JSON(recipient)])
         let channel = try ChannelReply(await services.owners.perform(opening)).id
@@ -24,9 +28,10 @@ struct SystemMessages: Sendable {
         let sent = try await account.recentMessages(in: channel)
         guard !sent.contains(where: { $0.nonce == JSON(id) }),
             !skipsRepeat || sent.first?.content != text.content(limit: limit)
-        else { return }
+        else { return true }
         let body = text.message(nonce: id, isSilent: isSilent, limit: limit)
         _ = try await services.owners.perform(
             ChannelCommand(caller: sender, operation: .send(attachments: []), body: body), on: channel)
+        return true
     }
 }
