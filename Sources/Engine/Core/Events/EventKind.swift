@@ -106,6 +106,7 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case channelHistoryUpdate = 103
     case guildSafetyUpdate = 115
     case guildUndoUpdate = 130
+    case guildDeletedItemsUpdate = 131
     case channelRollback = 120
     case readReceiptsUpdate = 121
     case voiceChannelStatusUpdate = 122
@@ -304,6 +305,7 @@ extension EventKind {
         case .channelHistoryUpdate: Traits("CHANNEL_HISTORY_UPDATE", since: 9, bots: .never)
         case .guildSafetyUpdate: Traits("GUILD_SAFETY_UPDATE", since: 11, bots: .never)
         case .guildUndoUpdate: Traits("GUILD_UNDO_UPDATE", since: 19, bots: .never)
+        case .guildDeletedItemsUpdate: Traits("GUILD_DELETED_ITEMS_UPDATE", since: 19, bots: .never)
         case .channelRollback: Traits("CHANNEL_ROLLBACK", since: 11, bots: .always)
         case .readReceiptsUpdate: Traits("READ_RECEIPTS_UPDATE", since: 11, bots: .never)
         case .voiceChannelStatusUpdate: Traits("VOICE_CHANNEL_STATUS_UPDATE", since: 13, bots: .with(.guilds))

@@ -8,7 +8,7 @@ import pytest
 from harness.announcements import Press
 from harness.client import Client, until
 from harness.database import tables_with
-from harness.guilds import CATEGORY, FORUM, PRIVATE_THREAD, denial, join, make, purge, role
+from harness.guilds import CATEGORY, FORUM, PRIVATE_THREAD, denial, join, make, promote, purge, role
 from harness.machine import Machine, run, sql
 from harness.messages import address, file_of, log, word
 from harness.moving import bring, history
@@ -271,6 +271,18 @@ def test_claims_reach_what_is_kept_and_imports_do_not(cluster, person, tmp_path)
     bring(cluster, tmp_path / "second", owner)
     owner.post(f"/guilds/{guild}/deleted/{gone['id']}/restore")
     assert history(owner, gone["id"])[0]["author"]["id"] == member.id and "later" not in texts(owner, thread["id"])
+
+
+def test_only_the_owner_hears_that_the_list_has_changed(club):
+    promote(club, 1 << 3)
+    fans, thread = role(club), start(club.member, club.channel)
+    owner, administrator = club.owner.connect(), club.member.connect()
+    for item in fans, thread, club.channel:
+        for change in delete, restore, delete, lambda club, id: club.owner.delete(f"/guilds/{club.guild}/deleted/{id}"):
+            change(club, item)
+            assert owner.expect("GUILD_DELETED_ITEMS_UPDATE") == {"guild_id": club.guild}
+    administrator.expect("CHANNEL_CREATE", id=make(club, "last"))
+    assert "GUILD_DELETED_ITEMS_UPDATE" not in {one["t"] for one in administrator.passed}
 
 
 def test_a_full_limit_is_named(club):

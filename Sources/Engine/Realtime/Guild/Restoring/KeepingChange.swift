@@ -2,7 +2,7 @@ import FluxCommands
 import FluxCore
 import FluxStore
 
-/// A change of what a guild keeps of its deleted channels, threads and roles. Only Postgres holds that, and no client sees it.
+/// A change of what a guild keeps of its deleted channels, threads and roles. Only Postgres holds that, and only the owner sees it.
 enum KeepingChange: SubjectChange {
     /// These precede all other changes of the deletion.
     case channel(Channel, by: UserID)
@@ -29,13 +29,23 @@ enum KeepingChange: SubjectChange {
 
     func deeds(of operation: GuildOperation, _ state: GuildState) -> [Deed] { [] }
 
-    func apply(at now: Timestamp, listens: (UserID) -> Bool, _ state: inout GuildState) -> [GuildEvent] { [] }
+    func apply(at now: Timestamp, listens: (UserID) -> Bool, _ state: inout GuildState) -> [GuildEvent] {
+        [state.deletedItemsEvent]
+    }
 
     private static func details(of id: ChannelID, _ state: GuildState) -> DeletedChannel.Details {
         DeletedChannel.Details(
             settings: Guild.channelSettings.filter { state.guild[keyPath: $0.path] == id }.map(\.key),
             invites: state.invites.all.values.count { $0.channelID == id },
             events: state.schedule.all.values.count { $0.channelID == id && !$0.isFinished })
+    }
+}
+
+extension GuildState {
+    /// Tells the owner to read the list of restorable items again.
+    var deletedItemsEvent: GuildEvent {
+        let body: JSON = ["guild_id": JSON(id)]
+        return GuildEvent(.guildDeletedItemsUpdate, body: body.encoded(), audience: .users([guild.ownerID]))
     }
 }
 

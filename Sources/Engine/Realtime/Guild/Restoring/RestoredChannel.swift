@@ -34,7 +34,7 @@ struct RestoredChannel: SubjectChange {
         guard channel.kind.isThread else {
             let events = state.apply([.channelCreated(state.withLatestHead(channel))], at: now, listens: listens)
             for thread in threads { state.load(thread: state.withLatestHead(thread)) }
-            return events
+            return events + [state.deletedItemsEvent]
         }
         state.load(thread: state.withLatestHead(channel))
         guard let thread = state.threads[channel.id] else { return [] }
@@ -43,7 +43,7 @@ struct RestoredChannel: SubjectChange {
             ? state.readers(ofPrivate: thread) : state.holders(of: .viewChannel, in: thread.parentID, at: nil)
         // As after a move, the update makes sessions look again at what is unread in the thread and in its forum.
         return GuildThreads.arrivals(of: thread.id, for: readers, listens: listens, &state)
-            + GuildThreads.update(thread: thread, &state)
+            + GuildThreads.update(thread: thread, &state) + [state.deletedItemsEvent]
     }
 }
 

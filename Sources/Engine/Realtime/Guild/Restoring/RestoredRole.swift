@@ -47,7 +47,7 @@ struct RestoredRole: SubjectChange {
         events += GuildExpressions.replace(emojis, &state)
         let former = state.roles
         state.flagOfferedRoles()
-        return events + state.roleUpdates(since: former)
+        return events + state.roleUpdates(since: former) + [state.deletedItemsEvent]
     }
 }
 
