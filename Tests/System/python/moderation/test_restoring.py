@@ -291,6 +291,7 @@ def test_a_full_limit_is_named(club):
     delete(club, talk)
     others = [make(club, "more", parent_id=category) for _ in range(50)]
     answer = club.owner.request("POST", f"/guilds/{club.guild}/deleted/{talk}/restore").json()
+    assert answer["code"] == 910113
     assert answer["message"] == "Maximum number of channels in a category reached (50)" and not reads(club.owner, talk)
     delete(club, others[0])
     restore(club, talk)

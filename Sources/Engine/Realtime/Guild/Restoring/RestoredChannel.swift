@@ -149,7 +149,7 @@ extension GuildState {
     private func requireRoom(forRestored channel: Channel, children: [Channel]) throws(APIError) {
         // The form error of a full category would name a field that no request has.
         if let categoryID = channel.parentID, childCounts[categoryID, default: 0] >= GuildLimits.children {
-            throw .tooMany("channels in a category", GuildLimits.children, code: APIError.tooManyChannels.code)
+            throw .tooMany("channels in a category", GuildLimits.children, code: 910_113)
         }
         try requireRoom(forChannels: [channel] + children)
     }

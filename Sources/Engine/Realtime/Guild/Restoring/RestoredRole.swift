@@ -115,7 +115,7 @@ extension GuildState {
         guard
             emojis.isEmpty
                 || expressions.emojis.values.reduce(emojis.count, { $0 + $1.roles.count }) <= GuildLimits.emojiRoles
-        else { throw .tooMany("roles of emoji", GuildLimits.emojiRoles, code: APIError.tooManyRoles.code) }
+        else { throw .tooMany("roles of emoji", GuildLimits.emojiRoles, code: 910_114) }
         return emojis
     }
 
