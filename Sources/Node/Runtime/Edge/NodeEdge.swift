@@ -87,6 +87,7 @@ package struct NodeEdge: Sendable {
             files: StoredFiles(store.database), spool: spool, multipart: shared.current(\.uploads),
             publicOrigin: address.origin)
         services.restoreSeconds = { shared.current(\.chat.restoreSeconds) }
+        services.restoresOnlyRoles = { shared.restoresOnlyRoles }
         services.messageLength = { shared.current(\.chat.messageLength) }
         services.colors = { shared.current(\.colors) }
         let concurrentReads = 16 * max(2, engine.system.mesh.count)

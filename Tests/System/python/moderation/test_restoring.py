@@ -435,13 +435,16 @@ def test_an_older_node_never_runs_beside_a_restorable_channel(own_cluster):
     sql(database, "INSERT INTO nodes (id, name, incarnation, lanes, high_water_ms) VALUES (77, 'older', 1, 1, 0)")
     delete(club, fans := role(club)), delete(club, club.channel)
     assert deleted(club) == [fans]
+    until(lambda: club.owner.get("/gateway")["limits"].get("restores_only_roles"))
     sql(database, "UPDATE nodes SET heartbeat_at = now() - interval '61 minutes' WHERE id = 77")
     delete(club, later := make(club, "later"))
+    until(lambda: "restores_only_roles" not in club.owner.get("/gateway")["limits"])
     # As the restore of a backup does.
     sql(database, "UPDATE nodes SET heartbeat_at = heartbeat_at + interval '1 second' WHERE id = 77")
     assert deleted(club) == [later, fans]
     sql(database, "UPDATE nodes SET heartbeat_at = clock_timestamp() WHERE id = 77")
     assert deleted(club) == [fans]
+    until(lambda: node.log.read_text().count("an older node runs") == 2)
 
 
 @pytest.mark.long
