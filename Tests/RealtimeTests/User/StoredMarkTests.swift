@@ -35,7 +35,7 @@ import Testing
         }
     }
 
-    @Test func noMarkOutlivesAMembership() async throws {
+    @Test func noMarkReachesANewMembership() async throws {
         let test = try await TestPostgres.shared.database()
         defer { test.drop() }
         // Only those who joined long ago can be pruned.
@@ -68,7 +68,8 @@ import Testing
                 default: try await node.act(.prune, ["inactive": [JSON(id)]], in: guild.id, as: owner)
                 }
                 let count = PreparedQuery("test.count", "SELECT count(*) FROM read_states WHERE user_id = $1", [.int8])
-                #expect(try await node.database.run(Statement(count, [.id(id)])).first?.int(0) == 1)
+                // Those who were removed keep theirs for an undo.
+                #expect(try await node.database.run(Statement(count, [.id(id)])).first?.int(0) == (index == 0 ? 1 : 3))
 
                 // As a message does that was committed after the departure.
                 try await node.database.run(.setReadState(sent: own, in: room, by: id))

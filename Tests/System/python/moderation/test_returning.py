@@ -11,6 +11,7 @@ from harness.moderation import log
 from harness.owners import guild_on
 from harness.permissions import SEND, VIEW
 from harness.screening import QUESTIONS, RULES, screen
+from harness.settling import settle
 from harness.threads import start
 
 ADMINISTRATOR, KICK_ENTRY, PRUNE_ENTRY, BAN_ENTRY = 1 << 3, 20, 21, 22
@@ -70,6 +71,20 @@ def test_banned_people_return_as_they_were(cluster, club, person):
                         (SELECT count(*) FROM thread_members WHERE thread_id IN ({active}, {archived}) AND user_id <> {owner.id}),
                         (SELECT count(*) FROM members WHERE {regular} = ANY (roles))"""
     assert sql(cluster, stored) == "6|12|6"
+
+
+def test_what_they_had_read_stays_read(cluster, club):
+    read = club.owner.send(club.channel, f"<@{club.member.id}> long ago")["id"]
+    club.member.post(f"/channels/{club.channel}/messages/{read}/ack", {})
+    session = club.member.connect(watch=[])
+    club.owner.put(f"/guilds/{club.guild}/bans/{club.member.id}")
+    session.expect("GUILD_DELETE", id=club.guild)
+    settle(cluster)
+    undo(club, BAN_ENTRY)
+    club.member.post(f"/invites/{new_invite(club)}", {})
+    session.expect("MENTIONS_UPDATE", channel_id=club.channel, message_id=read, mention_count=0)
+    [entry] = club.member.connect(watch=[]).ready["read_state"]["entries"]
+    assert (entry["last_message_id"], entry["mention_count"]) == (read, 0)
 
 
 def test_somebody_who_is_back_already_gets_it_at_the_undo(club, person):
@@ -136,7 +151,7 @@ def test_a_prune_is_undone_and_an_old_record_expires(own_cluster):
     club = SimpleNamespace(owner=owner, guild=guild, channel=channel)
     regular = role(club)
     for one in early, late:
-        join(club, one, regular)
+        join(club, one, regular).send(channel, "read by its author")
 
     def restart_after(change):
         node.end(signal.SIGKILL)
@@ -148,6 +163,7 @@ def test_a_prune_is_undone_and_an_old_record_expires(own_cluster):
     undo(club, PRUNE_ENTRY)
     restart_after(f"UPDATE removals SET entry_id = entry_id - (CASE user_id WHEN {early.id} THEN 89 ELSE 91 END * 86400000::bigint << 22)")
     until(lambda: sql(cluster, "SELECT user_id FROM removals") == early.id, 90)
+    assert sql(cluster, f"SELECT user_id FROM read_states WHERE user_id <> {owner.id}") == early.id
     for one in early, late:
         owner.invite(one, channel)
     assert [member(club, one)["roles"] for one in (early, late)] == [[regular], []]

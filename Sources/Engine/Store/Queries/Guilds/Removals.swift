@@ -64,8 +64,21 @@ package struct Removals: Sendable {
                 AND EXISTS (SELECT FROM members WHERE guild_id = $1 AND user_id = r.user_id))
             """, [.int8, .int8])
 
-        static let purge = PreparedQuery.purge(
-            "removals", key: "user_id, guild_id, entry_id", where: "entry_id < $1 ORDER BY entry_id", [.int8])
+        // The read marks of somebody who has not returned go with their last removal. Each may have hundreds.
+        static let purge = PreparedQuery(
+            "removals.purge",
+            """
+            WITH piece AS (
+                SELECT user_id, guild_id, entry_id FROM removals WHERE entry_id < $1 ORDER BY entry_id LIMIT 50 FOR UPDATE SKIP LOCKED
+            ), marks AS (
+                DELETE FROM read_states WHERE ctid = ANY (ARRAY(
+                    SELECT r.ctid FROM piece p
+                    CROSS JOIN LATERAL (SELECT ctid, channel_id FROM read_states WHERE user_id = p.user_id OFFSET 0) r
+                    WHERE (SELECT guild_id FROM channels WHERE id = r.channel_id) = p.guild_id
+                        AND (SELECT true FROM members WHERE guild_id = p.guild_id AND user_id = p.user_id) IS NULL
+                        AND (SELECT max(entry_id) FROM removals WHERE user_id = p.user_id AND guild_id = p.guild_id) = p.entry_id)))
+            DELETE FROM removals WHERE (user_id, guild_id, entry_id) IN (SELECT * FROM piece)
+            """, [.int8])
 
         private static let threads =
             "SELECT thread_id FROM thread_members m WHERE user_id = new.user_id AND (SELECT guild_id FROM channels WHERE id = m.thread_id) = $1"

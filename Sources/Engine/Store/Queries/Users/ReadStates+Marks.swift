@@ -27,6 +27,7 @@ extension ReadStates {
             """, [.int8Array, .int8Array, .int8Array])
 
         // A mark of this membership names a later message than the join, or has a later ack, whose version is its time.
+        // Somebody who was kicked or banned keeps theirs, because an undo gives them that membership back.
         static let former = PreparedQuery(
             "readStates.formerMarks",
             """
@@ -35,6 +36,7 @@ extension ReadStates {
             LEFT JOIN LATERAL (SELECT joined_at FROM members WHERE guild_id = c.guild_id AND user_id = $1 OFFSET 0) member ON true
             WHERE r.user_id = $1 AND (
                 r.last_message_id >= \(Queries.arrival) OR r.version > date_part('epoch', member.joined_at) * 1000) IS NOT TRUE
+                AND (member.joined_at IS NOT NULL OR (SELECT true FROM removals WHERE user_id = $1 AND guild_id = c.guild_id LIMIT 1) IS NULL)
             """, [.int8, .int8Array])
 
         static let delete = PreparedQuery(
