@@ -63,10 +63,24 @@ import Testing
         try call.startEncoder()
         await run(seconds: 4)
         try call.watch()
-        await run(seconds: 4)
+        call.run(milliseconds: 1_400)
+        // This request has crossed the second key frame.
+        call.board[call.viewer]?.browser?.take(.keyFrameRequest(ssrc: 0x1002))
+        await run(seconds: 3)
         #expect(
             isLive && call.frames.filter(\.isKey).map(\.number) == [0, 125]
                 && !call.frames.contains { $0.number == 124 })
+        expectDecodableFrames()
+    }
+
+    /// The key frame takes longer to send than the viewer is ahead of the next one.
+    @Test(arguments: [200, 600]) func aKeyFrameThatHasBegunIsFinished(millisecondsBeforeTheNext: Int) async throws {
+        (call.packetsPerFrame, call.keyFrameInterval) = (25, 50)
+        try call.startEncoder()
+        call.run(milliseconds: 2_000 - millisecondsBeforeTheNext)
+        try call.watch()
+        await run(seconds: 4)
+        #expect(call.frames.prefix(2).map(\.number) == [0, 50] && isLive && call.interruptions.isEmpty)
         expectDecodableFrames()
     }
 

@@ -1,7 +1,7 @@
 /// One viewer's place in a `KeyFrameCache`. It hands out the packets in their order, and waits where one is missing.
 ///
 /// It begins at the key frame, and catches up at no more than twice the video's speed. Meanwhile it gives each frame the time at which it is
-/// sent, so that the browser shows it at once. A new key frame lets it skip whatever it has not sent.
+/// sent, so that the browser shows it at once. A new key frame lets it skip whatever it has not sent, except the rest of a key frame.
 struct CacheCursor {
     struct Step {
         /// With the timestamp for this viewer.
@@ -19,7 +19,7 @@ struct CacheCursor {
     private(set) var timestampOffset: UInt32 = 0
     private var next: Int?
     private var frame: (timestamp: UInt32, at: Microseconds)?
-    /// The key frame at which it began, and when its latest packet was sent.
+    /// The key frame to which it last jumped, and when its latest packet was sent.
     private var start: (timestamp: UInt32, at: Microseconds)?
     private var blockedSince: Microseconds?
 
@@ -35,7 +35,9 @@ struct CacheCursor {
 
     /// The next packet to send now, if there is one.
     mutating func step(in cache: KeyFrameCache, hasRoom: Bool, at now: Microseconds) -> Step? {
-        let sequence = cache.keyFrame.map { max(next ?? .min, $0.sequence) }
+        // Giving up a key frame would delay the first picture, on a slow line again and again.
+        let isWithinFrame = next.flatMap { cache[$0] }.map { $0.timestamp == frame?.timestamp } ?? false
+        let sequence = isWithinFrame ? next : cache.keyFrame.map { max(next ?? .min, $0.sequence) }
         guard let sequence, var packet = cache[sequence] else {
             let isAtEnd = sequence.map { $0 > cache.highest } ?? false
             blockedSince = isAtEnd ? nil : blockedSince ?? now
@@ -49,7 +51,7 @@ struct CacheCursor {
         } else {
             guard hasRoom, schedule(packet.timestamp, isJump: isJump, at: now) else { return nil }
         }
-        if start == nil || start?.timestamp == packet.timestamp { start = (packet.timestamp, now) }
+        if isJump || start?.timestamp == packet.timestamp { start = (packet.timestamp, now) }
         next = sequence + 1
         packet.timestamp &+= timestampOffset
         return Step(packet: packet, sequence: sequence, isJump: isJump)

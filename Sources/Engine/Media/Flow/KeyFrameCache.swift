@@ -1,4 +1,5 @@
-/// An encoder's video since its last key frame, so that a viewer can begin at any time.
+/// An encoder's video since its last key frame, so that a viewer can begin at any time. The key frame before that stays too, for
+/// the viewers who have only a part of it.
 ///
 /// It never holds more than its limit. Beyond that it keeps the key frame, as a still picture, and the newest packets, for the viewers
 /// who are already watching.
@@ -48,8 +49,9 @@ struct KeyFrameCache {
         }
         if packet.payload?.hasKeySlice == true { keySliceTimestamp = packet.timestamp }
         if let parameters, parameters.timestamp == keySliceTimestamp, parameters.sequence > keyFrame?.sequence ?? .min {
+            let former = keyFrame?.timestamp
             (keyFrame, hasOverflowed, awaited) = (parameters, false, (parameters.sequence, nil))
-            keep { sequence, _ in sequence >= parameters.sequence }
+            keep { $0 >= parameters.sequence || $1.timestamp == former }
         }
         if keyFrame != nil {
             while packets[awaited.sequence] != nil { awaited = (awaited.sequence + 1, nil) }
