@@ -51,10 +51,10 @@ import Testing
         @discardableResult
         mutating func undo() throws -> [UndoResult] {
             var results: [UndoResult] = []
-            let selection = UndoSelection.person(GuildWorld.moderator, since: world.now, until: nil)
+            state.undoneAccess = UndoneAccess(entries)
             for item in UndoScope(entries).items {
                 let planner = try UndoPlanner(
-                    item, of: selection, request(.undo(.step), .null, by: GuildWorld.owner), state)
+                    item, request(.undo(.step), .null, by: GuildWorld.owner), state)
                 _ = state.apply(planner.plan.changes, at: world.now)
                 results.append(planner.result)
             }

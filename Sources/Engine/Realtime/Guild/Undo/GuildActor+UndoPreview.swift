@@ -29,7 +29,7 @@ extension GuildActor {
             // Its channel may have been restored only just now.
             if let id = item.targetID, state.threads[id] == nil, let thread = threads[id] { state.load(thread: thread) }
             let (result, changes) = try await Lookups.resolve(on: self, logger: services.logger, reusing: lookups) {
-                let planner = try UndoPlanner(item, of: selection, GuildRequest(command, planning($0)), state)
+                let planner = try UndoPlanner(item, GuildRequest(command, planning($0)), state)
                 return (planner.result, planner.plan.changes)
             }
             _ = state.apply(changes, at: .now()) { _ in false }

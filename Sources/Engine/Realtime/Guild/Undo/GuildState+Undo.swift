@@ -76,7 +76,7 @@ extension GuildState {
             result.error = APIError(status: 400, code: failure["code"]?.intValue ?? 0, message: message)
         } else {
             if undoneAccess == nil { undoneAccess = try request.lookups.find(UndoneAccess.lookup, undo.selection) }
-            let planner = try UndoPlanner(item, of: undo.selection, request, self)
+            let planner = try UndoPlanner(item, request, self)
             (plan, result) = (planner.plan, planner.result)
             try finish(&plan, GuildRequest(planner.command, request.planning), undoID: undo.id)
         }

@@ -9,8 +9,6 @@ struct UndoPlanner {
     })
 
     let item: UndoItem
-    /// That of the whole undo.
-    let selection: UndoSelection
     let request: GuildRequest
     var result: UndoResult
     /// A copy of the guild. It takes in a command's changes only when something reads it again (`settle`), because that may copy the members.
@@ -23,8 +21,8 @@ struct UndoPlanner {
 
     /// An item that the guild refuses has no changes, and its result has the error.
     /// - Throws: only what is no refusal, such as a lookup that has missed.
-    init(_ item: UndoItem, of selection: UndoSelection, _ request: GuildRequest, _ state: GuildState) throws(APIError) {
-        (self.item, self.selection, self.request, self.state) = (item, selection, request, state)
+    init(_ item: UndoItem, _ request: GuildRequest, _ state: GuildState) throws(APIError) {
+        (self.item, self.request, self.state) = (item, request, state)
         (result, command) = (UndoResult(item), request.command)
         do { try undo() } catch {
             guard error.status < 500 else { throw error }
@@ -52,11 +50,9 @@ struct UndoPlanner {
         }
     }
 
-    /// Whether a channel or a role is deleted, and older than the entries. It may be restored with what they did to it.
+    /// Whether a channel or a role is deleted, and not one that the entries made. It may be restored with what they did to it.
     func isMissing(_ id: Snowflake) -> Bool {
-        guard state.channels[id] == nil, state.roles[id] == nil else { return false }
-        guard case .person(_, let since, _) = selection else { return true }
-        return id < .lowest(atMilliseconds: since.milliseconds)
+        state.channels[id] == nil && state.roles[id] == nil && state.undoneAccess?.created.contains(id) != true
     }
 
     /// Whether the item's thread or webhook is in a deleted channel, so that only a later undo can reach it. The result notes that.

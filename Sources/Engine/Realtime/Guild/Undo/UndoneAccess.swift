@@ -13,19 +13,28 @@ struct UndoneAccess: Sendable {
     private var roles: [AuditEntry] = []
     private var overwrites: [ChannelID: [AuditEntry]] = [:]
 
+    /// The channels and roles that the entries made.
+    private(set) var created: Set<Snowflake> = []
+
+    /// - Parameter entries: newest first.
+    init(_ entries: [AuditEntry] = []) {
+        for entry in entries {
+            guard let id = entry.targetID else { continue }
+            switch entry.action {
+            case .channelCreate, .roleCreate: created.insert(id)
+            case .roleDelete: roles.append(entry)
+            case .roleUpdate where entry.change(of: "permissions") != .none: roles.append(entry)
+            case .overwriteCreate, .overwriteUpdate, .overwriteDelete: overwrites[id, default: []].append(entry)
+            default: break
+            }
+        }
+    }
+
     /// Reads and sorts the entries off the guild's loop.
     private static func load(_ selection: UndoSelection, of guildID: GuildID, from database: Database)
         async throws(StoreError) -> UndoneAccess
     {
-        var access = UndoneAccess()
-        for entry in try await AuditLog(database).accessEntries(selection, of: guildID) {
-            if entry.action == .roleDelete || entry.change(of: "permissions") != .none {
-                access.roles.append(entry)
-            } else if entry.action != .roleUpdate, let id = entry.targetID {
-                access.overwrites[id, default: []].append(entry)
-            }
-        }
-        return access
+        UndoneAccess(try await AuditLog(database).accessEntries(selection, of: guildID))
     }
 
     /// - Parameter deletion: the id of the entry that deleted the item, here and below.

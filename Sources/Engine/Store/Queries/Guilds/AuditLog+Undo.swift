@@ -14,7 +14,7 @@ extension AuditLog {
         }
     }
 
-    /// A person's entries in a selection that change or delete roles and overwrites, also those that have been undone. Newest first.
+    /// A person's entries in a selection about roles, overwrites and new channels, also those that have been undone. Newest first.
     package func accessEntries(_ selection: UndoSelection, of guildID: GuildID) async throws(StoreError) -> [AuditEntry]
     {
         guard case .person = selection else { return [] }
@@ -70,7 +70,8 @@ extension AuditLog {
             ORDER BY id DESC
             """, [.int8, .int8, .int8])
         static let ofPerson = personal("ofPerson", where: "undone_by IS NULL")
-        static let ofAccess = personal("ofAccess", where: "action IN (13, 14, 15, 31, 32) AND request_id IS NOT NULL")
+        static let ofAccess = personal(
+            "ofAccess", where: "action IN (10, 13, 14, 15, 30, 31, 32) AND request_id IS NOT NULL")
 
         private static func personal(_ name: String, where condition: String) -> PreparedQuery {
             PreparedQuery(
