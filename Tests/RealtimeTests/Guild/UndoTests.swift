@@ -49,7 +49,7 @@ import Testing
 
         /// Undoes all that the moderator did.
         @discardableResult
-        mutating func undo() throws -> [UndoResult] {
+        mutating func undo(afterEach: (inout GuildState) -> Void = { _ in }) throws -> [UndoResult] {
             var results: [UndoResult] = []
             state.undoneAccess = UndoneAccess(entries)
             for item in UndoScope(entries).items {
@@ -57,6 +57,7 @@ import Testing
                     item, request(.undo(.step), .null, by: GuildWorld.owner), state)
                 _ = state.apply(planner.plan.changes, at: world.now)
                 results.append(planner.result)
+                afterEach(&state)
             }
             return results
         }
@@ -148,6 +149,25 @@ import Testing
         try scene.undo()
         #expect(scene.state.channels[GuildWorld.category]?.overwrites == [])
         #expect(scene.state.visibility(of: GuildWorld.plain)?.contains(GuildWorld.hidden) == false)
+    }
+
+    @Test(arguments: [true, false]) func aChannelIsNotOpenBetweenTwoItems(isHiddenByRole: Bool) throws {
+        var scene = try Scene()
+        let everyone = GuildWorld.guildID
+        let open = try #require(scene.state.roles[everyone]).permissions
+        func hide(byRole: Bool, as userID: UserID) throws {
+            let role = byRole ? open.subtracting(.viewChannel) : open
+            try scene.perform(.updateRole(everyone), ["permissions": JSON(bits: role)], by: userID)
+            let overwrite = Self.overwrite(deny: byRole ? [] : .viewChannel)
+            try scene.perform(.setOverwrite(GuildWorld.hidden, target: everyone), overwrite, by: userID)
+        }
+        try hide(byRole: isHiddenByRole, as: GuildWorld.owner)
+        try hide(byRole: !isHiddenByRole, as: GuildWorld.moderator)
+        let results = try scene.undo { state in
+            let visible = state.visibility(of: GuildWorld.plain)
+            #expect(visible?.contains(GuildWorld.hidden) == false)
+        }
+        #expect(results.map(\.outcome) == [.undone, .undone])
     }
 
     @Test func rolesSwapBackAfterANewRoleHasShiftedThem() throws {

@@ -85,15 +85,25 @@ struct UndoItem: Sendable {
         // Before their webhooks, which say whose messages they hold.
         case .channel where isNew, .thread where isNew: 1
         case .webhook where isNew, .rule where isNew: 2
+        // After the overwrites, or it would open a channel that has yet to get its denial back.
+        case .role where onlyGivesReading: 7
         case .role, .roleOrder: 3
         case .member where !entries(of: .memberRolesUpdate).isEmpty: 4
         case .channel where deletion?.value(of: "type", "old_value").intValue == ChannelKind.category.rawValue: 5
-        case .channel: 6
-        case .thread: 7
-        case .guild, .webhook, .rule, .emoji, .sticker, .sound, .event: 8
-        case .member, .prune: 9
-        case .messages, .other: 10
+        case .channel: deletion == nil ? 6 : 8
+        case .thread: 9
+        case .guild, .webhook, .rule, .emoji, .sticker, .sound, .event: 10
+        case .member, .prune: 11
+        case .messages, .other: 12
         }
+    }
+
+    /// Whether the undo gives an existing role a permission to read, and takes none.
+    private var onlyGivesReading: Bool {
+        let reading: Permissions = [.viewChannel, .readMessageHistory, .manageThreads, .administrator]
+        let history = FieldHistory(changes: updates.compactMap { $0.change(of: "permissions") })
+        return creation == nil && deletion == nil && !history.former(bits: []).isDisjoint(with: reading)
+            && history.former(bits: reading).isSuperset(of: reading)
     }
 
     private static let creations: Set<AuditEntry.Action> = [
