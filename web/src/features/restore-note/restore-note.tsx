@@ -6,21 +6,22 @@ import { useQuery } from "../../ui/query";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 
-/** For how many seconds a deleted channel, thread or role can be restored. It is asked for, because no event tells of a change. */
-export function useRestorePeriod(): number {
+/** For how many seconds deleted things can be restored. It is asked for, because no event tells of a change. */
+export function useRestorePeriod(): { seconds: number; onlyRoles: boolean } {
   const { data } = useQuery("restore-period", (signal) => client.api.get("/gateway", {}, signal), 0);
   const known = useValue(() => client.limits.get().restoreSeconds, []);
-  return data?.limits.restore_seconds ?? known;
+  return { seconds: data?.limits.restore_seconds ?? known, onlyRoles: data?.limits.restores_only_roles ?? false };
 }
 
-/** Says in a dialog for deleting one of those how long it is kept. A thread without replies that its author deletes is not kept. */
-export function RestoreNote({ thread }: { thread?: Channel }) {
+/** Says in a dialog for deleting a channel, thread or role how long it is kept. A thread without replies that its author deletes is not kept. */
+export function RestoreNote({ thread, isRole }: { thread?: Channel; isRole?: boolean }) {
   const t = useStrings(restoreNoteStrings);
-  const seconds = useRestorePeriod();
+  const { seconds, onlyRoles } = useRestorePeriod();
   const isTakenBack = useValue(() => {
     const { me, threadSizes } = client.store;
     return thread && thread.owner_id === me.get()?.id && !threadSizes.get(thread.id);
   }, [thread]);
   if (isTakenBack) return <p>{t.ownThread}</p>;
-  return <p>{seconds > 0 ? t.kept(formatDuration(seconds)) : t.notKept}</p>;
+  if (seconds === 0) return <p>{t.notKept}</p>;
+  return <p>{onlyRoles && !isRole ? t.upgrading : t.kept(formatDuration(seconds))}</p>;
 }

@@ -30,7 +30,7 @@ const changes = [
 /** The channels, threads and roles that the owner can still restore. */
 export function DeletedPage({ guild }: { guild: Id }) {
   const t = useStrings(recentlyDeletedStrings);
-  const seconds = useRestorePeriod();
+  const { seconds, onlyRoles } = useRestorePeriod();
   useEffect(() => {
     const invalidate = () => client.queries.invalidate(deletedKey(guild));
     const refetch = new Throttle(invalidate, { burst: 3, intervalMs: 2000 });
@@ -44,6 +44,7 @@ export function DeletedPage({ guild }: { guild: Id }) {
   return (
     <div className="sheet">
       <p>{seconds > 0 ? t.text(formatDuration(seconds)) : t.off}</p>
+      {seconds > 0 && onlyRoles && <p>{t.upgrading}</p>}
       <Rows guild={guild} />
     </div>
   );
