@@ -266,3 +266,13 @@ def test_the_dialog_promises_nothing_while_an_older_node_runs(server, people):
     expect(page.get_by_role("dialog")).to_contain_text("keeps no copy until that is finished")
     press(club.ada.go(f"{club.settings}/roles/{club.guides}"), "Delete role")
     expect(page.get_by_role("dialog")).to_contain_text(KEPT)
+
+
+def test_another_tab_sees_a_purge(server, people):
+    club = Club(server, people)
+    page = club.ada.go(f"{club.settings}/deleted")
+    expect(page.get_by_text("There is nothing to restore.")).to_be_visible()
+    club.mal.call("DELETE", f"/channels/{club.huts}")
+    expect(page.get_by_role("button", name="Restore huts")).to_be_visible()
+    club.ada.call("DELETE", f"{club.api}/deleted/{club.huts}")
+    expect(page.get_by_text("There is nothing to restore.")).to_be_visible()

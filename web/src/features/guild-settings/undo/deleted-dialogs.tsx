@@ -72,5 +72,5 @@ export function PurgeDialog({ guild, item: { id, name }, onClose }: ItemDialogPr
   );
 }
 
-/** Neither a purge nor an archived thread's return has an event, and a refusal may mean that the list is out of date. */
+/** The event may come later than the response, and a refusal may mean that the list is out of date. */
 const refresh = (guild: Id) => () => client.queries.invalidate(deletedKey(guild));

@@ -1,5 +1,6 @@
 import { useEffect, useState } from "react";
 import { recentlyDeletedStrings } from "strings/recentlyDeleted";
+import { serverNow } from "../../../core/clock";
 import { subscribe } from "../../../core/event-bus";
 import { formatDateTime, formatDuration, formatRelative } from "../../../core/i18n/times";
 import { ChannelType, type Id } from "../../../core/model/types";
@@ -16,16 +17,6 @@ import { type DeletedItem, deletedKey, PurgeDialog, RestoreDialog } from "./dele
 import { Loading } from "./loading";
 
 const limit = 100;
-const changes = [
-  "READY",
-  "CHANNEL_CREATE",
-  "CHANNEL_DELETE",
-  "THREAD_CREATE",
-  "THREAD_DELETE",
-  "GUILD_ROLE_CREATE",
-  "GUILD_ROLE_DELETE",
-  "GUILD_UNDO_UPDATE",
-];
 
 /** The channels, threads and roles that the owner can still restore. */
 export function DeletedPage({ guild }: { guild: Id }) {
@@ -34,8 +25,10 @@ export function DeletedPage({ guild }: { guild: Id }) {
   useEffect(() => {
     const invalidate = () => client.queries.invalidate(deletedKey(guild));
     const refetch = new Throttle(invalidate, { burst: 3, intervalMs: 2000 });
-    const note = ({ guild_id = guild }: { guild_id?: Id }) => guild_id === guild && refetch.request();
-    const unsubscribe = subscribe(Object.fromEntries(changes.map((name) => [name, note])));
+    const unsubscribe = subscribe({
+      READY: () => refetch.request(),
+      GUILD_DELETED_ITEMS_UPDATE: ({ guild_id }) => guild_id === guild && refetch.request(),
+    });
     return () => {
       unsubscribe();
       invalidate();
@@ -58,6 +51,13 @@ function Rows({ guild, before }: { guild: Id; before?: string }) {
   const { data, error } = useQuery(key, (signal) =>
     client.api.get(`/guilds/${guild}/deleted`, { limit, before }, signal),
   );
+  // The end of an item's period has no event.
+  const expiry = data?.at(-1)?.purge_at;
+  useEffect(() => {
+    if (!expiry) return;
+    const timer = setTimeout(() => client.queries.invalidate(key), Date.parse(expiry) - serverNow() + 2000);
+    return () => clearTimeout(timer);
+  }, [expiry, key]);
   if (!data || error) return <Loading error={error} prefix={key} />;
   if (data.length === 0) return before ? null : <p>{t.empty}</p>;
   const last = data[limit - 1];
