@@ -221,7 +221,7 @@ def test_a_full_limit_is_named(server, people):
     fillers = repeat(ada, [("POST", f"{club.api}/roles", {"name": "filler"})] * (250 - len(club.names("roles"))))
     page = ada.go(f"{club.settings}/deleted")
     press(page, "Restore Guides")
-    expect(page.get_by_text("the role limit has been reached")).to_be_visible()
+    expect(page.get_by_text("the role limit has been reached. The limit is 250.")).to_be_visible()
 
     page = ada.go(club.preview)
     expect(section(page, "Cannot be undone yet")).to_contain_text("the role limit has been reached")

@@ -52,11 +52,14 @@ export function describeRemark(remark: Remark, nameOf: NameOf): string | undefin
 
 const isHarmful = ({ count, permissions }: Remark) => Boolean(count && BigInt(permissions ?? 0) & harmfulPermissions);
 
-/** Why the guild refuses a change. Only the server's own sentence has a limit's size, and tells apart the limits of one code. */
+/** Why the guild refuses a change. Only the server's own sentence has a limit's size, and explains a code that has no text here. */
 export function describeRefusal({ code, message }: { code: number; message: string }): string {
+  const t = getStrings(undoStrings);
   const text = errorMessage(new ApiError(400, code, message));
-  if (text === getStrings(reasonStrings).unknown) return message;
-  return code >= 30_000 && code < 40_000 ? `${text} ${message}` : text;
+  const isKnown = text !== getStrings(reasonStrings).unknown;
+  const size = /^Maximum number of .* \((\d+)\)$/.exec(message)?.[1];
+  if (size) return t.limit({ reason: isKnown ? text : t.someLimit, size });
+  return isKnown ? text : message;
 }
 
 /** The sentences below an item's name. */
