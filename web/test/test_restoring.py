@@ -276,3 +276,22 @@ def test_another_tab_sees_a_purge(server, people):
     expect(page.get_by_role("button", name="Restore huts")).to_be_visible()
     club.ada.call("DELETE", f"{club.api}/deleted/{club.huts}")
     expect(page.get_by_text("There is nothing to restore.")).to_be_visible()
+
+
+def test_open_search_results_show_a_restored_hit_again(server, people):
+    club = Club(server, people)
+    ada = club.ada
+    thread = ada.call("POST", f"/channels/{club.huts}/threads", {"name": "knots", "type": 11})["id"]
+    say(ada, {"channel": thread}, "an evening of knots")
+    ada.until(lambda: ada.call("GET", f"{club.api}/messages/search?content=evening").get("total_results"), 2)
+    page = ada.go(f"/channels/{club.guild}/{club.general}")
+    press(page, "Search messages")
+    panel = page.get_by_role("complementary", name="Search messages")
+    panel.get_by_role("searchbox").fill("evening")
+    panel.get_by_role("searchbox").press("Enter")
+    hits = panel.get_by_role("list", name="Results").get_by_role("listitem")
+    expect(hits).to_have_count(2)
+    club.mal.call("DELETE", f"/channels/{club.huts}")
+    expect(hits).to_have_count(0)
+    club.restore(club.huts)
+    expect(hits).to_have_count(2)

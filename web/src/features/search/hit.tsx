@@ -111,20 +111,49 @@ function isUnshown({ attachments, flags }: Message, field: string): boolean {
   return !!file && !isCovered(file) && (key !== "filename" || /^(picture|video)$/.test(kindOf(file)));
 }
 
-/** Whether the message was deleted since the search, or its channel, a thread's parent or its guild went out of reach. */
+/** Whether the message was deleted since the search, or its channel, a thread's parent or its guild is out of reach. */
 function useIsGone({ id, channel_id: channel }: Message, parent: Id | null | undefined, guild: Id | undefined) {
   const [isGone, setGone] = useState(false);
+  // A thread leaves the store with its parent, whose id is needed for the return.
+  const [places] = useState(() => new Set<Id | null | undefined>());
   useEffect(() => {
-    const ifAmong = (own: readonly unknown[]) => (d: { id?: Id; ids?: Id[] }) =>
-      (d.ids ?? [d.id]).some((one) => own.includes(one)) && setGone(true);
-    const [onMessage, onChannel] = [ifAmong([id]), ifAmong([channel, parent])];
-    return subscribe({
+    places.add(channel).add(parent).add(guild);
+  }, [places, channel, parent, guild]);
+  useEffect(() => {
+    let asking: AbortController | undefined;
+    let wasHidden = false;
+    const hide = () => {
+      asking?.abort();
+      wasHidden = true;
+      setGone(true);
+    };
+    const onMessage = (d: { id?: Id; ids?: Id[] }) => (d.ids ?? [d.id]).includes(id) && hide();
+    const onLoss = (d: { id: Id; unavailable?: boolean }) => !d.unavailable && places.has(d.id) && hide();
+    // It may have been deleted meanwhile, and no event tells of that. Without an answer it stays hidden.
+    const onReturn = (d: { id: Id }) => {
+      if (!wasHidden || !places.has(d.id)) return;
+      asking?.abort();
+      asking = new AbortController();
+      const { signal } = asking;
+      client.api.get(`/channels/${channel}/messages/${id}`, {}, signal).then(
+        () => setGone(false),
+        () => signal.aborted || setGone(true),
+      );
+    };
+    const unsubscribe = subscribe({
       MESSAGE_DELETE: onMessage,
       MESSAGE_DELETE_BULK: onMessage,
-      CHANNEL_DELETE: onChannel,
-      THREAD_DELETE: onChannel,
-      GUILD_DELETE: (d: { id: Id; unavailable?: boolean }) => d.unavailable || ifAmong([guild])(d),
+      CHANNEL_DELETE: onLoss,
+      THREAD_DELETE: onLoss,
+      GUILD_DELETE: onLoss,
+      CHANNEL_CREATE: onReturn,
+      THREAD_CREATE: onReturn,
+      GUILD_CREATE: onReturn,
     });
-  }, [id, channel, parent, guild]);
+    return () => {
+      asking?.abort();
+      unsubscribe();
+    };
+  }, [id, channel, places]);
   return isGone;
 }
