@@ -7,6 +7,7 @@ from harness.conversations import befriend
 from harness.guilds import make_channel
 from harness.holds import Hold
 from harness.messages import ack, say
+from harness.undo import undo
 from harness.watch import FUTURE, VIEW, watch
 
 MANAGE_THREADS = str(1 << 34)
@@ -279,6 +280,8 @@ def test_a_message_sent_during_a_kick_is_read_after_a_return(own_cluster):
         message.release()
     own = sent.result()["id"]
     tab.session.expect("GUILD_DELETE", id=guild)
+    # A new membership would begin without marks.
+    undo(owner, guild, entry_id=owner.get(f"/guilds/{guild}/audit-logs?action_type=20")["audit_log_entries"][0]["id"])
     owner.invite(member, channel)
     tab.session.expect("MENTIONS_UPDATE", channel_id=channel, message_id=own)
     until(lambda: stored(member, channel) == (own, 0))
