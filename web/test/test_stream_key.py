@@ -11,6 +11,11 @@ from support.themes import look
 from voices import PYTHON, button, gather, join, needs_guests, panel, room, sees, watch
 
 pytestmark = needs_guests
+STREAM = 1 << 9
+FAIL_CONNECTION = """() => {
+  Object.defineProperty(peers.at(-1), "connectionState", { value: "failed" });
+  peers.at(-1).dispatchEvent(new Event("connectionstatechange"));
+}"""
 
 
 def refusal(url, token, offer="v=0"):
@@ -69,3 +74,20 @@ def test_from_the_key_to_the_end_of_a_stream(server, people):
     dialog.get_by_role("button", name="Stop streaming").click()
     expect(dialog).to_have_count(0)
     assert refusal(url, token) == 403
+
+
+@pytest.mark.parametrize(("cause", "words"), [("permission", "permission"), ("reconnection", "while your call was reconnecting")])
+def test_the_streamer_is_told_why_the_stream_has_ended(server, people, cause, words):
+    ada, ben = people("ada", server.nodes[0]), people("ben", server.nodes[0])
+    lounge = gather(ada, ben, isMuted=True)["id"]
+    join(ben)
+    token = ben.call("POST", f"/channels/{lounge}/stream-key", {})["token"]
+    command = [PYTHON, "-B", "-m", "harness.encoder", f"http://127.0.0.1:{server.nodes[0].client}/api/v10/whip", token]
+    with subprocess.Popen(command, cwd=ROOT / "Tests/System/python", stdin=subprocess.PIPE):
+        expect(room(ben)).to_contain_text("Your stream from OBS")
+        if cause == "permission":
+            overwrite = {"type": 1, "allow": "0", "deny": str(STREAM)}
+            ada.call("PUT", f"/channels/{lounge}/permissions/{ben.call('GET', '/users/@me')['id']}", overwrite)
+        else:
+            ben.page.evaluate(FAIL_CONNECTION)
+        expect(ben.page.locator(".strip").get_by_role("alert").filter(has_text=words)).to_be_visible()

@@ -4,9 +4,12 @@ import { getStrings } from "../../core/i18n/strings";
 import type { Id } from "../../core/model/types";
 import { client } from "../../core/start";
 import { tryOrToast } from "../../ui/toast";
-import { encoderProblem, isStoppedForSettings } from "./encoder-problem";
+import { encoderProblem, isStoppedForSettings, noteEncoderProblem } from "./encoder-problem";
+import { voicePermissions } from "./local-media";
 import { myVoiceStates, ownState, voiceSession } from "./state";
 import { watch } from "./watch";
+
+const mayNotStream = 50100;
 
 export interface StreamKey {
   readonly url: string;
@@ -35,3 +38,9 @@ watch(
   // The news of a stop comes by another socket, and may overtake that of the start.
   (isLive) => isLive && !isStoppedForSettings() && encoderProblem.set(undefined),
 );
+// The server reports no problem for these two ends, and an encoder may take long to notice them.
+watch(isEncoderLive, (isLive) => {
+  if (isLive || !ownState()) return;
+  if (!voicePermissions.get().streams) noteEncoderProblem({ code: mayNotStream, message: "" });
+  else if (voiceSession.get()?.status === "reconnecting") noteEncoderProblem({ code: "RECONNECTED", message: "" });
+});
