@@ -21,7 +21,7 @@ struct FileFeature: Feature {
 
     var routes: [Route] {
         var files = FileRoutes(storage: copier.storage, adminState: adminState, resizer: resizer)
-        files.keptFiles = KeptFiles(database, logger: logger)
+        files.keptFiles = KeptFiles(database)
         return files.routes
     }
 

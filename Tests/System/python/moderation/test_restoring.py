@@ -397,6 +397,18 @@ def test_new_items_cannot_push_old_ones_out(cluster, club):
 
 
 @pytest.mark.long
+def test_a_kept_file_is_not_served_while_postgres_cannot_say(own_cluster):
+    cluster = own_cluster(1)
+    club = new_club(cluster.nodes[0])
+    kept = upload(club.owner, club.channel, "kept")
+    delete(club, club.channel)
+    sql(cluster.database, "ALTER TABLE channels RENAME is_kept TO unreadable")
+    assert status(kept) >= 500
+    sql(cluster.database, "ALTER TABLE channels RENAME unreadable TO is_kept")
+    assert status(kept) == 404
+
+
+@pytest.mark.long
 def test_the_operator_shortens_the_period(own_cluster):
     cluster = own_cluster(1)
     node, club = cluster.nodes[0], new_club(cluster.nodes[0])

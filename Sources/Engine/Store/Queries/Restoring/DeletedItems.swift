@@ -58,10 +58,10 @@ package struct DeletedItems: Sendable {
     }
 
     /// Whether a channel is restorable, and if so whether a forward elsewhere still shows this attachment of it.
-    package func visibility(of file: AttachmentID, in channel: ChannelID, timeout: Duration) async throws(StoreError)
+    package func visibility(of file: AttachmentID, in channel: ChannelID) async throws(StoreError)
         -> (isKept: Bool, isForwarded: Bool)
     {
-        let row = try await database.run(Statement(Queries.file, [.id(channel), .id(file)]), timeout: timeout).first
+        let row = try await database.run(Statement(Queries.file, [.id(channel), .id(file)])).first
         return (row != nil, try row?.bool(0) ?? false)
     }
 

@@ -54,7 +54,7 @@ public struct FileRoutes: Sendable {
         to request: APIRequest
     ) async throws -> APIResponse {
         guard let key = AttachmentStore.key(channelID: channelID, attachmentID: id, filename: filename),
-            try await adminState?.isQuarantined(id) != true, await keptFiles?.hides(id, in: channelID) != true
+            try await adminState?.isQuarantined(id) != true, try await keptFiles?.hides(id, in: channelID) != true
         else { throw APIError.notFound }
         let type = MediaType.of(filename) ?? MediaType.unknown
         var response = FileResponse(tag: Self.tag(of: key.description, variant), cache: cache)
