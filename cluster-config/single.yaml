@@ -180,6 +180,9 @@ guilds:
   # Who may create guilds. Restricted means administrators and the accounts that they allow. Allowed: one of
   # everyone, restricted.
   creation: everyone
+  # How long a guild's owner can restore a deleted channel, thread or role. With 0s they are purged at once.
+  # Allowed: a duration from 0ms to 7d (ms, s, m, h or d).
+  restore_period: 7d
 
 # Channels that visitors read without an account.
 public_pages:
@@ -225,7 +228,8 @@ limits:
   # Idle timeout of HTTP connections. It must be longer than the proxy's, or some requests through it fail:
   # Google's load balancers need 620s. Allowed: a duration from 5s to 1d (ms, s, m, h or d).
   http_idle: 150s
-  # How long a session waits for its client to reconnect. Allowed: a duration from 5s to 1h (ms, s, m, h or d).
+  # How long a session waits for its client to reconnect, and how long a guest may be without a session.
+  # Allowed: a duration from 5s to 1h (ms, s, m, h or d).
   session_resume: 2m
   # Idle time after which a guild, channel or user is unloaded from memory. Allowed: a duration from 1s to 1d
   # (ms, s, m, h or d).
