@@ -27,6 +27,17 @@ import Testing
         return try JSON.parse(writer.bytes)
     }
 
+    @Test func theOriginOfAWrittenMessageIsThatOfItsProxyAddresses() {
+        let own = JSON.string("http://[::1]:8081/attachments/1/2/a.png")
+        let link: JSON = ["url": "https://example.org/attachments/1/2/a.png"]
+        #expect(FileAddress.origin(ofWritten: ["embeds": [link]]) == nil)
+        let messages: [JSON] = [
+            ["embeds": [link], "attachments": [["url": own, "proxy_url": own]]],
+            ["embeds": [link, ["author": ["icon_url": own, "proxy_icon_url": own]]]],
+        ]
+        for message in messages { #expect(FileAddress.origin(ofWritten: message) == "http://[::1]:8081") }
+    }
+
     @Test(arguments: [
         "attachment://chart 1.png", "attachment://chart%201.png", "https://chat.example/attachments/2/5/chart%201.png",
     ])

@@ -39,6 +39,15 @@ public enum FileAddress {
         }
     }
 
+    /// The origin with which a node has written a message; nil if that shows no file. Without a `public_url`, each node has its own.
+    package static func origin(ofWritten json: JSON) -> String? {
+        guard let proxy = (json["proxy_url"] ?? json["proxy_icon_url"])?.stringValue else {
+            let parts = json.arrayValue ?? json.objectValue?.members.map(\.value) ?? []
+            return parts.compactMap(origin(ofWritten:)).first
+        }
+        return proxy.split(separator: "/", omittingEmptySubsequences: false).prefix(3).joined(separator: "/")
+    }
+
     static func storedAddress(of file: Attachment, in channelID: ChannelID) -> String {
         stored + file.url(base: "", channelID: channelID).dropFirst("/attachments/".count)
     }

@@ -24,7 +24,10 @@ extension ChannelActor {
         let reference = MessageReference(
             kind: .forward, channelID: origin, messageID: wanted.messageID,
             guildID: services.channels.known(origin)?.guildID)
-        return .forwarded(stored(try Self.snapshot(of: message), among: []), reference)
+        let snapshot = try Self.snapshot(of: message)
+        // Only addresses in the stored form keep their files, and another node may have written these.
+        let base = FileAddress.origin(ofWritten: snapshot) ?? services.settings.mediaBase.origin
+        return .forwarded(FileAddress.resolve(snapshot, among: [], of: channelID, mediaBase: base), reference)
     }
 
     private var isAgeRestricted: Bool {
