@@ -71,6 +71,16 @@ class Scene:
         return self.ben.send(self.CHANNEL, "Meet at the red bridge")["id"]
 
     @cached_property
+    def DELETED_CHANNEL(self):
+        moderators = self.ada.post(f"/guilds/{self.GUILD}/roles", {"permissions": str(1 << 4)})["id"]
+        self.ada.put(f"/guilds/{self.GUILD}/members/{self.BEN}/roles/{moderators}")
+        return self.ben.delete(f"/channels/{self.channel('trips', 0)}")["id"]
+
+    @cached_property
+    def LAST_ENTRY(self):
+        return self.ada.get(f"/guilds/{self.GUILD}/audit-logs?target_id={self.DELETED_CHANNEL}")["audit_log_entries"][0]["id"]
+
+    @cached_property
     def FRIEND_1(self):
         return self.friend(self.ben)
 
