@@ -52,6 +52,7 @@ def test_archived_threads_are_listed_and_loaded_for_their_use(club, cluster):
 
     owner.delete(room)
     assert owner.refusal("GET", f"/channels/{second}/messages") == (404, 10003)
+    owner.delete(f"/guilds/{club.guild}/deleted/{club.channel}")
     until(lambda: count(cluster, f"channels WHERE parent_id = {club.channel}") == 0)
 
 
