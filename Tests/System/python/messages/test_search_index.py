@@ -133,7 +133,8 @@ def test_a_word_goes_with_its_last_message(cluster, club):
     owner.post(f"{messages}/bulk-delete", {"messages": ids[4:6]})
     owner.patch(f"/channels/{ids[6]}", {"name": "plain"})
     owner.put(f"/guilds/{club.guild}/bans/{club.member.id}", {"delete_message_seconds": 3600})
-    for path in f"/channels/{ids[1]}", f"/channels/{channel}", f"/guilds/{guild}":
+    purge(owner, club.guild, channel)
+    for path in f"/channels/{ids[1]}", f"/guilds/{guild}":
         owner.delete(path)
     until(lambda: known() == {mark + "kept"}, 90)
     owner.delete(f"{messages}/{ids[1]}")
