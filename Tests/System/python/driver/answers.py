@@ -36,7 +36,7 @@ def questions(world, random):
 def wait_for_jobs(cluster):
     """Work that follows an operation in the background still changes answers."""
     pending = """SELECT FROM outbox UNION SELECT FROM imported_authors WHERE is_moving
-        UNION SELECT FROM channels WHERE deleted_at IS NOT NULL UNION SELECT FROM guilds WHERE deleted_at IS NOT NULL"""
+        UNION SELECT FROM channels WHERE deleted_at IS NOT NULL AND NOT is_kept UNION SELECT FROM guilds WHERE deleted_at IS NOT NULL"""
     wait_for("the background jobs", lambda: sql(cluster.database, f"SELECT EXISTS ({pending})") == "f" or time.sleep(1), HANG)
 
 
