@@ -3,6 +3,7 @@ import json
 import signal
 import threading
 import time
+from contextlib import suppress
 
 from harness.client import until
 from harness.holds import Hold
@@ -77,7 +78,9 @@ class Cache(threading.Thread):
 
     @staticmethod
     def channel(data):
-        return {key: value for key, value in comparable(data).items() if key not in ("guild_id", "last_message_id")}
+        """The order of overwrites has no meaning, and a new owner of the guild loads them in another."""
+        kept = {key: value for key, value in comparable(data).items() if key not in ("guild_id", "last_message_id")}
+        return kept | {"permission_overwrites": sorted(data["permission_overwrites"], key=lambda one: one["id"])}
 
     def run(self):
         while True:
@@ -108,7 +111,9 @@ class Cache(threading.Thread):
 
     def check(self):
         _, new = self.open()
-        until(lambda: self.state == new)
+        with suppress(AssertionError):
+            until(lambda: self.state == new)
+        assert self.state == new, differences(self.state, new)
 
 
 class Takeover:
@@ -187,8 +192,8 @@ class Takeover:
         # The node dies in the transaction of an item among the channels.
         hold = Hold(self.cluster, "INSERT ON undo_results", when=f"new.position = {ROLES + CHANNELS // 2}")
         begun, id = time.monotonic(), start(owner, guild, **selection)["id"]
-        # The hold stops a lane, which the guild on the same node may share.
-        until(lambda: owner.get(f"{self.path}/undos/{id}?limit=1")["counts"]["undone"] >= ROLES + CHANNELS // 2, PATIENCE)
+        # The hold stops a lane, which the guild on the same node may share. A request would wait behind the held item, so this asks Postgres.
+        until(lambda: int(sql(self.cluster.database, f"SELECT finished FROM undos WHERE id = {id}")) >= ROLES + CHANNELS // 2, PATIENCE)
         hold.until_reached()
         near.ending.set()
         beside = near.times[attacked:]
