@@ -78,9 +78,7 @@ class Cache(threading.Thread):
 
     @staticmethod
     def channel(data):
-        """The order of overwrites has no meaning, and a new owner of the guild loads them in another."""
-        kept = {key: value for key, value in comparable(data).items() if key not in ("guild_id", "last_message_id")}
-        return kept | {"permission_overwrites": sorted(data["permission_overwrites"], key=lambda one: one["id"])}
+        return {key: value for key, value in comparable(data).items() if key not in ("guild_id", "last_message_id")}
 
     def run(self):
         while True:
