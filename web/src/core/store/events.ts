@@ -132,7 +132,11 @@ const reducers: { [Name in keyof GatewayEvents]?: (store: MemoryStore, d: Gatewa
   },
 
   CHANNEL_CREATE: putChannel,
-  CHANNEL_UPDATE: putChannel,
+  CHANNEL_UPDATE(store, d: Channel) {
+    // A DM's update may have been written before its latest pin, which has an event of its own.
+    const pinned = d.guild_id ? null : store.channels.peek(d.id)?.last_pin_timestamp;
+    putChannel(store, pinned ? { ...d, last_pin_timestamp: pinned } : d);
+  },
   CHANNEL_DELETE(store, d: Channel) {
     dropChannel(store, d.id);
     const place = d.guild_id ?? "";

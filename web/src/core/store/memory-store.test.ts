@@ -265,6 +265,13 @@ test("a DM's retracted message is not its last", () => {
   assert.equal(store.lastMessage("30"), "300");
 });
 
+test("a DM's late update keeps its latest pin", () => {
+  const store = setup();
+  applyEvent(store, "CHANNEL_PINS_UPDATE", { channel_id: "30", last_pin_timestamp: "2027-01-05T10:00:00+00:00" });
+  applyEvent(store, "CHANNEL_UPDATE", { id: "30", type: 1, recipients: [], last_pin_timestamp: null });
+  assert.equal(store.channels.get("30")?.last_pin_timestamp, "2027-01-05T10:00:00+00:00");
+});
+
 test("a DM's late message brings no old name back", () => {
   const store = setup();
   applyEvent(store, "CHANNEL_UPDATE", { id: "30", type: 1, recipients: [person("2", "new")] });
