@@ -392,6 +392,10 @@ let package = Package(
 )
 
 // SwiftPM links all test targets into one program. FLUX_TEST_TARGETS="CoreTests StoreTests" leaves the others out.
-if let wanted = Context.environment["FLUX_TEST_TARGETS"]?.split(separator: " ") {
-    package.targets.removeAll { $0.isTest && !wanted.contains($0.name[...]) }
+// "StoreTests/Lane" compiles only that folder of a target, and its helpers in Support.
+if let wanted = Context.environment["FLUX_TEST_TARGETS"]?.split(separator: " ").map({ $0.split(separator: "/") }) {
+    package.targets.removeAll { target in target.isTest && !wanted.contains { $0[0] == target.name } }
+    for path in wanted where path.count == 2 {
+        package.targets.first { $0.name == path[0] }?.sources = [String(path[1]), "Support"]
+    }
 }

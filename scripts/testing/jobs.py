@@ -10,7 +10,10 @@ from testing.options import Options
 from testing.parts import PARTS, by_part
 from testing.schedule import Job, Load
 
-QUICK_TARGETS = ["ClusterTests", "RealtimeTests", "SimulationTests", "StoreTests"]
+# The Swift tests that run without --all: the cluster, ordering, lanes and a few simulated worlds. No others are compiled.
+QUICK_FOLDERS = {"ClusterTests": "ClusterTests", "RealtimeTests": "RealtimeTests/Channel", "SimulationTests": "SimulationTests",
+                 "StoreTests": "StoreTests/Lane"}
+QUICK_SIMULATION = "SimulationRunTests/whateverFailsNothingThatWasPromisedIsBroken"
 PYTEST = ["-p", "testing.pytest_times", "-rfEs"]
 
 
@@ -38,14 +41,6 @@ def swift_command(options: Options, pattern: str) -> list[str]:
     return [str(options.programs / "fluxPackageTests.xctest"), "--testing-library", "swift-testing", "--no-parallel", "--filter", pattern]
 
 
-def quick_tests(target: str) -> str:
-    """The pattern of those tests of a target that run without --all: the cluster, ordering, lanes and a few simulated worlds."""
-    if target == "SimulationTests":
-        return "SimulationRunTests/whateverFailsNothingThatWasPromisedIsBroken"
-    folder = {"RealtimeTests": "Channel", "StoreTests": "Lane"}.get(target, "")
-    return f"({'|'.join(swift_tests.suites_in(f'{target}/{folder}'))})/"
-
-
 def swift(options: Options, targets: list[str]) -> Iterator[Job]:
     """A suite with a tag is a job of its own, and the others run with their target."""
     tagged = {suite: tag for suite, tag in swift_tests.tagged_suites().items() if suite.split(".")[0] in targets}
@@ -58,7 +53,7 @@ def swift(options: Options, targets: list[str]) -> Iterator[Job]:
 
     is_quick = options.level == "quick"
     for target in targets:
-        chosen = quick_tests(target) if is_quick else ""
+        chosen = QUICK_SIMULATION if is_quick and target == "SimulationTests" else ""
         yield job(target, parts.get(target, "suites"), rf"^(?!({'|'.join(tagged)})(/|$)){target}\.{chosen}")
     for suite, tag in () if is_quick else tagged.items():
         yield job(suite, tag, f"^{suite}/")
@@ -114,10 +109,10 @@ def web(options: Options) -> Iterator[Job]:
 
 def plan(options: Options) -> list[Job]:
     """The jobs that the options choose, and the setup that those need. The longest come first."""
-    targets = QUICK_TARGETS if options.level == "quick" else list(swift_tests.targets())
+    folders = QUICK_FOLDERS if options.level == "quick" else {target: target for target in swift_tests.targets()}
     tests = [replace(job, environment={**environment(options), **job.environment})
-             for job in (*lint(), *swift(options, targets), *api(options), *web(options))
+             for job in (*lint(), *swift(options, list(folders)), *api(options), *web(options))
              if options.part in (None, job.part) and options.only in (None, PARTS[job.part].kind)]
     tests.sort(key=lambda job: -PARTS[job.part].budgets["quick" if options.level == "quick" else "all"])
-    targets = [target for target in targets if any(job.name.split(".")[0] == target for job in tests)]
+    targets = [folder for target, folder in folders.items() if any(job.name.split(".")[0] == target for job in tests)]
     return [*(job for job in setup.jobs(options, targets) if any(job.name in test.needs for test in tests)), *tests]

@@ -37,8 +37,3 @@ def tagged_suites() -> dict[str, str]:
     """The suites that have a tag of Tests/Fuzzing/Traits.swift, each as `Target.Suite` with its tag."""
     return {f"{target}.{suite}": tag for target, folder in targets().items() for path in sorted(folder.rglob("*.swift"))
             for tag, suite in re.findall(r"^@Suite.*\.tags\(\.(compute|nodes|faults)\).* (?:struct|enum|class) (\w+)", path.read_text(), re.M)}
-
-
-def suites_in(folder: str) -> list[str]:
-    """The suites below a folder of Tests."""
-    return sorted({name.split("/")[0] for path in (ROOT / "Tests" / folder).rglob("*.swift") for name in names_in(path.read_text())})
