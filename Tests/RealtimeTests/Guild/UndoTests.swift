@@ -170,6 +170,26 @@ import Testing
         #expect(results.map(\.outcome) == [.undone, .undone])
     }
 
+    /// The member's role either gets an allowance that it must lose first, or has a denial that they must get first.
+    @Test(arguments: [true, false]) func aChannelIsNotOpenWhileAMemberGetsARoleBack(roleDenies: Bool) throws {
+        var scene = try Scene()
+        let (channel, everyone, role) = (GuildWorld.hidden, GuildWorld.guildID, GuildWorld.low)
+        func deny(_ target: RoleID, _ isDenied: Bool, as userID: UserID) throws {
+            let overwrite = isDenied ? Self.overwrite(deny: .viewChannel) : Self.overwrite(allow: .viewChannel)
+            try scene.perform(.setOverwrite(channel, target: target), overwrite, by: userID)
+        }
+        try deny(everyone, !roleDenies, as: GuildWorld.owner)
+        try deny(role, true, as: GuildWorld.owner)
+        try scene.perform(.updateMember(GuildWorld.plain), ["roles": [JSON(role)]], by: GuildWorld.owner)
+        try scene.perform(.updateMember(GuildWorld.plain), ["roles": []])
+        try deny(roleDenies ? everyone : role, roleDenies, as: GuildWorld.moderator)
+        let results = try scene.undo { state in
+            let visible = state.visibility(of: GuildWorld.plain)
+            #expect(visible?.contains(channel) == false)
+        }
+        #expect(results.map(\.outcome) == [.undone, .undone])
+    }
+
     @Test func rolesSwapBackAfterANewRoleHasShiftedThem() throws {
         var scene = try Scene()
         let before = scene.roleOrder

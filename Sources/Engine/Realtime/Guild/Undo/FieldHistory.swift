@@ -33,6 +33,12 @@ struct FieldHistory {
         }
     }
 
+    /// Whether the undo sets any of these permissions.
+    func gives(_ bits: Permissions) -> Bool { !former(bits: []).isDisjoint(with: bits) }
+
+    /// Whether it clears any of them.
+    func takes(_ bits: Permissions) -> Bool { !former(bits: bits).isSuperset(of: bits) }
+
     private static func lacksValues(_ change: JSON) -> Bool {
         change["old_value"] == .none && change["new_value"] == .none
     }
@@ -55,15 +61,15 @@ struct OverwriteHistory {
 
     var kind: Overwrite.Kind { entries[0].options["type"] == "0" ? .role : .member }
 
+    func field(_ key: String) -> FieldHistory { FieldHistory(changes: entries.compactMap { $0.change(of: key) }) }
+
     /// The overwrite before the entries, and whether somebody else's later change stays in it.
     func former(_ present: Overwrite?) -> (overwrite: Overwrite?, isChangedSince: Bool) {
         let existed = entries.last?.action != .overwriteCreate
         guard present != nil || entries[0].action == .overwriteDelete else { return (nil, existed) }
-        func former(_ key: String, _ bits: Permissions) -> Permissions {
-            FieldHistory(changes: entries.compactMap { $0.change(of: key) }).former(bits: bits)
-        }
         let (allow, deny): (Permissions, Permissions) = (present?.allow ?? [], present?.deny ?? [])
-        var new = Overwrite(id: targetID, kind: kind, allow: former("allow", allow), deny: former("deny", deny))
+        var new = Overwrite(
+            id: targetID, kind: kind, allow: field("allow").former(bits: allow), deny: field("deny").former(bits: deny))
         // Somebody has since set these to the opposite of what they were.
         let disputed = new.allow.intersection(new.deny).intersection(allow.symmetricDifference(deny))
         new.allow = new.allow.subtracting(disputed).union(allow.intersection(disputed))

@@ -86,25 +86,34 @@ struct UndoItem: Sendable {
         case .channel where isNew, .thread where isNew: 1
         case .webhook where isNew, .rule where isNew: 2
         // After the overwrites, or it would open a channel that has yet to get its denial back.
-        case .role where onlyGivesReading: 7
+        case .role where onlyGivesReading: 8
         case .role, .roleOrder: 3
-        case .member where !entries(of: .memberRolesUpdate).isEmpty: 4
-        case .channel where deletion?.value(of: "type", "old_value").intValue == ChannelKind.category.rawValue: 5
-        case .channel: deletion == nil ? 6 : 8
-        case .thread: 9
-        case .guild, .webhook, .rule, .emoji, .sticker, .sound, .event: 10
-        case .member, .prune: 11
-        case .messages, .other: 12
+        case .channel where deletion?.value(of: "type", "old_value").intValue == ChannelKind.category.rawValue: 4
+        // A channel closes before members get their roles back, and opens afterwards.
+        case .channel where deletion == nil: opensOverwrite ? 7 : 5
+        case .member where !entries(of: .memberRolesUpdate).isEmpty: 6
+        case .channel: 9
+        case .thread: 10
+        case .guild, .webhook, .rule, .emoji, .sticker, .sound, .event: 11
+        case .member, .prune: 12
+        case .messages, .other: 13
         }
     }
 
     /// Whether the undo gives an existing role a permission to read, and takes none.
     private var onlyGivesReading: Bool {
-        let reading: Permissions = [.viewChannel, .readMessageHistory, .manageThreads, .administrator]
         let history = FieldHistory(changes: updates.compactMap { $0.change(of: "permissions") })
-        return creation == nil && deletion == nil && !history.former(bits: []).isDisjoint(with: reading)
-            && history.former(bits: reading).isSuperset(of: reading)
+        return creation == nil && deletion == nil && history.gives(Self.reading) && !history.takes(Self.reading)
     }
+
+    /// Whether the undo allows reading in an overwrite, or lifts its denial.
+    private var opensOverwrite: Bool {
+        OverwriteHistory.all(in: entries).contains {
+            $0.field("allow").gives(Self.reading) || $0.field("deny").takes(Self.reading)
+        }
+    }
+
+    private static let reading: Permissions = [.viewChannel, .readMessageHistory, .manageThreads, .administrator]
 
     private static let creations: Set<AuditEntry.Action> = [
         .channelCreate, .threadCreate, .roleCreate, .integrationCreate, .webhookCreate, .inviteCreate, .ruleCreate,
@@ -126,7 +135,7 @@ struct UndoItem: Sendable {
         if entry.action == .messageDelete || entry.action == .messageBulkDelete {
             return Key(kind: .messages, targetID: entry.options["channel_id"]?.snowflakeValue)
         }
-        guard let requestID = entry.requestID else { return other }
+        guard let requestID = entry.requestID, entry.change(of: "purged") == .none else { return other }
         if let bot { return Key(kind: .bot, targetID: bot) }
         switch entry.action {
         case .botAdd, .integrationCreate, .integrationDelete: return own(.bot)
