@@ -337,6 +337,18 @@ def test_removals_reach_what_is_kept(cluster, club, person):
         assert owner.get(f"/channels/{one}")["last_seq"] + 1 == owner.send(one, "next")["seq"] == len(log(owner, one))
 
 
+def test_retention_spares_the_first_message_of_a_deleted_pinned_post(cluster, club):
+    forum = make(club, "help", type=FORUM)
+    post = club.member.post(f"/channels/{forum}/threads", {"name": "Rules", "message": {"content": "Be kind"}})["id"]
+    club.owner.patch(f"/channels/{post}", {"flags": 2})
+    reply = club.member.send(post, "Yes")["id"]
+    delete(club, post)
+    sql(cluster.database, f"INSERT INTO retentions VALUES ({club.guild}, {forum}, 1, 1, true)")
+    until(lambda: sql(cluster.database, f"SELECT count(*) FROM messages WHERE channel_id = {post} AND id = {reply} AND deleted_at IS NULL") == "0")
+    restore(club, post)
+    assert texts(club.member, post) == ["Be kind"]
+
+
 def test_a_thread_keeps_its_message_and_loses_its_title_with_it(club):
     starter = club.member.send(club.channel, "Larch Lane 12")
     thread = club.member.post(f"{address(starter)}/threads", {"name": "Larch Lane"})["id"]

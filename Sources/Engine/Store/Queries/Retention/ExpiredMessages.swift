@@ -54,7 +54,8 @@ package struct ExpiredMessages: Sendable {
                     ELSE c.id = $2 AND c.kind NOT IN (10, 11, 12) OR c.parent_id = $2 AND c.kind IN (10, 11, 12) END
             """
         private static let isSpared = """
-            ($5 AND (m.pinned_at IS NOT NULL OR m.id = c.id AND (SELECT is_pinned FROM posts WHERE id = c.id) IS TRUE))
+            ($5 AND (m.pinned_at IS NOT NULL OR m.id = c.id AND coalesce((SELECT is_pinned FROM posts WHERE id = c.id),
+                (SELECT (former_row ->> 'is_pinned')::boolean FROM deleted_items WHERE guild_id = $1 AND id = c.id), false)))
             """
         private static let messages = """
             FROM messages m WHERE m.channel_id = c.id AND m.id < $3 AND m.deleted_at IS NULL AND NOT \(isSpared)
