@@ -20,6 +20,7 @@ from mocks.discord_api import PNG
 from mocks.discord_export import author, channel, message, snowflake, write
 
 VIEW, SEND, HISTORY, MANAGE_CHANNELS, MANAGE_THREADS, MANAGE_WEBHOOKS = 1 << 10, 1 << 11, 1 << 16, 1 << 4, 1 << 34, 1 << 29
+VIEW_AUDIT_LOG = 1 << 7
 GONE, UNKNOWN_CHANNEL = (404, 910110), (404, 10003)
 PICTURE = "data:image/png;base64,iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNgAAAAAgABSK+kcQAAAABJRU5ErkJggg=="
 
@@ -376,6 +377,18 @@ def test_copies_of_announcements_and_forwards(person):
     assert status(forwarded) == 200
 
 
+def test_a_purge_is_logged_without_telling_a_hidden_name(club):
+    promote(club, VIEW_AUDIT_LOG)
+    place, secret = f"/guilds/{club.guild}", word()
+    hidden = make(club, secret, permission_overwrites=[denial(club, VIEW)])
+    for item, action in (start(club.owner, hidden, name=secret), 111), (hidden, 11):
+        purge(club.owner, club.guild, item)
+        entry, = club.owner.get(f"{place}/audit-logs?limit=1")["audit_log_entries"]
+        assert (entry["action_type"], entry["target_id"], entry["changes"]) == (action, item, [{"key": "purged", "old_value": secret}])
+        assert club.owner.get(f"{place}/undos/preview?entry_id={entry['id']}")["counts"]["impossible"] == 1
+    assert secret not in json.dumps(club.member.get(f"{place}/audit-logs"))
+
+
 def test_the_purge_leaves_nothing(cluster, club):
     owner, place, secret = club.owner, f"/guilds/{club.guild}", word()
     fans = owner.post(f"{place}/roles", {"name": secret})["id"]
@@ -387,8 +400,10 @@ def test_the_purge_leaves_nothing(cluster, club):
     delete(club, threads[0]), delete(club, late), delete(club, fans)
     purge(owner, club.guild, early)
     assert (deleted(club), refusal(club, early), refusal(club, threads[0])) == ([fans, late], GONE, GONE)
+    session = owner.connect()
     sql(cluster.database, f"UPDATE deleted_items SET deleted_at = deleted_at - interval '7 days 1 minute' WHERE id IN ({fans}, {late})")
     assert (deleted(club), refusal(club, late)) == ([], GONE)
+    assert session.expect("GUILD_DELETED_ITEMS_UPDATE") == {"guild_id": club.guild}
     until(lambda: sql(cluster.database, f"SELECT count(*) FROM channels WHERE name = '{secret}'") == "1")
     delete(club, along)
     owner.delete(place)

@@ -40,7 +40,7 @@ extension GuildState {
         guard operation != .list else { return try listDeleted(request) }
         guard let id, let item = try deletedItem(id, request) else { throw .unknownDeletedItem }
         guard operation != .purge else {
-            return GuildPlan(changes: [.subject(KeepingChange.purged(id))], reply: .nothing)
+            return GuildPlan(changes: [.subject(KeepingChange.purged(item.summary))], reply: .nothing)
         }
         var (planned, refusal) = (Restoration(), JSON.null)
         do { planned = try restoration(of: item, request) } catch {

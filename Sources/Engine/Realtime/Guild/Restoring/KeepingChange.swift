@@ -8,7 +8,7 @@ enum KeepingChange: SubjectChange {
     case channel(Channel, by: UserID)
     case role(Role, by: UserID)
 
-    case purged(Snowflake)
+    case purged(DeletedItem.Summary)
     /// These are for a thread that is restorable by itself or with its channel.
     case threadPurged(ChannelID)
     case threadRenamed(ChannelID, String)
@@ -21,13 +21,23 @@ enum KeepingChange: SubjectChange {
                 channel, children: state.orderedChannels.filter { $0.parentID == channel.id }.map(\.id),
                 details: Self.details(of: channel.id, state), deletedBy: userID)
         case .role(let role, let userID): Statement.keep(role, holders: state.targets([role.id]), deletedBy: userID)
-        case .purged(let id): [.purgeDeletedItem(id, guildID: state.id)]
+        case .purged(let item): [.purgeDeletedItem(item.id, guildID: state.id)]
         case .threadPurged(let id): Statement.purgeKeptThread(id, guildID: state.id)
         case .threadRenamed(let id, let name): [.renameKeptThread(id, to: name)]
         }
     }
 
-    func deeds(of operation: GuildOperation, _ state: GuildState) -> [Deed] { [] }
+    /// A purge is logged as an update, because bots would take a second deletion for a new one.
+    func deeds(of operation: GuildOperation, _ state: GuildState) -> [Deed] {
+        guard case .purged(let item) = self else { return [] }
+        let action: AuditEntry.Action =
+            switch item.kind {
+            case .channel: .channelUpdate
+            case .thread: .threadUpdate
+            case .role: .roleUpdate
+            }
+        return [Deed(action: action, target: item.id, changes: [["key": "purged", "old_value": .string(item.name)]])]
+    }
 
     func apply(at now: Timestamp, listens: (UserID) -> Bool, _ state: inout GuildState) -> [GuildEvent] {
         [state.deletedItemsEvent]

@@ -70,9 +70,10 @@ package struct DeletedItems: Sendable {
         try await database.run(Statement(Queries.mayKeepChannels)).first?.bool(0) ?? false
     }
 
-    /// Starts the purge of some items that were deleted before a time, and returns how many.
-    package func expire(before end: Timestamp) async throws(StoreError) -> Int {
-        try await database.run(Statement(Queries.expire, [.timestamp(end)])).affectedCount
+    /// Starts the purge of some items that were deleted before a time, and returns their guilds.
+    package func expire(before end: Timestamp) async throws(StoreError) -> [(guild: GuildID, owner: UserID)] {
+        try await database.run(Statement(Queries.expire, [.timestamp(end)]))
+            .map { row throws(StoreError) in (try row.id(0), try row.id(1)) }
     }
 
     private static func summary(_ row: Row) throws(StoreError) -> DeletedItem.Summary {
@@ -262,8 +263,11 @@ package struct DeletedItems: Sendable {
         static let expire = PreparedQuery(
             "deletedItems.expire",
             """
-            DELETE FROM deleted_items WHERE ctid = ANY (ARRAY(
-                SELECT ctid FROM deleted_items WHERE deleted_at <= $1 ORDER BY deleted_at LIMIT \(pieceSize) FOR UPDATE SKIP LOCKED))
+            WITH gone AS (
+                DELETE FROM deleted_items WHERE ctid = ANY (ARRAY(
+                    SELECT ctid FROM deleted_items WHERE deleted_at <= $1 ORDER BY deleted_at LIMIT \(pieceSize) FOR UPDATE SKIP LOCKED))
+                RETURNING guild_id)
+            SELECT id, owner_id FROM guilds WHERE id = ANY (ARRAY(SELECT guild_id FROM gone))
             """, [.timestamptz])
     }
 }

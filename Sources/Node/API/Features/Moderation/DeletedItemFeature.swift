@@ -65,7 +65,11 @@ public struct DeletedItemFeature: Feature {
             let seconds = services.restoreSeconds()
             let end =
                 seconds == 0 ? Timestamp.now().adding(seconds: 86_400) : database.purgeCutoff.adding(seconds: -seconds)
-            if try await DeletedItems(database).expire(before: end) == 0 { return }
+            let changed = try await DeletedItems(database).expire(before: end)
+            if changed.isEmpty { return }
+            for (guild, owner) in changed {
+                await services.announce(.guildDeletedItemsUpdate, ["guild_id": JSON(guild)], to: owner)
+            }
         }
     }
 }

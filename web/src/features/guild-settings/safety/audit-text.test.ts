@@ -33,3 +33,7 @@ test("the audit log shows new words and names, and no ids", () => {
   assert.equal(read(11, "parent_id", "404", "2")[1], "Belongs to: unknown → Guides");
   assert.equal(read(11, "name", "2", "3")[1], "Name: 2 → 3");
 });
+
+test("the audit log names what was purged", () => {
+  assert.deepEqual(read(111, "purged", "Trips", undefined), ["ada permanently deleted Trips"]);
+});

@@ -52,18 +52,20 @@ const sentences: Readonly<Record<number, keyof StringsOf<typeof auditStrings>["d
   72: "deleteMessage",
 };
 const isOverwrite = ({ action_type: type }: AuditEntry) => type >= 13 && type <= 15;
+export const isPurge = ({ changes }: AuditEntry) => changes?.[0]?.key === "purged";
 
 /** Who did what to whom. */
 export function sentenceOf(entry: AuditEntry, nameOf: NameOf): string {
   const t = getStrings(auditStrings);
   const { action_type: type, changes = [], options = {} } = entry;
   const actor = nameOf(entry.user_id ?? "") ?? getStrings(safetyStrings).somebody;
-  const named = changes.find(({ key }) => key === "name" || key === "code" || key === "title");
+  const named = changes.find(({ key }) => ["name", "code", "title", "purged"].includes(key));
   // The guild has the id of @everyone.
   const known = type === 1 ? undefined : nameOf(entry.target_id ?? "");
   const target = String(options.auto_moderation_rule_name ?? named?.new_value ?? named?.old_value ?? known ?? "");
   const lockdown = changes.find(({ key }) => key === "lockdown_from");
   if (lockdown) return lockdown.new_value ? t.lock(actor) : t.unlock(actor);
+  if (isPurge(entry)) return t.did.purge({ actor, target: target || t.unknown });
   if (isOverwrite(entry)) {
     return t.override({
       actor,
@@ -81,7 +83,7 @@ export function sentenceOf(entry: AuditEntry, nameOf: NameOf): string {
 /** What changed. Of permissions and lists it tells only the difference. */
 export function detailsOf(entry: AuditEntry, nameOf: NameOf): Detail[] {
   const { options = {} } = entry;
-  const changes = entry.redacted ? [] : (entry.changes ?? []);
+  const changes = entry.redacted || isPurge(entry) ? [] : (entry.changes ?? []);
   if (isOverwrite(entry)) return overwriteDetails(changes);
   const facts = ["channel_id", "count", "members_removed", "delete_member_days", "status"].map((key) => ({
     key,

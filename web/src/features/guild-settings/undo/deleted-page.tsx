@@ -1,6 +1,5 @@
 import { useEffect, useState } from "react";
 import { recentlyDeletedStrings } from "strings/recentlyDeleted";
-import { serverNow } from "../../../core/clock";
 import { subscribe } from "../../../core/event-bus";
 import { formatDateTime, formatDuration, formatRelative } from "../../../core/i18n/times";
 import { ChannelType, type Id } from "../../../core/model/types";
@@ -51,13 +50,6 @@ function Rows({ guild, before }: { guild: Id; before?: string }) {
   const { data, error } = useQuery(key, (signal) =>
     client.api.get(`/guilds/${guild}/deleted`, { limit, before }, signal),
   );
-  // The end of an item's period has no event.
-  const expiry = data?.at(-1)?.purge_at;
-  useEffect(() => {
-    if (!expiry) return;
-    const timer = setTimeout(() => client.queries.invalidate(key), Date.parse(expiry) - serverNow() + 2000);
-    return () => clearTimeout(timer);
-  }, [expiry, key]);
   if (!data || error) return <Loading error={error} prefix={key} />;
   if (data.length === 0) return before ? null : <p>{t.empty}</p>;
   const last = data[limit - 1];

@@ -6,7 +6,7 @@ import { Button } from "../../../ui/button";
 import { Dialog } from "../../../ui/dialog";
 import { Link } from "../../../ui/link";
 import { useStrings } from "../../../ui/strings";
-import type { AuditEntry } from "../safety/audit-text";
+import { type AuditEntry, isPurge } from "../safety/audit-text";
 import { previewPath } from "./link";
 import { Preview } from "./preview";
 import { Progress } from "./progress";
@@ -18,7 +18,7 @@ const undoable = new Set([
   130, 131, 140, 141, 142,
 ]);
 
-export const mayBeUndone = ({ action_type, undone }: AuditEntry) => !undone && undoable.has(action_type);
+export const mayBeUndone = (entry: AuditEntry) => !entry.undone && undoable.has(entry.action_type) && !isPurge(entry);
 
 interface EntryDialogProps {
   guild: Id;
