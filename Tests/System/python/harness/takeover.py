@@ -16,6 +16,8 @@ from websockets.exceptions import ConnectionClosed
 
 CHANNELS, ROLES, BANS = 50, 20, 200
 ADMINISTRATOR = 8
+# The held item may still commit after its node has died. It then has no events, so the sessions are ended with this code (I6).
+START_AGAIN = 4000
 # The undo waits for a killed node's slots, and then for its row to come due.
 PATIENCE = 180
 
@@ -87,8 +89,10 @@ class Cache(threading.Thread):
                 frame = json.loads(self.session.socket.recv(1))
             except TimeoutError:
                 continue
-            except ConnectionClosed:
-                return
+            except ConnectionClosed as closed:
+                if not closed.rcvd or closed.rcvd.code != START_AGAIN:
+                    return
+                frame = {"op": 9}
             if frame["op"] in (7, 9):
                 self.session, self.state = self.open()
             elif frame["op"] == 0 and isinstance(frame["d"], dict) and frame["d"].get("guild_id") == self.guild:
@@ -111,6 +115,7 @@ class Cache(threading.Thread):
         _, new = self.open()
         with suppress(AssertionError):
             until(lambda: self.state == new)
+        assert self.is_alive(), "the client has lost its connection"
         assert self.state == new, differences(self.state, new)
 
 
