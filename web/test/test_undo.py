@@ -59,7 +59,8 @@ def test_the_warning_leads_to_the_preview_and_the_undo_brings_all_back(server, p
 
     ada.until(lambda: len(ada.call("GET", "/users/@me/channels")), 1)
     page = ada.go(f"/channels/@me/{ada.call('GET', '/users/@me/channels')[0]['id']}")
-    page.get_by_role("log").get_by_role("link", name="settings/audit").click()
+    page.get_by_role("log").get_by_role("link", name="settings/audit").press("Enter")
+    expect(page.get_by_role("heading", name="Undo", exact=True)).to_be_focused()
     planned = section(page, "Will be undone")
     for group in ("Channels (4)", "Channels (1)", "Roles (1)", "Members (1)"):
         planned.get_by_text(group).click()

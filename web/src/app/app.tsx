@@ -33,7 +33,6 @@ export function App() {
   const route = useValue(() => parseRoute(currentPath.get()), []);
   const name = useValue(() => title.get(), []);
   useEffect(() => client.notifications.setTitle(name), [name]);
-  useFocusOnNavigate(route);
   useGlobalShortcuts();
   useEffect(() => {
     // A channel says so itself, when its messages are there.
@@ -54,6 +53,7 @@ export function App() {
         ) : (
           <AuthenticatedApp route={route} justLoggedIn={justLoggedIn.current} />
         )}
+        <FocusOnNavigate route={route} />
       </Boundary>
       {phase === "in" && <Overlays />}
       {phase === "in" && <Slot name="over" props={{}} />}
@@ -128,8 +128,9 @@ function AuthenticatedApp({ route, justLoggedIn }: { route: Route; justLoggedIn:
 /**
  * After a navigation the focus moves to the composer or the heading, unless the new screen has placed it. The composer is skipped on a
  * touch screen, where it would open the keyboard, and in a voice channel, where it would take the push-to-talk key.
+ * It shares the screen's boundary, so that it waits for a screen that is still loading.
  */
-function useFocusOnNavigate(route: Route): void {
+function FocusOnNavigate({ route }: { route: Route }) {
   const screen = route.at === "channel" ? `${route.guild} ${route.channel}` : currentPath.get();
   const channel = route.at === "channel" ? client.store.channels.peek(route.channel ?? "") : undefined;
   const isCall = channel !== undefined && isVoice(channel);
@@ -151,4 +152,5 @@ function useFocusOnNavigate(route: Route): void {
     heading.tabIndex = -1;
     heading.focus({ preventScroll: true });
   }, [screen, isCall, isLoading]);
+  return null;
 }
