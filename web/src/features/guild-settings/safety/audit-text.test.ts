@@ -36,4 +36,9 @@ test("the audit log shows new words and names, and no ids", () => {
 
 test("the audit log names what was purged", () => {
   assert.deepEqual(read(111, "purged", "Trips", undefined), ["ada permanently deleted Trips"]);
+  const redacted = { id: "9", action_type: 11, user_id: "1", target_id: "404", changes: [{ key: "purged" }] };
+  assert.equal(
+    sentenceOf(redacted, (id) => names[id]),
+    "ada permanently deleted a channel or thread",
+  );
 });

@@ -65,7 +65,7 @@ export function sentenceOf(entry: AuditEntry, nameOf: NameOf): string {
   const target = String(options.auto_moderation_rule_name ?? named?.new_value ?? named?.old_value ?? known ?? "");
   const lockdown = changes.find(({ key }) => key === "lockdown_from");
   if (lockdown) return lockdown.new_value ? t.lock(actor) : t.unlock(actor);
-  if (isPurge(entry)) return t.did.purge({ actor, target: target || t.unknown });
+  if (isPurge(entry)) return target ? t.did.purge({ actor, target }) : t.purgeHidden(actor);
   if (isOverwrite(entry)) {
     return t.override({
       actor,
