@@ -273,9 +273,13 @@ def test_another_tab_sees_a_purge(server, people):
     page = club.ada.go(f"{club.settings}/deleted")
     expect(page.get_by_text("There is nothing to restore.")).to_be_visible()
     club.mal.call("DELETE", f"/channels/{club.huts}")
-    expect(page.get_by_role("button", name="Restore huts")).to_be_visible()
+    press(page, "Restore huts")
+    dialog = page.get_by_role("dialog")
+    expect(dialog.get_by_role("button", name="Restore")).to_be_enabled()
     club.ada.call("DELETE", f"{club.api}/deleted/{club.huts}")
     expect(page.get_by_text("There is nothing to restore.")).to_be_visible()
+    expect(dialog).to_contain_text("permanently deleted")
+    expect(dialog.get_by_role("button", name="Restore")).to_be_disabled()
 
 
 def test_open_search_results_show_a_restored_hit_again(server, people):

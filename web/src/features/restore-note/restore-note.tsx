@@ -6,9 +6,11 @@ import { useQuery } from "../../ui/query";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 
+export const restorePeriodKey = "restore-period";
+
 /** For how many seconds deleted things can be restored. It is asked for, because no event tells of a change. */
 export function useRestorePeriod(): { seconds: number; onlyRoles: boolean } {
-  const { data } = useQuery("restore-period", (signal) => client.api.get("/gateway", {}, signal), 0);
+  const { data } = useQuery(restorePeriodKey, (signal) => client.api.get("/gateway", {}, signal), 0);
   const known = useValue(() => client.limits.get().restoreSeconds, []);
   return { seconds: data?.limits.restore_seconds ?? known, onlyRoles: data?.limits.restores_only_roles ?? false };
 }

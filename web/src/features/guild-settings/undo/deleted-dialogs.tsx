@@ -30,7 +30,9 @@ export function RestoreDialog({ guild, item: { id, name }, onClose }: ItemDialog
   const { cancel } = useStrings(uiStrings);
   const path = `/guilds/${guild}/deleted/${id}` as const;
   const key = deletedKey(guild) + id;
-  const { data, error, loading } = useQuery(key, (signal) => client.api.get(path, {}, signal), 0);
+  const { data: last, error, loading } = useQuery(key, (signal) => client.api.get(path, {}, signal), 0);
+  // It may have been purged since the last response.
+  const data = error ? undefined : last;
   const remarks = useValue(
     () => (data?.remarks ?? []).flatMap((remark) => describeRemark(remark, namesInGuild(guild, [])) ?? []),
     [guild, data],
@@ -43,7 +45,7 @@ export function RestoreDialog({ guild, item: { id, name }, onClose }: ItemDialog
     });
   return (
     <Dialog title={t.restoreTitle(name)} onClose={onClose}>
-      {(!data || error) && <Loading error={error} prefix={key} />}
+      {!data && <Loading error={error} prefix={key} />}
       {data && !data.error && <p>{data.type === "role" ? t.restoreRoleText : t.restoreText}</p>}
       {remarks.map((text) => (
         <p key={text}>{text}</p>

@@ -11,7 +11,7 @@ import { Icon, type IconName } from "../../../ui/icon";
 import { useQuery } from "../../../ui/query";
 import { useStrings } from "../../../ui/strings";
 import { useValue } from "../../../ui/value";
-import { useRestorePeriod } from "../../restore-note/restore-note";
+import { restorePeriodKey, useRestorePeriod } from "../../restore-note/restore-note";
 import { type DeletedItem, deletedKey, PurgeDialog, RestoreDialog } from "./deleted-dialogs";
 import { Loading } from "./loading";
 
@@ -22,7 +22,11 @@ export function DeletedPage({ guild }: { guild: Id }) {
   const t = useStrings(recentlyDeletedStrings);
   const { seconds, onlyRoles } = useRestorePeriod();
   useEffect(() => {
-    const invalidate = () => client.queries.invalidate(deletedKey(guild));
+    const invalidate = () => {
+      client.queries.invalidate(deletedKey(guild));
+      // Items may have gone because the operator shortened the period.
+      client.queries.invalidate(restorePeriodKey);
+    };
     const refetch = new Throttle(invalidate, { burst: 3, intervalMs: 2000 });
     const unsubscribe = subscribe({
       READY: () => refetch.request(),
