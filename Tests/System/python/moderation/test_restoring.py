@@ -345,7 +345,12 @@ def test_retention_spares_the_first_message_of_a_deleted_pinned_post(cluster, cl
     reply = club.member.send(post, "Yes")["id"]
     delete(club, post)
     sql(cluster.database, f"INSERT INTO retentions VALUES ({club.guild}, {forum}, 1, 1, true)")
-    until(lambda: sql(cluster.database, f"SELECT count(*) FROM messages WHERE channel_id = {post} AND id = {reply} AND deleted_at IS NULL") == "0")
+
+    def has_expired():
+        sql(cluster.database, f"UPDATE retentions SET due = now() WHERE guild_id = {club.guild}")
+        return sql(cluster.database, f"SELECT count(*) FROM messages WHERE channel_id = {post} AND id = {reply} AND deleted_at IS NULL") == "0"
+
+    until(has_expired)
     restore(club, post)
     assert texts(club.member, post) == ["Be kind"]
 
@@ -380,8 +385,10 @@ def test_copies_of_announcements_and_forwards(person):
 def test_a_purge_is_logged_without_telling_a_hidden_name(club):
     promote(club, VIEW_AUDIT_LOG)
     place, secret = f"/guilds/{club.guild}", word()
-    hidden = make(club, secret, permission_overwrites=[denial(club, VIEW)])
-    for item, action in (start(club.owner, hidden, name=secret), 111), (hidden, 11):
+    hidden = make(club, secret)
+    thread = start(club.member, hidden, name=secret)
+    overwrite(club, hidden, club.guild, deny=VIEW)
+    for item, action in (thread, 111), (hidden, 11):
         purge(club.owner, club.guild, item)
         entry, = club.owner.get(f"{place}/audit-logs?limit=1")["audit_log_entries"]
         assert (entry["action_type"], entry["target_id"], entry["changes"]) == (action, item, [{"key": "purged", "old_value": secret}])

@@ -252,7 +252,7 @@ def test_a_full_limit_is_named_and_a_second_undo_finishes(club):
     moderator.delete(f"{path}/roles/{lost}")
     moderator.patch(path, {"name": "Hacked"})
     fillers = [role(club) for _ in range(248)]
-    full, member, channel, _ = club.undo(**selection)
+    full, channel, member, _ = club.undo(**selection)
     assert [item["skipped"] for item in (member, channel)] == [
         [{"key": key, "id": lost, "reason": "gone"}] for key in ("$remove", "permission_overwrite")]
     assert (full["outcome"], full["error"]["code"]) == ("failed", 30005) and "250" in full["error"]["message"]
@@ -352,8 +352,8 @@ def test_more_entries_than_one_undo_covers(own_cluster):
     guild = owner.post("/guilds", {"name": "Club"})["id"]
     selection, ids = since_now(owner), []
     for _ in range(101):
-        ids += sql(cluster.database, f"""INSERT INTO users (id, username) SELECT n, 'raider' || n
-            FROM generate_series({len(ids) + 1000}, {len(ids) + 1199}) n RETURNING id""").split()[:200]
+        ids += sql(cluster.database, f"""INSERT INTO users (id, username, is_bot, discriminator, created_at)
+            SELECT n, 'raider' || n, false, '0', now() FROM generate_series({len(ids) + 1000}, {len(ids) + 1199}) n RETURNING id""").split()[:200]
         owner.post(f"/guilds/{guild}/bulk-ban", {"user_ids": ids[-200:]})
     first = preview(owner, guild, **selection, offset=19_990)
     assert (first["total"], first["counts"]["undone"], len(first["items"])) == (20_000, 20_000, 10)
