@@ -47,19 +47,71 @@ import Testing
             _ = state.apply(plan.changes, at: world.now)
         }
 
-        /// Undoes all that the moderator did.
+        /// Undoes all that the moderator did, and returns the items. A new owner loads the ceiling before each.
         @discardableResult
-        mutating func undo(afterEach: (inout GuildState) -> Void = { _ in }) throws -> [UndoResult] {
-            var results: [UndoResult] = []
-            state.undoneAccess = UndoneAccess(entries)
-            for item in UndoScope(entries).items {
-                let planner = try UndoPlanner(
-                    item, request(.undo(.step), .null, by: GuildWorld.owner), state)
-                _ = state.apply(planner.plan.changes, at: world.now)
-                results.append(planner.result)
+        mutating func undo(afterEach: (inout GuildState) -> Void = { _ in }) throws -> [JSON] {
+            let selection = UndoSelection.person(GuildWorld.moderator, since: world.now, until: .maximum)
+            let (scope, access) = (UndoScope(entries), UndoneAccess(entries))
+            let start = request(.undo(.start), selection.json, by: GuildWorld.owner)
+            start.lookups.give([selection: scope], to: GuildState.undoScopes)
+            var (undo, results) = (try carryOut(start).undo, [JSON]())
+            for item in scope.items {
+                state.setCeiling(state.ceiling.flatMap { PermissionCeiling(json: $0.json) })
+                let body: JSON = ["id": JSON(undo.id), "position": JSON(undo.finished)]
+                let step = request(.undo(.step), body, by: GuildWorld.owner)
+                let next = Undos.Step(undo: undo, reason: nil, entries: item.entries)
+                step.lookups.give([state.id: next], to: GuildState.undoSteps)
+                step.lookups.give([selection: access], to: UndoneAccess.lookup)
+                let done = try carryOut(step)
+                undo = done.undo
+                results.append(done.result)
                 afterEach(&state)
             }
+            #expect(undo.status == .finished && state.ceiling == nil)
             return results
+        }
+
+        private mutating func carryOut(_ request: GuildRequest) throws -> (undo: Undo, result: JSON) {
+            let changes = try state.plan(request.command, request.planning).changes
+            _ = state.apply(changes, at: world.now)
+            let progress = changes.compactMap { change -> (Undo, JSON)? in
+                switch change {
+                case .subject(UndoChange.started(let undo, _, _)): (undo, .null)
+                case .subject(UndoChange.advanced(let undo, _, let result, _)): (undo, result)
+                default: nil
+                }
+            }
+            return try #require(progress.first)
+        }
+
+        /// Some are refused, such as a text channel as a parent.
+        mutating func changeAtRandom(by userID: UserID, _ random: inout FuzzGenerator) {
+            let (role, channel) = (random.pick(roleOrder), random.pick(state.orderedChannels).id)
+            let bits: [Permissions] = [[], .viewChannel, .sendMessages, [.viewChannel, .kickMembers]]
+            let (name, allow) = (JSON.string(random.pick(["a", "b", "general"])), random.pick(bits))
+            let member = random.pick([GuildWorld.plain, GuildWorld.bot])
+            let overwrite = UndoTests.overwrite(allow: allow, deny: random.pick(bits).subtracting(allow))
+            let topic: JSON = random.pick([.null, "t"])
+            let commands: [(GuildOperation, JSON)] = [
+                (.update, ["name": name, "system_channel_id": JSON(channel)]),
+                (.createRole, ["permissions": JSON(bits: random.pick([allow, .administrator]))]),
+                (.updateRole(role), ["name": name, "permissions": JSON(bits: allow)]),
+                (.reorderRoles, [["id": JSON(role), "position": JSON(random.pick([1, 2, 3]))]]),
+                (.createChannel, ["name": name, "type": random.pick([0, 4])]),
+                (.updateChannel(channel), ["name": name, "topic": topic, "position": JSON(random.below(40))]),
+                (.updateChannel(channel), ["parent_id": JSON(random.pick(state.orderedChannels).id)]),
+                (.reorderChannels, [["id": JSON(channel), "parent_id": "2002", "lock_permissions": true]]),
+                (.setOverwrite(channel, target: role), overwrite),
+                (.setOverwrite(channel, target: state.id), overwrite),
+                (.setOverwrite(channel, target: member), overwrite),
+                (.deleteOverwrite(channel, target: role), .null),
+                (.addRole(member, role), .null),
+                (.updateMember(member), ["roles": [], "nick": random.pick([.null, name])]),
+            ]
+            let (operation, body) = random.pick(commands)
+            // The moderator stays an administrator above the others.
+            guard userID == GuildWorld.moderator || operation != .reorderRoles && role != GuildWorld.mod else { return }
+            try? perform(operation, body, by: userID)
         }
 
         var roleOrder: [RoleID] { state.orderedRoles.map(\.id) }
@@ -84,40 +136,41 @@ import Testing
         ["allow": JSON(bits: allow), "deny": JSON(bits: deny)]
     }
 
-    @Test(arguments: 1...40) func randomChangesAreUndoneExactly(seed: UInt64) throws {
-        var (scene, random) = (try Scene(), FuzzGenerator(seed: seed))
-        let before = scene.snapshot
-        func one<Value>(_ values: [Value]) -> Value { values[Int.random(in: values.indices, using: &random)] }
-        for step in 0..<40 {
-            let (role, channel) = (one(scene.roleOrder), one(scene.state.orderedChannels).id)
-            let bits: [Permissions] = [[], .viewChannel, .sendMessages, [.viewChannel, .kickMembers]]
-            let (name, allow) = (JSON.string(one(["a", "b", "general"])), one(bits))
-            let commands: [(GuildOperation, JSON)] = [
-                (.update, ["name": name, "system_channel_id": JSON(channel)]),
-                (.createRole, ["permissions": "8"]),
-                (.updateRole(role), ["name": name, "permissions": JSON(bits: allow)]),
-                (.reorderRoles, [["id": JSON(role), "position": JSON(one([1, 2, 3]))]]),
-                (.createChannel, ["name": name, "type": one([0, 4])]),
-                (.updateChannel(channel), ["name": name, "topic": one([.null, "t"]), "position": JSON(step)]),
-                (.updateChannel(channel), ["parent_id": JSON(one(scene.state.orderedChannels).id)]),
-                (.reorderChannels, [["id": JSON(channel), "parent_id": "2002", "lock_permissions": true]]),
-                (
-                    .setOverwrite(channel, target: role),
-                    Self.overwrite(allow: allow, deny: one(bits).subtracting(allow))
-                ),
-                (.setOverwrite(channel, target: GuildWorld.plain), Self.overwrite(allow: allow)),
-                (.deleteOverwrite(channel, target: role), .null),
-                (.addRole(GuildWorld.plain, role), .null),
-                (.updateMember(GuildWorld.plain), ["roles": [], "nick": one([.null, name])]),
-            ]
-            let (operation, body) = one(commands)
-            // Some are refused, such as a text channel as a parent.
-            try? scene.perform(operation, body)
+    private static func outcomes(_ items: [JSON]) -> [UndoOutcome?] {
+        items.map { $0["outcome"]?.stringValue.flatMap(UndoOutcome.init) }
+    }
+
+    /// Each member's permissions in each channel, and with nil in the guild.
+    private static func permissions(in state: inout GuildState) -> [[Snowflake?]: Permissions] {
+        let (now, channels) = (Timestamp(microseconds: 0), state.channels.keys.map { $0 as ChannelID? })
+        var all: [[Snowflake?]: Permissions] = [:]
+        for channel in channels + [nil] {
+            for id in state.memberIDs {
+                all[[id, channel]] =
+                    channel.map { state.permissions(of: id, in: $0, at: now) } ?? state.permissions(of: id)
+            }
+            let holders = state.holders(of: .kickMembers, in: channel, at: nil)
+            #expect(holders == state.memberIDs.filter { all[[$0, channel]]?.contains(.kickMembers) == true })
         }
+        return all
+    }
+
+    @Test(arguments: 1...40) func randomChangesAreUndoneExactlyAndOpenNothingInBetween(seed: UInt64) throws {
+        var (scene, random) = (try Scene(), FuzzGenerator(seed: seed))
+        for _ in 0..<40 { scene.changeAtRandom(by: GuildWorld.owner, &random) }
+        let (before, last) = (scene.snapshot, Self.permissions(in: &scene.state))
+        for _ in 0..<40 { scene.changeAtRandom(by: GuildWorld.moderator, &random) }
         #expect(scene.snapshot != before)
-        let outcomes = Set(try scene.undo().map(\.outcome))
-        #expect(outcomes.isSubset(of: [.undone, .unchanged]))
+        let first = Self.permissions(in: &scene.state)
+        let items = try scene.undo { state in
+            let gains = Self.permissions(in: &state).filter {
+                !$1.isSubset(of: first[$0, default: []].union(last[$0] ?? []))
+            }
+            #expect(gains == [:])
+        }
+        #expect(Set(Self.outcomes(items)).isSubset(of: [.undone, .unchanged]))
         #expect(scene.snapshot == before)
+        #expect(Self.permissions(in: &scene.state) == last)
     }
 
     @Test func aValueThatSomebodyElseSetInBetweenReturns() throws {
@@ -138,7 +191,7 @@ import Testing
         let result = try #require(scene.undo().first)
         let overwrite = try #require(scene.state.channels[GuildWorld.hidden]?.overwrites.first)
         #expect(overwrite.allow == .viewChannel && overwrite.deny == .sendMessages)
-        #expect(result.json(withChanges: false).elements("skipped").map { $0["reason"] } == ["changed_since"])
+        #expect(result.elements("skipped").map { $0["reason"] } == ["changed_since"])
     }
 
     @Test func aCategoryDoesNotOpenAChannelThatIsInSyncByChance() throws {
@@ -167,7 +220,7 @@ import Testing
             let visible = state.visibility(of: GuildWorld.plain)
             #expect(visible?.contains(GuildWorld.hidden) == false)
         }
-        #expect(results.map(\.outcome) == [.undone, .undone])
+        #expect(Self.outcomes(results) == [.undone, .undone])
     }
 
     /// The member's role either gets an allowance that it must lose first, or has a denial that they must get first.
@@ -187,7 +240,46 @@ import Testing
             let visible = state.visibility(of: GuildWorld.plain)
             #expect(visible?.contains(channel) == false)
         }
-        #expect(results.map(\.outcome) == [.undone, .undone])
+        #expect(Self.outcomes(results) == [.undone, .undone])
+    }
+
+    /// The channel's item both takes an allowance and lifts a denial, so it fits neither before nor after the member's.
+    @Test func aChannelIsNotOpenWhileItBothGainsAndLoses() throws {
+        var scene = try Scene()
+        let (channel, member) = (GuildWorld.hidden, GuildWorld.plain)
+        try scene.perform(.addRole(member, GuildWorld.low), by: GuildWorld.owner)
+        try scene.perform(.removeRole(member, GuildWorld.low))
+        try scene.perform(.setOverwrite(channel, target: GuildWorld.low), Self.overwrite(allow: .viewChannel))
+        try scene.perform(.setOverwrite(channel, target: GuildWorld.high), Self.overwrite(deny: .viewChannel))
+        try scene.undo { state in
+            let visible = state.visibility(of: member)
+            #expect(visible?.contains(channel) == false)
+        }
+    }
+
+    @Test func aNewRolesDenialHoldsUntilTheChannelIsClosedAgain() throws {
+        var scene = try Scene()
+        let (channel, member) = (GuildWorld.hidden, GuildWorld.plain)
+        try scene.perform(.createRole, [:])
+        let role = try #require(scene.entries.first?.targetID)
+        try scene.perform(.addRole(member, role), by: GuildWorld.owner)
+        try scene.perform(.setOverwrite(channel, target: role), Self.overwrite(deny: .viewChannel))
+        try scene.perform(.deleteOverwrite(channel, target: GuildWorld.guildID))
+        try scene.undo { state in
+            let visible = state.visibility(of: member)
+            #expect(visible?.contains(channel) == false)
+        }
+    }
+
+    @Test(arguments: 1...20) func aStoredCeilingIsReadWholeOrNotAtAll(seed: UInt64) throws {
+        var (scene, random) = (try Scene(), FuzzGenerator(seed: seed))
+        for _ in 0..<40 { scene.changeAtRandom(by: GuildWorld.moderator, &random) }
+        let ceiling = try #require(scene.state.ceiling(for: UndoScope(scene.entries).items, undoID: Snowflake(1)))
+        #expect(PermissionCeiling(json: try JSON.parse(ceiling.json.encoded())) == ceiling)
+        for _ in 0..<20 {
+            guard let read = PermissionCeiling(json: random.mutate(ceiling.json)) else { continue }
+            #expect(PermissionCeiling(json: read.json) == read)
+        }
     }
 
     @Test func rolesSwapBackAfterANewRoleHasShiftedThem() throws {
@@ -203,7 +295,7 @@ import Testing
         var scene = try Scene()
         try scene.perform(.update, ["name": "new"])
         scene.entries[0].requestID = nil
-        #expect(try scene.undo().map(\.outcome) == [.impossible])
+        #expect(Self.outcomes(try scene.undo()) == [.impossible])
         #expect(scene.state.guild.name == "new")
     }
 

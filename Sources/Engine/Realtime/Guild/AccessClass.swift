@@ -8,6 +8,8 @@ struct AccessKey: Hashable, Sendable {
     /// Sorted, without `@everyone`.
     var roles: [RoleID]
     var individual: UserID?
+    /// Their roles in an undo's ceiling, if it lists them.
+    var formerRoles: [RoleID]?
 
     func has(role: RoleID) -> Bool {
         let place = roles.place(for: role)

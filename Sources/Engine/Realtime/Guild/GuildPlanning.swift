@@ -11,6 +11,8 @@ package struct GuildPlanning {
     var cutoff: Timestamp?
     /// For how many seconds a deleted channel, thread or role can be restored.
     var restoreSeconds: Int64 = 0
+    /// Set for an item of an undo, which may close a channel that the next one opens again.
+    var keepsPublications = false
     let lookups: Lookups<GuildActor>
     /// Whether a member has a session, also an invisible one.
     var isConnected: (UserID) -> Bool = { _ in false }

@@ -58,8 +58,11 @@ extension GuildState {
 
     /// The class to which a member belongs.
     func accessKey(of member: Member) -> AccessKey {
-        let isAlone = member.userID == guild.ownerID || individualOverwrites[member.userID] != nil
-        return AccessKey(roles: member.roles.sorted(), individual: isAlone ? member.userID : nil)
+        let id = member.userID
+        let isAlone =
+            id == guild.ownerID || individualOverwrites[id] != nil || ceiling?.individuals.contains(id) == true
+        return AccessKey(
+            roles: member.roles.sorted(), individual: isAlone ? id : nil, formerRoles: ceiling?.memberRoles[id])
     }
 
     mutating func voiceRights(of userID: UserID, in channelID: ChannelID, at now: Timestamp) throws(APIError)
@@ -89,17 +92,23 @@ extension GuildState {
         overwriteIndex = all
         let overwrites = all.overwrites(for: key.roles + (key.individual.map { [$0] } ?? []))
         for (index, id) in slots.channels.enumerated() {
-            let computed = id == nil ? [] : compute(key, base, under: overwrites[index])
+            let computed = id.map { capped(compute(key, base, under: overwrites[index]), of: key, in: $0) } ?? []
             permissions.append(computed)
             visible.set(computed, at: index)
         }
         let computed = AccessClass(
-            base: base, permissions: permissions, visible: visible, visibility: shared(visible))
+            base: capped(base, of: key, in: nil), permissions: permissions, visible: visible,
+            visibility: shared(visible))
         classes[key] = computed
         return computed
     }
 
     /// A class's permissions in one channel, without computing those in all others.
+    func permissions(of key: AccessKey, in channel: Channel) -> Permissions {
+        capped(permissions(of: key, under: channel.overwrites), of: key, in: channel.id)
+    }
+
+    /// What its roles and some overwrites give a class. This and `basePermissions` ignore an undo's ceiling.
     func permissions(of key: AccessKey, under overwrites: [Overwrite]) -> Permissions {
         compute(key, basePermissions(of: key), under: overwrites)
     }
@@ -140,7 +149,7 @@ extension GuildState {
         for (key, known) in classes {
             var access = known
             while access.permissions.count <= index { access.permissions.append([]) }
-            let computed = channel.map { compute(key, access.base, under: $0.overwrites) } ?? []
+            let computed = channel.map { permissions(of: key, in: $0) } ?? []
             access.permissions[index] = computed
             access.visible.set(computed, at: index)
             if access.visible != known.visible || channel == nil { access.visibility = shared(access.visible) }

@@ -61,7 +61,7 @@ extension GuildState {
         if let overwrites = readOverwrites(&reader) { channel.overwrites = overwrites }
         try reader.finish()
         try checkGrants(from: old.overwrites, to: channel.overwrites, held: held, actor)
-        Publications.unpublishIfClosed(&channel, self)
+        if !request.planning.keepsPublications { Publications.unpublishIfClosed(&channel, self) }
         return GuildPlan(changes: try updates(to: channel), reply: .ok { channel.write(to: &$0) })
     }
 

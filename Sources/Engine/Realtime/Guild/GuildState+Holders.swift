@@ -16,6 +16,7 @@ extension GuildState {
         return candidates(for: needed, under: overwrites ?? []).filter { userID in
             guard let entry = members[userID] else { return false }
             var held = overwrites.map { permissions(of: entry.access, under: $0) } ?? basePermissions(of: entry.access)
+            held = capped(held, of: entry.access, in: channelID)
             if let now, entry.member.isReadOnly(at: now), !held.contains(.administrator) {
                 held.formIntersection(.whileTimedOut)
             }
@@ -26,19 +27,19 @@ extension GuildState {
     /// The members who may view one channel and not another, by growing id. Nil stands for a place that all members see.
     mutating func viewers(of shown: ChannelID?, butNot hidden: ChannelID?) -> [UserID] {
         guard let hidden, hidden != shown else { return [] }
-        let viewed = shown.map { channels[$0]?.overwrites }
-        guard let overwrites = channels[hidden]?.overwrites else {
+        let viewed = shown.map { channels[$0] }
+        guard let closed = channels[hidden] else {
             return shown == nil ? memberIDs : holders(of: .viewChannel, in: shown, at: nil)
         }
-        func mayView(_ key: AccessKey, _ overwrites: [Overwrite]?) -> Bool {
-            overwrites.map { permissions(of: key, under: $0).contains(.viewChannel) } ?? false
+        func mayView(_ key: AccessKey, _ channel: Channel?) -> Bool {
+            channel.map { permissions(of: key, in: $0).contains(.viewChannel) } ?? false
         }
         let candidates =
-            mayView(AccessKey(roles: []), overwrites)
-            ? targets(overwrites.filter { $0.deny.contains(.viewChannel) }.map(\.id))
-            : viewed.map { self.candidates(for: .viewChannel, under: $0 ?? []) } ?? memberIDs
+            ceiling == nil && mayView(AccessKey(roles: []), closed)
+            ? targets(closed.overwrites.filter { $0.deny.contains(.viewChannel) }.map(\.id))
+            : viewed.map { self.candidates(for: .viewChannel, under: $0?.overwrites ?? []) } ?? memberIDs
         return candidates.filter { userID in
-            guard let key = members[userID]?.access, !mayView(key, overwrites) else { return false }
+            guard let key = members[userID]?.access, !mayView(key, closed) else { return false }
             return viewed.map { mayView(key, $0) } ?? true
         }
     }

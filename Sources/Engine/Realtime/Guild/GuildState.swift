@@ -72,11 +72,14 @@ package struct GuildState {
     var memberOrder: MemberOrder?
     /// Kept while an undo runs, because each of its restorations would read the same entries.
     var undoneAccess: UndoneAccess?
+    /// Set while an undo changes roles, channels and threads.
+    var ceiling: PermissionCeiling?
 
     /// The guild as it was loaded.
     package init(_ loaded: LoadedGuild, invites: [Invite], bans: [Ban]) {
         guild = loaded.guild
         deletedTails = loaded.deletedTails
+        ceiling = loaded.ceiling
         for role in loaded.roles { roles[role.id] = role.isEveryone ? Self.everyone(of: role) : role }
         for channel in loaded.channels { insert(channel) }
         members.reserveCapacity(loaded.members.count)

@@ -40,25 +40,27 @@ enum Publications {
         if channel.publication != nil, !mayBePublic(channel, state) { channel.publication = nil }
     }
 
+    /// The changes that end the publications which a guild rules out, or would with this role for `@everyone`.
+    static func withdrawals(_ state: GuildState, everyone: Role? = nil) -> [GuildChange] {
+        state.orderedChannels.filter { $0.publication != nil && !mayBePublic($0, everyone: everyone, state) }.map {
+            var channel = $0
+            channel.publication = nil
+            return .channelUpdated(channel)
+        }
+    }
+
     static let hooks = GuildSubject(
         kind: .publications,
         // Ends the publications that a plan rules out, and the invites that no page shows any more.
-        complete: { plan, _, state throws(APIError) in
+        complete: { plan, request, state throws(APIError) in
             let changes = plan.changes.flatMap { change -> [GuildChange] in
+                guard !request.planning.keepsPublications else { return [change] }
                 switch change {
                 case .channelUpdated(var channel):
                     unpublishIfClosed(&channel, state)
                     return [.channelUpdated(channel)]
                 case .roleUpdated(let role) where role.id == state.id:
-                    let closed = state.orderedChannels.filter {
-                        $0.publication != nil && !mayBePublic($0, everyone: role, state)
-                    }
-                    return [change]
-                        + closed.map { old in
-                            var channel = old
-                            channel.publication = nil
-                            return .channelUpdated(channel)
-                        }
+                    return [change] + withdrawals(state, everyone: role)
                 default: return [change]
                 }
             }

@@ -22,8 +22,13 @@ extension GuildState {
         }
         let held = permissions(of: userID, in: id, at: request.now)
         let refusal = silence(of: userID, at: request.now)
+        let isCapped = ceiling != nil && decisions.contains { $0.isAllowed && !held.contains($0.permission) }
         let restriction: String? =
-            refusal == .lockedDown ? "lockdown" : refusal == .verificationTooHigh ? "verification_level" : nil
+            switch refusal {
+            case APIError.lockedDown: "lockdown"
+            case APIError.verificationTooHigh: "verification_level"
+            default: isCapped ? "undo" : nil
+            }
         return .object { writer in
             writer.field("permissions", held)
             writer.field("restriction", restriction)

@@ -33,7 +33,7 @@ extension GuildState {
     }
 
     func isStaff(_ userID: UserID, of thread: Channel) -> Bool {
-        staffRoles(of: thread)?.isDisjoint(with: members[userID]?.member.roles ?? []) == false
+        staffRoles(of: thread)?.isDisjoint(with: members[userID].map { cappedRoles(of: $0.access) } ?? []) == false
     }
 
     /// Whether a member reads a plugin's private thread as its staff, or as a moderator of its channel.
@@ -43,12 +43,14 @@ extension GuildState {
     }
 
     mutating func permissions(of userID: UserID, inThread id: ChannelID, at now: Timestamp) -> Permissions {
-        guard let thread = threads[id], sees(userID, thread), let member = members[userID]?.member,
+        guard let thread = threads[id], sees(userID, thread), let entry = members[userID],
             let overwrites = thread.parentID.flatMap({ channels[$0]?.overwrites })
         else { return [] }
-        return PermissionComputation.inChannel(
-            base: permissions(of: userID), guildID: guild.id, memberID: userID, hasRole: member.roles.contains,
-            overwrites: overwrites, isTimedOut: member.isReadOnly(at: now), inThread: true)
+        let (key, isTimedOut) = (entry.access, entry.member.isReadOnly(at: now))
+        let held = PermissionComputation.inChannel(
+            base: basePermissions(of: key), guildID: guild.id, memberID: userID, hasRole: key.has(role:),
+            overwrites: overwrites, isTimedOut: isTimedOut, inThread: true)
+        return capped(held, of: key, in: thread.parentID, isTimedOut: isTimedOut, inThread: true)
     }
 
     /// The readers of the events of a channel or a thread.
@@ -110,12 +112,10 @@ extension GuildState {
             case .guildUpdated(let changed): users.formUnion([guild.ownerID, changed.ownerID])
             case .channelUpdated(let channel): changedChannels.append(channel)
             case .roleUpdated(let role) where !changesSight(role): break
-            case .roleUpdated, .roleDeleted, .subject(NewMemberChange.pendingCleared):
+            case .roleUpdated, .roleDeleted, .subject(NewMemberChange.pendingCleared), .subject(is RestoredRole),
+                .subject(is LiftedCeiling):
                 concernsAll = true
-            case .subject(let change):
-                if (change as? PluginRolesChange)?.changesStaff(self) == true || change is RestoredRole {
-                    concernsAll = true
-                }
+            case .subject(let change as PluginRolesChange) where change.changesStaff(self): concernsAll = true
             default: break
             }
         }
@@ -131,7 +131,8 @@ extension GuildState {
                 known[access] = Dictionary(uniqueKeysWithValues: parents.map { ($0, sight(of: userID, under: $0)) })
             }
             sights[userID] = ThreadSights(
-                access: access, byParent: known[access] ?? [:], staffOf: pluginRoles.bots(staffedBy: access.roles))
+                access: access, byParent: known[access] ?? [:],
+                staffOf: pluginRoles.bots(staffedBy: cappedRoles(of: access)))
         }
         return sights
     }
@@ -150,7 +151,7 @@ extension GuildState {
             guard let access = sightKey(of: userID) else { continue }
             var view = views[[former.access, access]] ?? View()
             if views[[former.access, access]] == nil {
-                view.staffOf = pluginRoles.bots(staffedBy: access.roles)
+                view.staffOf = pluginRoles.bots(staffedBy: cappedRoles(of: access))
                 let restaffed = threads.parents(startedBy: view.staffOf.symmetricDifference(former.staffOf))
                 for (parentID, old) in former.byParent {
                     let new = sight(of: userID, under: parentID)

@@ -33,12 +33,6 @@ struct FieldHistory {
         }
     }
 
-    /// Whether the undo sets any of these permissions.
-    func gives(_ bits: Permissions) -> Bool { !former(bits: []).isDisjoint(with: bits) }
-
-    /// Whether it clears any of them.
-    func takes(_ bits: Permissions) -> Bool { !former(bits: bits).isSuperset(of: bits) }
-
     private static func lacksValues(_ change: JSON) -> Bool {
         change["old_value"] == .none && change["new_value"] == .none
     }
@@ -61,7 +55,9 @@ struct OverwriteHistory {
 
     var kind: Overwrite.Kind { entries[0].options["type"] == "0" ? .role : .member }
 
-    func field(_ key: String) -> FieldHistory { FieldHistory(changes: entries.compactMap { $0.change(of: key) }) }
+    private func field(_ key: String) -> FieldHistory {
+        FieldHistory(changes: entries.compactMap { $0.change(of: key) })
+    }
 
     /// The overwrite before the entries, and whether somebody else's later change stays in it.
     func former(_ present: Overwrite?) -> (overwrite: Overwrite?, isChangedSince: Bool) {

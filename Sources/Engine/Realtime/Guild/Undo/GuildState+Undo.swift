@@ -56,8 +56,13 @@ extension GuildState {
         guard let items = try request.lookups.find(Self.undoScopes, selection)?.items else { throw .unknownAuditEntry }
         let undo = Undo(
             id: try request.mint(), guildID: id, ownerID: request.callerID, selection: selection, total: items.count)
-        let start = UndoChange.started(undo, reason: request.reason, items: items.map { $0.entries.map(\.id) })
-        return GuildPlan(changes: [.subject(start)], reply: CommandReply(status: 202, body: undo.json.encoded()))
+        var changes = [UndoChange.started(undo, reason: request.reason, items: items.map { $0.entries.map(\.id) })]
+        if let ceiling = ceiling(for: items, undoID: undo.id) {
+            // Visitors have no ceiling, and a post might be in a published forum between two items.
+            changes.append(.ceilingSet(ceiling, hidesPages: items.contains(where: \.movesThread)))
+        }
+        return GuildPlan(
+            changes: changes.map { .subject($0) }, reply: CommandReply(status: 202, body: undo.json.encoded()))
     }
 
     /// The item, its marks and the undo's progress are one transaction. So a step that comes again finds another position, and does nothing.
@@ -65,22 +70,30 @@ extension GuildState {
         guard let step = try request.lookups.find(Self.undoSteps, id), step.undo.ownerID == request.callerID,
             request.body["id"]?.snowflakeValue == step.undo.id, request.body["position"]?.intValue == step.undo.finished
         else { return GuildPlan(reply: .nothing) }
-        var undo = step.undo
+        var (undo, plan) = (step.undo, GuildPlan(reply: .nothing))
         guard undo.ownerID == guild.ownerID else {
             undo.status = .cancelled
-            return GuildPlan(changes: [.subject(UndoChange.cancelled(undo))], reply: .nothing)
+            try liftCeiling(after: &plan, request, undoID: undo.id)
+            plan.changes.append(.subject(UndoChange.cancelled(undo)))
+            return plan
         }
         let item = UndoItem.items(of: step.entries).first ?? .expired(in: id)
-        var (plan, result) = (GuildPlan(reply: .nothing), UndoResult(item))
+        var result = UndoResult(item)
         if let failure = request.body["error"], let message = failure["message"]?.stringValue {
             result.error = APIError(status: 400, code: failure["code"]?.intValue ?? 0, message: message)
         } else {
             if undoneAccess == nil { undoneAccess = try request.lookups.find(UndoneAccess.lookup, undo.selection) }
-            let planner = try UndoPlanner(item, request, self)
+            var planning = request.planning
+            planning.keepsPublications = ceiling != nil
+            let planner = try UndoPlanner(item, GuildRequest(request.command, planning), self)
             (plan, result) = (planner.plan, planner.result)
-            try finish(&plan, GuildRequest(planner.command, request.planning), undoID: undo.id)
+            try finish(&plan, GuildRequest(planner.command, planning), undoID: undo.id)
         }
         undo.advance(with: result.outcome)
+        // Lifted bans can be thousands, and nobody needs to wait for them.
+        if undo.status != .running || item.followsChangesOfAccess {
+            try liftCeiling(after: &plan, request, undoID: undo.id)
+        }
         let marked = result.isSettled ? item.entries.map(\.id) : []
         plan.changes.append(
             .subject(UndoChange.advanced(undo, result.outcome, result.json(withChanges: false), undone: marked)))
@@ -90,6 +103,8 @@ extension GuildState {
 
 enum UndoChange: SubjectChange {
     case started(Undo, reason: String?, items: [[Snowflake]])
+    /// It follows `started`, and `LiftedCeiling` ends it.
+    case ceilingSet(PermissionCeiling, hidesPages: Bool)
     /// An item has ended, with this result.
     case advanced(Undo, UndoOutcome, JSON, undone: [Snowflake])
     case cancelled(Undo)
@@ -102,6 +117,8 @@ enum UndoChange: SubjectChange {
     func statements(_ state: GuildState) -> [Statement] {
         switch self {
         case .started(let undo, let reason, let items): [.insertUndo(undo, reason: reason, items: items)]
+        case .ceilingSet(let ceiling, let hidesPages):
+            [.setCeiling(ceiling, hidingPages: hidesPages, guildID: state.id)]
         case .advanced(let undo, let outcome, let result, let undone):
             [.updateUndo(undo), .insertUndoResult(result, outcome, of: undo), .markUndone(undone, by: undo)]
         case .cancelled(let undo): [.updateUndo(undo)]
@@ -115,6 +132,9 @@ enum UndoChange: SubjectChange {
     func apply(at now: Timestamp, listens: (UserID) -> Bool, _ state: inout GuildState) -> [GuildEvent] {
         switch self {
         case .retentionReset: return []
+        case .ceilingSet(let ceiling, _):
+            state.setCeiling(ceiling)
+            return []
         case .started(let undo, _, _), .advanced(let undo, _, _, _), .cancelled(let undo):
             if undo.status != .running { state.undoneAccess = nil }
             guard undo.status != .running || undo.finished.isMultiple(of: Self.itemsPerEvent) else { return [] }

@@ -76,6 +76,15 @@ struct UndoItem: Sendable {
 
     func entries(of actions: AuditEntry.Action...) -> [AuditEntry] { entries.filter { actions.contains($0.action) } }
 
+    /// Whether the undo changes a member's roles, or bans them again.
+    var changesMembersAccess: Bool { kind == .member && !entries(of: .memberRolesUpdate, .unban).isEmpty }
+
+    /// Whether all roles, channels and threads are finished before this item.
+    var followsChangesOfAccess: Bool { kind == .prune || kind == .member && !changesMembersAccess }
+
+    /// Whether the undo moves a thread or a post.
+    var movesThread: Bool { kind == .thread && updates.contains { $0.change(of: "parent_id") != .none } }
+
     /// Ways back in go first, and what was created makes room. Lifted bans can be thousands, so they wait for the channels.
     private func stage(restoring restored: Set<Snowflake>) -> Int {
         // What is in a deleted channel returns with it, and can be deleted only then.
@@ -85,35 +94,18 @@ struct UndoItem: Sendable {
         // Before their webhooks, which say whose messages they hold.
         case .channel where isNew, .thread where isNew: 1
         case .webhook where isNew, .rule where isNew: 2
-        // After the overwrites, or it would open a channel that has yet to get its denial back.
-        case .role where onlyGivesReading: 8
         case .role, .roleOrder: 3
         case .channel where deletion?.value(of: "type", "old_value").intValue == ChannelKind.category.rawValue: 4
-        // A channel closes before members get their roles back, and opens afterwards.
-        case .channel where deletion == nil: opensOverwrite ? 7 : 5
-        case .member where !entries(of: .memberRolesUpdate).isEmpty: 6
-        case .channel: 9
-        case .thread: 10
-        case .guild, .webhook, .rule, .emoji, .sticker, .sound, .event: 11
-        case .member, .prune: 12
-        case .messages, .other: 13
+        case .channel where deletion == nil: 5
+        case .member where changesMembersAccess: 6
+        case .channel: 7
+        // The ceiling follows channels, so a thread moves back only when their readers are final.
+        case .thread: 8
+        case .guild, .webhook, .rule, .emoji, .sticker, .sound, .event: 9
+        case .member, .prune: 10
+        case .messages, .other: 11
         }
     }
-
-    /// Whether the undo gives an existing role a permission to read, and takes none.
-    private var onlyGivesReading: Bool {
-        let history = FieldHistory(changes: updates.compactMap { $0.change(of: "permissions") })
-        return creation == nil && deletion == nil && history.gives(Self.reading) && !history.takes(Self.reading)
-    }
-
-    /// Whether the undo allows reading in an overwrite, or lifts its denial.
-    private var opensOverwrite: Bool {
-        OverwriteHistory.all(in: entries).contains {
-            $0.field("allow").gives(Self.reading) || $0.field("deny").takes(Self.reading)
-        }
-    }
-
-    private static let reading: Permissions = [.viewChannel, .readMessageHistory, .manageThreads, .administrator]
 
     private static let creations: Set<AuditEntry.Action> = [
         .channelCreate, .threadCreate, .roleCreate, .integrationCreate, .webhookCreate, .inviteCreate, .ruleCreate,

@@ -45,9 +45,8 @@ extension GuildHome: VoiceHostContext {
             case .memberUpdated(let member): coordinator.review(member.userID)
             case .memberRemoved(let userID): coordinator.review(userID)
             case .guildUpdated, .guildDeleted, .channelUpdated, .channelDeleted, .roleUpdated, .roleDeleted,
-                .subject(AutoModChange.safetyChanged):
+                .subject(AutoModChange.safetyChanged), .subject(is RestoredRole), .subject(is LiftedCeiling):
                 return coordinator.reviewAll()
-            case .subject(let change) where change is RestoredRole: return coordinator.reviewAll()
             default: break
             }
         }

@@ -5,7 +5,7 @@ import FluxCore
 enum GuildPart: String, CaseIterable {
     case guild, roles, channels, overwrites, members, emojis, timeOuts, threads, threadMembers, rules, safety, stages
     case voiceStates, voids, absentMutes, stickers, scheduledEvents, newMembers, publications, sounds, retentions
-    case deletedTails, voiceStatuses, pluginRoles, restoredRoles
+    case deletedTails, voiceStatuses, pluginRoles, restoredRoles, ceiling
 
     private typealias Selection = (query: PreparedQuery, limit: Int)
 
@@ -105,6 +105,10 @@ enum GuildPart: String, CaseIterable {
                 SELECT role_id, ARRAY(SELECT id FROM unnest(holders) AS id WHERE id <= up_to EXCEPT SELECT unnest(written) ORDER BY 1)
                 FROM restored_roles WHERE guild_id = wanted.id
                 """)
+        case .ceiling:
+            select(
+                "SELECT ceiling FROM undos WHERE guild_id = wanted.id AND due IS NOT NULL AND ceiling IS NOT NULL",
+                limit: 1)
         case .pluginRoles:
             select(
                 "SELECT plugin_id, bot_id, source, offered, given, staff FROM plugin_roles WHERE guild_id = wanted.id")
@@ -178,6 +182,10 @@ enum GuildPart: String, CaseIterable {
                     text: try row.text(1), wasOccupied: try row.bool(2))
             }
         case .restoredRoles: for row in rows { loaded.unstoredRoles[try row.id(0)] = try row.ids(1) }
+        case .ceiling:
+            guard let row = rows.first else { return }
+            guard let ceiling = PermissionCeiling(json: try row.parsed(0)) else { throw .corrupt("undo's ceiling") }
+            loaded.ceiling = ceiling
         case .pluginRoles:
             for row in rows {
                 var roles = StoredPluginRoles()

@@ -24,6 +24,8 @@ public struct LoadedGuild: Sendable, Equatable {
     public var version: UInt64
     /// Restored roles, with the holders whose rows do not name them yet, by growing id.
     package var unstoredRoles: [RoleID: [UserID]] = [:]
+    /// That of a running undo.
+    package var ceiling: PermissionCeiling?
     /// The channels whose last message is deleted.
     package var deletedTails: Set<ChannelID> = []
     /// By id, each with its members and the head of its log. Most archived ones are unloaded, and left out.

@@ -118,6 +118,9 @@ package struct Undos: Sendable {
             UPDATE undos SET body = $3, finished = $4, due = CASE WHEN $5 THEN now() + interval '10 seconds' END
             WHERE guild_id = $1 AND id = $2
             """, [.int8, .int8, .json, .int4, .bool])
+        static let setCeiling = PreparedQuery(
+            "undos.setCeiling", "UPDATE undos SET ceiling = $3, hides_pages = $4 WHERE guild_id = $1 AND id = $2",
+            [.int8, .int8, .json, .bool])
         static let insertResult = PreparedQuery(
             "undos.insertResult",
             "INSERT INTO undo_results (guild_id, undo_id, position, outcome, body) VALUES ($1, $2, $3, $4, $5)",
@@ -156,6 +159,16 @@ extension Statement {
                 .id(undo.guildID), .id(undo.id), .json(undo.json.encoded()), .int(undo.finished),
                 .bool(undo.status == .running),
             ])
+    }
+
+    package static func setCeiling(_ ceiling: PermissionCeiling, hidingPages: Bool, guildID: GuildID) -> Statement {
+        Statement(
+            Undos.Queries.setCeiling,
+            [.id(guildID), .id(ceiling.undoID), .json(ceiling.json.encoded()), .bool(hidingPages)])
+    }
+
+    package static func liftCeiling(ofUndo id: Snowflake, guildID: GuildID) -> Statement {
+        Statement(Undos.Queries.setCeiling, [.id(guildID), .id(id), .null, .bool(false)])
     }
 
     /// Stores the result of the item that an undo has counted last.

@@ -136,6 +136,7 @@ package struct PublicContent: Sendable {
         static let published = """
             publications p JOIN channels c ON c.id = p.channel_id AND c.deleted_at IS NULL AND c.kind IN (5, 15, 16) AND NOT c.nsfw
             JOIN guilds g ON g.id = p.guild_id AND g.deleted_at IS NULL AND \(enabled)
+                AND NOT EXISTS (SELECT FROM undos u WHERE u.guild_id = g.id AND u.due IS NOT NULL AND u.hides_pages)
             """
         /// Whether the message `m` is shown: no notice, and no copy from a followed channel (flag 2), which may be private.
         static let isShown = "m.deleted_seq IS NULL AND m.kind IN (0, 19, 20, 23) AND m.flags & 2 = 0"

@@ -21,7 +21,8 @@ struct PermissionRoutes {
         Route(
             .get, "/channels/{channel}/members/{user}/permissions", "Explain a member's permissions", access: .user,
             response: [
-                "permissions": .permissions, "restriction": .nullable(.choice("verification_level", "lockdown")),
+                "permissions": .permissions,
+                "restriction": .nullable(.choice("verification_level", "lockdown", "undo")),
                 "decisions": .list(Self.decision),
             ]
         ) { request in

@@ -1,0 +1,73 @@
+/// What decided the permissions in a guild when an undo began. Between two of its items, nobody has more than these gave them.
+package struct PermissionCeiling: Sendable, Equatable {
+    package let undoID: Snowflake
+    package let roles: [RoleID: Permissions]
+    /// By channel and target. Every channel has an entry.
+    package let overwrites: [ChannelID: [Snowflake: Overwrite]]
+    /// The roles of the people from whom the undo may take one. It gives the others only roles that are missing from `roles`.
+    package let memberRoles: [UserID: [RoleID]]
+    /// The people with an overwrite of their own.
+    package let individuals: Set<UserID>
+
+    package init(
+        undoID: Snowflake, roles: [RoleID: Permissions], overwrites: [ChannelID: [Overwrite]],
+        memberRoles: [UserID: [RoleID]]
+    ) {
+        (self.undoID, self.roles, self.memberRoles) = (undoID, roles, memberRoles)
+        self.overwrites = overwrites.mapValues { Dictionary($0.map { ($0.id, $0) }) { first, _ in first } }
+        individuals = Set(overwrites.values.joined().filter { $0.kind == .member }.map(\.id))
+    }
+}
+
+/// The stored form: `roles`, `channels` and `members` are lists of pairs, each of an id and its value.
+extension PermissionCeiling {
+    /// Reads `json` back; nil for anything else.
+    package init?(json: JSON) {
+        func permissions(_ json: JSON?) -> Permissions? {
+            json?.stringValue.flatMap { UInt64($0) }.map(Permissions.init(rawValue:))
+        }
+        func overwrite(_ json: JSON) -> Overwrite? {
+            guard let id = json["id"]?.snowflakeValue, let kind = json["type"]?.intValue.flatMap(Overwrite.Kind.init),
+                let allow = permissions(json["allow"]), let deny = permissions(json["deny"])
+            else { return nil }
+            return Overwrite(id: id, kind: kind, allow: allow, deny: deny)
+        }
+        guard let undoID = json["undo_id"]?.snowflakeValue, let roles = Self.table(json["roles"], of: permissions),
+            let overwrites = Self.table(json["channels"], of: { Self.list($0, of: overwrite) }),
+            let memberRoles = Self.table(json["members"], of: { Self.list($0, of: \.snowflakeValue) })
+        else { return nil }
+        self.init(undoID: undoID, roles: roles, overwrites: overwrites, memberRoles: memberRoles)
+    }
+
+    package var json: JSON {
+        func pairs<Value>(_ table: [Snowflake: Value], _ write: (Value) -> JSON) -> JSON {
+            .array(table.map { [JSON($0.key), write($0.value)] })
+        }
+        func text(_ permissions: Permissions) -> JSON { .string(String(permissions.rawValue)) }
+        func object(_ overwrite: Overwrite) -> JSON {
+            [
+                "id": JSON(overwrite.id), "type": JSON(overwrite.kind.rawValue), "allow": text(overwrite.allow),
+                "deny": text(overwrite.deny),
+            ]
+        }
+        return [
+            "undo_id": JSON(undoID), "roles": pairs(roles, text),
+            "channels": pairs(overwrites) { .array($0.values.map(object)) },
+            "members": pairs(memberRoles) { .array($0.map { JSON($0) }) },
+        ]
+    }
+
+    private static func list<Value>(_ json: JSON?, of read: (JSON) -> Value?) -> [Value]? {
+        guard let elements = json?.arrayValue else { return nil }
+        let values = elements.compactMap(read)
+        return values.count == elements.count ? values : nil
+    }
+
+    private static func table<Value>(_ json: JSON?, of read: (JSON) -> Value?) -> [Snowflake: Value]? {
+        let pairs = list(json) { pair -> (Snowflake, Value)? in
+            guard let parts = pair.arrayValue, parts.count == 2, let id = parts[0].snowflakeValue else { return nil }
+            return read(parts[1]).map { (id, $0) }
+        }
+        return pairs.map { Dictionary($0) { first, _ in first } }
+    }
+}

@@ -1,0 +1,83 @@
+import FluxCommands
+import FluxCore
+import FluxStore
+
+/// Keeps an undo from opening anything between two items.
+///
+/// No order of the items would do that, because one role, channel or member can both gain and lose.
+extension GuildState {
+    /// The ceiling for an undo that begins now. Nil if each of its items concerns only one member, or if it has only one.
+    func ceiling(for items: [UndoItem], undoID: Snowflake) -> PermissionCeiling? {
+        guard items.count > 1, items.contains(where: { [.role, .channel, .thread].contains($0.kind) }) else {
+            return nil
+        }
+        let newRoles = items.filter { $0.kind == .role && $0.isNew }.compactMap(\.targetID)
+        let people = items.filter(\.changesMembersAccess).compactMap(\.targetID) + targets(newRoles)
+        return PermissionCeiling(
+            undoID: undoID, roles: roles.mapValues(\.permissions), overwrites: channels.mapValues(\.overwrites),
+            memberRoles: Dictionary(people.map { ($0, members[$0]?.member.roles.sorted() ?? []) }) { first, _ in first }
+        )
+    }
+
+    /// It has no events, so it is for a ceiling that equals the present state, or inside `changingAccess`.
+    mutating func setCeiling(_ new: PermissionCeiling?) {
+        guard let named = new ?? ceiling else { return }
+        (ceiling, classes) = (new, [:])
+        for userID in named.individuals.union(named.memberRoles.keys) { refreshAccess(of: userID) }
+    }
+
+    /// The part of a class's permissions that the ceiling leaves it, in a channel or with nil in the guild as a whole.
+    func capped(
+        _ held: Permissions, of key: AccessKey, in channelID: ChannelID?, isTimedOut: Bool = false,
+        inThread: Bool = false
+    ) -> Permissions {
+        guard let ceiling, !held.isEmpty, key.individual != guild.ownerID else { return held }
+        let roles = (key.formerRoles ?? key.roles).filter { ceiling.roles[$0] != nil }
+        let base = PermissionComputation.base(
+            isOwner: false, everyone: ceiling.roles[id] ?? [], roles: roles.compactMap { ceiling.roles[$0] })
+        guard let channelID else { return held.intersection(base) }
+        let targets = [id] + roles + (key.individual.map { [$0] } ?? [])
+        let former = ceiling.overwrites[channelID].map { all in targets.compactMap { all[$0] } }
+        // A restored channel waits. One that somebody creates meanwhile works at once.
+        guard let overwrites = former ?? (channelID > ceiling.undoID ? channels[channelID]?.overwrites : nil) else {
+            return []
+        }
+        return held.intersection(
+            PermissionComputation.inChannel(
+                base: base, guildID: id, memberID: key.individual ?? UserID(0), hasRole: roles.contains,
+                overwrites: overwrites, isTimedOut: isTimedOut, inThread: inThread))
+    }
+
+    /// The part of a class's roles that the ceiling leaves it.
+    func cappedRoles(of key: AccessKey) -> [RoleID] {
+        guard let ceiling else { return key.roles }
+        return key.roles.filter { ceiling.roles[$0] != nil && key.formerRoles?.contains($0) != false }
+    }
+
+    /// Ends the ceiling after a step's plan, and withdraws the public pages that the items have closed.
+    func liftCeiling(after plan: inout GuildPlan, _ request: GuildRequest, undoID: Snowflake) throws(APIError) {
+        guard ceiling != nil else { return }
+        var after = self
+        _ = after.apply(plan.changes, at: request.now) { _ in false }
+        var withdrawals = GuildPlan(changes: Publications.withdrawals(after), reply: .nothing)
+        try after.finish(&withdrawals, request, undoID: undoID)
+        plan.changes += withdrawals.changes + [.subject(LiftedCeiling(undoID: undoID))]
+    }
+}
+
+/// Everybody gets the permissions that an undo has given them, all at once.
+struct LiftedCeiling: SubjectChange {
+    let undoID: Snowflake
+
+    func statements(_ state: GuildState) -> [Statement] { [.liftCeiling(ofUndo: undoID, guildID: state.id)] }
+
+    func deeds(of operation: GuildOperation, _ state: GuildState) -> [Deed] { [] }
+
+    func apply(at now: Timestamp, listens: (UserID) -> Bool, _ state: inout GuildState) -> [GuildEvent] {
+        state.changingAccess(of: state.memberIDs, listens: listens) { state in
+            state.setCeiling(nil)
+            // Clients have computed these permissions already, and may have been refused. This makes them try again.
+            return state.roles[state.id].map { [state.roleEvent(.guildRoleUpdate, $0)] } ?? []
+        }
+    }
+}
