@@ -2522,12 +2522,15 @@ CREATE TABLE undos (
     item_ends integer[] NOT NULL,
     finished integer NOT NULL DEFAULT 0,
     due timestamp with time zone,
+    ceiling json,
+    hides_pages boolean NOT NULL DEFAULT false,
     CONSTRAINT undos_guild_id_fkey FOREIGN KEY (guild_id) REFERENCES guilds(id) ON DELETE CASCADE,
     CONSTRAINT undos_pkey PRIMARY KEY (guild_id, id)
 );
 CREATE INDEX undos_age ON undos USING btree (id);
 CREATE INDEX undos_due ON undos USING btree (due) WHERE due IS NOT NULL;
 CREATE UNIQUE INDEX undos_running ON undos USING btree (guild_id) WHERE due IS NOT NULL;
+CREATE TRIGGER public_pages AFTER UPDATE ON undos FOR EACH ROW WHEN (old.hides_pages AND (NOT new.hides_pages OR new.due IS NULL)) EXECUTE FUNCTION outdate_pages_of_undo();
 
 -- account deletion: cascade
 -- export: omitted
@@ -4036,6 +4039,16 @@ BEGIN
     FOREACH argument IN ARRAY TG_ARGV LOOP
         PERFORM outdate_pages(coalesce(changed ->> argument, argument)::bigint);
     END LOOP;
+    RETURN NULL;
+END $function$;
+
+CREATE OR REPLACE FUNCTION outdate_pages_of_undo()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    -- A cached 404 depends on its channel's id, and the list of published channels on 1.
+    PERFORM outdate_pages(VARIADIC ARRAY(SELECT channel_id FROM publications WHERE guild_id = new.guild_id) || ARRAY[new.guild_id, 1]);
     RETURN NULL;
 END $function$;
 

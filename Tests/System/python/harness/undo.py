@@ -33,6 +33,15 @@ def undo(owner, guild, **selection):
     return shown["items"]
 
 
+def revealed(session, owner, guild):
+    """The channels and threads that a session has been shown since it began."""
+    marker = owner.post(f"/guilds/{guild}/roles", {})["id"]
+    owner.delete(f"/guilds/{guild}/roles/{marker}")
+    session.expect("GUILD_ROLE_DELETE", role_id=marker)
+    shown = [event["d"] for event in session.passed if event["t"] in ("CHANNEL_CREATE", "THREAD_CREATE")]
+    return {one["id"] for one in shown + [one for event in session.passed if event["t"] == "THREAD_LIST_SYNC" for one in event["d"]["threads"]]}
+
+
 def comparable(channel):
     """The order of overwrites has no meaning, and the head of a log moves with its owner."""
     overwrites = sorted(channel.get("permission_overwrites", []), key=lambda one: one["id"])

@@ -1,4 +1,4 @@
-"""Whatever the order of a moderator's deeds, their undo does what its preview says, and brings everything back."""
+"""Whatever the order of a moderator's deeds, their undo does what its preview says, brings everything back, and opens nothing meanwhile."""
 from random import Random
 
 import pytest
@@ -6,7 +6,7 @@ from harness.guilds import CATEGORY, FORUM, PRIVATE_THREAD, PUBLIC_THREAD, join,
 from harness.permissions import HISTORY, KICK, MANAGE_THREADS, SEND, VIEW
 from harness.takeover import ADMINISTRATOR, Cache
 from harness.times import later
-from harness.undo import members_of, preview, settings_of, since_now, undo
+from harness.undo import members_of, preview, revealed, settings_of, since_now, undo
 
 BITS = [0, VIEW, SEND, HISTORY, VIEW | HISTORY, KICK, MANAGE_THREADS]
 
@@ -81,6 +81,11 @@ class Scene:
             if answer.is_success and made is not None:
                 made.append(answer.json()["id"])
 
+    def sight(self, person):
+        """The channels that somebody sees, and their active threads."""
+        listed = person.get(f"{self.path}/channels") + person.get(f"{self.path}/threads/active")["threads"]
+        return {one["id"] for one in listed}
+
     def state(self):
         owner, guild = self.club.owner, self.club.guild
         settings, threads = settings_of(owner, guild), owner.get(f"{self.path}/threads/active")["threads"]
@@ -101,7 +106,17 @@ def test_a_random_rampage_is_undone_exactly(club, person, seed):
     scene.attack()
     assert scene.state() != before
 
+    present = [one for one in (club.member, *scene.people) if one.id in members(club)]
+    watched = [(one, scene.sight(one), one.connect()) for one in present]
+    caches += [Cache(one, club.guild) for one in present[1:]]
+
     items = undo(club.owner, club.guild, **selection)
+    # An archived thread is in no list, so its channel stands for it.
+    threads = scene.state()["threads"]
+    archived = {id: parent for id, (_, _, parent, is_archived, _) in threads.items() if is_archived}
+    for one, seen, session in watched:
+        seen |= scene.sight(one)
+        assert {id for id in revealed(session, club.owner, club.guild) - seen if archived.get(id) not in seen} == set()
     assert [item for item in items if item["outcome"] not in ("undone", "unchanged") or item["skipped"]] == []
     for one in scene.people:
         if one.id not in members(club):

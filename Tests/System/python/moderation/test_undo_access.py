@@ -1,0 +1,128 @@
+"""An undo opens nothing between two items. UndoTests.swift tries random changes, and test_undo_orders.py random deletions."""
+import signal
+from types import SimpleNamespace
+
+import pytest
+from harness.client import Client, until
+from harness.guilds import FORUM, denial, join, make, role
+from harness.holds import Hold
+from harness.machine import sql
+from harness.permissions import HISTORY, VIEW
+from harness.takeover import ADMINISTRATOR
+from harness.threads import start as start_thread
+from harness.undo import ended, revealed, since_now, start, undo
+from harness.visitor import Visitor, public_pages
+
+
+def overwrite(target, allow=0, deny=0):
+    return {"id": target, "type": 0, "allow": str(allow), "deny": str(deny)}
+
+
+def test_restored_roles_open_nothing(club, person):
+    owner, path = club.owner, f"/guilds/{club.guild}"
+    moderator = join(club, person(), role(club, ADMINISTRATOR))
+    staff, reader, quarantine, fan = role(club, ADMINISTRATOR), role(club, VIEW), role(club), role(club)
+    owner.patch(f"{path}/roles/{club.guild}", {"permissions": str(HISTORY)})
+    owner.patch(f"{path}/members/{club.member.id}", {"roles": [reader, quarantine, fan]})
+    secret = make(club, "secret", permission_overwrites=[denial(club, VIEW)])
+    make(club, "lounge", permission_overwrites=[overwrite(quarantine, deny=VIEW)])
+    seen, selection = {one["id"] for one in club.member.get(f"{path}/channels")}, since_now(moderator)
+
+    # Each role returns with something that only a later item takes away: a holder, an allowance, or the lack of another's denial.
+    moderator.put(f"{path}/members/{club.member.id}/roles/{staff}")
+    moderator.put(f"/channels/{secret}/permissions/{fan}", overwrite(fan, allow=VIEW))
+    for id in staff, fan, quarantine, reader:
+        moderator.delete(f"{path}/roles/{id}")
+    session = club.member.connect()
+    undo(owner, club.guild, **selection)
+    assert revealed(session, owner, club.guild) == seen
+
+
+def test_a_moved_thread_is_not_shown_in_the_channel_that_opens_again(club, person):
+    moderator = join(club, person(), role(club, ADMINISTRATOR))
+    secret, deleted = make(club, "secret", permission_overwrites=[denial(club, VIEW)]), make(club, "deleted")
+    plans, public = {start_thread(club.owner, secret): parent for parent in (club.channel, deleted)}, start_thread(club.owner, deleted)
+    selection = since_now(moderator)
+    for thread, parent in plans.items():
+        moderator.patch(f"/channels/{thread}", {"parent_id": parent})
+    moderator.put(f"/channels/{club.channel}/permissions/{club.guild}", denial(club, VIEW))
+    moderator.delete(f"/channels/{deleted}")
+    session = club.member.connect()
+    undo(club.owner, club.guild, **selection)
+    assert revealed(session, club.owner, club.guild) == {club.channel, deleted, public}
+
+
+def test_a_public_page_ends_only_if_the_whole_undo_closes_its_channel(cluster, club, person):
+    owner, everyone = club.owner, f"/guilds/{club.guild}/roles/{club.guild}"
+    moderator = join(club, person(), role(club, ADMINISTRATOR))
+    owner.patch(everyone, {"permissions": str(HISTORY)})
+    stays, closes = make(club, "help", type=FORUM, permission_overwrites=[overwrite(club.guild, allow=VIEW)]), make(club, "staff", type=FORUM)
+    with public_pages(cluster.nodes[0]):
+        publication, selection = owner.put(f"/channels/{stays}/publication", {})["publication"], since_now(moderator)
+        moderator.patch(everyone, {"permissions": str(VIEW | HISTORY)})
+        moderator.patch(f"/channels/{stays}", {"name": "x", "permission_overwrites": []})
+        owner.put(f"/channels/{closes}/publication", {})
+        undo(owner, club.guild, **selection)
+        assert [owner.get(f"/channels/{id}").get("publication") for id in (stays, closes)] == [publication, None]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("status", ["finished", "cancelled"])
+def test_nobody_gains_anything_while_an_undo_waits_for_a_dead_node(own_cluster, status):
+    cluster = own_cluster(1)
+    node, = cluster.nodes
+    owner, moderator, member = (Client(node.url).register() for _ in range(3))
+    club = SimpleNamespace(owner=owner, guild=owner.post("/guilds", {"name": "Club"})["id"])
+    club.channel, path = make(club, "talk"), f"/guilds/{club.guild}"
+    join(club, moderator, role(club, ADMINISTRATOR))
+    join(club, member)
+    staff, forum = role(club, ADMINISTRATOR), make(club, "help", type=FORUM)
+    private = make(club, "private", type=FORUM, permission_overwrites=[denial(club, VIEW)])
+    post = owner.post(f"/channels/{private}/threads", {"name": "Secret", "message": {"content": "For the staff"}})["id"]
+    with public_pages(node):
+        owner.put(f"/channels/{forum}/publication", {"include_past": True})
+        selection, visitor = since_now(moderator), Visitor(node)
+        moderator.put(f"{path}/members/{member.id}/roles/{staff}")
+        moderator.delete(f"{path}/roles/{staff}")
+        moderator.patch(f"/channels/{post}", {"parent_id": forum})
+        moderator.delete(f"/channels/{forum}")
+
+        def stop_before(position, begin):
+            """The node dies in this item, and the undo does not come due by itself."""
+            hold = Hold(cluster, "INSERT ON undo_results", when=f"new.position = {position}")
+            begun = begin()
+            hold.until_reached()
+            node.end(signal.SIGKILL)
+            hold.release(fails=True)
+            sql(cluster.database, f"UPDATE undos SET due = now() + interval '1 hour'; DROP FUNCTION {hold.name} CASCADE")
+            node.start()
+            cluster.wait_until_whole()
+            return begun
+
+        def resume():
+            sql(cluster.database, "UPDATE undos SET due = now()")
+
+        id = stop_before(1, lambda: start(owner, club.guild, **selection))["id"]
+        assert staff in owner.get(f"{path}/members/{member.id}")["roles"]
+        assert member.refusal("GET", f"/channels/{private}") == (403, 50001)
+        assert member.refusal("PATCH", path, {"name": "Mine"}) == (403, 50013)
+        assert owner.get(f"/channels/{private}/members/{member.id}/permissions")["restriction"] == "undo"
+        # What they could do before works, also in a new channel.
+        for channel in club.channel, make(club, "new"):
+            member.send(channel, "still here")
+
+        stop_before(3, resume)
+        assert owner.get(f"/channels/{post}")["parent_id"] == forum
+        assert member.refusal("GET", f"/channels/{post}/messages") == (403, 50001)
+        assert [visitor.get(page).status_code for page in (f"/public/{forum}", f"/public/{forum}/{post}")] == [404, 404]
+
+        session = member.connect()
+        if status == "cancelled":
+            owner.patch(path, {"owner_id": moderator.id})
+            owner = moderator
+        resume()
+        assert ended(owner, club.guild, id)["status"] == status
+        assert forum in revealed(session, owner, club.guild)
+        until(lambda: visitor.get(f"/public/{forum}").status_code == 200)
+        assert ("Secret" in visitor.read(f"/public/{forum}")) == (status == "cancelled")
+        assert sql(cluster.database, "SELECT count(ceiling) FROM undos") == "0"
