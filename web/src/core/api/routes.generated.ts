@@ -132,7 +132,7 @@ export interface Routes {
   "POST /channels/{}/followers": { body: { webhook_channel_id: Snowflake }; response: { channel_id: Snowflake; webhook_id: Snowflake } };
   "GET /channels/{}/invites": { response: Invite[] };
   "POST /channels/{}/invites": { body: { max_age?: number; max_uses?: number; temporary?: boolean; unique?: boolean }; response: Invite };
-  "GET /channels/{}/members/{}/permissions": { response: { permissions: Permissions; restriction: "verification_level" | "lockdown" | null; decisions: Array<{ permission: Permissions; allowed: boolean; role_ids: Snowflake[]; source: "owner" | "administrator" | "roles" | "everyone_overwrite" | "role_overwrite" | "member_overwrite" | "thread" | "needs_view_channel" | "needs_send_messages" | "timeout" | "screening" | "private_thread" }> } };
+  "GET /channels/{}/members/{}/permissions": { response: { permissions: Permissions; restriction: "verification_level" | "lockdown" | "undo" | null; decisions: Array<{ permission: Permissions; allowed: boolean; role_ids: Snowflake[]; source: "owner" | "administrator" | "roles" | "everyone_overwrite" | "role_overwrite" | "member_overwrite" | "thread" | "needs_view_channel" | "needs_send_messages" | "timeout" | "screening" | "private_thread" }> } };
   "GET /channels/{}/messages": { query: { before?: Snowflake; after?: Snowflake; around?: Snowflake; limit?: number }; response: Message[] };
   "POST /channels/{}/messages": { body: (NewMessage) & ({ message_reference?: MessageReference }) | FormData; response: Message };
   "POST /channels/{}/messages/bulk-delete": { body: { messages: Snowflake[] }; response: undefined };

@@ -37,6 +37,7 @@ export function Status({ undo }: { undo: Undo }) {
         <>
           <progress aria-label={t.running} value={done} max={total || 1} />
           <p>{t.progress({ done, total })}</p>
+          <p>{t.accessWaits}</p>
         </>
       )}
     </div>
