@@ -33,6 +33,18 @@ def test_without_the_history_new_messages_show_and_are_read(scene):
     expect(message(page, "good evening")).to_have_count(0)
 
 
+def test_an_open_forum_loads_when_its_history_is_allowed(scene):
+    ada, ben, place = scene()
+    denial = {"id": place["guild"], "type": 0, "deny": str(HISTORY)}
+    forum = ada.call("POST", f"/guilds/{place['guild']}/channels", {"name": "help", "type": 15, "permission_overwrites": [denial]})["id"]
+    ada.call("POST", f"/channels/{forum}/threads", {"name": "Glue", "message": {"content": "Which one holds?"}})
+    page = ben.go(f"/channels/{place['guild']}/{forum}")
+    expect(page.get_by_text("Could not load posts")).to_be_visible()
+    ada.call("DELETE", f"/channels/{forum}/permissions/{place['guild']}")
+    expect(page.get_by_text("Which one holds?")).to_be_visible()
+    expect(page.get_by_text("Could not load posts")).to_have_count(0)
+
+
 def test_a_friend_changes_their_name_and_ends_the_friendship(server, people):
     ada, ben = people("ada", server.nodes[0]), people("ben", server.nodes[-1])
     ada.register()

@@ -348,6 +348,7 @@ export class ChannelHistories implements Histories {
       ...shown,
       messages: this.#deps.overlay(channel, this.ephemeral.mergeInto(channel, shown)),
       readUpTo: history.readUpTo,
+      isRefused: history.isHidden,
     };
   }
 

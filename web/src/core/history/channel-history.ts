@@ -32,7 +32,7 @@ export interface Refetch {
  * idempotent, but another user's reaction is not: a message that was just loaded and got one must be fetched again.
  */
 export class ChannelHistory {
-  readonly view = new Cell<Omit<Timeline, "readUpTo"> | undefined>(undefined);
+  readonly view = new Cell<Omit<Timeline, "readUpTo" | "isRefused"> | undefined>(undefined);
   readUpTo: Id | null = null;
   following = true;
   /** The messages come from an earlier visit's cache. If they cannot be caught up, the newest page replaces them. */
@@ -93,7 +93,7 @@ export class ChannelHistory {
   }
 
   /** Shows other messages, or the same ones with other news about them. */
-  show(change: Partial<Omit<Timeline, "readUpTo">>): void {
+  show(change: Partial<Omit<Timeline, "readUpTo" | "isRefused">>): void {
     const empty = { messages: [], hasOlder: false, hasNewer: false, loading: null, error: null, catchUps: 0 };
     this.view.update((previous) => ({ ...(previous ?? empty), ...this.#block, ...change }));
   }

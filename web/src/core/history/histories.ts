@@ -17,6 +17,8 @@ export interface Timeline {
   readonly readUpTo: Id | null;
   /** Grows when messages may have come that were written while the channel was not watched. Nobody saw them arrive. */
   readonly catchUps: number;
+  /** The server has refused the history. While an undo runs, that may differ from the permissions in the store. */
+  readonly isRefused: boolean;
 }
 
 export interface Histories {

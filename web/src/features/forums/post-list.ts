@@ -2,6 +2,7 @@ import { subscribe } from "../../core/event-bus";
 import { isPinned } from "../../core/model/forum";
 import { isAfter } from "../../core/model/ids";
 import type { Channel, Id } from "../../core/model/types";
+import { onPermissionChange } from "../../core/permission-changes";
 import { Cell, Computed, shallowEqual } from "../../core/reactive";
 import { client } from "../../core/start";
 import { arrange, type Filter, matches, queryOf } from "./filter";
@@ -70,17 +71,21 @@ export class PostList {
     };
     const onFocus = () => this.#refreshIfStale();
     addEventListener("focus", onFocus);
+    const guild = client.store.channels.peek(this.#forum)?.guild_id ?? "";
+    const retryIfFailed = () => this.request.get().error && this.retry();
+    const stopRetrying = onPermissionChange(guild, client.store.me.get()?.id, retryIfFailed);
     const unsubscribe = subscribe({
       READY: reload,
-      GUILD_CREATE: ({ id }: { id: Id }) => id === client.store.channels.peek(this.#forum)?.guild_id && reload(),
+      GUILD_CREATE: ({ id }: { id: Id }) => id === guild && reload(),
       CHANNEL_CREATE: ({ id }) => id === this.#forum && reload(),
-      RESUMED: () => this.request.get().error && this.retry(),
+      RESUMED: retryIfFailed,
       WATCH_RESUMED: () => this.request.get().isLoading || this.#refresh(),
     });
     this.#refresh();
     return () => {
       removeEventListener("focus", onFocus);
       unsubscribe();
+      stopRetrying();
       this.#abort?.abort();
       this.request.set({ isLoading: false });
     };

@@ -358,7 +358,7 @@ function ChannelIntro({
   children: ReactNode;
 }) {
   const t = useStrings(messageStrings);
-  const isHidden = useValue(() => isHistoryHidden(channel), [channel]);
+  const isHidden = useValue(() => isHistoryHidden(channel) || client.histories.get(channel)?.isRefused, [channel]);
   if (isHidden) return <p className="beginning">{t.historyHidden}</p>;
   return (
     <>

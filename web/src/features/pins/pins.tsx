@@ -1,8 +1,10 @@
+import { useEffect } from "react";
 import { messageMenuStrings } from "strings/messageMenu";
 import { pinStrings } from "strings/pin";
 import { subscribe } from "../../core/event-bus";
 import { errorMessage } from "../../core/i18n/error-messages";
 import type { Id, Message } from "../../core/model/types";
+import { onPermissionChange } from "../../core/permission-changes";
 import { channelPath } from "../../core/routes";
 import { client } from "../../core/start";
 import { IconButton } from "../../ui/button";
@@ -41,6 +43,10 @@ export function Pins({ channel: id, at, onClose }: { channel: Id; at: Element; o
   const channel = useValue(() => client.store.channels.get(id), [id]);
   const { data, error } = useQuery(`pins/${id}/${channel?.last_pin_timestamp}`, (signal) => loadPins(id, signal));
   const pins = useValue(() => current(data ?? [], id), [data, id]);
+  const guild = channel?.guild_id;
+  useEffect(() => {
+    if (error && guild) return onPermissionChange(guild, client.store.me.get()?.id, () => refresh({ channel_id: id }));
+  }, [error, guild, id]);
   const leave = () => {
     reopenOnBack(() => at instanceof HTMLElement && at.click());
     onClose();

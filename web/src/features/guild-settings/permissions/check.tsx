@@ -10,6 +10,7 @@ import { getStrings } from "../../../core/i18n/strings";
 import { channelPermissionNames } from "../../../core/model/permission-groups";
 import { Permission } from "../../../core/model/permissions";
 import { type Channel, ChannelType, type Id } from "../../../core/model/types";
+import { onPermissionChange } from "../../../core/permission-changes";
 import { parseRoute } from "../../../core/routes";
 import { client } from "../../../core/start";
 import { ErrorText } from "../../../ui/attempt";
@@ -22,7 +23,6 @@ import { SearchField } from "../../../ui/search-field";
 import { useStrings } from "../../../ui/strings";
 import { useValue } from "../../../ui/value";
 import { SubjectPicker, useSubjectName } from "../subject-picker";
-import { onPermissionChange } from "./changes";
 import { managesRoles } from "./entries";
 import { roleNames } from "./role-names";
 

@@ -5,6 +5,7 @@ import { errorMessage } from "../../../core/i18n/error-messages";
 import { matcher } from "../../../core/i18n/fold";
 import { getStrings } from "../../../core/i18n/strings";
 import { Permission } from "../../../core/model/permissions";
+import { onPermissionChange } from "../../../core/permission-changes";
 import { parseRoute, routePath } from "../../../core/routes";
 import { client } from "../../../core/start";
 import { Button } from "../../../ui/button";
@@ -18,7 +19,6 @@ import { toast } from "../../../ui/toast";
 import { useValue } from "../../../ui/value";
 import { RoleSwitches } from "../role-switches";
 import { useRoles } from "../roles-page";
-import { onPermissionChange } from "./changes";
 import { viewedRoles } from "./entries";
 import { roleNames } from "./role-names";
 

@@ -1,5 +1,5 @@
-import { subscribe } from "../../../core/event-bus";
-import type { Id } from "../../../core/model/types";
+import { subscribe } from "./event-bus";
+import type { Id } from "./model/types";
 
 /** Calls `refresh` once after each burst of events that may change permissions in a guild. Returns the unsubscribe function. */
 export function onPermissionChange(guild: Id, user: Id | undefined, refresh: () => void): () => void {
