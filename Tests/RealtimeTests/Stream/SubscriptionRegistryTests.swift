@@ -99,6 +99,20 @@ import Testing
         }
     }
 
+    @Test func aChannelThatManyViewsGainCrossesTheWireOnce() throws {
+        let channels = (0..<20).map { StreamEvent(kind: .channelCreate, body: Array(repeating: $0, count: 1_000)) }
+        let control = StreamControl.access(
+            channels.indices.map { index in
+                let id = Snowflake(UInt64(index + 1))
+                return AccessChange(
+                    userID: id, visibility: ChannelVisibility([id]), revealed: Array(channels[index...]), hidden: [])
+            })
+        for version in [WireVersion.v19, .v20] {
+            #expect(try StreamControl(decoding: control.encoded(version: version), version: version) == control)
+        }
+        #expect(control.encoded(version: .v20).count < 22_000)
+    }
+
     /// A relay corrects its listeners by what it has shown itself. Who has seen more cannot follow that.
     @Test func whoIsAheadOfARelayThatIsSucceededCannotGoOn() {
         let registry = SubscriptionRegistry()

@@ -17,9 +17,10 @@ public struct WireVersion: RawRepresentable, Hashable, Comparable, Sendable {
     package static let v17 = WireVersion(rawValue: 17)
     package static let v18 = WireVersion(rawValue: 18)
     package static let v19 = WireVersion(rawValue: 19)
+    package static let v20 = WireVersion(rawValue: 20)
 
     /// This build's wire version. Code that writes to a peer uses the version agreed with that peer (`WireDialect`, `Transport.version`).
-    public static let current = v19
+    public static let current = v20
     /// The version of handshakes and stored data. Links need one of `WireVersionRange.own`.
     public static let oldest = WireVersion(rawValue: 1)
 
