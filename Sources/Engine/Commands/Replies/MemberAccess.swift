@@ -15,11 +15,14 @@ public struct MemberAccess: TypedReply {
     public let channels: [ChannelID: Permissions]
     /// The channel object of the scope `one`, even if the member may not view it.
     public let channel: JSON?
+    /// The member's roles that count while an undo runs; otherwise nil.
+    private let cappedRoles: [RoleID]?
 
     package init(
         member: JSON, isOwner: Bool, isSilenced: Bool, locale: String, permissions: Permissions,
-        channels: [ChannelID: Permissions], channel: JSON?
+        channels: [ChannelID: Permissions], channel: JSON?, cappedRoles: [RoleID]?
     ) {
+        self.cappedRoles = cappedRoles
         (self.member, self.isOwner, self.isSilenced, self.locale) = (member, isOwner, isSilenced, locale)
         (self.permissions, self.channels, self.channel) = (permissions, channels, channel)
     }
@@ -31,6 +34,7 @@ public struct MemberAccess: TypedReply {
         locale = try json.required("locale", \.stringValue)
         permissions = try json.required("permissions", Permissions.init(json:))
         channel = json["channel"]
+        cappedRoles = json["capped_roles"]?.arrayValue?.compactMap(\.snowflakeValue)
         var channels: [ChannelID: Permissions] = [:]
         for entry in try json.required("channels", \.objectValue).members {
             guard let id = Snowflake(entry.key), let held = Permissions(json: entry.value) else {
@@ -49,6 +53,7 @@ public struct MemberAccess: TypedReply {
             writer.field("locale", locale)
             writer.field("permissions", permissions)
             if let channel { writer.field("channel", channel) }
+            if let cappedRoles { writer.field("capped_roles", cappedRoles) }
             writer.key("channels")
             writer.beginObject()
             for (id, held) in channels {
@@ -59,8 +64,8 @@ public struct MemberAccess: TypedReply {
         }
     }
 
-    /// Without `@everyone`.
-    public var roles: [RoleID] { member.elements("roles").compactMap(\.snowflakeValue) }
+    /// Without `@everyone`, and without those that a running undo withholds.
+    public var roles: [RoleID] { cappedRoles ?? member.elements("roles").compactMap(\.snowflakeValue) }
 
     /// Throws 403/50013 unless the member holds these permissions in the guild as a whole.
     public func require(_ needed: Permissions) throws(APIError) {

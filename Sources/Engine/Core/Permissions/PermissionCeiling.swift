@@ -2,24 +2,25 @@
 package struct PermissionCeiling: Sendable, Equatable {
     package let undoID: Snowflake
     package let roles: [RoleID: Permissions]
+    package let positions: [RoleID: Int]
     /// By channel and target. Every channel has an entry.
     package let overwrites: [ChannelID: [Snowflake: Overwrite]]
-    /// The roles of the people from whom the undo may take one. It gives the others only roles that are missing from `roles`.
+    /// The roles of the people whose roles the undo changes. Restoring a role does not count, because it is missing from `roles`.
     package let memberRoles: [UserID: [RoleID]]
     /// The people with an overwrite of their own.
     package let individuals: Set<UserID>
 
     package init(
-        undoID: Snowflake, roles: [RoleID: Permissions], overwrites: [ChannelID: [Overwrite]],
+        undoID: Snowflake, roles: [RoleID: Permissions], positions: [RoleID: Int], overwrites: [ChannelID: [Overwrite]],
         memberRoles: [UserID: [RoleID]]
     ) {
-        (self.undoID, self.roles, self.memberRoles) = (undoID, roles, memberRoles)
+        (self.undoID, self.roles, self.positions, self.memberRoles) = (undoID, roles, positions, memberRoles)
         self.overwrites = overwrites.mapValues { Dictionary($0.map { ($0.id, $0) }) { first, _ in first } }
         individuals = Set(overwrites.values.joined().filter { $0.kind == .member }.map(\.id))
     }
 }
 
-/// The stored form: `roles`, `channels` and `members` are lists of pairs, each of an id and its value.
+/// The stored form: `roles`, `positions`, `channels` and `members` are lists of pairs, each of an id and its value.
 extension PermissionCeiling {
     /// Reads `json` back; nil for anything else.
     package init?(json: JSON) {
@@ -33,10 +34,11 @@ extension PermissionCeiling {
             return Overwrite(id: id, kind: kind, allow: allow, deny: deny)
         }
         guard let undoID = json["undo_id"]?.snowflakeValue, let roles = Self.table(json["roles"], of: permissions),
+            let positions = Self.table(json["positions"], of: \.intValue),
             let overwrites = Self.table(json["channels"], of: { Self.list($0, of: overwrite) }),
             let memberRoles = Self.table(json["members"], of: { Self.list($0, of: \.snowflakeValue) })
         else { return nil }
-        self.init(undoID: undoID, roles: roles, overwrites: overwrites, memberRoles: memberRoles)
+        self.init(undoID: undoID, roles: roles, positions: positions, overwrites: overwrites, memberRoles: memberRoles)
     }
 
     package var json: JSON {
@@ -51,7 +53,7 @@ extension PermissionCeiling {
             ]
         }
         return [
-            "undo_id": JSON(undoID), "roles": pairs(roles, text),
+            "undo_id": JSON(undoID), "roles": pairs(roles, text), "positions": pairs(positions) { JSON($0) },
             "channels": pairs(overwrites) { .array($0.values.map(object)) },
             "members": pairs(memberRoles) { .array($0.map { JSON($0) }) },
         ]

@@ -22,6 +22,8 @@ public struct RoleHierarchy: Sendable {
     public let guildID: GuildID
     /// The owner, who may do everything and on whom nobody may act.
     public let ownerID: UserID
+    /// If set, roles rank by these positions in place of their own, and one that is missing ranks above all.
+    package var positions: [RoleID: Int]?
 
     public init(guildID: GuildID, ownerID: UserID) {
         self.guildID = guildID
@@ -39,7 +41,7 @@ public struct RoleHierarchy: Sendable {
 
     /// The place of a role.
     public func place(of role: Role) -> HierarchyPlace {
-        .role(position: role.position, id: role.id)
+        .role(position: positions.map { $0[role.id] ?? .max } ?? role.position, id: role.id)
     }
 
     /// Whether somebody at `actor` may edit, give, take or delete the role.

@@ -91,7 +91,7 @@ extension GuildState {
             }
             member.timedOutUntil = end > request.now ? end : nil
             // It would take nothing from them.
-            if member.timedOutUntil != nil, permissions(of: userID).contains(.administrator) {
+            if member.timedOutUntil != nil, basePermissions(of: target.access).contains(.administrator) {
                 throw .missingPermissions
             }
         }

@@ -88,9 +88,9 @@ extension GuildState {
         }
         try errors.check()
         let moves = positions(moving: wanted)
-        // Whoever is below sees nothing move at or above them, and moves nothing there.
+        // Whoever is below sees nothing move at or above them, and moves nothing there. Under a ceiling, their place is not of today's order.
         for (id, position) in moves where !actor.isOwner {
-            guard let role = roles[id], hierarchy.mayManage(role, from: actor.place),
+            guard ceiling == nil, let role = roles[id], hierarchy.mayManage(role, from: actor.place),
                 HierarchyPlace.role(position: position, id: id) < actor.place
             else { throw .missingPermissions }
         }

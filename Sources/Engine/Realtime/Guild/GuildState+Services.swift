@@ -31,7 +31,8 @@ extension GuildState {
             member: .written { $0.raw(member) }, isOwner: actor.isOwner,
             isSilenced: silence(of: userID, at: now) != nil, locale: guild.preferredLocale,
             permissions: actor.permissions, channels: visible,
-            channel: shown.map { channel in .written { channel.write(to: &$0) } })
+            channel: shown.map { channel in .written { channel.write(to: &$0) } },
+            cappedRoles: ceiling == nil ? nil : cappedRoles(of: accessKey(of: actor.member)))
         return GuildPlan(reply: access.reply)
     }
 

@@ -72,7 +72,7 @@ package struct GuildState {
     var memberOrder: MemberOrder?
     /// Kept while an undo runs, because each of its restorations would read the same entries.
     var undoneAccess: UndoneAccess?
-    /// Set while an undo changes roles, channels and threads.
+    /// Set while an undo of roles, channels or threads runs.
     var ceiling: PermissionCeiling?
 
     /// The guild as it was loaded.
@@ -134,13 +134,17 @@ package struct GuildState {
         channels.values.sorted { ($0.position, $0.id) < ($1.position, $1.id) }
     }
 
-    var hierarchy: RoleHierarchy { RoleHierarchy(guildID: guild.id, ownerID: guild.ownerID) }
+    var hierarchy: RoleHierarchy {
+        var hierarchy = RoleHierarchy(guildID: guild.id, ownerID: guild.ownerID)
+        hierarchy.positions = ceiling?.positions
+        return hierarchy
+    }
 
     func isMember(_ userID: UserID) -> Bool { members[userID] != nil }
 
     /// The member's place in the hierarchy.
     func place(of member: Member) -> HierarchyPlace {
-        hierarchy.place(of: member.userID, roles: member.roles.lazy.compactMap { roles[$0] })
+        formerPlace(of: member) ?? hierarchy.place(of: member.userID, roles: member.roles.lazy.compactMap { roles[$0] })
     }
 }
 

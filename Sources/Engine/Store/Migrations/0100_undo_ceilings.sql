@@ -1,6 +1,5 @@
 -- oldest reader: 11
--- `ceiling` has the permissions that nobody exceeds until the undo has finished its roles, channels and threads.
--- `hides_pages` takes the guild's public pages offline for as long.
+-- `ceiling` has the permissions that nobody exceeds while the undo runs. `hides_pages` takes the guild's public pages offline for as long.
 ALTER TABLE undos ADD COLUMN ceiling json, ADD COLUMN hides_pages boolean NOT NULL DEFAULT false;
 
 CREATE FUNCTION outdate_pages_of_undo() RETURNS trigger LANGUAGE plpgsql AS $$
@@ -10,4 +9,4 @@ BEGIN
     RETURN NULL;
 END $$;
 CREATE TRIGGER public_pages AFTER UPDATE ON undos FOR EACH ROW
-    WHEN (old.hides_pages AND (NOT new.hides_pages OR new.due IS NULL)) EXECUTE FUNCTION outdate_pages_of_undo();
+    WHEN (new.hides_pages AND (NOT old.hides_pages OR new.due IS NULL)) EXECUTE FUNCTION outdate_pages_of_undo();

@@ -7,7 +7,7 @@ from harness.client import Client, until
 from harness.guilds import FORUM, denial, join, make, role
 from harness.holds import Hold
 from harness.machine import sql
-from harness.permissions import HISTORY, VIEW
+from harness.permissions import HISTORY, KICK, MANAGE_ROLES, VIEW
 from harness.takeover import ADMINISTRATOR
 from harness.threads import start as start_thread
 from harness.undo import ended, revealed, since_now, start, undo
@@ -38,18 +38,33 @@ def test_restored_roles_open_nothing(club, person):
     assert revealed(session, owner, club.guild) == seen
 
 
+def test_a_restored_channel_waits_for_the_denial_of_somebody_who_was_kicked_and_is_back(club, person):
+    moderator, quarantine, path = join(club, person(), role(club, ADMINISTRATOR)), role(club), f"/guilds/{club.guild}"
+    club.owner.put(f"{path}/members/{club.member.id}/roles/{quarantine}")
+    lounge, selection = make(club, "lounge", permission_overwrites=[overwrite(quarantine, deny=VIEW)]), since_now(moderator)
+    moderator.delete(f"/channels/{lounge}")
+    moderator.delete(f"{path}/members/{club.member.id}")
+    moderator.put(f"{path}/bans/{person().id}", {})
+    club.owner.invite(club.member, club.channel)
+    session = club.member.connect()
+    undo(club.owner, club.guild, **selection)
+    assert revealed(session, club.owner, club.guild) == set()
+
+
 def test_a_moved_thread_is_not_shown_in_the_channel_that_opens_again(club, person):
     moderator = join(club, person(), role(club, ADMINISTRATOR))
     secret, deleted = make(club, "secret", permission_overwrites=[denial(club, VIEW)]), make(club, "deleted")
     plans, public = {start_thread(club.owner, secret): parent for parent in (club.channel, deleted)}, start_thread(club.owner, deleted)
-    selection = since_now(moderator)
-    for thread, parent in plans.items():
+    gone, lobby, selection = start_thread(club.owner, secret), make(club, "lobby"), since_now(moderator)
+    for thread, parent in (plans | {gone: lobby}).items():
         moderator.patch(f"/channels/{thread}", {"parent_id": parent})
+    moderator.delete(f"/channels/{gone}")
     moderator.put(f"/channels/{club.channel}/permissions/{club.guild}", denial(club, VIEW))
     moderator.delete(f"/channels/{deleted}")
-    session = club.member.connect()
+    session, own = club.member.connect(), club.owner.connect()
     undo(club.owner, club.guild, **selection)
     assert revealed(session, club.owner, club.guild) == {club.channel, deleted, public}
+    assert own.expect("THREAD_CREATE", id=gone)["parent_id"] == club.owner.get(f"/channels/{gone}")["parent_id"] == secret
 
 
 def test_a_public_page_ends_only_if_the_whole_undo_closes_its_channel(cluster, club, person):
@@ -67,16 +82,17 @@ def test_a_public_page_ends_only_if_the_whole_undo_closes_its_channel(cluster, c
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("status", ["finished", "cancelled"])
-def test_nobody_gains_anything_while_an_undo_waits_for_a_dead_node(own_cluster, status):
+@pytest.mark.parametrize("has_new_owner", [False, True])
+def test_nobody_gains_anything_while_an_undo_waits_for_a_dead_node(own_cluster, has_new_owner):
     cluster = own_cluster(1)
     node, = cluster.nodes
     owner, moderator, member = (Client(node.url).register() for _ in range(3))
     club = SimpleNamespace(owner=owner, guild=owner.post("/guilds", {"name": "Club"})["id"])
     club.channel, path = make(club, "talk"), f"/guilds/{club.guild}"
     join(club, moderator, role(club, ADMINISTRATOR))
-    join(club, member)
-    staff, forum = role(club, ADMINISTRATOR), make(club, "help", type=FORUM)
+    staff, higher, helper, lower = role(club, ADMINISTRATOR), role(club, KICK), role(club, MANAGE_ROLES), role(club)
+    join(club, member, helper)
+    forum = make(club, "help", type=FORUM)
     private = make(club, "private", type=FORUM, permission_overwrites=[denial(club, VIEW)])
     post = owner.post(f"/channels/{private}/threads", {"name": "Secret", "message": {"content": "For the staff"}})["id"]
     with public_pages(node):
@@ -106,8 +122,10 @@ def test_nobody_gains_anything_while_an_undo_waits_for_a_dead_node(own_cluster, 
         assert staff in owner.get(f"{path}/members/{member.id}")["roles"]
         assert member.refusal("GET", f"/channels/{private}") == (403, 50001)
         assert member.refusal("PATCH", path, {"name": "Mine"}) == (403, 50013)
+        assert member.refusal("PUT", f"{path}/members/{member.id}/roles/{higher}") == (403, 50013)
         assert owner.get(f"/channels/{private}/members/{member.id}/permissions")["restriction"] == "undo"
         # What they could do before works, also in a new channel.
+        member.put(f"{path}/members/{member.id}/roles/{lower}")
         for channel in club.channel, make(club, "new"):
             member.send(channel, "still here")
 
@@ -117,12 +135,12 @@ def test_nobody_gains_anything_while_an_undo_waits_for_a_dead_node(own_cluster, 
         assert [visitor.get(page).status_code for page in (f"/public/{forum}", f"/public/{forum}/{post}")] == [404, 404]
 
         session = member.connect()
-        if status == "cancelled":
+        if has_new_owner:
             owner.patch(path, {"owner_id": moderator.id})
             owner = moderator
         resume()
-        assert ended(owner, club.guild, id)["status"] == status
+        assert ended(owner, club.guild, id)["status"] == "finished"
         assert forum in revealed(session, owner, club.guild)
         until(lambda: visitor.get(f"/public/{forum}").status_code == 200)
-        assert ("Secret" in visitor.read(f"/public/{forum}")) == (status == "cancelled")
+        assert "Secret" not in visitor.read(f"/public/{forum}") and member.refusal("GET", f"/channels/{post}") == (403, 50001)
         assert sql(cluster.database, "SELECT count(ceiling) FROM undos") == "0"

@@ -150,7 +150,8 @@ enum Integrations {
             else { throw .unknownCommand }
             // Otherwise a manager could grant themselves a command that is meant for administrators.
             let manager = CommandUser(
-                id: actor.userID, roles: actor.member.roles, permissions: actor.permissions, channel: nil)
+                id: actor.userID, roles: state.cappedRoles(of: state.accessKey(of: actor.member)),
+                permissions: actor.permissions, channel: nil)
             guard manager.mayUse(command, rules: stored) else { throw .missingPermissions }
         }
         let permissions = CommandPermissions(id: id, applicationID: applicationID, guildID: state.id, rules: rules)

@@ -22,7 +22,8 @@ struct MovedThread: SubjectChange {
     }
 
     func apply(at now: Timestamp, listens: (UserID) -> Bool, _ state: inout GuildState) -> [GuildEvent] {
-        guard let from = old.parentID, let to = new.parentID, state.threads[old.id] != nil else { return [] }
+        // An undo may have restored it in its new channel already.
+        guard let from = old.parentID, let to = new.parentID, state.threads[old.id]?.parentID == from else { return [] }
         let (gainers, losers) = state.readerChange(from: old, to: new)
         state.threads.move(new)
         let updates = GuildThreads.update(thread: new, &state)

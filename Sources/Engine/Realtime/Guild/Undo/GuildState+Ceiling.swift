@@ -12,9 +12,10 @@ extension GuildState {
             return nil
         }
         let newRoles = items.filter { $0.kind == .role && $0.isNew }.compactMap(\.targetID)
-        let people = items.filter(\.changesMembersAccess).compactMap(\.targetID) + targets(newRoles)
+        let people = items.filter(\.changesMembersRoles).compactMap(\.targetID) + targets(newRoles)
         return PermissionCeiling(
-            undoID: undoID, roles: roles.mapValues(\.permissions), overwrites: channels.mapValues(\.overwrites),
+            undoID: undoID, roles: roles.mapValues(\.permissions), positions: roles.mapValues(\.position),
+            overwrites: channels.mapValues(\.overwrites),
             memberRoles: Dictionary(people.map { ($0, members[$0]?.member.roles.sorted() ?? []) }) { first, _ in first }
         )
     }
@@ -54,22 +55,28 @@ extension GuildState {
         return key.roles.filter { ceiling.roles[$0] != nil && key.formerRoles?.contains($0) != false }
     }
 
-    /// Ends the ceiling after a step's plan, and withdraws the public pages that the items have closed.
-    func liftCeiling(after plan: inout GuildPlan, _ request: GuildRequest, undoID: Snowflake) throws(APIError) {
-        guard ceiling != nil else { return }
+    /// A member's place in the hierarchy when the undo began; nil without a ceiling, and for the owner.
+    func formerPlace(of member: Member) -> HierarchyPlace? {
+        guard let ceiling, member.userID != guild.ownerID else { return nil }
+        let held = (ceiling.memberRoles[member.userID] ?? member.roles).filter { roles[$0]?.isInPrompt != true }
+        return (held + [id]).compactMap { id in ceiling.positions[id].map { .role(position: $0, id: id) } }.max()
+    }
+
+    /// Ends the ceiling after the last step's plan, and withdraws the public pages that the items have closed.
+    func liftCeiling(after plan: inout GuildPlan, _ request: GuildRequest) throws(APIError) {
+        guard let undoID = ceiling?.undoID else { return }
         var after = self
         _ = after.apply(plan.changes, at: request.now) { _ in false }
         var withdrawals = GuildPlan(changes: Publications.withdrawals(after), reply: .nothing)
         try after.finish(&withdrawals, request, undoID: undoID)
-        plan.changes += withdrawals.changes + [.subject(LiftedCeiling(undoID: undoID))]
+        plan.changes += withdrawals.changes + [.subject(LiftedCeiling())]
     }
 }
 
 /// Everybody gets the permissions that an undo has given them, all at once.
 struct LiftedCeiling: SubjectChange {
-    let undoID: Snowflake
-
-    func statements(_ state: GuildState) -> [Statement] { [.liftCeiling(ofUndo: undoID, guildID: state.id)] }
+    /// The statement that ends the undo also clears its ceiling.
+    func statements(_ state: GuildState) -> [Statement] { [] }
 
     func deeds(of operation: GuildOperation, _ state: GuildState) -> [Deed] { [] }
 

@@ -70,30 +70,28 @@ extension GuildState {
         guard let step = try request.lookups.find(Self.undoSteps, id), step.undo.ownerID == request.callerID,
             request.body["id"]?.snowflakeValue == step.undo.id, request.body["position"]?.intValue == step.undo.finished
         else { return GuildPlan(reply: .nothing) }
-        var (undo, plan) = (step.undo, GuildPlan(reply: .nothing))
-        guard undo.ownerID == guild.ownerID else {
+        var undo = step.undo
+        // Under a ceiling it goes on for the new owner, because what it has done so far may have opened a channel.
+        guard undo.ownerID == guild.ownerID || ceiling != nil else {
             undo.status = .cancelled
-            try liftCeiling(after: &plan, request, undoID: undo.id)
-            plan.changes.append(.subject(UndoChange.cancelled(undo)))
-            return plan
+            return GuildPlan(changes: [.subject(UndoChange.cancelled(undo))], reply: .nothing)
         }
+        var command = request.command
+        command.caller = Caller(userID: guild.ownerID, isBot: false)
         let item = UndoItem.items(of: step.entries).first ?? .expired(in: id)
-        var result = UndoResult(item)
+        var (plan, result) = (GuildPlan(reply: .nothing), UndoResult(item))
         if let failure = request.body["error"], let message = failure["message"]?.stringValue {
             result.error = APIError(status: 400, code: failure["code"]?.intValue ?? 0, message: message)
         } else {
             if undoneAccess == nil { undoneAccess = try request.lookups.find(UndoneAccess.lookup, undo.selection) }
             var planning = request.planning
             planning.keepsPublications = ceiling != nil
-            let planner = try UndoPlanner(item, GuildRequest(request.command, planning), self)
+            let planner = try UndoPlanner(item, GuildRequest(command, planning), self)
             (plan, result) = (planner.plan, planner.result)
             try finish(&plan, GuildRequest(planner.command, planning), undoID: undo.id)
         }
         undo.advance(with: result.outcome)
-        // Lifted bans can be thousands, and nobody needs to wait for them.
-        if undo.status != .running || item.followsChangesOfAccess {
-            try liftCeiling(after: &plan, request, undoID: undo.id)
-        }
+        if undo.status != .running { try liftCeiling(after: &plan, GuildRequest(command, request.planning)) }
         let marked = result.isSettled ? item.entries.map(\.id) : []
         plan.changes.append(
             .subject(UndoChange.advanced(undo, result.outcome, result.json(withChanges: false), undone: marked)))

@@ -76,16 +76,13 @@ struct UndoItem: Sendable {
 
     func entries(of actions: AuditEntry.Action...) -> [AuditEntry] { entries.filter { actions.contains($0.action) } }
 
-    /// Whether the undo changes a member's roles, or bans them again.
-    var changesMembersAccess: Bool { kind == .member && !entries(of: .memberRolesUpdate, .unban).isEmpty }
-
-    /// Whether all roles, channels and threads are finished before this item.
-    var followsChangesOfAccess: Bool { kind == .prune || kind == .member && !changesMembersAccess }
+    /// Whether the entries gave a member a role, or took one.
+    var changesMembersRoles: Bool { kind == .member && !entries(of: .memberRolesUpdate).isEmpty }
 
     /// Whether the undo moves a thread or a post.
     var movesThread: Bool { kind == .thread && updates.contains { $0.change(of: "parent_id") != .none } }
 
-    /// Ways back in go first, and what was created makes room. Lifted bans can be thousands, so they wait for the channels.
+    /// Ways back in go first, and what was created makes room.
     private func stage(restoring restored: Set<Snowflake>) -> Int {
         // What is in a deleted channel returns with it, and can be deleted only then.
         let isNew = isNew && channelID.map(restored.contains) != true
@@ -97,13 +94,13 @@ struct UndoItem: Sendable {
         case .role, .roleOrder: 3
         case .channel where deletion?.value(of: "type", "old_value").intValue == ChannelKind.category.rawValue: 4
         case .channel where deletion == nil: 5
-        case .member where changesMembersAccess: 6
+        case .member where changesMembersRoles: 6
         case .channel: 7
-        // The ceiling follows channels, so a thread moves back only when their readers are final.
-        case .thread: 8
+        // The ceiling goes by channels, so a thread moves back only when their readers are final.
+        case .thread: movesThread ? 11 : 8
         case .guild, .webhook, .rule, .emoji, .sticker, .sound, .event: 9
         case .member, .prune: 10
-        case .messages, .other: 11
+        case .messages, .other: 12
         }
     }
 

@@ -46,6 +46,10 @@ extension UndoPlanner {
             guard !item.updates.isEmpty else { return }
             settle()
             if let restored = state.threads[id] { try undoChanges(of: restored) }
+            // Otherwise those who view the channel in which it was deleted would hear of it.
+            for case .subject(let move as MovedThread) in plan.changes {
+                plan.changes[0] = .subject(RestoredChannel(channel: move.new))
+            }
         }
     }
 

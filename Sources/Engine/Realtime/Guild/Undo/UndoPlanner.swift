@@ -15,7 +15,7 @@ struct UndoPlanner {
     var state: GuildState
     private var unsettled: [GuildChange] = []
     /// For one transaction.
-    private(set) var plan = GuildPlan(reply: .nothing)
+    var plan = GuildPlan(reply: .nothing)
     /// The last command. The audit entries and the hooks take the plan for its.
     private(set) var command: GuildCommand
 

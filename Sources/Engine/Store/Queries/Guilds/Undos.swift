@@ -115,7 +115,8 @@ package struct Undos: Sendable {
         static let update = PreparedQuery(
             "undos.update",
             """
-            UPDATE undos SET body = $3, finished = $4, due = CASE WHEN $5 THEN now() + interval '10 seconds' END
+            UPDATE undos SET body = $3, finished = $4, due = CASE WHEN $5 THEN now() + interval '10 seconds' END,
+                ceiling = CASE WHEN $5 THEN ceiling END
             WHERE guild_id = $1 AND id = $2
             """, [.int8, .int8, .json, .int4, .bool])
         static let setCeiling = PreparedQuery(
@@ -165,10 +166,6 @@ extension Statement {
         Statement(
             Undos.Queries.setCeiling,
             [.id(guildID), .id(ceiling.undoID), .json(ceiling.json.encoded()), .bool(hidingPages)])
-    }
-
-    package static func liftCeiling(ofUndo id: Snowflake, guildID: GuildID) -> Statement {
-        Statement(Undos.Queries.setCeiling, [.id(guildID), .id(id), .null, .bool(false)])
     }
 
     /// Stores the result of the item that an undo has counted last.
