@@ -2530,7 +2530,7 @@ CREATE TABLE undos (
 CREATE INDEX undos_age ON undos USING btree (id);
 CREATE INDEX undos_due ON undos USING btree (due) WHERE due IS NOT NULL;
 CREATE UNIQUE INDEX undos_running ON undos USING btree (guild_id) WHERE due IS NOT NULL;
-CREATE TRIGGER public_pages AFTER UPDATE ON undos FOR EACH ROW WHEN (old.hides_pages AND (NOT new.hides_pages OR new.due IS NULL)) EXECUTE FUNCTION outdate_pages_of_undo();
+CREATE TRIGGER public_pages AFTER UPDATE ON undos FOR EACH ROW WHEN (new.hides_pages AND (NOT old.hides_pages OR new.due IS NULL)) EXECUTE FUNCTION outdate_pages_of_undo();
 
 -- account deletion: cascade
 -- export: omitted
