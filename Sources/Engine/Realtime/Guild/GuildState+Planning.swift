@@ -107,7 +107,7 @@ extension GuildState {
     mutating func actor(of request: GuildRequest) throws(APIError) -> ActingMember {
         guard let entry = members[request.callerID] else { throw .missingAccess }
         return ActingMember(
-            member: entry.member, place: place(of: entry.member), base: permissions(of: request.callerID),
+            member: entry.member, place: cappedPlace(of: entry.member), base: permissions(of: request.callerID),
             isReadOnly: entry.member.isReadOnly(at: request.now))
     }
 }

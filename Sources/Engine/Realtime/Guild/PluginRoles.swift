@@ -67,7 +67,7 @@ struct PluginRoles {
             state.permissions(of: invoker.userID).contains(.manageRoles),
             !state.isReadOnly(invoker.userID, at: request.now)
         {
-            let (hierarchy, place, roles) = (state.hierarchy, state.place(of: invoker), state.roles)
+            let (hierarchy, place, roles) = (state.hierarchy, state.cappedPlace(of: invoker), state.roles)
             ids = ids.filter { id in roles[id].map { !hierarchy.mayManage($0, from: place) } ?? true }
         }
         if let refused = ids.subtracting(state.harmlessRoles(among: ids)).min() {

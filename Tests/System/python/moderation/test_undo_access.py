@@ -67,6 +67,25 @@ def test_a_moved_thread_is_not_shown_in_the_channel_that_opens_again(club, perso
     assert own.expect("THREAD_CREATE", id=gone)["parent_id"] == club.owner.get(f"/channels/{gone}")["parent_id"] == secret
 
 
+def test_a_thread_returns_from_a_new_channel_and_not_to_somebody_who_is_banned_again(club, person):
+    owner, path, moderator = club.owner, f"/guilds/{club.guild}", join(club, person(), role(club, ADMINISTRATOR))
+    threads = [start_thread(owner, club.channel) for _ in range(2)]
+    owner.put(f"{path}/bans/{club.member.id}", {})
+    selection = since_now(moderator)
+    new = moderator.post(f"{path}/channels", {"name": "x"})["id"]
+    for thread in threads:
+        moderator.patch(f"/channels/{thread}", {"parent_id": new})
+    moderator.delete(f"/channels/{threads[0]}")
+    moderator.delete(f"{path}/bans/{club.member.id}")
+    owner.invite(club.member, club.channel)
+    session = club.member.connect()
+    assert {item["outcome"] for item in undo(owner, club.guild, **selection)} == {"undone"}
+    assert [owner.get(f"/channels/{id}")["parent_id"] for id in threads] == [club.channel] * 2
+    assert owner.refusal("GET", f"/channels/{new}") == (404, 10003)
+    session.expect("GUILD_DELETE", id=club.guild)
+    assert "THREAD_CREATE" not in [event["t"] for event in session.passed]
+
+
 def test_a_public_page_ends_only_if_the_whole_undo_closes_its_channel(cluster, club, person):
     owner, everyone = club.owner, f"/guilds/{club.guild}/roles/{club.guild}"
     moderator = join(club, person(), role(club, ADMINISTRATOR))
@@ -90,8 +109,8 @@ def test_nobody_gains_anything_while_an_undo_waits_for_a_dead_node(own_cluster, 
     club = SimpleNamespace(owner=owner, guild=owner.post("/guilds", {"name": "Club"})["id"])
     club.channel, path = make(club, "talk"), f"/guilds/{club.guild}"
     join(club, moderator, role(club, ADMINISTRATOR))
-    staff, higher, helper, lower = role(club, ADMINISTRATOR), role(club, KICK), role(club, MANAGE_ROLES), role(club)
-    join(club, member, helper)
+    staff, higher, helper, middle, manager, lower = (role(club, bits) for bits in (ADMINISTRATOR, KICK, 0, KICK, MANAGE_ROLES, 0))
+    join(club, member, helper, manager)
     forum = make(club, "help", type=FORUM)
     private = make(club, "private", type=FORUM, permission_overwrites=[denial(club, VIEW)])
     post = owner.post(f"/channels/{private}/threads", {"name": "Secret", "message": {"content": "For the staff"}})["id"]
@@ -123,11 +142,17 @@ def test_nobody_gains_anything_while_an_undo_waits_for_a_dead_node(own_cluster, 
         assert member.refusal("GET", f"/channels/{private}") == (403, 50001)
         assert member.refusal("PATCH", path, {"name": "Mine"}) == (403, 50013)
         assert member.refusal("PUT", f"{path}/members/{member.id}/roles/{higher}") == (403, 50013)
+        # Searches and unread counts ask Postgres who is a ticket's staff.
+        withheld = ", ".join(f"is_role_withheld({club.guild}, {one}, {member.id})" for one in (staff, higher, helper))
+        assert sql(cluster.database, f"SELECT {withheld}") == "t|t|f"
         assert owner.get(f"/channels/{private}/members/{member.id}/permissions")["restriction"] == "undo"
         # What they could do before works, also in a new channel.
         member.put(f"{path}/members/{member.id}/roles/{lower}")
         for channel in club.channel, make(club, "new"):
             member.send(channel, "still here")
+        # A rank that they lose is lost at once.
+        owner.delete(f"{path}/members/{member.id}/roles/{helper}")
+        assert member.refusal("PUT", f"{path}/members/{member.id}/roles/{middle}") == (403, 50013)
 
         stop_before(3, resume)
         assert owner.get(f"/channels/{post}")["parent_id"] == forum

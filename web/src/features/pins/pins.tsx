@@ -57,7 +57,7 @@ export function Pins({ channel: id, at, onClose }: { channel: Id; at: Element; o
       <h2 tabIndex={-1} data-autofocus>
         {t.pinned}
       </h2>
-      {!data && <p>{error ? errorMessage(error) : t.loading}</p>}
+      {!data && <p>{error ? `${t.failed}: ${errorMessage(error)}` : t.loading}</p>}
       {data && pins.length === 0 && <p>{t.none}</p>}
       <ul>
         {pins.map((message) => (

@@ -68,9 +68,10 @@ extension GuildState {
             seq: channel.lastSeq, epoch: channel.epoch, lastMessageID: channel.lastMessageID)
     }
 
-    func restoration(ofThread stored: Channel, _ access: FormerAccess) throws(APIError) -> Restoration {
+    /// - Parameter access: nil if the caller checks who could read it.
+    func restoration(ofThread stored: Channel, _ access: FormerAccess?) throws(APIError) -> Restoration {
         guard let parent = stored.parentID.flatMap({ channels[$0] }) else { throw .threadWithoutChannel }
-        guard !wouldOpen(stored, in: parent, was: access) else { throw .threadWouldOpen }
+        if let access, wouldOpen(stored, in: parent, was: access) { throw .threadWouldOpen }
         let thread = parent.forum.map(stored.keepingTags) ?? stored
         try requireRoom(forThreads: [thread])
         let pinned = threads.activePosts.count { $0.parentID == parent.id && $0.post?.isPinned == true }

@@ -55,10 +55,17 @@ extension GuildState {
         return key.roles.filter { ceiling.roles[$0] != nil && key.formerRoles?.contains($0) != false }
     }
 
-    /// A member's place in the hierarchy when the undo began; nil without a ceiling, and for the owner.
+    /// The place in the hierarchy from which a member acts.
+    func cappedPlace(of member: Member) -> HierarchyPlace {
+        hierarchy.place(of: member.userID, roles: cappedRoles(of: accessKey(of: member)).lazy.compactMap { roles[$0] })
+    }
+
+    /// The place that protects a member, which the undo does not lower; nil without a ceiling, and for the owner.
     func formerPlace(of member: Member) -> HierarchyPlace? {
         guard let ceiling, member.userID != guild.ownerID else { return nil }
-        let held = (ceiling.memberRoles[member.userID] ?? member.roles).filter { roles[$0]?.isInPrompt != true }
+        let held = (ceiling.memberRoles[member.userID, default: []] + member.roles).filter {
+            roles[$0]?.isInPrompt != true
+        }
         return (held + [id]).compactMap { id in ceiling.positions[id].map { .role(position: $0, id: id) } }.max()
     }
 

@@ -35,9 +35,12 @@ struct UndoItem: Sendable {
             }
         }
         let restored = Set(items.filter { $0.deletion != nil && !$0.isNew }.compactMap(\.targetID))
+        let occupied = Set(items.filter { $0.movesThread && !$0.isNew }.compactMap(\.channelID))
         // Roles come and go in the reverse order of time, which retraces their positions.
-        return items.map { ($0.stage(restoring: restored), ($0.creation ?? $0.deletion ?? $0.newest).id, $0) }
-            .sorted { ($0.0, $1.1) < ($1.0, $0.1) }.map(\.2)
+        return items.map {
+            ($0.stage(restoring: restored, occupied: occupied), ($0.creation ?? $0.deletion ?? $0.newest).id, $0)
+        }
+        .sorted { ($0.0, $1.1) < ($1.0, $0.1) }.map(\.2)
     }
 
     /// Stands for an item whose entries the log has dropped while the server was down.
@@ -83,23 +86,27 @@ struct UndoItem: Sendable {
     var movesThread: Bool { kind == .thread && updates.contains { $0.change(of: "parent_id") != .none } }
 
     /// Ways back in go first, and what was created makes room.
-    private func stage(restoring restored: Set<Snowflake>) -> Int {
+    private func stage(restoring restored: Set<Snowflake>, occupied: Set<ChannelID>) -> Int {
         // What is in a deleted channel returns with it, and can be deleted only then.
-        let isNew = isNew && channelID.map(restored.contains) != true
+        // A new channel stays until the threads that were moved into it have returned.
+        let isNew = isNew && channelID.map(restored.contains) != true && targetID.map(occupied.contains) != true
         return switch kind {
         case .bot, .invite: 0
         // Before their webhooks, which say whose messages they hold.
         case .channel where isNew, .thread where isNew: 1
         case .webhook where isNew, .rule where isNew: 2
         case .role, .roleOrder: 3
+        case .channel where self.isNew: 11
         case .channel where deletion?.value(of: "type", "old_value").intValue == ChannelKind.category.rawValue: 4
         case .channel where deletion == nil: 5
         case .member where changesMembersRoles: 6
         case .channel: 7
-        // The ceiling goes by channels, so a thread moves back only when their readers are final.
-        case .thread: movesThread ? 11 : 8
-        case .guild, .webhook, .rule, .emoji, .sticker, .sound, .event: 9
-        case .member, .prune: 10
+        case .guild, .webhook, .emoji, .sticker, .sound, .event: 8
+        case .member, .prune: 9
+        // The ceiling goes by channels, so a thread returns only when their readers are final.
+        case .thread: 10
+        // It may exempt a thread.
+        case .rule: 11
         case .messages, .other: 12
         }
     }

@@ -9,8 +9,8 @@ extension UndoPlanner {
         let userID: UserID
     }
 
-    static let haveOthersWritten = GuildLookup<Authorship, Bool>(each: { key, guild in
-        try await Undos(guild.services.database).haveOthersWritten(in: key.channelID, than: key.userID)
+    static let usedByOthers = GuildLookup<Authorship, [ChannelID]>(each: { key, guild in
+        try await Undos(guild.services.database).usedByOthers(in: key.channelID, than: key.userID)
     })
 
     mutating func undoChannel(_ id: ChannelID) throws(APIError) {
@@ -18,7 +18,9 @@ extension UndoPlanner {
         result.name = channel.name
         guard item.isNew else { return try undoChanges(of: channel) }
         let authorship = Authorship(channelID: id, userID: item.newest.userID ?? id)
-        guard try request.lookups.find(Self.haveOthersWritten, authorship) == true else {
+        let used = try request.lookups.find(Self.usedByOthers, authorship) ?? []
+        // In a preview, Postgres still has the threads that have moved back.
+        guard used.contains(where: { $0 == id || state.threads[$0]?.parentID ?? id == id }) else {
             return try delete(with: .deleteChannel(id))
         }
         result.verdict = .changedSince

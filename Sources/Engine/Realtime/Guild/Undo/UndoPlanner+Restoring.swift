@@ -41,16 +41,24 @@ extension UndoPlanner {
         case .thread(let thread, var access):
             others.revertRoles(in: &access, before: moment)
             if let parentID = thread.parentID { others.revertOverwrites(of: parentID, in: &access, before: moment) }
-            deleted.content = .thread(thread, access)
-            try add(restorationOf: deleted)
-            guard !item.updates.isEmpty else { return }
-            settle()
-            if let restored = state.threads[id] { try undoChanges(of: restored) }
-            // Otherwise those who view the channel in which it was deleted would hear of it.
-            for case .subject(let move as MovedThread) in plan.changes {
-                plan.changes[0] = .subject(RestoredChannel(channel: move.new))
-            }
+            try restore(thread: thread, access)
         }
+    }
+
+    /// One that the entries had moved returns straight to its former channel, so the viewers of the other never hear of it.
+    private mutating func restore(thread: Channel, _ access: FormerAccess) throws(APIError) {
+        let original = state
+        add(try state.restoration(ofThread: thread, nil).changes)
+        if !item.updates.isEmpty {
+            settle()
+            if let restored = state.threads[thread.id] { try undoChanges(of: restored) }
+        }
+        for case .subject(let move as MovedThread) in plan.changes {
+            plan.changes[0] = .subject(RestoredChannel(channel: move.new))
+            return
+        }
+        // It stays where it was deleted, so that channel must not have opened.
+        _ = try original.restoration(ofThread: thread, access)
     }
 
     private mutating func add(restorationOf deleted: DeletedItem) throws(APIError) {

@@ -107,7 +107,7 @@ enum GuildPart: String, CaseIterable {
                 """)
         case .ceiling:
             select(
-                "SELECT ceiling FROM undos WHERE guild_id = wanted.id AND due IS NOT NULL AND ceiling IS NOT NULL",
+                "SELECT ceiling::text FROM undos WHERE guild_id = wanted.id AND due IS NOT NULL AND ceiling IS NOT NULL",
                 limit: 1)
         case .pluginRoles:
             select(

@@ -50,9 +50,10 @@ package struct Undos: Sendable {
         return Step(undo: try Self.undo(row), reason: try row.optionalText(1), entries: entries)
     }
 
-    /// Whether anybody but a user, and that user's webhooks, has a message or a thread in a channel.
-    package func haveOthersWritten(in channelID: ChannelID, than userID: UserID) async throws(StoreError) -> Bool {
-        try await database.run(Statement(Queries.othersWrote, [.id(channelID), .id(userID)])).first?.bool(0) ?? true
+    /// A channel and its threads, as far as anybody but a user and that user's webhooks has started them or written there.
+    package func usedByOthers(in channelID: ChannelID, than userID: UserID) async throws(StoreError) -> [ChannelID] {
+        let rows = try await database.run(Statement(Queries.othersWrote, [.id(channelID), .id(userID)]))
+        return try rows.map { row throws(StoreError) in try row.id(0) }
     }
 
     /// Whether a picture that the guild has replaced is still stored.
@@ -97,10 +98,12 @@ package struct Undos: Sendable {
         static let othersWrote = PreparedQuery(
             "undos.othersWrote",
             """
-            WITH inside AS (SELECT id, owner_id FROM channels WHERE parent_id = $1 AND deleted_at IS NULL AND kind IN (10, 11, 12))
-            SELECT EXISTS (SELECT FROM inside WHERE owner_id <> $2) OR EXISTS (
-                SELECT FROM messages m WHERE channel_id = ANY (ARRAY(SELECT id FROM inside) || $1) AND deleted_at IS NULL
-                    AND author_id <> $2 AND NOT EXISTS (SELECT FROM webhooks w WHERE w.id = m.author_id AND w.creator_id = $2))
+            SELECT id FROM (
+                SELECT id, owner_id FROM channels WHERE parent_id = $1 AND deleted_at IS NULL AND kind IN (10, 11, 12)
+                UNION ALL SELECT $1, $2) c
+            WHERE owner_id <> $2 OR EXISTS (
+                SELECT FROM messages m WHERE channel_id = c.id AND deleted_at IS NULL AND author_id <> $2
+                    AND NOT EXISTS (SELECT FROM webhooks w WHERE w.id = m.author_id AND w.creator_id = $2) OFFSET 0)
             """, [.int8, .int8])
         static let keepsPicture = PreparedQuery(
             "undos.keepsPicture", "SELECT 1 FROM former_pictures WHERE guild_id = $1 AND picture = $2", [.int8, .text])
@@ -120,7 +123,8 @@ package struct Undos: Sendable {
             WHERE guild_id = $1 AND id = $2
             """, [.int8, .int8, .json, .int4, .bool])
         static let setCeiling = PreparedQuery(
-            "undos.setCeiling", "UPDATE undos SET ceiling = $3, hides_pages = $4 WHERE guild_id = $1 AND id = $2",
+            "undos.setCeiling",
+            "UPDATE undos SET ceiling = $3::jsonb, hides_pages = $4 WHERE guild_id = $1 AND id = $2",
             [.int8, .int8, .json, .bool])
         static let insertResult = PreparedQuery(
             "undos.insertResult",
