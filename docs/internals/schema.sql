@@ -2522,7 +2522,7 @@ CREATE TABLE undos (
     item_ends integer[] NOT NULL,
     finished integer NOT NULL DEFAULT 0,
     due timestamp with time zone,
-    ceiling json,
+    ceiling jsonb,
     hides_pages boolean NOT NULL DEFAULT false,
     CONSTRAINT undos_guild_id_fkey FOREIGN KEY (guild_id) REFERENCES guilds(id) ON DELETE CASCADE,
     CONSTRAINT undos_pkey PRIMARY KEY (guild_id, id)
@@ -3658,6 +3658,18 @@ AS $function$
         OR EXISTS (SELECT FROM former_pictures p WHERE p.picture = $1)
 $function$;
 
+CREATE OR REPLACE FUNCTION is_role_withheld(guild bigint, role bigint, member bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+    RETURN EXISTS (SELECT FROM undos WHERE guild_id = guild AND due IS NOT NULL AND (
+        NOT ceiling -> 'roles' @> jsonb_build_array(jsonb_build_array(role::text))
+        OR ceiling -> 'members' @> jsonb_build_array(jsonb_build_array(member::text))
+            AND NOT ceiling -> 'members' @> jsonb_build_array(jsonb_build_array(member::text, jsonb_build_array(role::text)))));
+END $function$;
+
 CREATE OR REPLACE FUNCTION keep_former_identity()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -4323,7 +4335,9 @@ BEGIN
             CROSS JOIN LATERAL (SELECT staff FROM plugin_roles WHERE guild_id = c.guild_id AND bot_id = c.owner_id OFFSET 0) p
             CROSS JOIN LATERAL (SELECT roles FROM members WHERE guild_id = c.guild_id AND user_id = reader OFFSET 0) m
             -- A member's row may name a deleted role for some seconds.
-            WHERE c.id = thread AND EXISTS (SELECT FROM roles WHERE guild_id = c.guild_id AND id = ANY (p.staff) AND id = ANY (m.roles)));
+            WHERE c.id = thread AND EXISTS (
+                SELECT FROM roles r WHERE guild_id = c.guild_id AND id = ANY (p.staff) AND id = ANY (m.roles)
+                    AND NOT is_role_withheld(c.guild_id, r.id, reader)));
 END $function$;
 
 CREATE OR REPLACE FUNCTION refuse_conflict(relation text, channel bigint, number bigint)
