@@ -35,9 +35,9 @@ extension AuditLog {
     /// The ids of the entries that ban each of these users, without those that an undo has made or undone.
     package func bans(of userIDs: [UserID], in guildID: GuildID) async throws(StoreError) -> [UserID: [Snowflake]] {
         var found: [UserID: [Snowflake]] = [:]
-        for row in try await database.run(
-            Statement(UndoQueries.bans, [.id(guildID), .textArray(userIDs.map(\.description))]))
-        { found[try row.id(0), default: []].append(try row.id(1)) }
+        for row in try await database.run(Statement(UndoQueries.bans, [.ids(userIDs), .id(guildID)])) {
+            found[try row.id("wanted_id"), default: []].append(try row.id(0))
+        }
         return found
     }
 
@@ -83,13 +83,14 @@ extension AuditLog {
                 """, [.int8, .int8, .int8, .int8, .int8])
         }
 
-        static let bans = PreparedQuery(
-            "auditLog.bans",
+        // With `= ANY`, and statistics from before a wave of bans, Postgres would read all of the guild's.
+        static let bans = PreparedQuery.forEach(
+            "auditLog.bans", order: nil, [.int8],
             """
-            SELECT substring(body::text FROM '"target_id":"([0-9]+)"')::bigint, id FROM audit_entries
-            WHERE action = 22 AND guild_id = $1 AND substring(body::text FROM '"target_id":"([0-9]+)"') = ANY ($2)
-                AND undone_by IS NULL AND position('"undo_id":' IN body::text) = 0
-            """, [.int8, .textArray])
+            SELECT id FROM audit_entries
+            WHERE action = 22 AND guild_id = $2 AND substring(body::text FROM '"target_id":"([0-9]+)"') = wanted.id::text
+                AND undone_by IS NULL AND position('"undo_id":' IN body::text) = 0 OFFSET 0
+            """)
         static let mark = PreparedQuery(
             "auditLog.markUndone", "UPDATE audit_entries SET undone_by = $3 WHERE guild_id = $1 AND id = ANY ($2)",
             [.int8, .int8Array, .int8])
