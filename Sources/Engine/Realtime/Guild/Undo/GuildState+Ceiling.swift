@@ -8,7 +8,8 @@ import FluxStore
 extension GuildState {
     /// The ceiling for an undo that begins now. Nil if each of its items concerns only one member, or if it has only one.
     func ceiling(for items: [UndoItem], undoID: Snowflake) -> PermissionCeiling? {
-        guard items.count > 1, items.contains(where: { [.role, .channel, .thread].contains($0.kind) }) else {
+        guard items.count > 1, items.contains(where: { [.role, .roleOrder, .channel, .thread].contains($0.kind) })
+        else {
             return nil
         }
         let newRoles = items.filter { $0.kind == .role && $0.isNew }.compactMap(\.targetID)
