@@ -16,7 +16,7 @@ public struct MemberAccess: TypedReply {
     /// The channel object of the scope `one`, even if the member may not view it.
     public let channel: JSON?
     /// The member's roles that count while an undo runs; otherwise nil.
-    private let cappedRoles: [RoleID]?
+    package let cappedRoles: [RoleID]?
 
     package init(
         member: JSON, isOwner: Bool, isSilenced: Bool, locale: String, permissions: Permissions,

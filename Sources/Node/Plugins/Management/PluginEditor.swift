@@ -239,7 +239,9 @@ struct PluginEditor: Sendable {
         guild.staffRoles = try await feature.roles.staffRoles(in: guildID)
         let access = try await services.access(of: userID, in: guildID, channels: .all)
         try access.require(.manageGuild)
-        let place = guild.hierarchy.place(of: userID, roles: access.roles.compactMap { guild.roles[$0] })
+        // Between two items of an undo, a role may rank higher than it does before or after.
+        let ranking = access.cappedRoles == nil ? access.roles : []
+        let place = guild.hierarchy.place(of: userID, roles: ranking.compactMap { guild.roles[$0] })
         return (guild, PluginRights.Person(place: place, permissions: access.permissions, channels: access.channels))
     }
 
