@@ -24,16 +24,15 @@ package struct PermissionCeiling: Sendable, Equatable {
 extension PermissionCeiling {
     /// Reads `json` back; nil for anything else.
     package init?(json: JSON) {
-        func permissions(_ json: JSON?) -> Permissions? {
-            json?.stringValue.flatMap { UInt64($0) }.map(Permissions.init(rawValue:))
-        }
         func overwrite(_ json: JSON) -> Overwrite? {
             guard let id = json["id"]?.snowflakeValue, let kind = json["type"]?.intValue.flatMap(Overwrite.Kind.init),
-                let allow = permissions(json["allow"]), let deny = permissions(json["deny"])
+                let allow = json["allow"].flatMap(Permissions.init(json:)),
+                let deny = json["deny"].flatMap(Permissions.init(json:))
             else { return nil }
             return Overwrite(id: id, kind: kind, allow: allow, deny: deny)
         }
-        guard let undoID = json["undo_id"]?.snowflakeValue, let roles = Self.table(json["roles"], of: permissions),
+        guard let undoID = json["undo_id"]?.snowflakeValue,
+            let roles = Self.table(json["roles"], of: Permissions.init(json:)),
             let positions = Self.table(json["positions"], of: \.intValue),
             let overwrites = Self.table(json["channels"], of: { Self.list($0, of: overwrite) }),
             let memberRoles = Self.table(json["members"], of: { Self.list($0, of: \.snowflakeValue) })
@@ -45,16 +44,10 @@ extension PermissionCeiling {
         func pairs<Value>(_ table: [Snowflake: Value], _ write: (Value) -> JSON) -> JSON {
             .array(table.map { [JSON($0.key), write($0.value)] })
         }
-        func text(_ permissions: Permissions) -> JSON { .string(String(permissions.rawValue)) }
-        func object(_ overwrite: Overwrite) -> JSON {
-            [
-                "id": JSON(overwrite.id), "type": JSON(overwrite.kind.rawValue), "allow": text(overwrite.allow),
-                "deny": text(overwrite.deny),
-            ]
-        }
         return [
-            "undo_id": JSON(undoID), "roles": pairs(roles, text), "positions": pairs(positions) { JSON($0) },
-            "channels": pairs(overwrites) { .array($0.values.map(object)) },
+            "undo_id": JSON(undoID), "roles": pairs(roles) { .string(String($0.rawValue)) },
+            "positions": pairs(positions) { JSON($0) },
+            "channels": pairs(overwrites) { .array($0.values.map { one in .written { one.write(to: &$0) } }) },
             "members": pairs(memberRoles) { .array($0.map { JSON($0) }) },
         ]
     }
