@@ -231,6 +231,9 @@ limits:
   # Unsent bytes at which a slow client is disconnected; it may resume. Allowed: a size from 64 KiB to 256 MiB
   # (B, KiB, MiB or GiB).
   slow_consumer: 2 MiB
+  # Total unsent bytes of the node's slow clients; beyond it, some are disconnected and may resume. Allowed: a
+  # size of at least 1 MiB (B, KiB, MiB or GiB), or 1% to 90% of the machine's memory.
+  send_memory: 5%
   # Idle timeout of HTTP connections. Those of trusted_proxies get at least 920s, so that the proxy closes them
   # first. Allowed: a duration from 5s to 1d (ms, s, m, h or d).
   http_idle: 150s

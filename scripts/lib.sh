@@ -152,7 +152,7 @@ side_by_side() {
 
 # need_python NAME [REQUIREMENTS] [FOLDER]: makes .build/venv-NAME, or that folder, with these packages, unless it has them. Callers take turns.
 need_python() (
-    local venv=${3:-.build/venv-$1} requirements=${2:-Tests/System/python/requirements/$1.txt}
+    local venv=${3:-.build/venv-$1} requirements=${2:-Tests/System/python/requirements/$1.txt} output pause
     mkdir -p .build
     exec 9>".build/venv-$1.lock"
     flock 9
@@ -160,8 +160,13 @@ need_python() (
     need_packages python3-venv
     # One pip serves all environments, because installing it takes longer than most of them.
     flock .build/pip.lock sh -ec '.build/pip/bin/python -c "import pip" 2>/dev/null || "$0" -m venv --clear .build/pip' "$python" &&
-        "$python" -m venv --clear --without-pip "$venv" &&
-        .build/pip/bin/python -m pip --python "$venv/bin/python" install --quiet --disable-pip-version-check --no-compile -r "$requirements" ||
-        die "pip could not install $requirements. Correct what it says above, then run this again."
+        "$python" -m venv --clear --without-pip "$venv" || die "$python could not make $venv. Correct what it says above, then run this again."
+    # pip repeats a request that gets no answer, but not a download that breaks off.
+    for pause in 5 30 never; do
+        output=$(.build/pip/bin/python -m pip --python "$venv/bin/python" install --quiet --disable-pip-version-check --no-compile -r "$requirements" 2>&1) && break
+        say "$output"
+        [ "$pause" != never ] || die "pip could not install $requirements. Correct this, then run it again: $(tail -n 1 <<<"$output")"
+        sleep "$pause"
+    done
     cp "$requirements" "$venv/installed.txt"
 )

@@ -1,9 +1,9 @@
 """Real nodes on this machine, for the Python tests and for scripts that measure. Everything is started on free ports of the loopback
 in a directory of its own, and ends with `Cluster.stop`."""
-import atexit, json, os, random, re, shutil, signal, socket, subprocess, sys, tempfile, time
+import atexit, fcntl, json, os, random, re, shutil, signal, socket, subprocess, sys, tempfile, time
 import urllib.request
-from collections.abc import Callable, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager, suppress
 from functools import cache
 from pathlib import Path
 from typing import TypeVar
@@ -16,6 +16,15 @@ RESERVATIONS: list[socket.socket] = []
 Value = TypeVar("Value")
 # So that a link in a test's message calls no outside host. An option overrides it, and an earlier version ignores it.
 NO_PREVIEWS = {"FLUX_PREVIEWS_ENABLED": "off"}
+# Undoes what `flux node init` does after the migrations. It fails if a row is left that their transaction did not write.
+FORGET_CLUSTER = """
+TRUNCATE cluster, nodes, node_certificates, join_tokens, sealing CASCADE;
+DO $$ DECLARE name regclass; is_left boolean; BEGIN
+    FOR name IN SELECT relid FROM pg_stat_user_tables LOOP
+        EXECUTE format('SELECT EXISTS (SELECT FROM %s t WHERE NOT t.xmin = ANY (SELECT xmin FROM schema_migrations))', name) INTO is_left;
+        ASSERT NOT is_left, format('all test clusters would share the rows of %s', name);
+    END LOOP;
+END $$"""
 
 
 def binary(name: str) -> str:
@@ -79,6 +88,12 @@ def megabytes(process: int) -> float:
     return total
 
 
+@cache
+def psql() -> str:
+    """Debian's psql on the PATH is a Perl script, which costs twice as much as the program that it starts."""
+    return str(max(Path("/usr/lib/postgresql").glob("*/bin/psql"), key=lambda path: float(path.parts[-3]), default=Path("psql")))
+
+
 def start_postgres(program: str, home: Path) -> tuple["subprocess.Popen[str]", str]:
     """The process of a server in home/postgres, and its URL."""
     with open(home / "postgres.log", "a") as log:
@@ -101,6 +116,65 @@ def postgres_template(program: str, place: str | None) -> Path:
     process.terminate()
     process.communicate(timeout=60)
     return home / "postgres"
+
+
+@contextmanager
+def templates_locked() -> Iterator[None]:
+    (ROOT / ".build").mkdir(exist_ok=True)
+    with open(ROOT / ".build/templates.lock", "a") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        yield
+
+
+@cache
+def shared_templates() -> Path:
+    """A directory for all processes of this checkout that run at the same time. The last one deletes it, or else the next first one."""
+    # Each of them holds a shared lock on the file that names it.
+    record = ROOT / ".build/templates.path"
+
+    def delete_if_unused() -> bool:
+        try:
+            fcntl.flock(users, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            return False
+        if folder := record.read_text():
+            shutil.rmtree(folder, ignore_errors=True)
+        record.write_text("")
+        return True
+
+    def leave() -> None:
+        with templates_locked(), users:
+            delete_if_unused()
+
+    with templates_locked():
+        users = record.open("a")
+        if delete_if_unused():
+            record.write_text(tempfile.mkdtemp(prefix="flux-templates-", dir=memory_directory()))
+            os.chmod(record.read_text(), 0o755)
+        fcntl.flock(users, fcntl.LOCK_SH)
+        atexit.register(leave)
+        return Path(record.read_text())
+
+
+@cache
+def migrated_template(program: str) -> Path:
+    """A data directory to copy, whose database has this program's schema and no cluster yet."""
+    status = os.stat(program)
+    template = shared_templates() / f"{status.st_dev}-{status.st_ino}-{status.st_mtime_ns}"
+    with templates_locked():
+        if not template.exists():
+            home = Path(tempfile.mkdtemp(dir=template.parent))
+            home.chmod(0o755)
+            process, url = start_postgres(program, home)
+            try:
+                subprocess.run([program, "node", "init", "--data-dir", home / "node", "--database-url", url],
+                               check=True, stdout=subprocess.DEVNULL)
+                subprocess.run([psql(), "-Xqc", FORGET_CLUSTER, url], check=True)
+            finally:
+                process.terminate()
+                process.communicate(timeout=60)
+            (home / "postgres").rename(template)
+    return template
 
 
 class Node:
@@ -185,6 +259,8 @@ class Cluster:
     place: str | None = None
     # Where the media port is, unless an option says so. By itself a node would also open it on the machine's other addresses.
     media_listen: str | None = "127.0.0.1:0"
+    # The program whose clusters start from a migrated template, unless their `count` is 0. Tests set it, and benchmarks do not.
+    migrated: str | None = None
     # Starts another server than Flux's own in a cluster's directory, and returns its process and URL.
     other_postgres: Callable[[Path], tuple["subprocess.Popen[str]", str]] | None = None
 
@@ -198,11 +274,19 @@ class Cluster:
         self.options = list(options)
         if tls:
             self.options += ["--set", f"tls.cert={self.certificate}", "--set", f"tls.key={self.home}/key.pem"]
-        if Cluster.other_postgres and not standalone and not original:
+        is_migrated = count > 0 and self.program == self.migrated
+        if standalone:
+            # For a continuous backup, `initdb` gets other options.
+            if is_migrated and not data and not any("backup.target" in option for option in options):
+                subprocess.run(["cp", "-a", migrated_template(self.program), self.home / "node1"], check=True)
+        elif Cluster.other_postgres and not original:
             self.postgres, self.database = Cluster.other_postgres(self.home)
-        elif not standalone:
-            sources = original.iterdir() if original else [postgres_template(self.program, self.place)]
-            subprocess.run(["cp", "-a", *sources, self.home], check=True)
+        else:
+            if original:
+                subprocess.run(["cp", "-a", *original.iterdir(), self.home], check=True)
+            else:
+                template = migrated_template(self.program) if is_migrated else postgres_template(self.program, self.place)
+                subprocess.run(["cp", "-a", template, self.home / "postgres"], check=True)
             self.postgres, self.database = start_postgres(self.program, self.home)
         try:
             # The others join together, so that fewer slots move twice.

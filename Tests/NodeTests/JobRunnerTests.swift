@@ -59,15 +59,15 @@ struct JobRunnerTests {
             runs.withLockedValue { $0 += 1 }
         }
         job.trigger = onChange ? .change(changes) { nil } : .condition { hasWork.withLockedValue { $0 } }
-        changes.observe(.init(snapshot: "7:7:", time: .now()))
+        changes.observe(.init(transactions: 7, time: .now()))
         await runner.follow(changes)
         await runner.start([job])
-        for (round, snapshot) in ["7:7:", "8:8:"].enumerated() {
+        for (round, transactions) in [Int64(7), 8].enumerated() {
             hasWork.withLockedValue { $0 = round > 0 }
             for _ in 0..<5 {
                 let last = metric("last_success_seconds", of: "sleepy") ?? 0
                 try await until {
-                    changes.observe(.init(snapshot: snapshot, time: .now()))
+                    changes.observe(.init(transactions: transactions, time: .now()))
                     return metric("last_success_seconds", of: "sleepy") ?? 0 > last
                 }
             }

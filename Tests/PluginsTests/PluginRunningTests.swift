@@ -73,6 +73,21 @@ import Testing
         #expect(buffer.accepted.handledJoins == [5] && buffer.accepted.values.count == 1)
     }
 
+    @Test func changesCountUntilTheyAreCommittedOrDiscarded() throws {
+        var buffer = WriteBuffer()
+        try buffer.count(bytes: 300_000)
+        buffer.draft.values[key] = StoredValue(1)
+        #expect(buffer.heldBytes == 300_000 && !buffer.isFull)
+        buffer.accept()
+        _ = buffer.beginCommit()
+        try buffer.count(bytes: 500)
+        #expect(buffer.heldBytes == 300_500 && buffer.isFull)
+        buffer.finishCommit()
+        #expect(buffer.heldBytes == 500)
+        buffer.discard()
+        #expect(buffer.heldBytes == 0)
+    }
+
     @Test func aFailedCommitIsPartOfTheNext() {
         var buffer = WriteBuffer()
         buffer.accepted.values[key] = StoredValue(1)

@@ -15,6 +15,14 @@ import Testing
         configuration.faultInterval = 2
         configuration.closesDirectMessages = false
         configuration.checksLiveness = false
+        configuration.usesReadLeases = false
+        return configuration
+    }()
+
+    /// The same with read leases. The worlds without them stand for a cluster whose version has not risen yet.
+    private static let leased: SimulationConfiguration = {
+        var configuration = eventful
+        configuration.usesReadLeases = true
         return configuration
     }()
 
@@ -37,7 +45,7 @@ import Testing
     private static let watchedSeeds: ClosedRange<UInt64> = 1...3
 
     @Test(arguments: seeds) func whateverFailsNothingThatWasPromisedIsBroken(seed: UInt64) {
-        let report = SimulationRun.run(seed: seed, Self.eventful)
+        let report = SimulationRun.run(seed: seed, Self.leased)
         #expect(report.violations == [], "flux-bench sim --seed \(seed) with 3 nodes for 20 seconds")
         #expect(report.operations > 1_500 && report.faults > 0)
     }
@@ -95,7 +103,7 @@ import Testing
             return
         }
         // It is the mistake that was found, not another one. The first tests have shown that for their own worlds.
-        guard configuration != Self.eventful || !Self.seeds.contains(seed) else { return }
+        guard configuration != Self.leased || !Self.seeds.contains(seed) else { return }
         guard configuration != Self.watched || !Self.watchedSeeds.contains(seed) else { return }
         #expect(SimulationRun.run(seed: seed, configuration).violations == [])
     }
@@ -108,6 +116,7 @@ import Testing
         case .sendsOvertake: restless
         case .sendsOutliveOwner: talkative
         case .readWithoutLease: reading
+        case .takeOverWithoutWait, .leaseOutlastsSuspension: leased
         case .missedAcksNotSent, .movingSessionUnlisted: marking
         case .returningSessionRefused, .droppedCopyHidesSession: resuming
         case .watchListLostInMove, .recountBeforeCommit, .acksBypassRouter: watched
@@ -174,6 +183,7 @@ import Testing
         configuration.operationsPerSecond = 5
         configuration.faultInterval = 1.5
         configuration.onlyNodesFail = true
+        configuration.usesReadLeases = false
         return configuration
     }()
 }
@@ -194,7 +204,7 @@ extension PlantedBug {
             "I6"
         case .accessTakenBeforeConfirmation, .deliveryWithoutLease, .admissionCached, .movingSessionUnlisted: "I7"
         case .guildsShareQueue, .readsNeverShed: "I8"
-        case .votesOfTheDead: "I9"
+        case .votesOfTheDead, .takeOverWithoutWait, .leaseOutlastsSuspension: "I9"
         case .outboxForgotten, .outboxUnswept: "I11"
         case .missedAcksNotSent: "I12"
         case .returningSessionRefused, .droppedCopyHidesSession: "sessions"
@@ -211,8 +221,9 @@ extension PlantedBug {
         case .machineClockBelieved, .purgedByTime, .futureIDsSpread, .gapFilledAcrossEpochs, .votesOfTheDead: 1
         case .accessTakenBeforeConfirmation, .staleUserViewKept, .outboxUnswept: 2
         case .snapshotBeforeRegistering, .watchListLostInMove: 3
+        case .takeOverWithoutWait: 1
         case .conversationGapIgnored: 4
-        case .noFencing: 6
+        case .noFencing, .leaseOutlastsSuspension: 6
         case .sendsOvertake: 8
         case .noRetraction: 9
         case .movingSessionUnlisted: 12

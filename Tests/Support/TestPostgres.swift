@@ -10,6 +10,7 @@ import NIOConcurrencyHelpers
 ///
 /// The server is made when first asked for and removed when the process ends. Servers of test processes that were killed
 /// are removed by the next one. Databases are copies of one that was migrated once, so they cost some 50 ms each.
+/// If `FLUX_TEST_DATABASE` is the connection string of an empty database `flux`, they are copies of that one, on its server.
 public actor TestPostgres {
     /// The server of this process.
     public static let shared = TestPostgres()
@@ -36,9 +37,17 @@ public actor TestPostgres {
         return try await task.value
     }
 
+    private func host() async throws -> TestServer {
+        if let url = ProcessInfo.processInfo.environment["FLUX_TEST_DATABASE"] {
+            return TestServer(url: url, networkURL: nil, empty: "flux")
+        }
+        let server = try await postgres()
+        return TestServer(url: server.url, networkURL: server.networkURL, empty: "template0")
+    }
+
     /// A new database with the whole schema.
     public func database() async throws -> TestDatabase {
-        let postgres = try await postgres()
+        let postgres = try await host()
         if template == nil { template = Task { try await TestPostgres.makeTemplate(postgres) } }
         try await template?.value
         return try await create(from: "flux_template", in: postgres)
@@ -46,7 +55,8 @@ public actor TestPostgres {
 
     /// A new database without any schema.
     public func emptyDatabase() async throws -> TestDatabase {
-        try await create(from: "template0", in: try await postgres())
+        let postgres = try await host()
+        return try await create(from: postgres.empty, in: postgres)
     }
 
     /// A server of the caller's own, without a schema, for tests that stop it or give it settings of their own. It costs a
@@ -59,28 +69,25 @@ public actor TestPostgres {
         return server
     }
 
-    private static func makeTemplate(_ postgres: PrivatePostgres) async throws {
-        try await TestDatabase.run("CREATE DATABASE flux_template", in: postgres)
-        let database = try Database(
-            configuration: DatabaseConfiguration(
-                url: postgres.url.replacingOccurrences(of: "dbname=flux", with: "dbname=flux_template"),
-                connections: 1), logger: TestDatabase.silence)
+    private static func makeTemplate(_ postgres: TestServer) async throws {
+        try await TestDatabase.run("CREATE DATABASE flux_template TEMPLATE \(postgres.empty)", in: postgres)
+        let database = try TestDatabase(url: postgres.url(of: "flux_template")).open(connections: 1)
         try await Migrator().migrate(database, logger: TestDatabase.silence)
         await database.close()
     }
 
-    private func create(from template: String, in postgres: PrivatePostgres) async throws -> TestDatabase {
+    private func create(from template: String, in postgres: TestServer) async throws -> TestDatabase {
         count += 1
         let name = "test_\(count)"
         try await enqueue("CREATE DATABASE \(name) TEMPLATE \(template)", in: postgres).value
-        var database = TestDatabase(url: postgres.url.replacingOccurrences(of: "dbname=flux", with: "dbname=\(name)"))
+        var database = TestDatabase(url: postgres.url(of: name))
         database.origin = (name, postgres)
         return database
     }
 
     /// Databases are made and dropped one after the other: each is a copy of files, which the disk does no faster side by side,
     /// and a hundred tests that begin at once would wait for all of them.
-    fileprivate nonisolated func enqueue(_ sql: String, in postgres: PrivatePostgres) -> Task<Void, any Error> {
+    fileprivate nonisolated func enqueue(_ sql: String, in postgres: TestServer) -> Task<Void, any Error> {
         latest.withLockedValue { latest in
             let next = Task { [former = latest] in
                 _ = await former?.result
@@ -92,12 +99,22 @@ public actor TestPostgres {
     }
 }
 
+/// The server that has the tests' databases. Its addresses name the database `flux`.
+private struct TestServer {
+    let url: String
+    let networkURL: String?
+    /// The name of a database without a schema.
+    let empty: String
+
+    func url(of database: String) -> String { url.replacing("dbname=flux", with: "dbname=\(database)") }
+}
+
 /// A database that belongs to one test.
 public struct TestDatabase: Sendable {
     /// Its connection string.
     public let url: String
     /// Its name and server, if `TestPostgres` has made it.
-    fileprivate var origin: (name: String, server: PrivatePostgres)?
+    fileprivate var origin: (name: String, server: TestServer)?
 
     public init(url: String) { self.url = url }
 
@@ -128,7 +145,7 @@ public struct TestDatabase: Sendable {
 
     /// Runs one command on the server itself. `CREATE DATABASE` cannot copy a database that somebody is connected to, and
     /// two cannot copy the same at once, so that is tried until it works.
-    static func run(_ sql: String, in postgres: PrivatePostgres) async throws {
+    fileprivate static func run(_ sql: String, in postgres: TestServer) async throws {
         let database = try Database(
             configuration: DatabaseConfiguration(url: postgres.url, connections: 1), logger: silence)
         let statement = Statement(PreparedQuery("test.command", sql, repeatable: false))

@@ -58,7 +58,7 @@ def measure(setup: Setup, cluster: Cluster, file: str) -> list[dict[str, float]]
 def sizes(setup: Setup) -> list[Figures]:
     """A community's busiest evening
 
-    The members are online over TLS on one node. A tenth of them [read, write and change channels](../operating/load-tests.md#a-large-guild), and the others
+    The members are online over TLS on one node. A tenth of them [read, write and change channels](../operating/load-tests.md#a-large-community), and the others
     have a hidden tab. The runs of a row follow each other on one server. [Memory grows](performance.md#memory) when such a load lasts.
     """
     rows = {}

@@ -6,6 +6,7 @@ from contextlib import ExitStack
 
 import stalls
 from benchmarks.old_server import copy_of_demo
+from benchmarks.ranking.server import Tab
 from benchmarks.results import Figures, column
 from benchmarks.setup import Setup, require
 from mocks.discord_api import Discord
@@ -14,7 +15,7 @@ from nodes import Cluster
 
 def measure(cluster: Cluster, send: Callable[[stalls.Meter], None]) -> list[Figures]:
     times, failures = stalls.measure(cluster, send)
-    for seconds, name in times[:15]:
+    for seconds, name in times[:40]:
         print(f"{seconds * 1e3:6.1f} ms  {name}", file=sys.stderr)
     require(not failures, f"{failures} inputs failed")
     seconds, name = times[0]
@@ -38,8 +39,13 @@ def costly(setup: Setup) -> list[Figures]:
 def everyday(setup: Setup) -> list[Figures]:
     """How long actions on the old server block an event loop
 
-    These are everyday actions and large deletions. A run fails above 50 ms.
+    These are everyday actions, and changes to many members while a tab shows the member list. A run fails above 50 ms.
     """
+    def act(meter: stalls.Meter) -> None:
+        stalls.measure_actions(meter, workshop.everyday())
+        Tab(workshop, workshop.regular)
+        stalls.measure_actions(meter, workshop.removals())
+
     with copy_of_demo(setup, 2, ["loops=1"]) as workshop:
         workshop.unload()
-        return measure(workshop.cluster, lambda meter: stalls.measure_large(meter, workshop))
+        return measure(workshop.cluster, act)

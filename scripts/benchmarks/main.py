@@ -22,9 +22,13 @@ from benchmarks.failover.measure import database
 from benchmarks.page import with_section
 from benchmarks.peers.measure import fan_out
 from benchmarks.plugins.measure import plugins
+from benchmarks.ranking.measure import commands, routes
+from benchmarks.ranking.table import worst
 from benchmarks.reads import reads
 from benchmarks.results import Figures, Results
-from benchmarks.scaling import scaling
+from benchmarks.scaling.measure import ROWS, nats, scaling, six_nodes
+from benchmarks.scaling.nats import PROGRAM as NATS
+from benchmarks.scaling.one_guild import one_guild
 from benchmarks.search.size import search_size
 from benchmarks.search.speed import search
 from benchmarks.setup import Setup, fingerprint
@@ -40,12 +44,17 @@ ON_PAGE: dict[str, Benchmark] = {
     "idle": one_node.idle,
     "unattended": unattended,
     "old-server": old_server.actions,
+    "routes": routes,
+    "commands": commands,
     "reads": reads,
     "search": search,
     "search-size": search_size,
     "fan-out": fan_out,
     "rooms": one_node.rooms,
     "scaling": scaling,
+    "six-nodes": six_nodes,
+    "nats": nats,
+    "one-guild": one_guild,
     "voice": voice,
     "plugins": plugins,
     "overload": one_node.overload,
@@ -55,7 +64,11 @@ ON_PAGE: dict[str, Benchmark] = {
 OTHERS: dict[str, Benchmark] = {"database": database, "stalls": long_requests.costly, "old-stalls": long_requests.everyday,
                                 "undo": undo, "undo-erasure": undo_erasure}
 BENCHMARKS = ON_PAGE | OTHERS
-COMPARE_WITH_FORMER = {"reads", "search", "search-size", "upgrade"}
+COMPARE_WITH_FORMER = {"reads", "search", "search-size", "scaling", "upgrade"}
+# One run of these takes minutes, and is enough for the page.
+ONE_RUN_SUFFICES = {"six-nodes", "nats", "one-guild", "routes", "commands"}
+# Their sections have only the worst rows.
+RANKED = {"routes", "commands"}
 PAGE = ROOT / "docs/internals/benchmarks.md"
 
 
@@ -71,6 +84,11 @@ def conditions(name: str, options: argparse.Namespace) -> dict[str, str]:
         found[fingerprint(options.former)] = f"The earlier build is `{options.former_commit}`." if options.former_commit else ""
     if name == "search-size":
         found[fingerprint(options.chat) if options.chat else "demo"] = f"The messages are {options.chat_source}."
+    if name in ("scaling", "six-nodes") and options.rows:
+        found["+".join(sorted(options.rows))] = ""
+    if name == "nats":
+        version = subprocess.check_output([NATS, "--version"], text=True).split()[-1]
+        found[version] = f"NATS is {version}."
     if name == "unattended":
         found[str(options.minutes)] = f"They lasted {options.minutes} minutes."
     return found
@@ -79,6 +97,9 @@ def conditions(name: str, options: argparse.Namespace) -> dict[str, str]:
 def section(name: str, results: Results, commit: str, options: argparse.Namespace) -> str:
     heading, text = describe(name)
     origin = f"`scripts/bench {name}` made {len(results.runs)} run{'s' * (len(results.runs) != 1)} of commit `{commit}`, on {results.machine}."
+    if name in RANKED and results.runs:
+        runs, others = worst(results.runs)
+        results, origin = replace(results, runs=runs), f"{others} {origin}"
     return f"## {heading}\n\n{text}\n\n{results.markdown()}\n\n{' '.join(filter(None, [origin, *conditions(name, options).values()]))}"
 
 
@@ -126,13 +147,16 @@ def parse() -> argparse.Namespace:
     parser.add_argument("--flux", type=os.path.abspath, default=f"{ROOT}/.build/release/flux", metavar="PATH", help="another build")
     parser.add_argument("--generator", type=os.path.abspath, metavar="PATH", help="default: the flux-bench beside that build")
     parser.add_argument("--commit", help="the commit of that build; default: the one checked out at its first run")
-    parser.add_argument("--former", type=os.path.abspath, metavar="PATH", help="the earlier flux that `upgrade` begins with, and that `reads` and the searches compare with")
+    parser.add_argument("--former", type=os.path.abspath, metavar="PATH", help="the earlier flux that `upgrade` begins with, and that `reads`, `scaling` and the searches compare with")
     parser.add_argument("--former-commit", metavar="COMMIT", help="the commit of that build, for the page")
+    parser.add_argument("--rows", nargs="+", choices=ROWS, default=[], help="only these rows of `scaling` and `six-nodes`")
     parser.add_argument("--chat", type=Path, metavar="FILE", help="60,000 lines for `search-size` to send; default: the large demo's messages")
     parser.add_argument("--chat-source", metavar="TEXT", help="where these come from, for the page: 'The messages are TEXT.'")
     parser.add_argument("--minutes", type=int, default=60, help="how long `unattended` observes; default: 60, so that hourly jobs count")
     parser.add_argument("--keep", type=Path, default=ROOT / ".build/bench", metavar="DIR", help="for results and logs; default: .build/bench")
     parser.add_argument("--demo", type=Path, metavar="DIR", help="where each build's large demo is made once, and copied from; default: below --keep")
+    parser.add_argument("--data", type=Path, nargs=2, default=[], metavar=("TENTH", "WHOLE"),
+                        help="data directories of `flux demo --large`, which `routes` and `commands` copy instead of making their own")
     parser.add_argument("--prepare", action="store_true", help="only make the large demos, which needs no quiet machine")
     parser.add_argument("--small", action="store_true", help="only try the benchmarks, with tiny loads; the page then goes below --keep")
     options = parser.parse_args()
@@ -142,10 +166,15 @@ def parse() -> argparse.Namespace:
     options.chat_source = options.chat_source or (f"the lines of `{options.chat.name}`" if options.chat else "those of the large demo")
     if options.write and (others := OTHERS.keys() & options.names):
         parser.error(f"--write: the page has no section for {', '.join(sorted(others))}")
+    if options.write and options.rows:
+        parser.error("--write needs all rows")
+    for folder in options.data:
+        if not (folder / "identity.json").is_file():
+            parser.error(f"{folder} is not a data directory")
     if options.chat and not options.chat.is_file():
         parser.error(f"{options.chat} is not a file")
-    if options.runs < (3 if options.write and not options.small else 1):
-        parser.error("--runs is at least 1, and 3 for the page")
+    if options.runs < (3 if options.write and not options.small and not ONE_RUN_SUFFICES.issuperset(options.names) else 1):
+        parser.error(f"--runs is at least 1, and 3 for the page, except for {', '.join(sorted(ONE_RUN_SUFFICES))}")
     if "upgrade" in options.names and not options.former:
         parser.error("the rolling upgrade needs --former")
     for program in filter(None, [options.flux, options.generator, options.former]):
@@ -160,7 +189,8 @@ def main() -> int:
     folder = keep / fingerprint(options.flux)
     folder.mkdir(parents=True, exist_ok=True)
     commit = commit_of_build(folder, options.commit)
-    setup = Setup(options.flux, options.former, options.demo or keep / "demos", options.small, options.runs, options.minutes, options.generator, options.chat)
+    setup = Setup(options.flux, options.former, options.demo or keep / "demos", options.small, options.runs, options.minutes, options.generator, options.chat,
+                  tuple(options.rows), tuple(options.data))
     if options.prepare:
         print(*map(old_server.demo, setup.builds().values()), old_server.demo(setup, is_tenth=True), sep="\n")
         return 0

@@ -26,7 +26,7 @@ def rooms(setup: Setup) -> list[Figures]:
     """Many small channels
 
     One node has 1,000 channels of ten sessions, and everybody sends. The rates take turns on that node. When all cores are busy, the generator
-    sends late too, which counts as latency.
+    sends late too, which counts as latency. The count of CPU does not wait for the search index.
     """
     rates = [str(setup.size(rate)) for rate in (1000, 2500, 4000)]
     steps = in_guilds_of_ten(setup, f"rooms --rate {','.join(rates * setup.runs)} --size 200 --loops 1 --drain 20 --duration {setup.seconds(5)}")["steps"]

@@ -53,7 +53,7 @@ def reads(setup: Setup) -> list[Figures]:
     """Everyday requests
 
     A member of [the five-year-old guild](#a-five-year-old-server) makes one request at a time, and accepts compressed pages. The plugins are off.
-    Each request wakes the server's threads anew, so it costs more here than on a busy server.
+    Each request wakes the server's threads anew, so it costs more here than on a busy server. The count for a message does not wait for the search index.
     """
     with ExitStack() as stack:
         servers = {}

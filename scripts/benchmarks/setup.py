@@ -33,6 +33,10 @@ class Setup:
     generator: str = "flux-bench"
     # A file with one message on each line.
     chat: Path | None = None
+    # The names of the rows to measure; all if there are none.
+    rows: tuple[str, ...] = ()
+    # Data directories of the large demo's tenth and of the whole, to be copied instead of making them.
+    data: tuple[Path, ...] = ()
 
     def builds(self) -> dict[str, "Setup"]:
         """This setup, and one whose servers are of the earlier build."""

@@ -29,8 +29,9 @@ def environment(options: Options) -> dict[str, str]:
 
 
 def lint() -> Iterator[Job]:
-    for kind in "swift", "web", "python", "lua", "links":
-        yield Job(f"lint-{kind}", "lint", Load.BACKGROUND, ["scripts/lint", kind], ["client"] if kind == "web" else [])
+    """Setup installs the linters, because a download at the lowest priority can starve beside the compilers."""
+    for kind, needs in {"swift": [], "web": ["client"], "python": ["linters"], "lua": ["linters"], "links": []}.items():
+        yield Job(f"lint-{kind}", "lint", Load.BACKGROUND, ["scripts/lint", kind], needs)
 
 
 def swift_command(options: Options, pattern: str) -> list[str]:
@@ -115,5 +116,6 @@ def plan(options: Options) -> list[Job]:
              for job in (*lint(), *swift(options, list(folders)), *api(options), *web(options))
              if options.part in (None, job.part) and options.only in (None, PARTS[job.part].kind)]
     tests.sort(key=lambda job: -PARTS[job.part].budgets["quick" if options.level == "quick" else "all"])
-    targets = [folder for target, folder in folders.items() if any(job.name.split(".")[0] == target for job in tests)]
+    wanted = {target for job in tests for target in (QUICK_FOLDERS if job.part == "hosted" else [job.name.split(".")[0]])}
+    targets = [folder for target, folder in folders.items() if target in wanted]
     return [*(job for job in setup.jobs(options, targets) if any(job.name in test.needs for test in tests)), *tests]

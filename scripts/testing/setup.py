@@ -18,7 +18,7 @@ def build(options: Options, targets: list[str], *words: str) -> str:
         command = f"in_build {options.sanitizer} swift_build --sanitize={'thread' if options.sanitizer == 'tsan' else 'address'}"
     elif options.level == "all":
         # Only in the gate: a new warning of a later compiler must not keep a newcomer from running Flux.
-        command = f"FLUX_WARNINGS_AS_ERRORS=1 {command}"
+        command = f"FLUX_GATE=1 {command}"
     return f"FLUX_TEST_TARGETS={shlex.quote(' '.join(targets))} {command} {shlex.join(words)}"
 
 
@@ -41,6 +41,7 @@ def jobs(options: Options, targets: list[str]) -> Iterator[Job]:
         "client": "web/build --quick" if is_quick else "web/build --unchecked",
         "packages": f"need_packages {packages(options)}",
         "libraries": f'for name in {libraries}; do need_python "$name"; done',
+        "linters": "need_python lint; need_packages lua-check",
         "browsers": "web/test/install " + {"quick": "chromium", "all": "chromium firefox", "long": "chromium firefox webkit"}[options.level],
     }
     for name, script in scripts.items():

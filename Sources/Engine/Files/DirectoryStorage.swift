@@ -5,16 +5,21 @@ import NIOPosix
 /// Keeps files in a directory, which several nodes may have mounted.
 ///
 /// A put writes a temporary file, brings it to the disk, renames it and brings the directory to the disk, so that an
-/// object is either there whole or not there, also after a crash (POSIX rename is atomic).
+/// object is either there whole or not there, also after a crash (POSIX rename is atomic). Content that is in a file
+/// of the same file system gets a hard link instead of a copy.
 public final class DirectoryStorage: ObjectStorage {
     private let root: String
     private let reserve: DiskReserve
-    private let threads: NIOThreadPool
+    let threads: NIOThreadPool
     private let deletionRefusal: DeletionRefusal?
     /// Nodes may have mounted one directory, and may not.
     public let isShared = false
     /// Bytes that are read at once.
     private static let pieceBytes = 128 << 10
+    /// Bytes that are copied at once.
+    private static let copyBytes = 1 << 20
+    /// Fewer objects are not worth a sync of the whole file system.
+    private static let smallestBatch = 8
 
     /// Makes a storage in a directory, which is made if missing. What was left half written a day ago or earlier is removed; what
     /// is younger may be on its way, from another node.
@@ -56,51 +61,76 @@ public final class DirectoryStorage: ObjectStorage {
     /// The bytes that files may still take; nil if the file system does not say.
     public func room() async throws -> Int? { try await threads.runIfActive { self.reserve.room(in: self.root) } }
 
-    private func path(of key: ObjectKey) -> String { "\(root)/\(key)" }
+    public var directory: DirectoryStorage? { self }
+
+    func path(of key: ObjectKey) -> String { "\(root)/\(key)" }
+
+    private func newTemporaryPath() -> String { "\(Self.temporaryDirectory(root))/\(UUID().uuidString)" }
 
     public func put(
         _ content: UploadedContent, at key: ObjectKey, contentType: String
     ) async throws(StorageError) {
-        let temporary = "\(Self.temporaryDirectory(root))/\(UUID().uuidString)"
+        let temporary = newTemporaryPath()
         do {
-            let file = try await threads.runIfActive { try PosixFile(creating: temporary) }
-            do {
-                var offset = 0
-                while offset < content.size {
-                    let piece = try await content.read(offset..<min(content.size, offset + Self.pieceBytes))
-                    let start = offset
-                    try await threads.runIfActive {
-                        try self.reserve.write(content.size - start, in: self.root) { try file.write(piece, at: start) }
-                    }
-                    offset += piece.readableBytes
-                }
-                try await threads.runIfActive { try self.settle(file, at: key) }
-            } catch {
-                file.remove()
-                throw error
+            try await threads.runIfActive {
+                defer { unlink(temporary) }
+                try self.write(content, for: key, to: temporary).synchronize()
+                try self.place(temporary, at: key, sync: PosixFile.synchronizeDirectory)
             }
-        } catch let error as StorageError {
-            throw error
-        } catch let error as PosixError {
-            if error.isFullDisk { throw .full }
-            throw error.code == EACCES ? .refused(error.description) : .unavailable(error.description)
         } catch {
-            throw .unavailable(String(describing: error))
+            throw StorageError(error)
         }
     }
 
-    /// Brings a written file to its place and both to the disk.
-    private func settle(_ file: PosixFile, at key: ObjectKey) throws {
-        giveToOwner(file.path)
-        try file.synchronize()
+    /// Syncs twice in all: the contents, and then their names. So a crash leaves no object half written.
+    public func put(_ objects: [NewObject]) async throws(StorageError) {
+        guard objects.count >= Self.smallestBatch,
+            let sync = try? await threads.runIfActive({ FileSystemSync(of: self.root) })
+        else { return try await putEach(objects) }
+        let files = objects.map { (object: $0, temporary: newTemporaryPath()) }
+        do {
+            try await files.forEachConcurrently { file in
+                _ = try await self.threads.runIfActive {
+                    try self.write(file.object.content, for: file.object.key, to: file.temporary)
+                }
+            }
+            try await threads.runIfActive {
+                try sync.run()
+                for file in files { try self.place(file.temporary, at: file.object.key) { _ in } }
+                try sync.run()
+            }
+        } catch {
+            try? await threads.runIfActive { for file in files { unlink(file.temporary) } }
+            throw StorageError(error)
+        }
+    }
+
+    /// Makes a file with the content, which is not on the disk yet.
+    private func write(_ content: UploadedContent, for key: ObjectKey, to path: String) throws -> PosixFile {
+        defer { giveToOwner(path) }
+        if let slice = try content.sliceForLink(), try slice.range == Self.range(of: key, in: slice.file),
+            reserve.room(in: root) != 0, slice.file.link(to: path)
+        {
+            return slice.file
+        }
+        let file = try PosixFile(creating: path)
+        for start in stride(from: 0, to: content.size, by: Self.copyBytes) {
+            let piece = try content.bufferBlocking(start..<min(content.size, start + Self.copyBytes))
+            try reserve.write(content.size - start, in: root) { try file.write(piece, at: start) }
+        }
+        return file
+    }
+
+    /// Moves a file to its place. `sync` gets each directory that has changed.
+    private func place(_ temporary: String, at key: ObjectKey, sync: (String) throws -> Void) throws {
         for _ in 0..<10 {
             do {
-                return try place(file, at: key)
+                return try move(temporary, to: key).forEach(sync)
             } catch let error as PosixError where error.code == ENOENT {
                 // `delete` took away a directory that was empty for a moment.
             }
         }
-        try place(file, at: key)
+        try move(temporary, to: key).forEach(sync)
     }
 
     /// The service must be able to read what root has put here, even if that command never ends. Not every file system has owners.
@@ -109,7 +139,7 @@ public final class DirectoryStorage: ObjectStorage {
         if geteuid() == 0, stat(root, &status) == 0, status.st_uid != 0 { lchown(path, status.st_uid, status.st_gid) }
     }
 
-    private func place(_ file: PosixFile, at key: ObjectKey) throws {
+    private func move(_ temporary: String, to key: ObjectKey) throws -> [String] {
         var directory = root
         var made: [String] = []
         for segment in key.segments.dropLast() {
@@ -122,31 +152,36 @@ public final class DirectoryStorage: ObjectStorage {
                 throw PosixError("mkdir \(directory)")
             }
         }
-        guard rename(file.path, path(of: key)) == 0 else { throw PosixError("rename \(file.path)") }
-        for directory in [directory] + made.reversed() { try PosixFile.synchronizeDirectory(directory) }
+        guard rename(temporary, path(of: key)) == 0 else { throw PosixError("rename \(temporary)") }
+        // If both are names of one file, as in a repeated put, `rename` leaves both.
+        unlink(temporary)
+        return [directory] + made.reversed()
     }
 
     public func open(
         _ key: ObjectKey, range requested: RequestedRange?
     ) async throws(StorageError) -> OpenObject? {
         let path = path(of: key)
-        let found: (file: PosixFile, size: Int)?
+        let found: FileSlice?
         do {
             found = try await threads.runIfActive {
                 guard let file = try PosixFile(reading: path) else { return nil }
-                return (file, try file.size())
+                return FileSlice(file: file, range: try Self.range(of: key, in: file))
             }
         } catch {
             throw .unavailable(String(describing: error))
         }
-        guard let (file, size) = found else { return nil }
+        guard let found else { return nil }
+        let (start, size) = (found.range.lowerBound, found.range.count)
         var range = 0..<size
         if let requested {
             guard let part = requested.resolve(size: size) else { throw .unsatisfiable(size: size) }
             range = part
         }
-        return OpenObject(
-            size: size, range: range, reader: Reader(file: file, range: range, threads: threads))
+        let slice = FileSlice(file: found.file, range: start + range.lowerBound..<start + range.upperBound)
+        var object = OpenObject(size: size, range: range, reader: Reader(slice, threads: threads))
+        object.slice = slice
+        return object
     }
 
     public func delete(_ key: ObjectKey) async throws(StorageError) {
@@ -201,28 +236,22 @@ public final class DirectoryStorage: ObjectStorage {
 
     /// Reads a range of an open file.
     private actor Reader: ObjectReader {
-        private let file: PosixFile
         private let threads: NIOThreadPool
-        private var range: Range<Int>
+        private var rest: FileSlice
 
-        init(file: PosixFile, range: Range<Int>, threads: NIOThreadPool) {
-            self.file = file
-            self.range = range
-            self.threads = threads
-        }
+        init(_ slice: FileSlice, threads: NIOThreadPool) { (rest, self.threads) = (slice, threads) }
 
         func next() async throws(StorageError) -> ByteBuffer? {
-            guard !range.isEmpty else { return nil }
-            let piece = range.lowerBound..<min(range.upperBound, range.lowerBound + DirectoryStorage.pieceBytes)
-            range = piece.upperBound..<range.upperBound
+            guard !rest.range.isEmpty else { return nil }
             let bytes: ByteBuffer
             do {
-                let file = file
-                bytes = try await threads.runIfActive { try file.read(piece) }
+                (bytes, rest) = try await threads.runIfActive { [rest] in
+                    var rest = rest
+                    return (try rest.read(atMost: DirectoryStorage.pieceBytes), rest)
+                }
             } catch {
-                throw .unavailable(String(describing: error))
+                throw StorageError(error)
             }
-            guard bytes.readableBytes == piece.count else { throw .unavailable("the file became shorter") }
             return bytes
         }
     }

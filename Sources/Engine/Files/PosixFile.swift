@@ -21,7 +21,7 @@ struct PosixError: Error, CustomStringConvertible {
 package final class PosixFile: Sendable {
     /// Where it was when it was opened.
     let path: String
-    private let descriptor: CInt
+    let descriptor: CInt
 
     /// Makes a new file that only this user may read; fails if one is there.
     init(creating path: String) throws {
@@ -40,7 +40,21 @@ package final class PosixFile: Sendable {
         }
     }
 
+    /// Opens a file as its only writer, until `endAppending`. Nil unless it has exactly `size` bytes and no other writer.
+    init?(appendingTo path: String, ofSize size: Int) {
+        self.path = path
+        descriptor = open(path, O_RDWR | O_CLOEXEC)
+        guard descriptor >= 0, flock(descriptor, LOCK_EX | LOCK_NB) == 0, (try? self.size()) == size else { return nil }
+    }
+
     deinit { close(descriptor) }
+
+    func endAppending() { flock(descriptor, LOCK_UN) }
+
+    /// Gives the file one more name. False if that is on another file system, or the file system has no hard links.
+    func link(to path: String) -> Bool {
+        linkat(AT_FDCWD, "/proc/self/fd/\(descriptor)", AT_FDCWD, path, AT_SYMLINK_FOLLOW) == 0
+    }
 
     /// Its length in bytes.
     package func size() throws -> Int {

@@ -36,14 +36,15 @@ public final class UploadSpool: Sendable {
     }
 
     /// Begins an upload.
-    package func begin() throws(APIError) -> UploadWriter {
+    /// - Parameter end: from `DirectoryStorage.fileForChunk`. The bytes then go there, and not to a temporary file.
+    package func begin(appendingAt end: FileSlice? = nil) throws(APIError) -> UploadWriter {
         let isAdmitted = open.withLockedValue { open in
             if open >= uploads { return false }
             open += 1
             return true
         }
         guard isAdmitted else { throw .serviceUnavailable }
-        return UploadWriter(spool: self)
+        return UploadWriter(spool: self, appendingAt: end)
     }
 
     /// Takes in all that a reader gives.
@@ -57,10 +58,10 @@ public final class UploadSpool: Sendable {
     fileprivate func newPath() -> String { "\(directory)/upload-\(UUID().uuidString)" }
 
     /// Runs a write of `count` bytes on a thread that may block. Throws `StorageError.full` if they do not fit.
-    fileprivate func write<Value: Sendable>(_ count: Int, _ write: @escaping @Sendable () throws -> Value) async throws
-        -> Value
-    {
-        try await threads.runIfActive { try self.reserve.write(count, in: self.directory, write) }
+    fileprivate func write<Value: Sendable>(
+        _ count: Int, to path: String? = nil, _ write: @escaping @Sendable () throws -> Value
+    ) async throws -> Value {
+        try await threads.runIfActive { try self.reserve.write(count, in: path ?? self.directory, write) }
     }
 
     fileprivate func release() { open.withLockedValue { $0 -= 1 } }
@@ -71,6 +72,8 @@ public final class UploadedContent: Sendable {
     private enum Place: Sendable {
         case memory(ByteBuffer)
         case file(PosixFile)
+        /// In a file of the storage.
+        case stored(FileSlice)
         /// Stretches of another one, and bytes between them.
         case cleaned(CleanPicture, of: UploadedContent)
         /// Another one with some stretches overwritten.
@@ -103,6 +106,12 @@ public final class UploadedContent: Sendable {
         spool = nil
     }
 
+    init(stored slice: FileSlice, spool: UploadSpool? = nil) {
+        size = slice.range.count
+        place = .stored(slice)
+        self.spool = spool
+    }
+
     fileprivate init(_ bytes: ByteBuffer, file: PosixFile?, size: Int, spool: UploadSpool) {
         self.size = size
         self.spool = spool
@@ -117,12 +126,21 @@ public final class UploadedContent: Sendable {
     /// The bytes of a range, which is cut to what there is.
     public func read(_ range: Range<Int>) async throws -> ByteBuffer {
         let range = range.clamped(to: 0..<size)
+        if case .memory = place { return try bufferBlocking(range) }
+        return try await (spool?.threads ?? .singleton).runIfActive { try self.bufferBlocking(range) }
+    }
+
+    /// The bytes of a range within it. Blocks, so it belongs on a thread that may.
+    package func readBlocking(_ range: Range<Int>) throws -> [UInt8] { Array(buffer: try bufferBlocking(range)) }
+
+    func bufferBlocking(_ range: Range<Int>) throws -> ByteBuffer {
         switch place {
         case .memory(let bytes):
             return bytes.getSlice(at: bytes.readerIndex + range.lowerBound, length: range.count) ?? ByteBuffer()
-        case .file(let file):
-            let threads = spool?.threads ?? .singleton
-            return try await threads.runIfActive { try file.read(range) }
+        case .file(let file): return try file.read(range)
+        case .stored(let slice):
+            let start = slice.range.lowerBound
+            return try slice.file.read(start + range.lowerBound..<start + range.upperBound)
         case .cleaned(let picture, let original):
             var bytes = ByteBuffer()
             var offset = 0
@@ -134,30 +152,36 @@ public final class UploadedContent: Sendable {
                 switch piece {
                 case .kept(let stretch):
                     bytes.writeImmutableBuffer(
-                        try await original.read(stretch.lowerBound + first..<stretch.lowerBound + last))
+                        try original.bufferBlocking(stretch.lowerBound + first..<stretch.lowerBound + last))
                 case .written(let written): bytes.writeBytes(written[first..<last])
                 }
             }
             return bytes
         case .erased(let media, let original):
-            var bytes = Array(buffer: try await original.read(range))
+            var bytes = try original.readBlocking(range)
             media.apply(to: &bytes, at: range.lowerBound)
             return ByteBuffer(bytes: bytes)
         }
     }
 
-    /// The bytes of a range within it. Blocks, so it belongs on a thread that may.
-    package func readBlocking(_ range: Range<Int>) throws -> [UInt8] {
+    /// Where a file has exactly these bytes, if one has. What is to be erased in a temporary file is erased there now. Blocks.
+    func sliceForLink() throws -> FileSlice? {
         switch place {
-        case .memory(let bytes):
-            return bytes.getBytes(at: bytes.readerIndex + range.lowerBound, length: range.count) ?? []
-        case .file(let file): return Array(buffer: try file.read(range))
+        case .memory: return nil
+        case .file(let file): return FileSlice(file: file, range: 0..<size)
+        case .stored(let slice): return slice
         case .cleaned(let picture, let original):
-            return Array(picture.bytes(from: try original.readBlocking(0..<original.size))[range])
+            return picture.pieces == [.kept(0..<original.size)] ? try original.sliceForLink() : nil
         case .erased(let media, let original):
-            var bytes = try original.readBlocking(range)
-            media.apply(to: &bytes, at: range.lowerBound)
-            return bytes
+            // Chunks must stay as they are: after a crash, a half-erased file could hide the rest from the next attempt.
+            guard case .file(let file) = original.place else { return nil }
+            let pieceBytes = 1 << 20
+            for range in media.changedRanges {
+                for start in stride(from: range.lowerBound, to: range.upperBound, by: pieceBytes) {
+                    try file.write(bufferBlocking(start..<min(range.upperBound, start + pieceBytes)), at: start)
+                }
+            }
+            return FileSlice(file: file, range: 0..<size)
         }
     }
 }
@@ -167,29 +191,43 @@ package struct UploadWriter: ~Copyable {
     private let spool: UploadSpool
     private var pending = ByteBuffer()
     private var file: PosixFile?
+    /// Where it began in a file of the storage. Nil with a temporary file.
+    private let start: Int?
     private var written = 0
     private var isFinished = false
 
-    fileprivate init(spool: UploadSpool) { self.spool = spool }
+    fileprivate init(spool: UploadSpool, appendingAt end: FileSlice?) {
+        self.spool = spool
+        file = end?.file
+        start = end?.range.upperBound
+    }
 
     deinit {
         if isFinished { return }
-        file?.remove()
+        if start == nil { file?.remove() } else { file?.endAppending() }
         spool.release()
     }
 
     /// Adds bytes.
     package mutating func append(_ bytes: ByteBuffer) async throws {
-        var bytes = bytes
-        pending.writeBuffer(&bytes)
+        if pending.readableBytes == 0, bytes.readableBytes > spool.memoryBytes {
+            pending = bytes
+        } else {
+            pending.writeImmutableBuffer(bytes)
+        }
         if pending.readableBytes > spool.memoryBytes { try await flush() }
     }
 
     /// The content of everything that was added. It takes over the writer's place in the spool.
     package consuming func finish() async throws -> UploadedContent {
         if file != nil { try await flush() }
-        let content = UploadedContent(
-            pending, file: file, size: written + pending.readableBytes, spool: spool)
+        let content: UploadedContent
+        if let start, let file {
+            try await spool.threads.runIfActive { file.endAppending() }
+            content = UploadedContent(stored: FileSlice(file: file, range: start..<start + written), spool: spool)
+        } else {
+            content = UploadedContent(pending, file: file, size: written + pending.readableBytes, spool: spool)
+        }
         isFinished = true
         return content
     }
@@ -204,9 +242,9 @@ package struct UploadWriter: ~Copyable {
             file = target
         }
         let bytes = pending
-        let offset = written
+        let offset = (start ?? 0) + written
         pending = ByteBuffer()
-        try await spool.write(bytes.readableBytes) { try target.write(bytes, at: offset) }
+        try await spool.write(bytes.readableBytes, to: target.path) { try target.write(bytes, at: offset) }
         written += bytes.readableBytes
     }
 }

@@ -5,6 +5,9 @@ public struct CleanMedia: Sendable, Equatable {
     /// Sorted, and apart from each other.
     private var edits: [MediaFile.Edit] = []
 
+    /// The stretches that are overwritten.
+    package var changedRanges: [Range<Int>] { edits.map(\.range) }
+
     /// Whether a file that begins so may be of a format that is cleaned. It looks at up to 1 KiB.
     public static func recognises(_ start: [UInt8]) -> Bool { Format(start) != nil }
 

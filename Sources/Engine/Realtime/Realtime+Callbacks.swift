@@ -11,7 +11,12 @@ extension Realtime {
         locate(channel) { [self] found in
             switch found {
             case .failure(let error): completion(.failure(error))
-            case .success(let address): invoke(ChannelCalls.perform, on: address, command, completion)
+            case .success(let address):
+                guard case .history(.newest, let limit) = command.operation, !services.system.owns(address.slot),
+                    services.database.version.allows(.seven)
+                else { return invoke(ChannelCalls.perform, on: address, command, completion) }
+                let key = PageCopies.Key(channel: channel, form: .init(limit: limit, takesGzip: command.takesGzip))
+                readPage(key, at: address, command, completion)
             }
         }
     }
@@ -44,6 +49,30 @@ extension Realtime {
         then completion: @escaping @Sendable (RateWindow.Decision) -> Void
     ) {
         services.budgets.take(UserBudget(of: userID, bucket, in: place), rule, for: .current, then: completion)
+    }
+
+    /// Reads the newest page from another node, which sends its bytes only if this one lacks them.
+    private func readPage(
+        _ key: PageCopies.Key, at address: ActorAddress, _ command: ChannelCommand, _ completion: @escaping Completion
+    ) {
+        let held = services.pageCopies.withLockedValue { $0[key] }
+        services.system.invoke(
+            ChannelCalls.page, on: address, PageRequest(command, held: held?.version ?? 0), for: .current,
+            deadline: Self.commandDeadline
+        ) { [services] result in
+            switch result {
+            case .failure(let error): completion(.failure(APIError(error)))
+            case .success(let page):
+                guard let reply = page.reply ?? held?.reply else { return completion(.failure(.internalFailure)) }
+                if page.version != 0 {
+                    let (copy, now) = (
+                        PageCopies.Copy(version: page.version, reply: reply), services.clock.milliseconds
+                    )
+                    services.pageCopies.withLockedValue { $0.keep(copy, for: key, at: now) }
+                }
+                completion(.success(reply))
+            }
+        }
     }
 
     /// Only a channel that the node does not know yet costs a task.

@@ -45,7 +45,7 @@ public final class RealtimeServices: Sendable {
     let conversationLists: BatchLoader<UserID, [DirectMessage]>
     let recentReceipts: BatchLoader<UserID, [Receipt]>
     /// Tells an owner whether it still is one, before it answers from memory.
-    let leaseEpochs: BatchLoader<Slot, Epoch>
+    let leases: LeaseReader
     /// Every write in a DM asks for this.
     let directAccess: BatchLoader<DirectAccess.Pair, DirectAccess>
     let outbox: Outbox
@@ -60,6 +60,7 @@ public final class RealtimeServices: Sendable {
     let sessions: SessionDirectory
     let logger: Logger
     let measurements = RealtimeMeasurements()
+    let pageCopies = NIOLockedValueBox(PageCopies())
     let pushQueue = PushQueue()
     let links: StreamLinks
     let moves: SessionMoves
@@ -127,11 +128,10 @@ public final class RealtimeServices: Sendable {
         recentReceipts = BatchLoader(gathers: true) { ids throws(StoreError) in
             try await DirectMessages(database).recentReceipts(for: ids)
         }
-        // A read keeps its place in `AdmissionQueue` meanwhile, so a long wait would limit the node's reads.
-        leaseEpochs = BatchLoader(gathers: true, atMost: .milliseconds(10)) { slots throws(StoreError) in
-            try await LeaseStore(database).epochs(of: slots)
-        }
-        directAccess = BatchLoader { pairs throws(StoreError) in
+        leases = LeaseReader(
+            database, for: NodeRun(node: system.identity.id.rawValue, incarnation: system.identity.incarnation))
+        // Delivery waits for it.
+        directAccess = BatchLoader(gathers: true, atMost: .milliseconds(2)) { pairs throws(StoreError) in
             try await DirectAccessReads(database).find(pairs, at: .now())
         }
         outbox = Outbox(database)

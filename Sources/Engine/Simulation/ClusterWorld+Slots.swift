@@ -124,7 +124,8 @@ extension ClusterWorld {
 
     mutating func startKeeper(of id: NodeID) {
         guard let machine = nodes[id]?.machine else { return }
-        var keeper = SlotKeeper(identity: machine.identity, view: machine.view, at: now)
+        var keeper = SlotKeeper(
+            identity: machine.identity, view: machine.view, configuration: keeperConfiguration, at: now)
         let actions = keeper.open(at: now)
         nodes[id]?.keeper = keeper
         heartbeats[id] = Heartbeats()

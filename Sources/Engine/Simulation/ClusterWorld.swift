@@ -146,13 +146,16 @@ public struct ClusterWorld: Sendable {
     /// Links whose one end is dead and whose other end has not noticed: from the dead one to the other.
     private var silent: Set<SimulatedNetwork.Direction> = []
     private let configuration: MembershipConfiguration
+    let keeperConfiguration: SlotKeeperConfiguration
     private let ownsSlots: Bool
 
     /// `count` nodes, numbered from 1, that have just started.
     public init(
         nodes count: Int, seed: UInt64, ownsSlots: Bool = false, carriesMessages: Bool = false,
-        configuration: MembershipConfiguration = MembershipConfiguration()
+        configuration: MembershipConfiguration = MembershipConfiguration(),
+        keepers: SlotKeeperConfiguration = SlotKeeperConfiguration()
     ) {
+        keeperConfiguration = keepers
         self.ownsSlots = ownsSlots
         self.carriesMessages = carriesMessages
         random = SplitMix64(seed: seed)

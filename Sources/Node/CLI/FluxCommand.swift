@@ -14,6 +14,8 @@ public struct FluxCommand: AsyncParsableCommand {
             A node serves people and bots on one port (default http://127.0.0.1:8080). With no database configured it runs a \
             private Postgres in its data directory, so `flux node run` is enough to try it.
 
+            `flux --generate-completion-script SHELL` prints completions for bash, zsh or fish. The packages install them.
+
             Exit status:
             \(statuses)
             """,
@@ -42,6 +44,9 @@ public struct FluxCommand: AsyncParsableCommand {
         TypeMetadata.complete()
         atexit { LogSink.standardError.flush() }
         do {
+            if let complaint = CommandSuggestion.complaint(about: Array(CommandLine.arguments.dropFirst()), of: self) {
+                throw CommandFailure(.usage, complaint)
+            }
             var command = try parseAsRoot()
             if var asynchronous = command as? any AsyncParsableCommand {
                 try await asynchronous.run()

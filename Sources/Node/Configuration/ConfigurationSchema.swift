@@ -212,6 +212,9 @@ public enum ConfigurationSchema {
             "limits.slow_consumer", .size((64 << 10)...(256 << 20)), \.limits.slowConsumerBytes,
             "Unsent bytes at which a slow client is disconnected; it may resume."),
         ConfigurationKey(
+            "limits.send_memory", .memory, \.limits.sendMemory,
+            "Total unsent bytes of the node's slow clients; beyond it, some are disconnected and may resume."),
+        ConfigurationKey(
             "limits.http_idle", .duration(.seconds(5)...(.seconds(86_400))), \.limits.httpIdle,
             "Idle timeout of HTTP connections. Those of trusted_proxies get at least 920s, so that the proxy "
                 + "closes them first."),

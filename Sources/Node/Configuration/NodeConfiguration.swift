@@ -206,6 +206,8 @@ extension NodeConfiguration {
         public var replayMemory = MemoryBudget.percent(10)
         /// Bytes waiting for one connection at which it is closed resumably.
         public var slowConsumerBytes = 2 << 20
+        /// Bytes that may wait for all connections of the node.
+        public var sendMemory = MemoryBudget.percent(5)
         /// How long a connection without a request is kept.
         public var httpIdle = Duration.seconds(150)
         /// How long a session outlives its connection.

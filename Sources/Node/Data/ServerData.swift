@@ -37,9 +37,13 @@ private struct OfferingStorage: ObjectStorage {
     var isShared: Bool { own.isShared }
 
     func put(_ content: UploadedContent, at key: ObjectKey, contentType: String) async throws(StorageError) {
-        try await own.put(content, at: key, contentType: contentType)
-        await backup?.add(key)
-        do { try await copies.offer([key.description]) } catch { throw .unavailable("\(error)") }
+        try await put([NewObject(content, at: key, contentType: contentType)])
+    }
+
+    func put(_ objects: [NewObject]) async throws(StorageError) {
+        try await own.put(objects)
+        for object in objects { await backup?.add(object.key) }
+        do { try await copies.offer(objects.map(\.key.description)) } catch { throw .unavailable("\(error)") }
     }
 
     func open(_ key: ObjectKey, range: RequestedRange?) async throws(StorageError) -> OpenObject? {

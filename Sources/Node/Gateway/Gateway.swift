@@ -23,6 +23,8 @@ public struct GatewayConfiguration: Sendable {
     public var identifyTimeout = TimeAmount.seconds(30)
     /// Bytes that may wait for a client which does not read. Beyond, its connection is closed; its session can resume.
     public var unsentByteLimit = 1 << 20
+    /// Bytes that may wait for all clients together. Each loop has an equal share, and closes connections beyond it (``SendBudget``).
+    public var sendMemory = 256 << 20
     /// How long events wait for others.
     public var pace = Pace()
     /// Whether connections from an address are refused.
@@ -72,6 +74,7 @@ public final class Gateway: Sendable {
                     ObjectIdentifier(executor.eventLoop),
                     GatewayLoop(
                         executor: executor, mesh: mesh, pace: configuration.pace,
+                        sendMemory: configuration.sendMemory / mesh.executors.count,
                         isOpeningMany: configuration.isOpeningMany)
                 )
             })

@@ -66,6 +66,26 @@ import Testing
         #expect(try await StorageContract.read(storage, key, nil) == Array(expected.utf8))
     }
 
+    @Test func onlyOneWriterAppendsToAChunkAndOnlyAtItsEnd() async throws {
+        let directory = try TestDirectory()
+        let storage = try DirectoryStorage(root: directory.path + "/files")
+        let spool = try UploadSpool(directory: directory.path + "/uploads")
+        let (first, second) = (
+            try #require(ObjectKey.chunk(.init(1), range: 0..<3)), try #require(ObjectKey.chunk(.init(2), range: 3..<5))
+        )
+        try await storage.put(UploadedContent(ByteBuffer(string: "abc")), at: first, contentType: "a/b")
+        var writer = try spool.begin(appendingAt: try await storage.fileForChunk(after: first))
+        #expect(try await storage.fileForChunk(after: first) == nil)
+        try await writer.append(ByteBuffer(string: "de"))
+        let chunk = try await writer.finish()
+        #expect(try await storage.fileForChunk(after: first) == nil)
+        try await storage.put(chunk, at: second, contentType: "a/b")
+        #expect(try await StorageContract.read(storage, first, nil) == Array("abc".utf8))
+        #expect(try await StorageContract.read(storage, second, .last(1)) == Array("e".utf8))
+        #expect(try await storage.upload(endingWith: first) == nil)
+        #expect(try await storage.upload(endingWith: second)?.read(0..<9) == ByteBuffer(string: "abcde"))
+    }
+
     @Test func keysCannotLeaveTheDirectory() {
         for segments in [[".."], ["a", "."], ["a/b"], [""], [], ["A"], ["a\u{0}"], ["é"], ["a.b"]] {
             #expect(ObjectKey(segments) == nil)

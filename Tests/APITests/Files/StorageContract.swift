@@ -45,6 +45,15 @@ enum StorageContract {
             }
             try await group.waitForAll()
         }
+        let objects = try (0..<20).map { number in
+            NewObject(
+                UploadedContent(ByteBuffer(string: "\(number)")), at: try #require(ObjectKey(["many", "\(number)"])),
+                contentType: "a/b")
+        }
+        try await storage.put(objects)
+        for (number, object) in objects.enumerated() {
+            #expect(try await read(storage, object.key, nil) == Array("\(number)".utf8))
+        }
         // A reader that is given up does not harm those after it.
         for _ in 0..<5 { _ = try await storage.open(key, range: nil)?.reader.next() }
         #expect(try await read(storage, key, nil) == [1, 2, 3])

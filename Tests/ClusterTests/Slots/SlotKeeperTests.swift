@@ -87,7 +87,10 @@ import Testing
         #expect(asked(keeper.advance(to: .milliseconds(109))) == nil)
         #expect(asked(keeper.advance(to: .milliseconds(110))) == slots)
         let epochs = Dictionary(uniqueKeysWithValues: slots.map { ($0, Epoch(2)) })
-        actions = keeper.tookOver(epochs, at: .milliseconds(120))
+        // The former owner may still answer reads, so nobody hears of it yet.
+        #expect(keeper.tookOver(epochs, at: .milliseconds(120)).isEmpty && keeper.nextWakeUp <= .milliseconds(370))
+        #expect(keeper.advance(to: .milliseconds(369)).isEmpty && keeper.owned.isEmpty)
+        actions = keeper.advance(to: .milliseconds(370))
         #expect(actions.contains(.takeUp(epochs)))
         #expect(keeper.owned == epochs)
         // The others hear of it.
@@ -371,7 +374,39 @@ import Testing
         }
         #expect(dropped == [60])
         #expect(keeper.offers.isEmpty)
-        #expect(keeper.received(.granted(slot, 2), from: node(2), at: .seconds(70)).contains(.takeUp([slot: 2])))
+        #expect(!keeper.received(.granted(slot, 2), from: node(2), at: .seconds(70)).contains(.takeUp([slot: 2])))
+        #expect(keeper.advance(to: .milliseconds(70_250)).contains(.takeUp([slot: 2])))
+    }
+
+    /// The answer to a take-over was lost, or a release has committed after its owner had called it off.
+    @Test func aLeaseThatIsOnlyReadWaitsUnlessItsGrantFollows() {
+        var (keeper, _) = keeper(view(others: 2...2), leases: leases(of: 2))
+        let (granted, lost) = (Slot(rawValue: 8)!, Slot(rawValue: 9)!)
+        _ = keeper.received(.offer(granted, 1), from: node(2), at: .zero)
+        _ = keeper.read([slot, granted, lost].map { lease($0, of: 1, epoch: 2) }, at: .milliseconds(10))
+        #expect(keeper.owned.isEmpty)
+        _ = keeper.received(.granted(granted, 2), from: node(2), at: .milliseconds(11))
+        #expect(keeper.owned == [granted: 2])
+        _ = keeper.received(.routes([Route(slot: lost, node: node(2), epoch: 3)]), from: node(2), at: .milliseconds(12))
+        // Reading it again does not begin the wait anew.
+        _ = keeper.read([lease(slot, of: 1, epoch: 2)], at: .milliseconds(200))
+        _ = keeper.advance(to: .milliseconds(260))
+        #expect(keeper.owned == [slot: 2, granted: 2])
+    }
+
+    /// A third node has had the slot since the offer.
+    @Test func aGrantOfALaterEpochWaits() {
+        var (keeper, _) = keeper(view(others: 2...3), leases: leases(of: 2))
+        _ = keeper.received(.offer(slot, 1), from: node(2), at: .zero)
+        _ = keeper.received(.granted(slot, 4), from: node(2), at: .zero)
+        #expect(keeper.owned.isEmpty)
+        #expect(!keeper.drain(at: .milliseconds(1)).contains(.drained(true)))
+        #expect(keeper.advance(to: .milliseconds(250)).contains(.takeUp([slot: 4])))
+    }
+
+    @Test func aSlotThatNobodyEverHadIsTakenUpAtOnce() {
+        var (keeper, _) = keeper(view(others: 2...2), leases: [])
+        #expect(keeper.tookOver([slot: 1], at: .zero).contains(.takeUp([slot: 1])))
     }
 
     @Test func newsOfALaterEpochEndsOwnership() {

@@ -39,12 +39,19 @@ import Testing
         }
     }
 
+    /// Whether Postgres gives the node's slots to others within the limit, and these serve them once the read lease has ended.
+    private func isReplaced(_ node: NodeID, within limit: Duration, in world: inout ClusterWorld) -> Bool {
+        let end = world.now + limit + ReadLease.takeOverWait
+        guard world.run(atMost: limit, every: step, until: { !owns(node, in: $0) }) else { return false }
+        return world.run(atMost: end - world.now, every: step) { $0.isSharedOut }
+    }
+
     @Test(arguments: [3, 5])
     func theOthersOwnTheSlotsOfADeadProcessWithinTwoSeconds(nodes: Int) throws {
         for seed in Self.seeds {
             var world = try settledWorld(nodes: nodes, seed: seed)
             world.kill(node(2), .process)
-            let moved = world.run(atMost: .seconds(2), every: step) { !owns(node(2), in: $0) && $0.isSharedOut }
+            let moved = isReplaced(node(2), within: .seconds(2), in: &world)
             try #require(moved, "seed \(seed)")
             try #require(world.slotCounts.sessionsEnded == 0, "seed \(seed)")
         }
@@ -55,7 +62,7 @@ import Testing
             for victim in [node(1), node(2)] {
                 var world = try settledWorld(nodes: 2, seed: seed)
                 world.kill(victim, seed.isMultiple(of: 2) ? .process : .host)
-                let moved = world.run(atMost: .seconds(5), every: step) { !owns(victim, in: $0) && $0.isSharedOut }
+                let moved = isReplaced(victim, within: .seconds(5), in: &world)
                 try #require(moved, "seed \(seed)")
                 try #require(world.slotCounts.sessionsEnded == 0, "seed \(seed)")
             }

@@ -21,10 +21,10 @@ final class FakeSessions: SessionService, @unchecked Sendable {
         self.eventLoops = eventLoops
     }
 
-    /// Waits until a connection has let go of its session without a close frame. A client that does not read is given seconds.
-    func waitForCutOff() async throws {
+    /// Waits until so many connections have let go of their sessions without a close frame. A client that does not read is given seconds.
+    func waitForCutOff(of count: Int = 1) async throws {
         let end = ContinuousClock.now + .seconds(120)
-        while !journal.withLockedValue({ $0.contains("detach nil") }) {
+        while journal.withLockedValue({ $0.count { $0 == "detach nil" } }) < count {
             try #require(ContinuousClock.now < end, "no connection was cut off")
             try await Task.sleep(for: .milliseconds(20))
         }

@@ -81,7 +81,7 @@ import Testing
             }
 
             _ = try await node.act(.delete(scene.ids[2]), in: scene.channel, as: scene.reader)
-            #expect(try await scene.trips(.newest, limit: 2, isCold: false) == 1, "the lease")
+            #expect(try await scene.trips(.newest, limit: 2, isCold: false) == 0, "under the read lease")
             node.realtime.services.aloneUntil.withLockedValue { $0 = .now + .seconds(600) }
             #expect(try await scene.trips(.newest, limit: 2, isCold: true) == 1)
             #expect(try await scene.trips(.newest, limit: 2, isCold: false) == 0)

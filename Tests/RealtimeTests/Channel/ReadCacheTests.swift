@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 import Testing
 
@@ -52,7 +53,8 @@ import Testing
         #expect(copy.bytes == 0)
     }
 
-    @Test func aCompressedPageCountsAndEndsWithItsVersion() {
+    @Test func aWholePageCountsAndEndsWithItsVersion() {
+        func form(_ limit: Int) -> CachedPage.Form { .init(limit: limit, takesGzip: true) }
         let changes: [(inout ReadCache) -> Void] = [
             { $0.settled(4, isDurable: true, head: 4) }, { $0.forget([Snowflake(1)]) },
             { $0.forgetReactions(of: Snowflake(1)) }, { $0.clear() },
@@ -60,12 +62,14 @@ import Testing
         for change in changes {
             var cache = ReadCache(head: 3)
             for limit in 1...100 {
-                cache.keep(CachedPage([], limit: limit, compressed: .init(repeating: 0, count: 9_000)))
+                let reply = CommandReply(status: 200, body: .init(repeating: UInt8(limit), count: 9_000))
+                cache.keep(CachedPage([], form(limit), reply: reply, version: UInt64(limit)))
             }
-            #expect(
-                cache.compressed(100) != nil && cache.compressed(1) == nil && (27_000..<36_000).contains(cache.bytes))
+            #expect(cache.page(form(100)) != nil && cache.page(form(1)) == nil)
+            #expect((36_000..<45_000).contains(cache.bytes))
+            #expect(cache.version(of: .init(repeating: 99, count: 9_000)) == 99 && cache.version(of: [99]) == nil)
             change(&cache)
-            #expect(cache.compressed(100) == nil && cache.bytes == 0)
+            #expect(cache.page(form(100)) == nil && cache.bytes == 0)
         }
     }
 

@@ -38,6 +38,8 @@ struct WireSample {
         add(SendRequest(caller: caller, body: ["content": "c", "nonce": "n"]))
         add(Sent(id: MessageID(1), sequence: 2, epoch: 3))
         add(CommandReply(status: 200, body: Array("{}".utf8)))
+        add(PageRequest(ChannelCommand(caller: caller, operation: .history(.newest, limit: 50)), held: 5))
+        add(PageReply(version: 5, CommandReply(status: 200, body: Array("[]".utf8))))
         add(
             DirectEvent(
                 channelID: ChannelID(4), kind: .messageCreate, body: [1, 2], opening: [3],
@@ -109,6 +111,7 @@ struct WireSample {
             StreamEvent(kind: .channelUpdate, body: [], audience: .nobody, control: .access([change])),
         ]
         for event in events { add(WireStreamEvent(event)) }
+        add(WireStreamEvent(StreamEvent(kind: .guildMemberUpdate, body: [1], subject: UserID(1), isSummarized: true)))
         add(
             RelayWelcome(
                 owner: node,

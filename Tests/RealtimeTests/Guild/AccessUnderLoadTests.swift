@@ -235,16 +235,17 @@ import Testing
         try await TestNode.run { node in
             let stage = try await Stage(node)
             try await Traffic.run(by: stage.owner, in: stage.channels, on: node) { traffic in
-                for _ in 0..<10 {
+                for round in 1...10 {
                     try await traffic.flow(10)
                     try await stage.perform(.kick(stage.member.userID))
                     try await traffic.flow(10)
                     try await node.join(stage.member, stage.guild, by: stage.owner)
+                    // A session that is still opening the guild at the next kick gets no GUILD_CREATE.
+                    for client in stage.watched {
+                        await client.until { dispatches, _, _ in dispatches.count { $0.kind == .guildCreate } == round }
+                    }
                 }
                 try await traffic.flow(10)
-            }
-            for client in stage.watched {
-                await client.until { dispatches, _, _ in dispatches.count { $0.kind == .guildCreate } == 10 }
             }
             let ends = try await end(stage, except: [])
             for client in stage.watched {

@@ -25,6 +25,8 @@ import Testing
         mutating func read(_ state: inout GuildState, takes: Bool = true) throws -> JSON? {
             let request = MemberListRequest(range: updates.range, knownDigest: updates.page?.digest)
             while !state.placeMembers(limit: 7, seed: random.next()) {}
+            var budget = 2
+            while !state.findViewers(of: request.range.channelID, budget: &budget) { budget = 2 }
             let page = state.memberList(request)
             updates.take(try #require(page))
             guard takes, shown < updates.version else { return nil }

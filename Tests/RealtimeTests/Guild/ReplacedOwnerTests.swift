@@ -40,8 +40,8 @@ import Testing
         }
     }
 
-    private func run(_ test: (Scene) async throws -> Void) async throws {
-        try await TestCluster.run(nodes: 2) { cluster in
+    private func run(_ version: ClusterVersion = .current, _ test: (Scene) async throws -> Void) async throws {
+        try await TestCluster.run(nodes: 2, version: version) { cluster in
             let node = cluster.nodes[0]
             let others = Slot.all.filter { !node.system.owns($0) }
             await cluster.nodes[1].system.lost(
@@ -158,8 +158,10 @@ import Testing
         }
     }
 
-    @Test func aReadCostsOneQueryAndASendNone() async throws {
-        try await run { scene in
+    /// Without a read lease, as while nodes of 0.6 may take slots over, each read asks Postgres.
+    @Test(arguments: [ClusterVersion.previous, .current])
+    func aReadCostsAtMostOneQueryAndASendNone(version: ClusterVersion) async throws {
+        try await run(version) { scene in
             let node = scene.old
             /// The fewest of several tries, because the node's timers use the same pool.
             func queries(_ request: () async throws -> JSON) async throws -> Int {
@@ -185,7 +187,8 @@ import Testing
             let inCluster = try await costs()
             node.realtime.services.aloneUntil.withLockedValue { $0 = .now + .seconds(600) }
             let alone = try await costs()
-            #expect(inCluster == [1, 1, 1, 0, 0] && alone == [0, 0, 0, 0, 0])
+            #expect(
+                inCluster == (version == .current ? [0, 0, 0, 0, 0] : [1, 1, 1, 0, 0]) && alone == [0, 0, 0, 0, 0])
         }
     }
 }

@@ -83,6 +83,21 @@ import Testing
         #expect(ring.count == 10)
     }
 
+    /// Otherwise 50,000 sessions could hold gigabytes of references to a few megabytes of events.
+    @Test func referencesCountTowardsTheNodesBoundUntilTheyAreFreed() {
+        let run = EventRun([StreamEvent(kind: .typingStart, body: [])])
+        var ring = ReplayRing(maximumCount: 4096, maximumCost: 8 << 20)
+        for _ in 0..<32 { _ = ring.append(run) }
+        #expect(ring.reservation == nil)
+        for _ in 32..<10_000 { _ = ring.append(run) }
+        #expect((4096 * 16...4096 * 24).contains(ring.reservation?.cost ?? 0))
+        for _ in 0..<2 { ring.shed() }
+        #expect(ring.reservation?.cost == 1024 * 16)
+        #expect(ring.dispatches(after: 10_000 - 1024)?.count == 1024)
+        ring.acknowledge(9_990)
+        #expect(ring.reservation == nil && ring.resumable == 9_990...10_000)
+    }
+
     /// The whole node is over its bound: what is held goes, first of those that wait, and they learn it.
     @Test func theNodesBoundGoesBeforeTheSessions() async throws {
         var limits = SessionLimits()

@@ -24,6 +24,7 @@ final class TestCluster: Sendable {
     static func run<Value: Sendable>(
         nodes count: Int, loops: Int = 2, url given: String? = nil, limits: SessionLimits = SessionLimits(),
         laneLimits: LaneLimits = LaneLimits(), batching: SendBatching = SendBatching(), cutter: MoveCutter? = nil,
+        version: ClusterVersion = .current,
         _ test: (TestCluster) async throws -> Value
     ) async throws -> Value {
         let database = if let given { TestDatabase(url: given) } else { try await TestPostgres.shared.database() }
@@ -34,7 +35,7 @@ final class TestCluster: Sendable {
             nodes.append(
                 try await TestNode.start(
                     number: UInt16(number), loops: loops, url: database.url, limits: limits, laneLimits: laneLimits,
-                    batching: batching,
+                    batching: batching, version: version,
                     transport: { identity, _ -> any Transport in
                         let transport = network.transport(of: identity.id)
                         return cutter?.wrap(transport) ?? transport

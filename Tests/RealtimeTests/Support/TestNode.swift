@@ -55,6 +55,7 @@ final class TestNode: Sendable {
     static func start(
         number: UInt16 = 1, loops: Int, url: String, limits: SessionLimits, laneLimits: LaneLimits = LaneLimits(),
         calls: CallLimits = CallLimits(), batching: SendBatching = SendBatching(),
+        version: ClusterVersion = .current,
         transport: (NodeIdentity, any EventLoopGroup) throws -> any Transport
     ) async throws -> TestNode {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: loops)
@@ -65,8 +66,9 @@ final class TestNode: Sendable {
             logger: logger)
         let registration = try await LeaseStore(control).register(
             node: number, name: "test-\(number)", lanes: 2, at: .now())
-        let configuration = DatabaseConfiguration(
+        var configuration = DatabaseConfiguration(
             url: url, applicationName: registration.identity.applicationName("query"), connections: 4)
+        configuration.version = VersionGate(version)
         let database = try Database(configuration: configuration, logger: logger)
         let id = NodeID(rawValue: registration.identity.node)!
         let identity = NodeIdentity(
@@ -111,8 +113,12 @@ final class TestNode: Sendable {
             slots, for: NodeRun(node: id.rawValue, incarnation: system.identity.incarnation))
     }
 
-    /// Takes slots and serves them.
-    func acquire(_ slots: [Slot]) async throws { await system.gained(try await takeLeases(slots)) }
+    /// Takes slots and serves them, after the wait that `SlotKeeper` keeps.
+    func acquire(_ slots: [Slot]) async throws {
+        let epochs = try await takeLeases(slots)
+        if epochs.values.contains(where: { $0 > 1 }) { try await Task.sleep(for: ReadLease.takeOverWait) }
+        await system.gained(epochs)
+    }
 
     func run<Value: Sendable>(on loop: Int, _ body: @escaping @Sendable (RealtimeLoop) -> Value) async -> Value {
         await withCheckedContinuation { continuation in

@@ -9,8 +9,8 @@ import Testing
 struct DatabaseChangesTests {
     private let changes = DatabaseChanges()
 
-    private func observe(_ snapshot: String = "7:7:", daysAhead: Int64 = 0) {
-        changes.observe(.init(snapshot: snapshot, time: .now().adding(seconds: daysAhead * 86_400)))
+    private func observe(_ transactions: Int64 = 7, daysAhead: Int64 = 0) {
+        changes.observe(.init(transactions: transactions, time: .now().adding(seconds: daysAhead * 86_400)))
     }
 
     /// Returns once the task sleeps, which shows when an observation has passed it by.
@@ -30,7 +30,7 @@ struct DatabaseChangesTests {
     func wakes(cause: Int) async throws {
         let task = try await sleeper()
         switch cause {
-        case 0: observe("5:7:5")
+        case 0: observe(8)
         case 1: changes.observe(nil)
         case 2: changes.signal()
         default: task.cancel()
@@ -43,8 +43,32 @@ struct DatabaseChangesTests {
         await changes.wait(after: changes.count)
         observe()
         let count = changes.count
-        observe("8:8:")
+        observe(8)
         await changes.wait(after: count)
+    }
+
+    @Test("Only an observation without a change confirms an earlier reading")
+    func confirmation() {
+        observe()
+        let (count, sent) = (changes.count, ContinuousClock.now)
+        changes.observe(.init(transactions: 7, time: .now()), sent: sent)
+        #expect(changes.unchangedUntil(after: count) == sent)
+        observe(8)
+        #expect(changes.unchangedUntil(after: count) == nil)
+        changes.observe(nil)
+        #expect(changes.unchangedUntil(after: changes.count) == nil)
+    }
+
+    @Test("Routine commits are no change for those who leave them out, and hide no other")
+    func routine() {
+        observe()
+        let (all, others) = (changes.count, changes.withoutRoutine.count)
+        changes.signal(isRoutine: true)
+        changes.observe(.init(transactions: 9, routine: 2, time: .now()))
+        #expect(changes.count == all + 2 && changes.withoutRoutine.count == others)
+        changes.observe(.init(transactions: 12, routine: 4, time: .now()))
+        changes.signal()
+        #expect(changes.withoutRoutine.count == others + 2)
     }
 
     @Test("A clock that steps past the due time ends the wait")

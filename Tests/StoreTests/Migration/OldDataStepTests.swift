@@ -73,7 +73,8 @@ import Testing
         try await migrate(from: 100, Self.history + index) { database in
             let search = SearchIndex(database)
             var waiting = try await search.behind(among: search.queued(after: 0).map(\.channel))
-            let expected: [UInt64] = entries == 3 ? [11] : [10, 11, 12]
+            // 12 was never indexed, and no later write would mark it.
+            let expected: [UInt64] = entries == 3 ? [11, 12] : [10, 11, 12]
             #expect(waiting.map(\.channel.rawValue).sorted() == expected)
             while !waiting.isEmpty { waiting = try await search.step(waiting) }
             let sql = "SELECT concat_ws(' ', message_id, terms @@ 'old') FROM search_entries WHERE channel_id < 12"

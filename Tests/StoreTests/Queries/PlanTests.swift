@@ -46,10 +46,19 @@ struct PlanTests {
             let pages = [true, false].flatMap { isAscending in
                 [86, nil].map { PageQueries.scan(isAscending: isAscending, in: $0) }
             }
-            for query in [Messages.Queries.before, Messages.Queries.from, Channels.Queries.tail] + pages {
+            for query in pages + [
+                Messages.Queries.before, Messages.Queries.from, Channels.Queries.tail, HistoryReader.messages,
+            ] {
                 let plan = try await plan(of: query, in: database, asLookUp: true)
                 #expect(!plan.contains { $0.contains("Sort") }, "\(query.name):\n\(plan.joined(separator: "\n"))")
             }
+        }
+    }
+
+    @Test func aPageOfOldMessagesEndsAtItsLimit() async throws {
+        try await withDatabase { database in
+            let plan = try await plan(of: OldMessages.Queries.page, in: database, asLookUp: true)
+            #expect(plan[0].hasPrefix("Limit") && plan[1].contains("Nested Loop"), "\(plan.joined(separator: "\n"))")
         }
     }
 
@@ -80,11 +89,26 @@ struct PlanTests {
             let statements = [
                 Statement(Users.Queries.batch, [.ids(ids)]), Settings.statement(of: ids),
                 Outbox.statement(of: ids, kind: 3),
+                Statement(ReadStates.MarkQueries.find, [.ids(ids), .ids(ids), .ids(ids)]),
             ]
             let count = PreparedQuery("plan.count", "SELECT max(custom_plans) FROM pg_prepared_statements")
             let answers = try await database.transaction((0..<20).flatMap { _ in statements } + [Statement(count)])
             let plans: [Int64] = try #require(answers.last).map { try $0.integer(0) }
             #expect(plans == [5])
+        }
+    }
+
+    @Test func aReadOfMessagesKeepsItsPlanWhereverItRuns() async throws {
+        try await withDatabase { database in
+            let read = Statement(Pins.Queries.count, [.id(Snowflake(1))])
+            let state = PreparedQuery(
+                "plan.state",
+                """
+                SELECT custom_plans, current_setting('enable_seqscan') FROM pg_prepared_statements WHERE name = '\(read.query.name)'
+                """)
+            let answers = try await database.transaction([read, read, Statement(state)])
+            let row = try #require(answers.last?.first)
+            #expect(try answers.count == 3 && row.int(0) == 0 && row.text(1) == "on")
         }
     }
 

@@ -16,7 +16,7 @@ struct SearchPeriodsTests {
             var periods = SearchPeriods(
                 after: after, before: before, isAscending: isAscending, start: Self.ids[3], now: Self.now)
             var seen: [MessageID] = []
-            while let round = periods.next(found: found, of: 1_001) {
+            while let round = periods.next(progress: Double(found) / 1_001) {
                 let inside = Self.ids.filter { round.ids.contains($0.rawValue) }
                 seen += isAscending ? inside : inside.reversed()
                 guard let tags = round.tags?.split(separator: "|") else { continue }

@@ -79,10 +79,10 @@ final class NodeProcess: Sendable {
         if !isMember { arguments += ["--name", "node-\(port)"] }
         if let url = options.databaseURL { arguments += ["--database-url", url] }
         // So that a link in a test's message calls no outside host.
-        let environment = ["FLUX_PREVIEWS_ENABLED": "off", "FLUX_VOICE_LISTEN": "127.0.0.1:0", "FLUX_TEST_SLOW": "1"]
-            .merging(
-                options.environment
-            ) { $1 }
+        let environment = [
+            "FLUX_PREVIEWS_ENABLED": "off", "FLUX_VOICE_LISTEN": "127.0.0.1:0", "FLUX_TEST_SLOW": "1",
+            "FLUX_TEST_CHEAP_HASHES": "1",
+        ].merging(options.environment) { $1 }
         return try ChildProcess(arguments + options.arguments, named: "node", in: directory, environment: environment)
     }
 

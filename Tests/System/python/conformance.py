@@ -2,10 +2,10 @@
 import json
 import re
 from functools import cache
+from urllib.parse import quote
 
 import pytest
-from jsonschema import Draft202012Validator
-from jsonschema.exceptions import best_match
+from jsonschema_rs import Draft202012Validator, Registry, ValidationError
 
 document = {}
 
@@ -16,6 +16,17 @@ def routes(method):
     return [(route, re.compile(re.sub(r"{\w+}", "[^/]+", route))) for route, item in sorted(document["paths"].items()) if method in item]
 
 
+@cache
+def registry():
+    return Registry([("urn:openapi", document)])
+
+
+@cache
+def validator(method, route, status):
+    pointer = quote(f"/paths/{route.replace('/', '~1')}/{method}/responses/{status}/content/application~1json/schema")
+    return Draft202012Validator({"$ref": f"urn:openapi#{pointer}"}, registry=registry())
+
+
 def fault(method, path, status, body):
     """Says how a response differs from the document; None if it does not."""
     route = next((route for route, pattern in routes(method) if pattern.fullmatch(path)), None)
@@ -24,10 +35,11 @@ def fault(method, path, status, body):
     described = document["paths"][route][method].get("responses", {}).get(str(status))
     if described is None:
         return f"{method} {route}: status {status}"
-    if content := described.get("content", {}).get("application/json"):
-        validator = Draft202012Validator({**content["schema"], "components": document["components"]})
-        if error := best_match(validator.iter_errors(json.loads(body))):
-            return f"{method} {route}: {error.json_path}: {error.message[:300]}"
+    if described.get("content", {}).get("application/json"):
+        try:
+            validator(method, route, status).validate(json.loads(body))
+        except ValidationError as error:
+            return f"{method} {route}: {error.instance_path}: {error.message[:300]}"
     return None
 
 

@@ -19,7 +19,7 @@ from nodes import Cluster, free_port, memory_directory
 
 # Modules with fixtures of their own.
 pytest_plugins = ["harness.bridge", "harness.mail", "harness.openid", "harness.push", "harness.remote"]
-Cluster.place = memory_directory()
+Cluster.place, Cluster.migrated = memory_directory(), os.environ.get("FLUX")
 if os.environ.get("FLUX_TEST_HOSTED"):
     Cluster.other_postgres, os.environ["PGOPTIONS"] = hosted.start, hosted.PLAIN_SESSION
 

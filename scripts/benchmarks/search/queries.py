@@ -34,6 +34,7 @@ def queries(workshop: Workshop) -> list[Query]:
         Query("two words", {"content": "walnut lamp"}, "walnut lamp"),
         Query("two common words that never meet", {"content": "plywood thanks"}, "plywood thanks", has_hits=False),
         Query("a phrase", {"content": '"heat gun"'}, '"heat gun"'),
+        Query("a phrase of common words that seldom adjoin", {"content": '"is the"'}, '"is the"', has_hits=False),
         Query("a prefix", {"content": "bird*"}, "bird*"),
         Query("a word without another", {"content": "plywood -offcuts"}, "plywood NOT offcuts"),
         Query("Japanese", {"content": "時間"}, '"時 間"'),

@@ -25,7 +25,11 @@ package final class LoopTimer: Sendable {
 
 extension NIODeadline {
     /// The next whole second. All timers of a loop that use it cost one wake-up together.
-    package static var nextSecond: NIODeadline {
-        .uptimeNanoseconds((now().uptimeNanoseconds / 1_000_000_000 + 1) * 1_000_000_000)
+    package static var nextSecond: NIODeadline { now().next(multipleOf: .seconds(1)) }
+
+    /// The first later time that is a multiple of `step`, which must be positive. It is the same on all loops.
+    package func next(multipleOf step: TimeAmount) -> NIODeadline {
+        let step = UInt64(step.nanoseconds)
+        return .uptimeNanoseconds((uptimeNanoseconds / step + 1) * step)
     }
 }

@@ -16,7 +16,7 @@ extension SlotKeeper {
         }
         offerSlots()
         if handovers.isEmpty, resting.isEmpty { (pauseDoublings, pace) = (0, HandoverPace()) }
-        let isDone = isDraining && handovers.isEmpty && (held.isEmpty || view.successors.isEmpty)
+        let isDone = isDraining && handovers.isEmpty && (held.isEmpty && waiting.isEmpty || view.successors.isEmpty)
         guard isDone != hasDrained else { return }
         hasDrained = isDone
         actions.append(.drained(isDone))
@@ -75,12 +75,16 @@ extension SlotKeeper {
             offers.remove(slot)
             actions.append(.dropCopy(slot, epoch))
         case .granted(let slot, let epoch):
-            // Who owned it knows that it is this node's now.
+            // The sender has stopped answering, and nobody has had the slot since, so there is nothing to wait for.
+            if let offer = offers[slot], offer.owner == sender, offer.epoch + 1 == epoch, epoch >= leases[slot].epoch {
+                gain([slot: epoch])
+                break
+            }
             guard epoch > leases[slot].epoch, leases[slot].holder == nil || leases[slot].holder == sender else {
                 needsLeases = true
                 break
             }
-            gain([slot: epoch])
+            gainAfterWait([slot: epoch])
         case .routes(let routes): learn(routes)
         }
         return finish()

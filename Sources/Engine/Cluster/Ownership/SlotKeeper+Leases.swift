@@ -24,7 +24,7 @@ extension SlotKeeper {
         }
         lose(gone)
         if !news.isEmpty { actions.append(.learn(news)) }
-        gain(gained)
+        gainAfterWait(gained)
     }
 
     /// Another node says who owns what.
@@ -47,7 +47,27 @@ extension SlotKeeper {
         if !news.isEmpty { actions.append(.learn(news)) }
     }
 
-    /// The leases are this node's.
+    /// The leases are this node's, and nothing says that their former owners know it (I7, I9).
+    mutating func gainAfterWait(_ slots: [Slot: Epoch]) {
+        // The first epoch has no former owner.
+        let taken = slots.filter { $0.value > 1 }
+        guard !taken.isEmpty, configuration.takeOverWait > .zero else { return gain(slots) }
+        for (slot, epoch) in taken {
+            leases.learn(slot, holder: identity.id, incarnation: identity.incarnation, epoch: epoch)
+        }
+        waiting.append((taken, now + configuration.takeOverWait))
+        gain(slots.filter { taken[$0.key] == nil })
+    }
+
+    /// Takes up the slots whose wait is over, unless they were lost meanwhile.
+    mutating func endWaits() {
+        while let first = waiting.first, first.until <= now {
+            waiting.removeFirst()
+            gain(first.slots.filter { leases[$0.key].epoch == $0.value })
+        }
+    }
+
+    /// The leases are this node's, and no former owner answers reads any more.
     mutating func gain(_ slots: [Slot: Epoch]) {
         func isNew(_ slot: Slot, _ epoch: Epoch) -> Bool { epoch > held[slot] ?? over[slot] ?? 0 }
         let slots = slots.allSatisfy { isNew($0.key, $0.value) } ? slots : slots.filter { isNew($0.key, $0.value) }
@@ -173,7 +193,7 @@ extension SlotKeeper {
         begin(at: now)
         let asked = asked ?? []
         self.asked = nil
-        gain(epochs ?? [:])
+        gainAfterWait(epochs ?? [:])
         if let epochs, epochs.count >= asked.count {
             takeOverDelay = configuration.takeOverRetry.lowerBound
         } else {

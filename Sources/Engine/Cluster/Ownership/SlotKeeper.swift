@@ -8,6 +8,7 @@ import FluxCore
 ///
 /// - **Unplanned**: this node writes down at once whom it holds dead, and asks for the slots that should be its own,
 ///   those included whose owner's heartbeats reach Postgres no more. Postgres decides; a refusal is repeated.
+///   A slot is taken up only when its former owner's `ReadLease` must have ended.
 /// - **Planned**: the owner offers a slot, pauses it once the offer is accepted, commits, sends the state that is not in
 ///   Postgres, and has the lease moved. Bounded in number and in the length of the pause; called off when anything fails.
 /// - **Unfit**: a node that is cut off says so, owns nothing for long, and sends its clients elsewhere. One without Postgres goes on
@@ -131,6 +132,8 @@ public struct SlotKeeper: Sendable {
     var mayReadLeasesAt: Duration
     /// The slots that this node owns.
     var held = SlotMap<Epoch>()
+    /// Slots that are this node's in Postgres, but whose former owners may still answer reads. The earliest are first.
+    var waiting: [(slots: [Slot: Epoch], until: Duration)] = []
     /// The last epoch at which this node has given a slot up: what says that it owns it at that epoch is old.
     var over = SlotMap<Epoch>()
 
@@ -306,6 +309,7 @@ public struct SlotKeeper: Sendable {
     mutating func begin(at time: Duration) { now = max(now, time) }
 
     mutating func finish() -> [Action] {
+        endWaits()
         judge()
         endWhatIsLate()
         take()
@@ -326,6 +330,7 @@ public struct SlotKeeper: Sendable {
         consider(refreshAt)
         consider(mayTakeOverAt)
         consider(judgeAt)
+        if let deadline = waiting.first?.until { consider(deadline) }
         if let deadline = handovers.deadline { consider(deadline) }
         if let deadline = offers.deadline { consider(deadline) }
         if let deadline = resting.deadline { consider(deadline) }

@@ -20,6 +20,8 @@ public struct SlotKeeperConfiguration: Sendable {
     public var recoveryDelay: ClosedRange<Duration> = .seconds(8) ... .seconds(300)
     /// How soon a refused take-over is tried again: at first, and at last.
     public var takeOverRetry: ClosedRange<Duration> = .milliseconds(100) ... .seconds(1)
+    /// How long a slot that was taken over stays unused, because its former owner may still answer reads from memory.
+    package var takeOverWait = ReadLease.takeOverWait
     /// How soon leases that could not be read are read again.
     public var readRetry: Duration = .milliseconds(200)
     /// One of a pair of nodes gives way when they have been without a link for this long in all.

@@ -108,6 +108,7 @@ public enum EventKind: UInt8, Sendable, CaseIterable {
     case guildUndoUpdate = 130
     case guildDeletedItemsUpdate = 131
     case guildSuspensionsUpdate = 135
+    case guildMembersRefresh = 136
     case channelRollback = 120
     case readReceiptsUpdate = 121
     case voiceChannelStatusUpdate = 122
@@ -194,6 +195,7 @@ extension EventKind {
         case .guildMemberUpdate: Traits("GUILD_MEMBER_UPDATE", bots: .with(.guildMembers))
         case .guildMemberRemove: Traits("GUILD_MEMBER_REMOVE", bots: .with(.guildMembers))
         case .guildMembersChunk: Traits("GUILD_MEMBERS_CHUNK", bots: .always)
+        case .guildMembersRefresh: Traits("GUILD_MEMBERS_REFRESH", bots: .never)
         case .guildBanAdd: Traits("GUILD_BAN_ADD", bots: .with(.guildModeration))
         case .guildBanRemove: Traits("GUILD_BAN_REMOVE", bots: .with(.guildModeration))
         case .guildEmojisUpdate: Traits("GUILD_EMOJIS_UPDATE", bots: .with(.guildExpressions))

@@ -58,7 +58,7 @@ package struct Sponsored: Sendable, Equatable {
 
     /// What a suspended bot was as a member.
     package struct FormerMember: Sendable, Equatable {
-        package let user: User
+        package var user: User
         package let roles: [RoleID]
         package let nick: String?
         package let joinedAt: Timestamp

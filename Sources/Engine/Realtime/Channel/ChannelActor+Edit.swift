@@ -331,10 +331,11 @@ extension ChannelActor {
     /// Deletes messages in one event, each as its newest state is.
     func recordDeletion(
         of messages: [Message], by right: WriteRight?, keeping kept: KeptDeletion?, isExpiry: Bool = false,
+        removingTitlesIf isDue: @escaping @Sendable (GuildState) -> Bool = { _ in true },
         provided condition: () throws -> Void = {}
     ) async throws {
         let ids = messages.map(\.id)
-        try await removeTitles(from: messages, by: right, keeping: kept)
+        try await removeTitles(from: messages, by: right, keeping: kept, if: isDue)
         try await record(
             .messageDeleteBulk, about: nil, by: right, keeping: kept, provided: condition,
             makeBody: { self.body.messageDeleteBulk(ids, isExpiry: isExpiry, sequence: $0) },

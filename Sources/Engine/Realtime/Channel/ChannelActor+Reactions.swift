@@ -12,7 +12,7 @@ extension ChannelActor {
         try await requireAdmission(of: command.caller.userID)
         let userID = command.caller.userID
         try await withMessage(id) { channel, entry, message in
-            let reactions = try await channel.reactions(of: id, in: entry)
+            let reactions = try await channel.reactions(of: id, in: entry, by: userID)
             let emoji = reactions.known(wanted) ?? wanted
             // A second time is no change and no event (protocol 5.6).
             guard !reactions.has(emoji.key, by: userID) else { return try await channel.commitNothing() }
@@ -67,7 +67,7 @@ extension ChannelActor {
     /// Without a right, the server acts.
     func removeReaction(_ wanted: Emoji, of userID: UserID, from id: MessageID, by right: WriteRight?) async throws {
         try await withMessage(id) { channel, entry, _ in
-            let reactions = try await channel.reactions(of: id, in: entry)
+            let reactions = try await channel.reactions(of: id, in: entry, by: userID)
             let emoji = reactions.known(wanted) ?? wanted
             guard reactions.has(emoji.key, by: userID), !entry.isDeleted else {
                 return try await channel.commitNothing()
@@ -87,7 +87,7 @@ extension ChannelActor {
         try require(.manageMessages, of: command.caller)
         try requireMessages()
         try await withMessage(id) { channel, entry, _ in
-            let reactions = try await channel.reactions(of: id, in: entry)
+            let reactions = try await channel.reactions(of: id, in: entry, by: nil)
             guard emoji.map({ reactions.has($0.key) }) ?? !reactions.isEmpty, !entry.isDeleted else {
                 return try await channel.commitNothing()
             }
@@ -98,15 +98,7 @@ extension ChannelActor {
                 makeChange: {
                     .clearReactions(channelID: channel.channelID, messageID: id, emoji: emoji, $0)
                 },
-                reactions: {
-                    (entry.reactions?.given(with: emoji?.key) ?? []).compactMap { given in
-                        Emoji(key: given.emoji).map {
-                            ReactionChange(
-                                channelID: channel.channelID, messageID: id, userID: given.userID, emoji: $0,
-                                isAdded: false)
-                        }
-                    }
-                },
+                reactions: { entry.reactions?.removals(of: emoji?.key, from: id, in: channel.channelID) ?? [] },
                 shown: { _ in entry.reactions?.clear(emoji?.key) })
         }
         return .nothing
@@ -130,6 +122,26 @@ extension ChannelActor {
     }
 
     /// The reactions of a message that is being worked on, with what is not final yet.
+    /// - Parameter userID: whose reactions the table must know; nil for everybody's.
+    private func reactions(of id: MessageID, in entry: ActiveMessage, by userID: UserID?) async throws -> ReactionTable
+    {
+        var table = try await reactions(of: id, in: entry)
+        guard !table.knows(userID) else { return table }
+        let stored: [ReactionSet]
+        do {
+            if let userID {
+                let counts = try await services.reactions.counts(of: [id], in: channelID, viewer: userID)[id] ?? []
+                stored = counts.filter(\.me).map { ReactionSet(emoji: $0.emoji, userIDs: [userID]) }
+            } else {
+                stored = try await services.reactions.all(of: id, in: channelID)
+            }
+        } catch { throw APIError.notCommitted }
+        table = entry.reactions ?? table
+        table.read(stored, of: userID)
+        entry.reactions = table
+        return table
+    }
+
     private func reactions(of id: MessageID, in entry: ActiveMessage) async throws -> ReactionTable {
         if let reactions = entry.reactions { return reactions }
         if state.tail[id] != nil, !state.tail.hasReactions(id) {
@@ -142,7 +154,13 @@ extension ChannelActor {
         } else {
             let (services, channelID) = (services, channelID)
             loading = Task {
-                ReactionTable(try await services.reactions.all(of: id, in: channelID))
+                let first = try await services.reactions.all(of: id, in: channelID, limit: ReactionTable.wholeLimit + 1)
+                guard first.reduce(0, { $0 + $1.userIDs.count }) > ReactionTable.wholeLimit else {
+                    return ReactionTable(first)
+                }
+                return ReactionTable(
+                    counts: try await services.reactions.counts(of: [id], in: channelID, viewer: Snowflake(0))[id] ?? []
+                )
             }
             entry.loadingReactions = loading
         }

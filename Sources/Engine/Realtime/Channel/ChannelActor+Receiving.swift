@@ -12,15 +12,27 @@ extension ChannelActor {
         {
             return
         }
-        // A refusal is left to `perform`, which comes to the same one.
-        if !isOver, services.isAlone, let reply = try? replyAtHand(to: command) { return respond(reply) }
+        if let reply = replyAtHand(to: command) { return respond(reply) }
         answer(respond) { try await $0.perform(command) }
     }
 
-    private func replyAtHand(to command: ChannelCommand) throws -> CommandReply? {
-        switch command.operation {
-        case .history(.newest, let limit): try newestPageAtHand(limit: limit, command)
-        case .typing where !isDirect: try showTyping(command)
+    func receive(_ request: PageRequest, _ respond: Responder<PageReply>) {
+        if let reply = replyAtHand(to: request.command) { return respond(versioned(reply, held: request.held)) }
+        answer(respond) { $0.versioned(try await $0.perform(request.command), held: request.held) }
+    }
+
+    /// The read has been decided as any other. Only then are its bytes compared with the caller's.
+    private func versioned(_ reply: CommandReply, held: UInt64) -> PageReply {
+        guard let version = state.cache.version(of: reply.body) else { return PageReply(version: 0, reply) }
+        return PageReply(version: version, version == held ? nil : reply)
+    }
+
+    /// A refusal is left to `perform`, which comes to the same one.
+    private func replyAtHand(to command: ChannelCommand) -> CommandReply? {
+        guard !isOver else { return nil }
+        return switch command.operation {
+        case .history(.newest, let limit) where lease.isHeld: try? newestPageAtHand(limit: limit, command)
+        case .typing where !isDirect && lease.isHeld: try? showTyping(command)
         default: nil
         }
     }
@@ -56,9 +68,8 @@ extension ChannelActor {
         return message.encoded(with: people, mediaBase: services.settings.mediaBase)
     }
 
-    func answer(
-        _ respond: Responder<CommandReply>,
-        _ work: @escaping @Sendable (isolated ChannelActor) async throws -> CommandReply
+    func answer<Reply: WireCodable>(
+        _ respond: Responder<Reply>, _ work: @escaping @Sendable (isolated ChannelActor) async throws -> Reply
     ) {
         Task(executorPreference: loop.executor) {
             do { respond(try await work(self)) } catch { respond.fail(error) }

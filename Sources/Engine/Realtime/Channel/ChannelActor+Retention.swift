@@ -28,7 +28,16 @@ extension ChannelActor {
         let expired = try await standing(ids).filter { verdict(on: $0, expiry) == .delete }
         guard !expired.isEmpty else { return [] }
         let kept = keptDeletion(of: expired, expiry) { $0 != .delete }
-        try await recordDeletion(of: expired, by: nil, keeping: kept, isExpiry: true) {
+        let (id, policy, cutoff, isGone) = (channelID, expiry.policy, services.database.purgeCutoff, isDeleted)
+        // A change of the policy, or a post's pin, may be ahead of the titles in the guild's turn.
+        let isDue: @Sendable (GuildState) -> Bool = { state in
+            guard isGone || state.retention(in: id) == policy else { return false }
+            guard state.threads[id]?.post?.isPinned == true, let first = expired.first(where: { $0.id == id }) else {
+                return true
+            }
+            return policy.verdict(on: first, startsPinnedPost: true, at: cutoff) == .delete
+        }
+        try await recordDeletion(of: expired, by: nil, keeping: kept, isExpiry: true, removingTitlesIf: isDue) {
             guard expired.allSatisfy({ verdict(on: $0, expiry) == .delete }) else { throw APIError.notCommitted }
         }
         return expired
@@ -64,7 +73,7 @@ extension ChannelActor {
                     try await Retentions(services.database).own(of: channelID, in: home.guildID)
                     ?? home.state?.guild.retention
             }
-            guard let policy else { return nil }
+            guard let policy, home.state?.isRetentionPaused != true else { return nil }
             let history = try await KeptMessages(services.database).retentionHistory(of: channelID, in: home.guildID)
             return Expiry(policy: policy, history: history, guildID: home.guildID)
         } catch { throw .notCommitted }

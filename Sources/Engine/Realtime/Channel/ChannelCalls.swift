@@ -8,6 +8,8 @@ enum ChannelCalls {
     static let send = ActorCall<ChannelActor, SendRequest, Sent>(number: 1, keepsOrder: true)
     /// `ChannelActor.perform` for callers on a loop.
     static let perform = ActorCall<ChannelActor, FuncArgument<ChannelCommand>, CommandReply>(number: 45)
+    /// A read of the newest page that leaves out the bytes which the caller holds. Nodes of 0.6 do not know it.
+    static let page = ActorCall<ChannelActor, PageRequest, PageReply>(number: 6, isIdempotent: true)
     /// Takes one use of a limit that a request over REST falls under.
     static let budget = ActorCall<ChannelActor, BudgetRequest, BudgetReply>(number: 3)
     /// Two recipients of a DM may have blocked one another. It is answered once a block has ended their call.
@@ -35,6 +37,7 @@ enum ChannelCalls {
                     }))
         }
         system.register(perform) { channel, command, respond in channel.receive(command.value, respond) }
+        system.register(page) { channel, request, respond in channel.receive(request, respond) }
         system.register(budget) { channel, request, respond in
             respond(BudgetReply(channel.takeBudget(request)))
         }

@@ -26,8 +26,9 @@ final class ClusterHeartbeat: @unchecked Sendable {
     private let durations = Metrics.Timer(label: "flux_heartbeat_seconds")
 
     private var heartbeats = Heartbeats()
-    /// Nobody else can watch this node's heartbeats, so it commits none.
-    private var isQuiet = false
+    private var isAlone = false
+    /// `DatabaseChanges.count` when the last heartbeat began.
+    private var changesAtBeat: UInt64?
     private var hasLoggedProblem = false
     private var isStopped = false
 
@@ -64,8 +65,7 @@ final class ClusterHeartbeat: @unchecked Sendable {
         switch result {
         case .success(let answer):
             heartbeats.polled(isWorking: answer.problem == nil)
-            // After a failure, only a heartbeat can show that commits work again.
-            isQuiet = isDatabasePrivate && answer.members.count == 1 && heartbeats.isHealthy
+            isAlone = answer.members.count == 1
             if heartbeats.isHealthy { log(nil) } else if let problem = answer.problem { log(problem) }
             ways.polled(answer, heartbeats.isHealthy)
             beat()
@@ -75,9 +75,17 @@ final class ClusterHeartbeat: @unchecked Sendable {
         }
     }
 
+    /// Nobody watches the heartbeats of a node without peers. After a failure, only one can show that commits work again.
+    /// A shared Postgres may fail over, so there one also follows other work: it dates a loss (`Rollback`), and finds a missing standby.
+    private var needsHeartbeat: Bool {
+        guard isAlone, heartbeats.isHealthy else { return true }
+        return !isDatabasePrivate && (poll.database.changes.count != changesAtBeat || poll.watch.isWaiting)
+    }
+
     private func beat() {
-        guard !isQuiet, let afterBreak = heartbeats.begin(at: loop.now) else { return }
-        Task {
+        guard needsHeartbeat, let afterBreak = heartbeats.begin(at: loop.now) else { return }
+        changesAtBeat = poll.database.changes.count
+        Task(executorPreference: loop) { [self] in
             let begun = ContinuousClock.now
             defer { durations.record(duration: .now - begun) }
             do throws(StoreError) {

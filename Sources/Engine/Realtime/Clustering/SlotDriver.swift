@@ -142,11 +142,13 @@ final class SlotDriver: @unchecked Sendable {
             logger.debug("took up slots", metadata: ["count": "\(slots.count)"])
             // The lanes find the new epochs by themselves.
             services.system.takeUp(slots)
+            wakeJobs()
         case .giveUp(let slots):
             logger.warning("lost slots to other nodes", metadata: ["count": "\(slots.count)"])
             for slot in slots.keys { pauseEnded(slot, .lost) }
             for slot in slots.keys { transfers.cancel(slot) }
             services.system.giveUp(slots)
+            wakeJobs()
             // The others took this node for dead, so it has missed changes of accounts.
             services.users.forgetAll()
         case .copy: break
@@ -175,6 +177,7 @@ final class SlotDriver: @unchecked Sendable {
             if let pause = pauses[slot].map({ loop.now - $0.since }) { happen { $0.measured(pause: pause, at: $1) } }
             pauseEnded(slot, .completed)
             services.system.sendOn(slot, to: node, epoch)
+            wakeJobs()
         case .dropCopy(let slot, _): services.slotMemories.drop(slot)
         case .learn(let routes): services.system.learn(routes)
 
@@ -185,6 +188,9 @@ final class SlotDriver: @unchecked Sendable {
         case .drained(let isDone): ways.drained(isDone)
         }
     }
+
+    /// Some jobs work only for this node's slots. They may have run since the lease's commit, and gone to sleep by the former owners.
+    private func wakeJobs() { services.database.changes.signal() }
 
     /// Holds the slot's callers, and calls back when no call runs in its actors and everything they have decided has its
     /// fate. Never, if the pause ends before.

@@ -24,7 +24,7 @@ struct StatusPoll: Sendable {
         do throws(StoreError) {
             let status = try await LeaseStore(database).status(of: node)
             database.clock.observe(postgres: status.observation.time, sent: sent, received: .now)
-            database.changes.observe(status.observation)
+            database.changes.observe(status.observation, sent: sent)
             var problem = try await watch.problem(after: Heartbeats.interval, asking: database)
             if problem == nil, isHeartbeatLate {
                 // A standby whose disk is only slow is not missing.

@@ -3,21 +3,24 @@ import FluxCore
 
 /// Keeps an owner that has been replaced, and does not know it yet, from answering out of its old state (I7, I9).
 ///
-/// A change is checked by the fence of its commit. Every other answer needs proof that the lease was still held after the call had
-/// arrived. Calls that come at once share one query, and a single node needs none.
+/// A change is checked by the fence of its commit. Every other answer needs proof that no successor had begun to serve when the call
+/// arrived. That is the node's `ReadLease`, or else a query.
 struct LeaseCheck: Sendable {
     let services: RealtimeServices
     let slot: Slot
     let epoch: Epoch
 
+    /// Whether the proof is at hand, so that the owner may answer without a query or a task.
+    var isHeld: Bool { services.isAlone || services.leases.covers(slot, epoch) }
+
     /// - Throws: `SlotLoss.notBegun`, which sends the call on to the successor; `APIError.notCommitted` if Postgres cannot say.
     nonisolated(nonsending) func require() async throws {
-        if services.isAlone { return }
+        if isHeld { return }
         // A single node needs no answer: while Postgres is away, nobody else can have taken the slot.
         let isSingle = services.peers.isEmpty
         if isSingle, services.database.connectedCount == 0 { return }
         let stored: Epoch?
-        do { stored = try await services.leaseEpochs.value(of: slot) } catch {
+        do { stored = try await services.leases.storedEpoch(of: slot) } catch {
             if isSingle { return }
             throw APIError.notCommitted
         }
@@ -43,7 +46,7 @@ struct LeaseCheck: Sendable {
 
     /// Answers a call that has failed. A refusal waits for the check.
     func fail(_ respond: Responder<some WireCodable>, with error: any Error) {
-        guard Self.revealsState(error), !services.isAlone else { return respond.fail(error) }
+        guard Self.revealsState(error), !isHeld else { return respond.fail(error) }
         Task {
             do { try await require() } catch { return respond.fail(error) }
             respond.fail(error)

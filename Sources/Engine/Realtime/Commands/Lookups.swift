@@ -71,11 +71,34 @@ final class Lookups<Owner: DistributedActor> {
     ) async throws -> Plan {
         for _ in 0..<roundLimit {
             let result = Result { try plan(lookups) }
-            guard let load = exchange(&lookups.miss, with: nil) else { return try result.get() }
-            do { try await load(owner)(lookups) } catch is StoreError { throw APIError.notCommitted }
+            guard lookups.miss != nil else { return try result.get() }
+            try await lookups.loadMiss(on: owner)
         }
+        throw exhaustion(logger)
+    }
+
+    /// The same for a plan that waits, so that the actor may do other work before it returns.
+    static func resolveAwaiting<Plan: Sendable>(
+        on owner: isolated Owner, logger: Logger, reusing lookups: Lookups = Lookups(),
+        _ plan: (Lookups, isolated Owner) async throws -> Plan
+    ) async throws -> Plan {
+        for _ in 0..<roundLimit {
+            let result: Result<Plan, any Error>
+            do { result = .success(try await plan(lookups, owner)) } catch { result = .failure(error) }
+            guard lookups.miss != nil else { return try result.get() }
+            try await lookups.loadMiss(on: owner)
+        }
+        throw exhaustion(logger)
+    }
+
+    private func loadMiss(on owner: isolated Owner) async throws {
+        guard let load = exchange(&miss, with: nil) else { return }
+        do { try await load(owner)(self) } catch is StoreError { throw APIError.notCommitted }
+    }
+
+    private static func exhaustion(_ logger: Logger) -> APIError {
         logger.error("a plan of \(Owner.self) still lacked data after \(roundLimit) rounds")
-        throw APIError.internalFailure
+        return .internalFailure
     }
 
     private func table<Key, Value>(of lookup: Lookup<Owner, Key, Value>) -> [Key: Value?] {

@@ -42,6 +42,24 @@ extension RealtimeServices {
     /// Gives the hints without waiting for them, because a target may be waiting for the caller.
     func hintLater(_ targets: [StreamKey]) { Task.detached { await self.hint(targets) } }
 
+    /// Those of a guild's members whose actors are in memory, or may be. It loads none.
+    func loadedUsers(among userIDs: [UserID], of guildID: GuildID) async -> Set<UserID> {
+        let question = GuildPresenceRequest(guildID: guildID)
+        return await withTaskGroup(of: UserID?.self) { group in
+            for id in userIDs {
+                group.addTask {
+                    do {
+                        _ = try await self.system.invoke(UserCalls.presenceInGuild, on: .user(id), question)
+                        return id
+                    } catch CallError.noSuchActor { return nil } catch { return id }
+                }
+            }
+            var loaded: Set<UserID> = []
+            for await case let id? in group { loaded.insert(id) }
+            return loaded
+        }
+    }
+
     private func hint(_ target: StreamKey) async {
         do {
             switch target.kind {

@@ -130,7 +130,10 @@ extension GuildActor {
         let (identifiers, notice, begun) = (
             services.identifiers, UserNotice.membership(home.guildID), ContinuousClock.now
         )
-        let notices = try userIDs.map { notice.entry(id: try identifiers.next(), to: $0, at: .now()) }
+        // An actor that is loaded later reads its user's guilds by itself.
+        let loaded = await services.loadedUsers(among: userIDs, of: home.guildID)
+        let affected = try await DeletedGuilds(services.database).affected(by: home.guildID, among: userIDs)
+        let notices = try loaded.union(affected).map { notice.entry(id: try identifiers.next(), to: $0, at: .now()) }
         try await commitInTurn([.takeFromOutbox(entry), .insertOutbox(notices)])
         await services.hint(notices.compactMap(\.target))
         try await Task.sleep(for: .now - begun)

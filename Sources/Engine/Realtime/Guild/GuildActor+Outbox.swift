@@ -57,19 +57,22 @@ extension GuildActor: OutboxReader {
         services.hintLater(Array(Set(notices.compactMap(\.target))))
     }
 
-    /// The outbox entries that are written with a plan's changes. A large guild's deletion or restoration has one for each batch of members.
+    /// The outbox entries that are written with a plan's changes. A large prune, and a large guild's deletion or restoration, have one for each batch of members.
     func notices(for plan: GuildPlan) throws(APIError) -> [OutboxEntry] {
         let (identifiers, members) = (services.identifiers, home.state?.memberIDs ?? [])
-        let isBatched =
-            members.count > Self.awaitedNotices
-            && plan.changes.contains { if case .guildDeleted = $0 { true } else { $0.restoresGuild } }
+        let concernsAll = plan.changes.contains { if case .guildDeleted = $0 { true } else { $0.restoresGuild } }
+        let isPrune = plan.changes.contains {
+            if case .audited(let entry) = $0 { entry.action == .prune } else { false }
+        }
+        let crowd: [UserID] = concernsAll ? members : isPrune ? plan.removedMembers : []
+        let batched: [UserID] = crowd.count > Self.awaitedNotices ? crowd : []
         // The batches may take minutes, and the owner waits to see the result.
-        let owners: [UserID] = home.state.map { [$0.guild.ownerID] } ?? []
-        var entries = try plan.notices(of: home.guildID, members: isBatched ? owners : members, at: .now()) {
+        let later = Set(batched).subtracting(home.state.map { [$0.guild.ownerID] } ?? [])
+        var entries = try plan.notices(of: home.guildID, members: members, except: later, at: .now()) {
             () throws(APIError) in try identifiers.next()
         }
-        for start in stride(from: 0, to: isBatched ? members.count : 0, by: GuildLimits.cleanupRows) {
-            let batch = GuildNotice.formerMembers(Array(members[start...].prefix(GuildLimits.cleanupRows)))
+        for start in stride(from: 0, to: batched.count, by: GuildLimits.cleanupRows) {
+            let batch = GuildNotice.formerMembers(Array(batched[start...].prefix(GuildLimits.cleanupRows)))
             entries.append(batch.entry(id: try identifiers.next(), to: home.guildID, at: .now()))
         }
         return entries
@@ -78,12 +81,15 @@ extension GuildActor: OutboxReader {
 
 extension GuildPlan {
     /// The outbox entries that are written with the plan's changes.
-    /// - Parameter members: the guild's members before.
+    /// - Parameters:
+    ///   - members: the guild's members before.
+    ///   - later: those who are told by a batch.
     func notices(
-        of guildID: GuildID, members: [UserID], at now: Timestamp, mint: () throws(APIError) -> Snowflake
+        of guildID: GuildID, members: [UserID], except later: Set<UserID> = [], at now: Timestamp,
+        mint: () throws(APIError) -> Snowflake
     ) throws(APIError) -> [OutboxEntry] {
         var entries: [OutboxEntry] = []
-        for userID in usersConcerned(among: members) {
+        for userID in usersConcerned(among: members) where !later.contains(userID) {
             entries.append(UserNotice.membership(guildID).entry(id: try mint(), to: userID, at: now))
         }
         for case .subject(let change as NewMemberChange) in changes {

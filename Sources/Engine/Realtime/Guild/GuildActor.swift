@@ -124,7 +124,7 @@ distributed actor GuildActor: KeyedActor {
 
     /// Answers a session's read once the lease is checked.
     func read(_ respond: Responder<some WireCodable>, _ answer: @escaping @Sendable (isolated GuildActor) -> Void) {
-        guard !services.isAlone else { return answer(self) }
+        guard !lease.isHeld else { return answer(self) }
         Task {
             do { try await lease.require() } catch {
                 // Sessions do not repeat a call that was refused.
@@ -253,7 +253,22 @@ distributed actor GuildActor: KeyedActor {
     }
 
     private func plan(_ command: GuildCommand) async throws -> GuildPlan {
-        try await Lookups.resolve(on: self, logger: services.logger) { try plan(command, $0) }
+        if command.operation == .undo(.step) { return try await planUndoStep(command) }
+        return try await Lookups.resolve(on: self, logger: services.logger) { try plan(command, $0) }
+    }
+
+    /// A step tries its changes on a copy, and compares what all members could read. It finishes its plan itself, as the command
+    /// that it stands for.
+    private func planUndoStep(_ command: GuildCommand) async throws -> GuildPlan {
+        var plan = try await Lookups.resolveAwaiting(on: self, logger: services.logger) { lookups, guild in
+            let copy = try GuildCopy(of: guild.home)
+            defer { guild.home.state?.undoneAccess = copy.state.undoneAccess }
+            return try await copy.plan(GuildRequest(command, guild.planning(lookups))) {
+                try $0.plan($1.command, $1.planning)
+            }
+        }
+        home.addSuspensions(to: &plan)
+        return plan
     }
 
     func planning(_ lookups: Lookups<GuildActor>) -> GuildPlanning {
@@ -276,11 +291,8 @@ distributed actor GuildActor: KeyedActor {
             return try GuildFounding.plan(home.guildID, command, planning)
         }
         guard var plan = try home.state?.plan(command, planning) else { throw .unknownGuild }
-        // An undo's step has finished its plan, as the command that it stands for.
-        if command.operation != .undo(.step) {
-            try home.state?.finish(&plan, GuildRequest(command, planning))
-            try home.state?.review(&plan, GuildRequest(command, planning))
-        }
+        try home.state?.finish(&plan, GuildRequest(command, planning))
+        try home.state?.review(&plan, GuildRequest(command, planning))
         home.addSuspensions(to: &plan)
         return plan
     }

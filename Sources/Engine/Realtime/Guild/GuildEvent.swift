@@ -11,6 +11,8 @@ package struct GuildEvent: Sendable, Equatable {
     /// Gets the event whatever they asked for (protocol 7.8); nil if there is nobody such.
     package var subject: UserID?
     package var control: StreamControl?
+    /// As `StreamEvent.isSummarized`.
+    package var isSummarized = false
 
     init(
         _ kind: EventKind, body: [UInt8], audience: Audience = .everyone, subject: UserID? = nil,

@@ -176,7 +176,8 @@ final class GuildHome: Conversation, @unchecked Sendable {
         let next = publisher.next(
             event.kind, body: event.body, audience: event.audience, excluded: event.excluded,
             intents: event.kind.guildIntent ?? [],
-            subject: event.subject, control: control, mark: mark, mentioned: mentioned, cause: cause)
+            subject: event.subject, control: control, mark: mark, mentioned: mentioned, cause: cause,
+            isSummarized: event.isSummarized)
         loop.publish(next, of: publisher.key)
     }
 

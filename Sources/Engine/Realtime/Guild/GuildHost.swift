@@ -11,6 +11,8 @@ package protocol GuildHost: AnyObject {
     var watchers: GuildWatchers { get set }
     var moment: Timestamp { get }
     var purgeCutoff: Timestamp { get }
+    /// Whether every node knows GUILD_MEMBERS_REFRESH.
+    var sendsSummaries: Bool { get }
 
     /// Commits one transaction behind the fence.
     func commit(_ statements: [Statement], _ completion: @escaping (LaneOutcome.Result) -> Void)
@@ -49,6 +51,7 @@ extension GuildHost {
         var events = state?.apply(plan.changes, at: moment, listens: watchers.contains) ?? []
         events += state?.threadSyncs(since: sights) ?? []
         events += plan.events
+        if sendsSummaries { state?.summarize(&events, of: plan.changes) }
         // A relay continues under the next owner only if it has seen the stored version.
         if events.isEmpty { events = [GuildEvent(.guildUpdate, body: [], audience: .nobody)] }
         for var event in events {
@@ -66,6 +69,7 @@ extension GuildHost {
 extension GuildHome: GuildHost {
     var moment: Timestamp { .now() }
     var purgeCutoff: Timestamp { loop.services.database.purgeCutoff }
+    var sendsSummaries: Bool { loop.services.database.version.allows(.seven) }
 
     func publish(_ event: GuildEvent, marked mark: StreamMark) { publish(event, mark) }
 

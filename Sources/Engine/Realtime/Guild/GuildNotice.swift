@@ -9,7 +9,7 @@ enum GuildNotice: WireCodable, Equatable {
     case userChanged(UserID)
     /// Messages that go with a ban: what is left of them when the guild's node dies is deleted by the next one.
     case purge(MessagePurge)
-    /// Members of a large deleted or restored guild whose actors have yet to be told.
+    /// Members of a large deleted or restored guild, or of a large prune, whose actors have yet to be told.
     case formerMembers([UserID])
     /// A member's message has matched a rule, whose actions are still to come.
     case ruleHit(rule: Snowflake, by: UserID, JSON)

@@ -112,9 +112,11 @@ extension GuildState {
     }
 
     func basePermissions(of key: AccessKey) -> Permissions {
-        PermissionComputation.base(
+        // A lazy sequence would capture the whole state, and so copy it for each call.
+        let granted = key.roles.reduce(into: Permissions()) { $0.formUnion(roles[$1]?.permissions ?? []) }
+        return PermissionComputation.base(
             isOwner: key.individual == guild.ownerID, everyone: roles[guild.id]?.permissions ?? [],
-            roles: key.roles.lazy.compactMap { roles[$0]?.permissions })
+            roles: CollectionOfOne(granted))
     }
 
     private func compute(_ key: AccessKey, _ base: Permissions, under overwrites: [Overwrite]) -> Permissions {

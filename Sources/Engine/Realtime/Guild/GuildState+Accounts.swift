@@ -5,7 +5,9 @@ extension GuildState {
     /// their guilds away before deleting; a guild given to them at that moment is handed on, or ends if it has no other people.
     func changes(with user: User, evenIfKnown: Bool = false) -> [GuildChange] {
         guard !isDeleted else { return [] }
-        guard let known = members[user.id]?.user else { return user.isDeleted ? liftedRestrictions(of: user.id) : [] }
+        guard let known = members[user.id]?.user else {
+            return user.isDeleted ? liftedRestrictions(of: user.id) : changes(withSuspendedBot: user)
+        }
         var changes: [GuildChange] = known == user && !evenIfKnown ? [] : [.userChanged(user)]
         guard user.isDeleted else { return changes }
         if guild.ownerID == user.id {

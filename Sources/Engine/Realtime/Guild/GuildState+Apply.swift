@@ -231,7 +231,7 @@ extension GuildState {
 
 extension ArraySlice<GuildChange> {
     /// Takes the first changes for as long as `read` finds a value in them.
-    fileprivate mutating func popRun<Value>(_ read: (GuildChange) -> Value?) -> [Value] {
+    mutating func popRun<Value>(_ read: (GuildChange) -> Value?) -> [Value] {
         var values: [Value] = []
         while let value = first.flatMap(read) {
             values.append(value)

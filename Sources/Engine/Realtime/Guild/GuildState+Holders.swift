@@ -47,7 +47,7 @@ extension GuildState {
     /// The members who have one of these roles or are one of these users, by growing id.
     func targets(_ ids: [Snowflake]) -> [UserID] {
         if ids.contains(guild.id) { return memberIDs }
-        let lists = ids.map { roleHolders[$0] ?? (isMember($0) ? [$0] : []) }
+        let lists = Set(ids).map { roleHolders[$0] ?? (isMember($0) ? [$0] : []) }
         return lists.count == 1 ? lists[0] : Set(lists.joined()).sorted()
     }
 

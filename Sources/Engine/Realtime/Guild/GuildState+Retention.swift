@@ -9,6 +9,10 @@ extension GuildState {
         channels[threads[id]?.parentID ?? id].flatMap { $0.retention ?? guild.retention }
     }
 
+    /// Nothing expires between the items of an undo, where a channel or thread may have a shorter policy than both before and after it.
+    /// Every undo that can cause that has a ceiling.
+    var isRetentionPaused: Bool { ceiling != nil }
+
     /// It needs ADMINISTRATOR, because it deletes in channels and private threads that no other permission shows.
     func setRetention(of id: ChannelID?, _ request: GuildRequest, _ actor: ActingMember) throws(APIError) -> GuildPlan {
         try actor.require(.administrator)

@@ -6,8 +6,16 @@ extension GuildState {
     /// The writes of the changes of one plan, which go into one transaction. Asked before they are applied.
     func statements(for changes: [GuildChange], cutoff: Timestamp? = nil) -> [Statement] {
         var (state, all) = (self, removalStatements(for: changes))
-        for change in changes {
-            all += state.statements(for: change, cutoff: cutoff) + state.retentionStatements(for: change)
+        var rest = changes[...]
+        while let change = rest.first {
+            let leavers: [UserID] = rest.popRun { if case .memberRemoved(let id) = $0 { id } else { nil } }
+            guard leavers.isEmpty else {
+                all.append(.deleteMembers(leavers, guildID: guild.id, cutoff: cutoff))
+                all += leavers.flatMap { unstoredRoleStatements(for: .memberRemoved($0)) }
+                continue
+            }
+            rest.removeFirst()
+            all += state.statements(for: change) + state.retentionStatements(for: change)
             all += unstoredRoleStatements(for: change)
             // An undo may go on to change the channel, and only the differences are written.
             if let channel = change.restoredChannel?.channel, !channel.kind.isThread { state.insert(channel) }
@@ -15,7 +23,7 @@ extension GuildState {
         return all
     }
 
-    private func statements(for change: GuildChange, cutoff: Timestamp?) -> [Statement] {
+    private func statements(for change: GuildChange) -> [Statement] {
         switch change {
         case .guildCreated(let founding): founding.statements
         case .guildUpdated(let guild): [.updateGuild(guild)]
@@ -37,7 +45,8 @@ extension GuildState {
 
         case .memberAdded(let member, _): [.insertMember(member)]
         case .memberUpdated(let member): [.updateMember(member)]
-        case .memberRemoved(let userID): [.deleteMember(userID, guildID: guild.id, cutoff: cutoff)]
+        // A run of these is one statement.
+        case .memberRemoved: []
         case .absentMuteSet(let userID, let mute): [.setAbsentMute(mute, of: userID, guildID: guild.id)]
         case .userChanged: []
 

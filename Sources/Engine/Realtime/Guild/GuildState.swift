@@ -9,7 +9,9 @@ import FluxStore
 ///
 /// Invariants: one owner, who is a member; every member's roles exist; role positions are 0 (`@everyone`), 1, 2 … without
 /// gaps; nobody's visibility holds a channel that the computation of protocol 4 denies.
-package struct GuildState {
+package struct GuildState: Sendable {
+    private final class Marker: Sendable {}
+
     private(set) var guild: Guild
     private(set) var isDeleted = false
     private(set) var roles: [RoleID: Role] = [:]
@@ -77,6 +79,8 @@ package struct GuildState {
     var undoneAccess: UndoneAccess?
     /// Set while an undo of roles, channels or threads runs.
     var ceiling: PermissionCeiling?
+    /// Copies of this value share it, which tells whether there are any.
+    private var marker = Marker()
 
     /// The guild as it was loaded.
     package init(_ loaded: LoadedGuild, invites: [Invite], bans: [Ban]) {
@@ -144,7 +148,7 @@ package struct GuildState {
         return hierarchy
     }
 
-    func isMember(_ userID: UserID) -> Bool { members[userID] != nil }
+    func isMember(_ userID: UserID) -> Bool { members.index(forKey: userID) != nil }
 
     /// The member's place in the hierarchy.
     func place(of member: Member) -> HierarchyPlace {
@@ -156,9 +160,9 @@ package struct GuildState {
 
 extension GuildState {
     mutating func setGuild(_ guild: Guild) {
+        if guild.ownerID != self.guild.ownerID { memberOrder?.haveRolesChanged = true }
         self.guild = guild
         bodies.forgetGuild()
-        memberOrder?.haveRolesChanged = true
     }
 
     /// A copy with only these members, and without threads. It shows cheaply what a plan does to their permissions.
@@ -175,27 +179,43 @@ extension GuildState {
     mutating func markDeleted(_ isDeleted: Bool = true) { self.isDeleted = isDeleted }
 
     mutating func setRole(_ role: Role) {
+        let old = roles[role.id]
+        let movesGroups = role.hoist != (old?.hoist ?? false) || role.hoist && role.position != old?.position
+        if movesGroups || changesSight(role) { memberOrder?.haveRolesChanged = true }
         roles[role.id] = role
         bodies.forgetGuild()
-        memberOrder?.haveRolesChanged = true
     }
 
     mutating func removeRole(_ id: RoleID) {
         roles[id] = nil
         unstoredRoles[id] = nil
         let holders = roleHolders.removeValue(forKey: id) ?? []
-        for userID in holders { members[userID]?.remove(role: id) }
-        memberOrder?.changed.formUnion(holders)
+        setRole(id, isHeld: false, by: holders)
         if holders.count > GuildLimits.cleanupRows { staleRoles[id] = holders.dropLast(GuildLimits.cleanupRows) }
         bodies.forgetGuild()
         memberOrder?.haveRolesChanged = true
     }
 
     mutating func give(restoredRole id: RoleID, to userIDs: [UserID]) {
-        for userID in userIDs { members[userID]?.add(role: id) }
-        roleHolders[id] = Set(roleHolders[id] ?? []).union(userIDs.filter(isMember)).sorted()
-        memberOrder?.changed.formUnion(userIDs)
+        let given = setRole(id, isHeld: true, by: userIDs)
+        // Only a guild that is being loaded has holders already.
+        roleHolders[id] = (roleHolders[id].map { Array(Set($0).union(given)) } ?? given).sorted()
         staleRoles[id] = nil
+    }
+
+    /// It runs in one turn for a role of any size, so it finds each member once and changes them in place.
+    /// - Returns: those who are members.
+    @discardableResult
+    private mutating func setRole(_ id: RoleID, isHeld: Bool, by userIDs: [UserID]) -> [UserID] {
+        var changed: [UserID] = []
+        for userID in userIDs {
+            guard let index = members.index(forKey: userID) else { continue }
+            members.values[index].setRole(id, isHeld: isHeld)
+            changed.append(userID)
+        }
+        let all = memberIDs
+        memberOrder?.placeAgain(changed, of: all)
+        return changed
     }
 
     /// A channel comes; its members' overwrites are counted.
@@ -301,10 +321,18 @@ extension GuildState {
     }
 
     /// The member object with its user, encoded; nil for those who are none.
-    mutating func fullBody(of userID: UserID) -> [UInt8]? { members[userID]?.fullBody() }
+    mutating func fullBody(of userID: UserID) -> [UInt8]? { body(of: userID) { $0.fullBody() } }
 
     /// The member object without its user, encoded; nil for those who are none.
-    mutating func plainBody(of userID: UserID) -> [UInt8]? { members[userID]?.plainBody() }
+    mutating func plainBody(of userID: UserID) -> [UInt8]? { body(of: userID) { $0.plainBody() } }
+
+    /// It keeps no new body while the guild has a copy (`GuildCopy`), because that write would copy all members.
+    private mutating func body(of userID: UserID, _ encode: (inout MemberEntry) -> [UInt8]) -> [UInt8]? {
+        guard let index = members.index(forKey: userID) else { return nil }
+        if isKnownUniquelyReferenced(&marker) { return encode(&members.values[index]) }
+        var entry = members.values[index]
+        return encode(&entry)
+    }
 
     /// A channel's log went on.
     package mutating func advance(

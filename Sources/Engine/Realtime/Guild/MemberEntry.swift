@@ -32,15 +32,17 @@ struct MemberEntry: Sendable {
         return body
     }
 
-    mutating func add(role id: RoleID) {
-        guard !member.roles.contains(id) else { return }
-        member.roles.append(id)
-        access.roles = member.roles.sorted()
-    }
-
-    mutating func remove(role id: RoleID) {
-        member.roles.removeAll { $0 == id }
-        access.roles.removeAll { $0 == id }
+    /// Gives or takes one role in place, so that a change of many members seldom allocates.
+    mutating func setRole(_ id: RoleID, isHeld: Bool) {
+        guard access.has(role: id) != isHeld else { return }
+        let place = access.roles.place(for: id)
+        if isHeld {
+            access.roles.insert(id, at: place)
+            member.roles.append(id)
+        } else {
+            access.roles.remove(at: place)
+            member.roles.removeAll { $0 == id }
+        }
     }
 
     private mutating func forgetBodies() {

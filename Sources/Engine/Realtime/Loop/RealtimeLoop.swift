@@ -369,6 +369,7 @@ final class RealtimeLoop: @unchecked Sendable {
         gainedSlots.tick()
         memberLists.tick()
         for clear in readCaches.expire(at: now) { clear() }
+        if index == 0 { services.pageCopies.withLockedValue { [now] in $0.expire(at: now) } }
         tellOfMovedSlots()
         gate.expire(at: now)
         gate.open()

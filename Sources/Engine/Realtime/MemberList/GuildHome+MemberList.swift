@@ -4,7 +4,9 @@ import NIOCore
 
 extension GuildHome {
     /// How many members are placed before the loop gets on with other work: some milliseconds.
-    private static let placedInOneTurn = 2_000
+    private static let placedInOneTurn = 500
+    /// The same for the classes that are checked against a channel. With many roles, nearly each member has a class of their own.
+    private static let classesInOneTurn = 1_000
     /// How long the members stay sorted after the last request, at least.
     private static let memberOrderLifetime = TimeAmount.milliseconds(3 * Int64(LoopMemberLists.keepAlive))
 
@@ -20,15 +22,20 @@ extension GuildHome {
     }
 
     private func answerMemberLists() {
-        guard state?.placeMembers(limit: Self.placedInOneTurn, seed: .random(in: 0 ... .max)) == true else {
+        let isPlaced = state?.placeMembers(limit: Self.placedInOneTurn, seed: .random(in: 0 ... .max)) == true
+        var budget = Self.classesInOneTurn
+        let ready = memberListRequests.prefix { request, _ in
+            isPlaced && state?.findViewers(of: request.range.channelID, budget: &budget) == true
+        }
+        memberListRequests.removeFirst(ready.count)
+        if !memberListRequests.isEmpty {
             loop.executor.eventLoop.scheduleTask(in: .milliseconds(1)) {
                 [weak self, mesh = loop.services.mesh, index = loop.index] in
                 // A timer alone would overtake the sends and openings in the loop's queue.
                 mesh.post(to: index) { [weak self] in self?.answerMemberLists() }
             }
-            return
         }
-        for (request, respond) in exchange(&memberListRequests, with: []) {
+        for (request, respond) in ready {
             guard var page = state?.memberList(request) else {
                 respond.refuse(APIError.unknownChannel)
                 continue

@@ -24,14 +24,27 @@ extension GuildState {
         return order.unplaced.isEmpty && order.changed.isEmpty
     }
 
-    /// Returns a range, after `placeMembers` has finished; nil if there is no such channel.
-    mutating func memberList(_ request: MemberListRequest) -> MemberListPage? {
-        guard !isDeleted, let channel = channels[request.range.channelID], var order = memberOrder.take() else {
-            return nil
-        }
-        let viewers = order.viewers(of: channel) {
+    /// Goes on finding who views a channel, after `placeMembers` has finished. - Returns: whether nothing is left to find.
+    /// - Parameter budget: how many more classes to check at most.
+    mutating func findViewers(of channelID: ChannelID, budget: inout Int) -> Bool {
+        guard let channel = channels[channelID] else { return true }
+        return viewers(of: channel, budget: &budget) != nil
+    }
+
+    private mutating func viewers(of channel: Channel, budget: inout Int) -> MemberOrder.Viewers? {
+        var order = memberOrder.take()
+        defer { memberOrder = order }
+        return order?.viewers(of: channel, budget: &budget) {
             permissions(of: $0, under: channel.overwrites).contains(.viewChannel)
         }
+    }
+
+    /// Returns a range, after `placeMembers` has finished; nil if there is no such channel.
+    mutating func memberList(_ request: MemberListRequest) -> MemberListPage? {
+        var budget = Int.max
+        guard !isDeleted, let channel = channels[request.range.channelID],
+            let viewers = viewers(of: channel, budget: &budget), var order = memberOrder.take()
+        else { return nil }
         let hidden = request.viewerID.map { hiddenPresences(from: $0) } ?? []
         let (entries, counts) = order.rows(request.range.rows, of: viewers, asOffline: hidden)
         memberOrder = order

@@ -50,7 +50,7 @@ struct MemberOrder {
 
     /// The hoisted roles, highest first. Each is a group; those who are online and those who are offline are the last two.
     let hoisted: [RoleID]
-    /// The members at the order's start who have no place yet. A set of them would take too long to make in one turn.
+    /// The members at the order's start, and those of a change to many, who are yet to be placed. A set of them would take too long to make in one turn.
     var unplaced: ArraySlice<UserID>
     /// The members who came, changed or left since they were placed. However often that was, they are placed once.
     var changed: Set<UserID> = []
@@ -77,6 +77,11 @@ struct MemberOrder {
     }
 
     // MARK: Changes
+
+    /// Notes a change to many members. The backlog never grows beyond all members.
+    mutating func placeAgain(_ userIDs: [UserID], of all: [UserID]) {
+        unplaced = unplaced.count + userIDs.count < all.count ? (Array(unplaced) + userIDs)[...] : all[...]
+    }
 
     /// Adds a member who is not in the order.
     mutating func insert(_ member: MemberEntry, isOnline: Bool) {
@@ -127,17 +132,22 @@ struct MemberOrder {
 
     // MARK: Reading
 
-    /// - Parameter mayView: whether a class may view the channel. It is asked once for each class and set of rules.
-    mutating func viewers(of channel: Channel, mayView: (AccessKey) -> Bool) -> Viewers {
+    /// Nil if the budget ends first. The next call goes on from there.
+    /// - Parameters:
+    ///   - budget: how many more classes may be asked about.
+    ///   - mayView: whether a class may view the channel. It is asked once for each class and set of rules.
+    mutating func viewers(of channel: Channel, budget: inout Int, mayView: (AccessKey) -> Bool) -> Viewers? {
         let rules = channel.overwrites.filter { $0.allow.union($0.deny).contains(.viewChannel) }.map {
             Rule(id: $0.id, kind: $0.kind, allows: $0.allow.contains(.viewChannel))
         }
         // Only rules that no channel has any more can make so many.
         if knownViewers.count > GuildLimits.channels { forgetViewers() }
         var viewers = knownViewers.removeValue(forKey: rules) ?? Viewers(number: knownViewers.count)
-        viewers.classes += classes[viewers.classes.count...].map(mayView)
+        let next = classes[viewers.classes.count...].prefix(budget)
+        budget -= next.count
+        viewers.classes += next.map(mayView)
         knownViewers[rules] = viewers
-        return viewers
+        return viewers.classes.count == classes.count ? viewers : nil
     }
 
     mutating func forgetViewers() {

@@ -288,9 +288,9 @@ package final class LoopSessions<Host: SessionHost> {
 
     /// Frees half of the replay memory at the node's bound: first of sessions that wait, then of all.
     func shedReplay() {
-        func halve(_ session: Session) { session.ring.dropOldest((session.ring.count + 1) / 2) }
-        all.filter { !$0.life.isConnected }.forEach(halve)
-        if HeldEvents.bytes > host.limits.heldEventBytes { all.forEach(halve) }
+        for session in all where !session.life.isConnected { session.ring.shed() }
+        guard HeldEvents.bytes > host.limits.heldEventBytes else { return }
+        for session in all { session.ring.shed() }
     }
 
     /// The node drains: every client is told to come back, a few at a time. - Returns: how many were told.

@@ -6,8 +6,12 @@ import DequeModule
 /// It is also where dispatches wait for a client that has enough to read: its connection lets them pass, and asks for them
 /// later. They are held beyond the bounds, `overflowFactor` times as much, so that such a client does not lose its session.
 package struct ReplayRing {
+    private typealias Entry = (first: UInt64, run: EventRun)
+
     /// Each run with the sequence number of its first event. The front of the oldest one may be dropped already.
-    private var runs: Deque<(first: UInt64, run: EventRun)> = []
+    private var runs: Deque<Entry> = []
+    /// About how many entries `runs` has memory for.
+    private var capacity = uncountedCapacity
     /// How many dispatches are held.
     package private(set) var count = 0
     /// The sequence number of the newest dispatch; 0 before the first.
@@ -18,7 +22,11 @@ package struct ReplayRing {
     package let maximumCost: Int
     /// Whether the connection has let dispatches pass that it has not asked for yet.
     package var isOwing = false
+    /// Counts `capacity` towards the node's bound. With many sessions, the references outweigh the events that they share.
+    private(set) var reservation: HeldEvents.Reservation?
 
+    /// So few entries are part of any session's memory.
+    private static var uncountedCapacity: Int { 32 }
     private static let overflowFactor = 4
 
     /// A dispatch is dropped only when more than `maximumCount` are held or, beyond `maximumCost` bytes, the oldest.
@@ -49,9 +57,24 @@ package struct ReplayRing {
         lastSequence += UInt64(run.events.count)
         count += run.events.count
         cost += run.cost
-        if !isOwing { dropOldest(count - max(1, maximumCount)) }
+        if !isOwing, count > maximumCount { dropOldest(count - max(1, maximumCount)) }
         while isOverfull { dropOldest() }
+        // A deque grows by half.
+        if runs.count > capacity { reserve(runs.count * 3 / 2) }
         return first
+    }
+
+    private mutating func reserve(_ entries: Int) {
+        capacity = max(entries, Self.uncountedCapacity)
+        let isCounted = entries > Self.uncountedCapacity
+        reservation = isCounted ? HeldEvents.Reservation(entries * MemoryLayout<Entry>.stride) : nil
+    }
+
+    /// Gives back the memory of dropped entries, which a deque would keep.
+    private mutating func shrink() {
+        guard runs.isEmpty || reservation != nil && runs.count * 2 <= capacity else { return }
+        runs = Deque(Array(runs))
+        reserve(runs.count)
     }
 
     private var isOverfull: Bool {
@@ -77,10 +100,16 @@ package struct ReplayRing {
     /// The client has everything up to `sequence`; numbers that were never given out count as the last one.
     package mutating func acknowledge(_ sequence: UInt64) {
         dropOldest(count - Int(clamping: lastSequence - min(sequence, lastSequence)))
-        if runs.isEmpty { runs = [] }
+        shrink()
     }
 
-    /// Drops the oldest dispatches to free memory. - Returns: the bytes freed, 0 if there is none.
+    /// Drops the older half of the dispatches, at the node's bound.
+    package mutating func shed() {
+        dropOldest((count + 1) / 2)
+        shrink()
+    }
+
+    /// Drops the oldest dispatches. - Returns: the bytes freed, 0 if there is none.
     @discardableResult
     package mutating func dropOldest(_ number: Int = 1) -> Int {
         let (costBefore, kept) = (cost, count - max(0, number))

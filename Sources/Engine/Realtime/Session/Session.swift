@@ -10,6 +10,13 @@ import FluxCore
 /// `@unchecked Sendable` is sound because of that confinement: it changes loops only in `LoopSessions.release` and `adopt`, as
 /// a message from one loop to the other, when the first has let go of it. Another node makes a session of its own of what it is sent.
 final class Session: HostedSession, @unchecked Sendable {
+    // A delivery reads only these three fields, so they stand together.
+    /// Whether it has neither intents nor a shard, which could leave events out.
+    private let isUnfiltered: Bool
+    private(set) var transport: (any SessionTransport)?
+    /// Unchecked, because no change of it calls other code.
+    @exclusivity(unchecked) var ring: ReplayRing
+
     /// Names the session in its node; part of `identifier`.
     let key: SessionKey
     let identity: GatewayIdentity
@@ -21,8 +28,6 @@ final class Session: HostedSession, @unchecked Sendable {
     var actor: SessionActor?
 
     var life: SessionLife
-    var ring: ReplayRing
-    private(set) var transport: (any SessionTransport)?
     private var hold: AttachedSession?
     /// Whether the latest connection came through `flux bot run`.
     private var isFromBotRun = false
@@ -58,6 +63,7 @@ final class Session: HostedSession, @unchecked Sendable {
         loginID = identity.loginID
         self.request = request
         self.loop = loop
+        isUnfiltered = !identity.isBot && request.shard == nil
         identifiedAt = loop.now
         watchList = request.watch.map { WatchList($0) }
         ring = ReplayRing(maximumCount: loop.limits.replayEvents, maximumCost: loop.limits.replayBytes)
@@ -124,7 +130,7 @@ final class Session: HostedSession, @unchecked Sendable {
     }
 
     func receive(_ run: EventRun) {
-        guard !run.hasRollback, !identity.isBot && request.shard == nil || run.events.allSatisfy(wants) else {
+        guard !run.hasRollback, isUnfiltered || run.events.allSatisfy(wants) else {
             for event in run.events { receive(event) }
             return
         }
@@ -155,6 +161,10 @@ final class Session: HostedSession, @unchecked Sendable {
         guard key.kind == .guild else { return true }
         if identity.isBot, request.intents.isDisjoint(with: [.guildPresences, .guildMembers]) { return false }
         return watchList == nil ? lazyMembers.hearsCrowd(of: key.id) : lazyMembers.shown == key.id
+    }
+
+    func takesSummaries(of key: StreamKey) -> Bool {
+        key.kind == .guild && !identity.isBot && lazyMembers.guilds.contains(key.id)
     }
 
     /// The client shows this guild's members, in place of those it showed before.

@@ -8,4 +8,16 @@ enum HeldEvents {
     static var bytes: Int { total.load(ordering: .relaxed) }
     static func added(_ cost: Int) { total.wrappingAdd(cost, ordering: .relaxed) }
     static func removed(_ cost: Int) { total.wrappingSubtract(cost, ordering: .relaxed) }
+
+    /// Counts memory that refers to events, for as long as it lives.
+    final class Reservation {
+        let cost: Int
+
+        init(_ cost: Int) {
+            self.cost = cost
+            added(cost)
+        }
+
+        deinit { removed(cost) }
+    }
 }

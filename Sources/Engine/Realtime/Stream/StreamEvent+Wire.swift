@@ -34,7 +34,8 @@ package struct WireStreamEvent: WireCodable, Equatable {
             fields.optional(event.mark)
             fields.optional(event.control)
             fields.optional(event.mentioned)
-            if !event.excluded.isEmpty { fields.list(event.excluded) }
+            if !event.excluded.isEmpty || event.isSummarized { fields.list(event.excluded) }
+            if event.isSummarized { fields.bool(true) }
         }
     }
 
@@ -50,9 +51,10 @@ package struct WireStreamEvent: WireCodable, Equatable {
             let control = try fields.optional(StreamControl.self)
             let mentioned = try fields.optional(Mentioned.self)
             let excluded: [UserID] = fields.isAtEnd ? [] : try fields.list()
+            let isSummarized = fields.isAtEnd ? false : try fields.bool()
             return StreamEvent(
                 position: position, kind: kind, body: body, audience: audience, excluded: excluded, intents: intents,
-                subject: subject, control: control, mark: mark, mentioned: mentioned)
+                subject: subject, control: control, mark: mark, mentioned: mentioned, isSummarized: isSummarized)
         }
     }
 }

@@ -26,12 +26,14 @@ public final class StreamEvent: Sendable {
     package let mentioned: Mentioned?
     /// Only the plugins on its owner's node read it. No client gets it, and no other node.
     package let cause: EventCause?
+    /// Whether it is one of many events about members, for which lazy sessions get GUILD_MEMBERS_REFRESH. Its subject still gets it.
+    package let isSummarized: Bool
 
     package init(
         position: StreamPosition = .none, kind: EventKind, body: [UInt8], audience: Audience = .everyone,
         excluded: [UserID] = [], intents: Intents = [], subject: UserID? = nil, control: StreamControl? = nil,
         mark: StreamMark? = nil,
-        mentioned: Mentioned? = nil, cause: EventCause? = nil
+        mentioned: Mentioned? = nil, cause: EventCause? = nil, isSummarized: Bool = false
     ) {
         self.position = position
         self.kind = kind
@@ -45,6 +47,7 @@ public final class StreamEvent: Sendable {
         self.mark = mark
         self.mentioned = mentioned
         self.cause = cause
+        self.isSummarized = isSummarized
         HeldEvents.added(cost)
     }
 
@@ -55,7 +58,7 @@ public final class StreamEvent: Sendable {
         StreamEvent(
             position: position ?? self.position, kind: kind, body: body ?? self.body, audience: audience,
             excluded: excluded, intents: intents, subject: subject, control: control, mark: mark, mentioned: mentioned,
-            cause: cause ?? self.cause)
+            cause: cause ?? self.cause, isSummarized: isSummarized)
     }
 
     /// Whether it happens in a direct conversation: of a sharded bot the first session alone gets it.
@@ -63,6 +66,9 @@ public final class StreamEvent: Sendable {
 
     /// Whether it tells of a guild's coming and going. A large guild has many such events, and few sessions need them.
     var isOfCrowd: Bool { (kind == .presenceUpdate || kind == .guildMemberAdd) && audience == .everyone }
+
+    /// The answer to `StreamSubscriber.takesSummaries` of those who get it; nil if that makes no difference.
+    var isForSummaryTakers: Bool? { isSummarized ? false : kind == .guildMembersRefresh ? true : nil }
 
     /// Bytes that holding on to the event costs, for the bounds of rings and buffers.
     public var cost: Int { body.count + excluded.count * 8 + 96 }
@@ -75,6 +81,6 @@ extension StreamEvent: Equatable {
             || one.position == other.position && one.kind == other.kind && one.body == other.body
                 && one.audience == other.audience && one.intents == other.intents && one.subject == other.subject
                 && one.control == other.control && one.mark == other.mark && one.mentioned == other.mentioned
-                && one.excluded == other.excluded
+                && one.excluded == other.excluded && one.isSummarized == other.isSummarized
     }
 }

@@ -22,12 +22,13 @@ package struct StreamPublisher {
     package mutating func next(
         _ kind: EventKind, body: [UInt8], audience: Audience, excluded: [UserID] = [], intents: Intents = [],
         subject: UserID? = nil,
-        control: StreamControl? = nil, mark: StreamMark? = nil, mentioned: Mentioned? = nil, cause: EventCause? = nil
+        control: StreamControl? = nil, mark: StreamMark? = nil, mentioned: Mentioned? = nil, cause: EventCause? = nil,
+        isSummarized: Bool = false
     ) -> StreamEvent {
         position.number += 1
         return StreamEvent(
             position: position, kind: kind, body: body, audience: audience, excluded: excluded, intents: intents,
             subject: subject,
-            control: control, mark: mark, mentioned: mentioned, cause: cause)
+            control: control, mark: mark, mentioned: mentioned, cause: cause, isSummarized: isSummarized)
     }
 }

@@ -9,6 +9,8 @@ package protocol StreamSubscriber: AnyObject {
     func receive(_ run: EventRun)
     /// Whether the subscriber wants this stream's presences and joins. After a change, call `SubscriptionRegistry.regroup`.
     func hearsCrowd(of key: StreamKey) -> Bool
+    /// Whether it gets GUILD_MEMBERS_REFRESH in place of the events of a change to many members (protocol 10.6).
+    func takesSummaries(of key: StreamKey) -> Bool
     /// Nil for a subscriber that gets the events of all its channels (protocol 10.7).
     var watchList: WatchList? { get }
     /// A subscriber without that list has just got a manual ack in a guild.
@@ -27,6 +29,7 @@ extension StreamSubscriber {
     package var watchList: WatchList? { nil }
     package func checkMark(after ack: ReadAck) {}
     package func hearsCrowd(of key: StreamKey) -> Bool { true }
+    package func takesSummaries(of key: StreamKey) -> Bool { false }
     package func receive(_ run: EventRun) { for event in run.events { receive(event) } }
 }
 
@@ -88,11 +91,13 @@ package final class SubscriberGroup {
         let hearsMembers: Bool
         /// Whether they get what happens inside a channel from the `WatchRouter`, and not as a group.
         let isWatching: Bool
+        let takesSummaries: Bool
 
         init(_ subscription: Subscription) {
             hearsCrowd = subscription.subscriber.hearsCrowd(of: subscription.key)
             hearsMembers = hearsCrowd || subscription.watched?.hearsMembers ?? true
             isWatching = subscription.watched != nil
+            takesSummaries = subscription.subscriber.takesSummaries(of: subscription.key)
         }
 
         func admits(_ topic: StreamEvent.Topic, isOfCrowd: Bool) -> Bool {
@@ -107,6 +112,8 @@ package final class SubscriberGroup {
     package let visibility: ChannelVisibility?
     let filter: Filter
     package private(set) var members: ContiguousArray<Subscription> = []
+    /// Each member's subscriber, in the same order. Reaching it through its subscription would miss the cache at every delivery.
+    private(set) var subscribers: ContiguousArray<any StreamSubscriber> = []
 
     init(visibility: ChannelVisibility?, filter: Filter) {
         self.visibility = visibility
@@ -117,6 +124,7 @@ package final class SubscriberGroup {
         subscription.group = self
         subscription.indexInGroup = members.count
         members.append(subscription)
+        subscribers.append(subscription.subscriber)
     }
 
     /// Removes in constant time; the order among subscribers means nothing.
@@ -124,8 +132,10 @@ package final class SubscriberGroup {
         precondition(subscription.group === self, "a subscription is removed from a group that does not hold it")
         let index = subscription.indexInGroup
         let last = members.removeLast()
+        subscribers.removeLast()
         if last !== subscription {
             members[index] = last
+            subscribers[index] = last.subscriber
             last.indexInGroup = index
         }
         subscription.group = nil

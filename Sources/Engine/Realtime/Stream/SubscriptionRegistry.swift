@@ -123,7 +123,7 @@ package final class SubscriptionRegistry {
             stream.position = event.position
             while cost < EventRun.costLimit, let next = rest.first, next.key == key, next.event.control == nil,
                 next.event.audience == event.audience, next.event.isOfCrowd == event.isOfCrowd,
-                next.event.excluded == event.excluded,
+                next.event.excluded == event.excluded, next.event.isForSummaryTakers == event.isForSummaryTakers,
                 stream.watchIndex == nil || next.event.topic == topic
             {
                 events.append(next.event)
@@ -160,7 +160,10 @@ package final class SubscriptionRegistry {
         case .everyone, .viewers, .onlyViewers:
             let isOfCrowd = run.events[0].isOfCrowd
             let excluded = Set(run.events[0].excluded.filter { stream.byUser[$0] != nil })
+            let isForSummaryTakers = run.events[0].isForSummaryTakers
+            if run.events[0].isSummarized { handOutToSubjects(run, about: topic, in: stream) }
             for group in stream.groups where group.filter.admits(topic, isOfCrowd: isOfCrowd) {
+                if let isForSummaryTakers, isForSummaryTakers != group.filter.takesSummaries { continue }
                 switch readers.access(with: group.visibility) {
                 case .denied: break
                 case .full where excluded.isEmpty: handOut(run, to: group)
@@ -200,6 +203,19 @@ package final class SubscriptionRegistry {
             break
         }
         passToWatching(run, about: topic, in: stream, of: key)
+    }
+
+    /// Gives the sessions that take summaries the events about themselves. `passToWatching` serves those that hear of no members.
+    private func handOutToSubjects(_ run: EventRun, about topic: StreamEvent.Topic, in stream: StreamSubscribers) {
+        for event in run.events {
+            for subscription in event.subject.flatMap({ stream.byUser[$0] }) ?? [] {
+                guard let filter = subscription.group?.filter, filter.takesSummaries,
+                    filter.admits(topic, isOfCrowd: false)
+                else { continue }
+                handedOut += 1
+                subscription.subscriber.receive(event)
+            }
+        }
     }
 
     /// Gives the sessions that watch channels what they do not get as a group, and follows what they did get.
@@ -250,7 +266,7 @@ package final class SubscriptionRegistry {
 
     private func handOut(_ run: EventRun, to group: SubscriberGroup) {
         handedOut += UInt64(group.members.count * run.events.count)
-        for subscription in group.members { subscription.subscriber.receive(run) }
+        for subscriber in group.subscribers { subscriber.receive(run) }
     }
 
     /// An event for a subscription that is not live.
@@ -328,6 +344,11 @@ package final class SubscriptionRegistry {
             if subscription.key.kind == .user { watching.follow(event, for: subscriber) }
         }
         guard isFor, event.excluded.isEmpty || !event.excluded.contains(subscriber.userID) else { return }
+        if let isForSummaryTakers = event.isForSummaryTakers, event.subject != subscriber.userID,
+            isForSummaryTakers != subscriber.takesSummaries(of: subscription.key)
+        {
+            return
+        }
         var passed: StreamEvent? = event
         if let guild = subscription.watched { passed = watching.filter(event, for: guild) }
         guard let event = passed else { return }

@@ -1,5 +1,7 @@
+import FluxCluster
 import FluxCore
 import FluxStore
+import NIOCore
 
 /// The DMs whose counts a user's sessions are owed.
 struct DirectRecounts {
@@ -76,9 +78,10 @@ extension UserActor {
     }
 
     /// Asks until every answer holds, ever more slowly, and for as long as this actor has sessions. Unlike a sleeping task, the timer
-    /// ends with its loop.
+    /// ends with its loop. The timers of a node's users end at common moments, so that their questions share a query.
     private func scheduleRecounts(after delay: Int) {
-        loop.executor.eventLoop.scheduleTask(in: .milliseconds(Int64(delay))) { [weak self] in
+        let due = NIODeadline.now() + .milliseconds(Int64(delay))
+        loop.executor.eventLoop.scheduleTask(deadline: due.next(multipleOf: .milliseconds(200))) { [weak self] in
             self?.assumeIsolated { user in
                 if user.isCurrent, user.presence.sessionCount > 0 || user.loop.relays.hasSubscribers(user.publisher.key)
                 {

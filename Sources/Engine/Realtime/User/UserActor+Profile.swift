@@ -15,7 +15,7 @@ extension UserActor {
         let reply = CommandReply.ok { changed.writeOwn(to: &$0) }
         if changed != user {
             let isVisible = JSON.written { changed.write(to: &$0) } != JSON.written { user.write(to: &$0) }
-            let notices = try await guildNotices() + (isVisible ? peerNotices() : [])
+            let notices = try await profileNoticesToGuilds() + (isVisible ? peerNotices() : [])
             let statements = [Statement.updateUser(changed)] + (notices.isEmpty ? [] : [.insertOutbox(notices)])
             switch await outcome(of: statements, record(of: command, answered: reply)) {
             case .refused(.constraint("users_username_key", _)):
@@ -43,7 +43,7 @@ extension UserActor {
             showProfile(changed)
             profileChangedAt = services.clock.milliseconds
             services.announceChanged(changed)
-            let notices = try await guildNotices() + peerNotices()
+            let notices = try await profileNoticesToGuilds() + peerNotices()
             guard !notices.isEmpty else { return }
             try await commit([.insertOutbox(notices)])
             await services.hint(notices.compactMap(\.target))
@@ -125,6 +125,17 @@ extension UserActor {
             for id in direct.channel.recipients where id != userID { shared[id, default: []].append(direct.channel.id) }
         }
         return try notices(shared.mapValues { .peerChanged(userID, $0) })
+    }
+
+    /// Also tells the guilds that have suspended a bot, because they keep its account for its return.
+    private func profileNoticesToGuilds() async throws(APIError) -> [OutboxEntry] {
+        guard user.isBot else { return try guildNotices() }
+        // One of these may suspend it during the query.
+        var others = Set(guildIDs)
+        do { others.formUnion(try await services.memberships.guildIDs(suspending: userID)) } catch {
+            throw .notCommitted
+        }
+        return try guildNotices(and: others)
     }
 
     /// Tells the user's guilds that the account looks different, or blocks other people.

@@ -57,7 +57,7 @@ package struct UserSettings: Sendable, Equatable {
 
     private var restrictsNewGuilds: Bool { object["default_guilds_restricted"]?.boolValue ?? false }
 
-    /// Whether some who are no friends may not write to the person.
+    /// Whether some who are no friends may not write to the person. `DirectAccessReads` looks for "restricted" in these keys.
     var restrictsDirectMessages: Bool { restrictsNewGuilds || !restrictedGuilds.isEmpty }
 
     /// Whether somebody may write who is no friend but a member of these guilds of the person. Who has closed any guild is written to

@@ -184,10 +184,12 @@ final class ChannelOwner {
     ) {
         guard home.permits(.readMessageHistory, to: userID, in: id) else { return respond(nil) }
         fillCache()
-        let hadSuccessor = world.isOver(state.epoch, of: id)
+        let isLeased = node.readsUnderLease(home.slot, state.epoch)
+        let hadSuccessor = !isLeased && world.isOver(state.epoch, of: id)
         whenSettled { [unowned self] in
             world.read(for: node) { [self] in
-                let lease = world.bug == .readWithoutLease ? nil : world.cluster.database.lease(of: home.slot)
+                let lease =
+                    isLeased || world.bug == .readWithoutLease ? nil : world.cluster.database.lease(of: home.slot)
                 return (value: question($0), epoch: max($0.log(of: id).head.epoch, lease?.epoch ?? 0))
             } _: { [self] stored in
                 guard let stored, stored.epoch <= state.epoch, home.permits(.readMessageHistory, to: userID, in: id)

@@ -20,6 +20,10 @@ final class ChatNode {
     @exclusivity(unchecked) var held = SlotArray<[() -> Void]>()
     /// Paused slots that are to be committed whole.
     @exclusivity(unchecked) var flushing: [Slot: Epoch] = [:]
+    @exclusivity(unchecked) var readLease = ReadLease()
+    /// How long the process has been paused in all, and since when it is.
+    private var pausedTime = Duration.zero
+    private var pausedSince: Duration?
 
     // Owning.
     @exclusivity(unchecked) var owners: [GuildID: GuildOwner] = [:]
@@ -78,6 +82,8 @@ final class ChatNode {
     var id: NodeID { identity.id }
     var isReady: Bool { world.cluster.nodes.isReady(id) }
     var process: LeaseDatabase.Process { LeaseDatabase.Process(node: id, incarnation: identity.incarnation) }
+    /// The time on a clock that stands still during pauses.
+    var timeAwake: Duration { (pausedSince ?? world.now) - pausedTime }
     /// The engine's clock, in milliseconds.
     var now: UInt64 { world.now.inMilliseconds + 1 }
 
@@ -106,7 +112,15 @@ final class ChatNode {
         world.after(.milliseconds(milliseconds), on: self, work)
     }
 
+    /// The process is frozen, or its machine suspended.
+    func stop() {
+        isPaused = true
+        pausedSince = pausedSince ?? world.now
+    }
+
     func goOn() {
+        pausedTime += world.now - (pausedSince ?? world.now)
+        pausedSince = nil
         isPaused = false
         var next = 0
         while !isPaused, isRunning, next < backlog.count {
@@ -122,6 +136,7 @@ final class ChatNode {
         workLane()
         tick()
         renewLeases()
+        if world.configuration.usesReadLeases { keepProbingReadLease() }
     }
 
     func end() {

@@ -42,6 +42,8 @@ final class ChatWorld: @unchecked Sendable {
     /// Where a send or its answer was, and the link will be lost.
     private var silenced: Set<SimulatedNetwork.Direction> = []
     var lastSession: UInt64 = 0
+    /// The latest epoch in which some node has begun to serve each slot.
+    private var served = SlotArray<Epoch>()
 
     let guilds: [ChatGuild]
     let society: Society
@@ -50,6 +52,8 @@ final class ChatWorld: @unchecked Sendable {
     /// Where the channels are.
     let places: [ChannelID: ChatPlace]
     private let usedSlots: [Bool]
+    /// The same slots as a list.
+    private(set) lazy var probedSlots = Slot.all.filter(isUsed)
     @exclusivity(unchecked) private(set) var now: Duration = .zero
     @exclusivity(unchecked) private var endOfTurn: [Work] = []
     /// Room for the next news.
@@ -96,7 +100,10 @@ final class ChatWorld: @unchecked Sendable {
         self.places = places
         for slot in places.values.map(\.slot) + society.users.map(Slot.init(of:)) { slots[Int(slot.rawValue)] = true }
         usedSlots = slots
-        cluster = ClusterWorld(nodes: configuration.nodes, seed: seed, ownsSlots: true, carriesMessages: true)
+        var keepers = SlotKeeperConfiguration()
+        if !configuration.usesReadLeases || bug == .takeOverWithoutWait { keepers.takeOverWait = .zero }
+        cluster = ClusterWorld(
+            nodes: configuration.nodes, seed: seed, ownsSlots: true, carriesMessages: true, keepers: keepers)
         cluster.database.notesLosses = true
         cluster.database.isFenced = bug != .noFencing
         cluster.database.countsVotesOfTheDead = bug == .votesOfTheDead
@@ -177,6 +184,9 @@ final class ChatWorld: @unchecked Sendable {
         places[channel].flatMap { cluster.database.lease(of: $0.slot) }.map { $0.epoch > epoch } ?? false
     }
 
+    /// Whether a later owner has begun to serve the slot, and so may have acknowledged something.
+    func isServed(_ slot: Slot, after epoch: Epoch) -> Bool { served[slot] ?? 0 > epoch }
+
     /// The wall clock of a node, in milliseconds since 1970.
     func wallClock(of node: NodeID) -> Int64 {
         Self.beginning + Int64(now.inMilliseconds) + (clockOffsets[node] ?? 0)
@@ -234,7 +244,7 @@ final class ChatWorld: @unchecked Sendable {
         switch item.event {
         case .started: break
         case .ended: end(node)
-        case .stopped: node.isPaused = true
+        case .stopped: node.stop()
         case .goesOn: node.goOn()
         case .linkLost(let peer):
             swallowed.remove(SimulatedNetwork.Direction(from: peer, to: item.node))
@@ -244,8 +254,13 @@ final class ChatWorld: @unchecked Sendable {
             // The process that had lost the former link may have ended since.
             silenced.remove(SimulatedNetwork.Direction(from: item.node, to: peer))
             node.linkMade(to: peer)
-        case .takenUp(let slots): node.takeUp(slots)
-        case .givenUp(let slots): node.giveUp(slots)
+        case .takenUp(let slots):
+            for (slot, epoch) in slots { served[slot] = max(served[slot] ?? 0, epoch) }
+            node.takeUp(slots)
+        case .givenUp(let slots):
+            // A read on another thread may come just before the news, as when the process wakes up.
+            node.probeReadLease()
+            node.giveUp(slots)
         case .paused(let slot, let epoch): node.pause(slot, epoch)
         case .resumed(let slot, _): node.resume(slot)
         case .leaving(let slot, let epoch, let successor): node.leave(slot, epoch, to: successor)

@@ -12,6 +12,10 @@ public enum PlantedBug: String, CaseIterable, Sendable {
     case sendsOutliveOwner
     /// An owner answers reads without checking its lease.
     case readWithoutLease
+    /// A node serves the slots that it has taken over at once.
+    case takeOverWithoutWait
+    /// A read lease goes by a clock that stands still while the machine is suspended.
+    case leaseOutlastsSuspension
     /// The read cache takes what was loaded before a message changed.
     case outdatedFillCached
     /// A new owner does not load the nonces.

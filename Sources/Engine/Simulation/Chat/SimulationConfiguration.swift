@@ -21,6 +21,8 @@ public struct SimulationConfiguration: Sendable, Equatable {
     public var closesDirectMessages = true
     /// Whether the seed also runs a `LivenessWorld`.
     public var checksLiveness = true
+    /// Whether owners answer under a `ReadLease`. Otherwise every read asks Postgres and no take-over waits, as in Flux 0.6.
+    public var usesReadLeases = true
     /// Nothing but nodes is broken: they die and pause.
     public var onlyNodesFail = false
 

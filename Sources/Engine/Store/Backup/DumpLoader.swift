@@ -163,9 +163,7 @@ package struct DumpLoader: Sendable {
     }
 
     private static func connect(to url: String) throws(StoreError) -> Connection {
-        var configuration = DatabaseConfiguration(url: url, applicationName: "flux/restore")
-        // A server with a slow disk takes no rows for a while.
-        configuration.unacknowledgedTimeout = .seconds(300)
+        let configuration = DatabaseConfiguration.command(url: url, applicationName: "flux/restore")
         // The commit that ends the restore waits for all earlier ones.
         return try Connection(
             configuration, settings: [("check_function_bodies", "off"), ("synchronous_commit", "off")])

@@ -91,7 +91,9 @@ struct ReplacedRows {
     private static let catalogue = PreparedQuery(
         "restore.catalogue",
         """
-        SELECT name, ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = id AND attnum > 0 AND NOT attisdropped ORDER BY attnum),
+        SELECT name,
+            ARRAY(SELECT attname::text FROM pg_attribute
+                WHERE attrelid = id AND attnum > 0 AND NOT attisdropped AND attgenerated = '' ORDER BY attnum),
             ARRAY(SELECT attname::text FROM pg_constraint, unnest(conkey) WITH ORDINALITY AS part (number, place), pg_attribute
                 WHERE conrelid = id AND contype = 'p' AND attrelid = id AND attnum = number ORDER BY place)
         FROM unnest($1) AS name, to_regclass(name) AS id WHERE id IS NOT NULL

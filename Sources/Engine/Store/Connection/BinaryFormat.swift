@@ -130,8 +130,8 @@ extension BinaryFormat {
             return appendArray(values, of: element, to: &buffer) { append($0, as: element, to: &$1) }
         case (.textArray(let values), .text):
             return appendArray(values, of: element, to: &buffer) { append(.text($0), as: element, to: &$1) }
-        case (.bytesArray(let values), .bytea):
-            return appendArray(values, of: element, to: &buffer) { append(.bytes($0), as: element, to: &$1) }
+        case (.bytesArray(let values), .bytea), (.bytesArray(let values), .tsvector):
+            return appendArray(values, of: element, to: &buffer) { append(.bytes($0), as: .bytea, to: &$1) }
         case (.timestampArray(let values), .timestamptz):
             return appendArray(values, of: element, to: &buffer) { append(.timestamp($0), as: element, to: &$1) }
         case (.jsonArray(let values), .jsonb):

@@ -35,8 +35,12 @@ final class Connection {
     var writer: Int?
     /// `Database.isBackground` of the present call.
     var isBackground = false
+    /// `Database.isRoutine` of the present call.
+    var isRoutine = false
     /// Whether the open transaction has a statement that writes.
     private(set) var hasWritten = false
+    /// Whether the open transaction has set `plan_cache_mode`.
+    private var hasPlanMode = false
 
     /// Called four times a second while an answer is waited for; it must not use the connection.
     var whileWaiting: (() -> Void)?
@@ -106,7 +110,7 @@ final class Connection {
         fixedSettings + [
             ("idle_in_transaction_session_timeout", "\(configuration.idleTransactionTimeout.wholeMilliseconds)ms"),
             ("tcp_keepalives_idle", "5"), ("tcp_keepalives_interval", "2"), ("tcp_keepalives_count", "3"),
-            ("tcp_user_timeout", "\(configuration.unacknowledgedTimeout.wholeMilliseconds * 2)ms"),
+            ("tcp_user_timeout", "10000ms"),
         ]
     }
 
@@ -158,31 +162,40 @@ final class Connection {
 
         var steps: [Step] = []
         var preparing: Set<String> = []
-        for index in statements.indices {
-            let query = statements[index].query
+        func send(_ query: PreparedQuery, _ parameters: EncodedParameters?, for index: Int) throws(StoreError) {
             if prepared[query.name] == nil, preparing.insert(query.name).inserted {
                 try sendPreparation(of: query)
-                steps.append(.prepare(index))
+                steps.append(Step(index: index, kind: .prepare(query)))
             }
-            let sent = encoded[index].withPointers { count, values, lengths, formats in
-                PQsendQueryPrepared(handle, query.name, count, values, lengths, formats, 1)
-            }
+            let sent =
+                parameters?.withPointers { count, values, lengths, formats in
+                    PQsendQueryPrepared(handle, query.name, count, values, lengths, formats, 1)
+                } ?? PQsendQueryPrepared(handle, query.name, 0, nil, nil, nil, 1)
             guard sent == 1 else { throw abandon() }
-            steps.append(.execute(index))
+            steps.append(Step(index: index, kind: parameters == nil ? .setting : .execute))
+        }
+        for index in statements.indices {
+            let query = statements[index].query
+            hasPlanMode = hasPlanMode || query.planning == .setsMode
+            let needsSettings = query.planning == .generic && !hasPlanMode
+            if needsSettings { try send(Database.lookUpSettings, nil, for: index) }
+            try send(query, encoded[index], for: index)
+            if needsSettings { try send(Database.usualSettings, nil, for: index) }
         }
         guard PQpipelineSync(handle) == 1 else { throw abandon() }
 
         var result = PipelineResult()
-        for step in steps { try receive(step, of: statements, into: &result, until: deadline) }
+        for step in steps { try receive(step, into: &result, until: deadline) }
         try receiveSync(until: deadline)
+        hasPlanMode = hasPlanMode && isInTransaction
         hasWritten = isInTransaction && (hasWritten || statements.contains(where: \.query.writes))
         if result.failure?.error.asksForNewConnection == true { isUsable = false }
         return result
     }
 
     /// Notes a writer's commit. Throws if the server has been superseded meanwhile, so that it is not acknowledged.
-    func committed(_ count: Int64, by writer: Int) throws(StoreError) {
-        changes.signal()
+    func committed(_ count: Int64, by writer: Int, isRoutine: Bool = false) throws(StoreError) {
+        if writer != SeenHistory.heartbeats { changes.signal(isRoutine: isRoutine) }
         if history?.committed(count, by: writer, on: version) == false { throw lost("another server has taken over") }
     }
 
@@ -242,9 +255,17 @@ final class Connection {
     // MARK: Machinery
 
     /// An answer expected from libpq. Answers come in the order sent.
-    private enum Step {
-        case prepare(Int)
-        case execute(Int)
+    private struct Step {
+        enum Kind {
+            case prepare(PreparedQuery)
+            case execute
+            /// The connection has added it, so the caller gets no rows of it.
+            case setting
+        }
+
+        /// Of the caller's statement that it belongs to.
+        let index: Int
+        let kind: Kind
     }
 
     private func sendPreparation(of query: PreparedQuery) throws(StoreError) {
@@ -252,17 +273,17 @@ final class Connection {
         guard PQsendPrepare(handle, query.name, query.sql, Int32(types.count), types) == 1 else { throw abandon() }
     }
 
-    private func receive(
-        _ step: Step, of statements: [Statement], into result: inout PipelineResult,
-        until deadline: ContinuousClock.Instant
-    ) throws(StoreError) {
+    private func receive(_ step: Step, into result: inout PipelineResult, until deadline: ContinuousClock.Instant)
+        throws(StoreError)
+    {
         guard let answer = try next(until: deadline) else { throw lost("an answer is missing") }
         switch PQresultStatus(answer) {
         case PGRES_COMMAND_OK, PGRES_TUPLES_OK:
             let storage = ResultStorage(owning: answer, sealer: sealer)
-            switch step {
-            case .prepare(let index): prepared[statements[index].query.name] = statements[index].query
+            switch step.kind {
+            case .prepare(let query): prepared[query.name] = query
             case .execute: result.rows.append(Rows(storage: storage))
+            case .setting: break
             }
         case PGRES_PIPELINE_ABORTED:
             PQclear(answer)
@@ -270,11 +291,7 @@ final class Connection {
             let error = StoreError(refusal: answer)
             PQclear(answer)
             guard let error else { throw abandon() }
-            if result.failure == nil {
-                switch step {
-                case .prepare(let index), .execute(let index): result.failure = .init(index: index, error: error)
-                }
-            }
+            if result.failure == nil { result.failure = .init(index: step.index, error: error) }
         }
         // Each answer is closed by an empty one.
         guard try next(until: deadline) == nil else { throw lost("more than one answer to a statement") }

@@ -22,6 +22,9 @@ package final class ConnectionWatch: Sendable {
     /// - Parameter reason: why a lane or a whole pool has no connection; nil once it has one.
     func note(_ name: String, refused reason: String?) { state.withLock { $0.refused[name] = reason } }
 
+    /// Whether a connection has been waiting unusually long, for whatever reason.
+    package var isWaiting: Bool { state.withLock { !$0.silent.isEmpty } }
+
     /// Call it when Postgres is away for all connections. Their next attempts then count again.
     package func forgetRefusals() { state.withLock { $0.refused = [:] } }
 

@@ -12,6 +12,7 @@ public enum SQLType: UInt32, Sendable, Hashable, CaseIterable {
     case json = 114
     case float8 = 701
     case timestamptz = 1184
+    case tsvector = 3614
     case jsonb = 3802
     case boolArray = 1000
     case byteaArray = 1001
@@ -20,6 +21,7 @@ public enum SQLType: UInt32, Sendable, Hashable, CaseIterable {
     case textArray = 1009
     case int8Array = 1016
     case timestamptzArray = 1185
+    case tsvectorArray = 3643
     case jsonbArray = 3807
 
     /// The type of an array's elements; nil when this is no array.
@@ -32,8 +34,9 @@ public enum SQLType: UInt32, Sendable, Hashable, CaseIterable {
         case .textArray: .text
         case .int8Array: .int8
         case .timestamptzArray: .timestamptz
+        case .tsvectorArray: .tsvector
         case .jsonbArray: .jsonb
-        case .bool, .bytea, .int8, .int2, .int4, .text, .json, .float8, .timestamptz, .jsonb: nil
+        case .bool, .bytea, .int8, .int2, .int4, .text, .json, .float8, .timestamptz, .tsvector, .jsonb: nil
         }
     }
 }

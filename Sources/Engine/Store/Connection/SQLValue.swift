@@ -33,6 +33,10 @@ extension SQLValue {
     /// An id that may be missing.
     public static func id(_ id: Snowflake?) -> SQLValue { id.map { .id($0) } ?? .null }
 
+    static func optionalIDs(_ ids: [Snowflake?]) -> SQLValue {
+        .optionalIntArray(ids.map { $0.map { Int64(truncatingIfNeeded: $0.rawValue) } })
+    }
+
     /// Several ids, sent as `int8[]`.
     public static func ids(_ ids: some Sequence<Snowflake>) -> SQLValue {
         .intArray(ids.map { Int64(truncatingIfNeeded: $0.rawValue) })

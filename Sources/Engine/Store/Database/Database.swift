@@ -14,10 +14,13 @@ import Synchronization
 public final class Database: Sendable {
     /// Set in jobs. They poll with writes that mostly change nothing, and those need not wait for a standby.
     @TaskLocal package static var isBackground = false
+    /// Set while a task writes only what concerns the jobs that follow routine commits (`DatabaseChanges`).
+    @TaskLocal package static var isRoutine = false
 
     private let pool: Pool
     private let calls = Atomic<Int>(0)
     let retryLimits = NIOLockedValueBox(RetryLimits())
+    let searchWords = NIOLockedValueBox(SearchWordCache())
 
     /// A pool over `configuration`; it connects by itself, now and whenever a connection is lost.
     public init(configuration: DatabaseConfiguration, logger: Logger) throws(StoreError) {
@@ -30,7 +33,8 @@ public final class Database: Sendable {
     /// Runs one statement in a transaction of its own.
     @discardableResult
     public func run(_ statement: Statement, timeout: Duration? = nil) async throws(StoreError) -> Rows {
-        try await perform(statement.query.name, repeatable: statement.query.isRepeatable, timeout: timeout) {
+        if statement.query.planning == .generic { return try await lookUp([statement], timeout: timeout)[0] }
+        return try await perform(statement.query.name, repeatable: statement.query.isRepeatable, timeout: timeout) {
             connection, deadline throws(StoreError) in
             let result = try connection.commit([statement], with: [], until: deadline)
             if let failure = result.failure { throw failure.error }
@@ -106,7 +110,7 @@ public final class Database: Sendable {
         let trace = RequestTrace.current
         trace?.begin(.postgres)
         defer { trace?.end(.postgres) }
-        let isBackground = Self.isBackground
+        let (isBackground, isRoutine) = (Self.isBackground, Self.isRoutine)
         let timeout = timeout ?? pool.configuration.current(pool.configuration.callTimeout)
         let deadline = ContinuousClock.now + timeout
         let limits = isBackground || pool.configuration.extendsTimeouts ? retryLimits : nil
@@ -119,6 +123,8 @@ public final class Database: Sendable {
                     deadline: deadline, isRepeatable: repeatable, reusesPlans: reusesPlans,
                     run: { connection, deadline throws(StoreError) in
                         connection.isBackground = isBackground
+                        connection.isRoutine = isRoutine
+                        defer { connection.isRoutine = false }
                         let begun = ContinuousClock.now
                         let factor = limits?.withLockedValue { $0.begin(name, at: begun) } ?? 1
                         let result = Result { () throws(StoreError) in

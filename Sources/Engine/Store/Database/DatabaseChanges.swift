@@ -4,17 +4,22 @@ import NIOConcurrencyHelpers
 /// Lets a task sleep until something was committed, instead of polling. All connections of a node share one.
 ///
 /// It hears of the node's own commits at once, and of all others from the transaction snapshot, which the node reads once a second.
-/// Take `count` before you read the database, and wait with it afterwards. Then no commit in between is missed.
+/// A heartbeat is no change. Take `count` before you read the database, and wait with it afterwards. Then no commit in between is missed.
+///
+/// Plain messages, reactions, read marks and their indexing are *routine* commits. Few jobs get work from them, and the others follow `withoutRoutine`.
 package final class DatabaseChanges: Sendable {
     /// What the node reads once a second.
     package struct Observation: Sendable {
-        /// `pg_current_snapshot()` as text. Every commit changes it, but not always its `xmax`.
-        package var snapshot: String
+        /// How many writing transactions have ended, apart from heartbeats. Every other commit raises it.
+        package var transactions: Int64
+        /// How many of them were routine.
+        package var routine: Int64
         /// Postgres's clock.
         package var time: Timestamp
 
-        package init(snapshot: String, time: Timestamp) {
-            self.snapshot = snapshot
+        package init(transactions: Int64, routine: Int64 = 0, time: Timestamp) {
+            self.routine = routine
+            self.transactions = transactions
             self.time = time
         }
     }
@@ -28,44 +33,68 @@ package final class DatabaseChanges: Sendable {
 
     private struct State {
         var count: UInt64 = 0
-        var snapshot: String?
+        var transactions: Int64?
+        /// When the last observation was asked for.
+        var observedAt: ContinuousClock.Instant?
         /// What is due by then may be due before the next observation.
         var horizon = Timestamp(microseconds: 0)
         var waiters: [UInt64: Waiter] = [:]
         var lastWaiter: UInt64 = 0
+
+        /// Returns whom to wake.
+        mutating func countChange() -> [Waiter] {
+            count += 1
+            let woken = waiters.filter(\.value.wakesOnChange)
+            for id in woken.keys { waiters[id] = nil }
+            return Array(woken.values)
+        }
     }
 
     private let state = NIOLockedValueBox(State())
 
-    package init() {}
+    private let filtered: DatabaseChanges?
+
+    package init() { filtered = DatabaseChanges(filtered: nil) }
+
+    private init(filtered: DatabaseChanges?) { self.filtered = filtered }
+
+    /// The same changes, but for routine commits. It is only for waiting: observations and signals go to the whole.
+    package var withoutRoutine: DatabaseChanges { filtered ?? self }
 
     /// Grows whenever something may have been committed, and when the clock goes back.
     package var count: UInt64 { state.withLockedValue { $0.count } }
 
-    /// - Parameter observation: nil if Postgres did not answer. Nobody sleeps until it does.
-    package func observe(_ observation: Observation?) {
+    /// The latest moment up to which nothing is known to have been committed since `count` was taken; nil after a change.
+    package func unchangedUntil(after count: UInt64) -> ContinuousClock.Instant? {
+        state.withLockedValue { $0.count == count ? $0.observedAt : nil }
+    }
+
+    /// - Parameters:
+    ///   - observation: nil if Postgres did not answer. Nobody sleeps until it does.
+    ///   - sent: when it was asked for.
+    package func observe(_ observation: Observation?, sent: ContinuousClock.Instant = .now) {
+        filtered?.observe(
+            observation.map { Observation(transactions: $0.transactions - $0.routine, time: $0.time) }, sent: sent)
         let now = Timestamp.now()
         let horizon = max(observation?.time ?? now, now).adding(seconds: 1)
-        let hasChanged = state.withLockedValue { state in
-            defer { (state.snapshot, state.horizon) = (observation?.snapshot, horizon) }
+        let woken = state.withLockedValue { state in
             // After a step back, bans and ended logins count again that the caches have dropped.
-            return observation == nil || observation?.snapshot != state.snapshot
+            let hasChanged =
+                observation == nil || observation?.transactions != state.transactions
                 || horizon.adding(seconds: 1) < state.horizon
+            (state.transactions, state.horizon) = (observation?.transactions, horizon)
+            state.observedAt = observation == nil ? nil : sent
+            return hasChanged ? state.countChange() : []
         }
-        if hasChanged { signal() }
+        for waiter in woken { waiter.continuation.resume() }
         // Outside the lock, because a condition takes locks of its own.
         for (id, waiter) in state.withLockedValue({ $0.waiters }) where waiter.isDue(horizon) { wake(id) }
     }
 
     /// Counts a change. It is also for work that appears in memory, without a commit.
-    package func signal() {
-        let woken = state.withLockedValue { state in
-            state.count += 1
-            let woken = state.waiters.filter(\.value.wakesOnChange)
-            for id in woken.keys { state.waiters[id] = nil }
-            return woken
-        }
-        for waiter in woken.values { waiter.continuation.resume() }
+    package func signal(isRoutine: Bool = false) {
+        if !isRoutine { filtered?.signal() }
+        for waiter in state.withLockedValue({ $0.countChange() }) { waiter.continuation.resume() }
     }
 
     /// Returns when `count` has grown, when `due` is at most a second away, or when the task is cancelled.
@@ -102,7 +131,7 @@ package final class DatabaseChanges: Sendable {
         await withTaskCancellationHandler {
             await withCheckedContinuation { continuation in
                 let waits = state.withLockedValue { state in
-                    guard count ?? state.count == state.count, state.snapshot != nil, !Task.isCancelled else {
+                    guard count ?? state.count == state.count, state.transactions != nil, !Task.isCancelled else {
                         return false
                     }
                     state.waiters[id] = Waiter(wakesOnChange: count != nil, isDue: test, continuation: continuation)

@@ -44,4 +44,12 @@ public struct DatabaseConfiguration: Sendable {
         self.applicationName = applicationName
         self.connections = connections
     }
+
+    /// One connection for a command. Postgres reads nothing while it runs a statement, so the rest of a large pipeline
+    /// may stay unacknowledged for as long.
+    package static func command(url: String, applicationName: String = "flux/command") -> Self {
+        var configuration = Self(url: url, applicationName: applicationName, connections: 1)
+        configuration.unacknowledgedTimeout = .seconds(600)
+        return configuration
+    }
 }

@@ -43,12 +43,13 @@ extension Connection {
     func commit(
         _ statements: [Statement], with ending: [Statement] = [.commit], until deadline: ContinuousClock.Instant
     ) throws(StoreError) -> PipelineResult {
-        let writer = hasWritten || statements.contains(where: \.query.writes) ? writer : nil
+        let own = isRoutine ? writer.map { SeenHistory.routineWriters + $0 } : writer
+        let writer = hasWritten || statements.contains(where: \.query.writes) ? own : nil
         let counting = writer.flatMap { history?.counting($0, isBackground: isBackground) }.map { [$0] } ?? []
         var result = try run(statements + counting + ending, until: deadline)
         guard result.failure == nil else { return result }
         if let writer, !counting.isEmpty, let row = result.rows[statements.count].first {
-            try committed(row.int(0), by: writer)
+            try committed(row.int(0), by: writer, isRoutine: isRoutine)
         }
         result.rows.removeLast(counting.count + ending.count)
         return result

@@ -8,6 +8,10 @@ package struct SeenHistory: Sendable, Equatable {
 
     /// The writer whose count is the node's incarnation. Pooled connections have the numbers above it, and lanes those below.
     package static let starts = 0
+    /// The writer that counts heartbeats, and nothing else.
+    static let heartbeats = Int(Int32.max)
+    /// A pooled connection counts its routine commits under its number plus this.
+    static let routineWriters = 1 << 30
     static func writer(ofLane lane: Int) -> Int { -1 - lane }
 
     package enum Verdict: Sendable, Equatable {

@@ -22,7 +22,7 @@ public indirect enum Change: Sendable {
     /// Control changes (guild rows, members, outbox …), run in order after one another.
     case statements([Statement])
     /// A value of which only the latest counts (read states): a newer one under the same key replaces one that waits,
-    /// and a key is written at most once a second.
+    /// and a key is written at most once a second. Its commit is routine, so it must give no job work.
     case counter(CounterKey, Statement)
 }
 
@@ -106,6 +106,18 @@ public struct ReactionChange: Sendable, Hashable {
 extension Change {
     var isNewMessage: Bool {
         if case .createMessage = self { true } else { false }
+    }
+
+    /// Whether it can give work only to jobs that follow routine commits (`DatabaseChanges`). Triggers act on a message's flags and files.
+    var isRoutine: Bool {
+        switch self {
+        case .createMessage(let row):
+            let message = row.message
+            return row.scheduled == nil && message.flags == 0 && message.attachments.isEmpty && message.poll == nil
+                && [message.embeds, message.components, message.snapshots].allSatisfy { $0.arrayValue?.isEmpty == true }
+        case .reaction, .counter: return true
+        default: return false
+        }
     }
 
     /// Memory that the change holds; an estimate.

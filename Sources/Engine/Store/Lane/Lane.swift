@@ -101,6 +101,8 @@ public struct Lane: ~Copyable {
     public private(set) var statistics = Statistics()
     /// Mutations that wait for a batch, without the coalesced values.
     var pendingCount: Int { pending.count }
+    /// When the first of them was admitted.
+    var pendingSince: Duration? { pending.first?.admittedAt }
 
     public init(limits: LaneLimits) {
         self.limits = limits

@@ -67,3 +67,7 @@ extension Change {
         }
     }
 }
+
+extension LaneBatch {
+    var isRoutine: Bool { entries.allSatisfy(\.mutation.change.isRoutine) }
+}

@@ -9,14 +9,14 @@ struct LaneFence: Sendable {
     /// Moves the lane on to `batch`, or fails with `refusalState` when the generation is another or `batch` is not the
     /// next. A failed statement makes Postgres skip the rest of the pipeline, so nothing has to be waited for.
     func statement(for batch: LaneBatch) -> Statement {
-        Statement(LaneFence.advance, key + [.int(batch.generation), .int(batch.number)])
+        Statement(LaneFence.advance, key + [.int(batch.generation), .int(batch.number), .bool(batch.isRoutine)])
     }
 
     /// SQLSTATE of the division by zero with which the fence refuses.
     static let refusalState = "22012"
 
     private static let advance = PreparedQuery(
-        "lane.fence", "SELECT 1 / advance_lane($1, $2, $3, $4, $5)", [.int2, .int8, .int2, .int8, .int8],
+        "lane.fence", "SELECT 1 / advance_lane($1, $2, $3, $4, $5, $6)", [.int2, .int8, .int2, .int8, .int8, .bool],
         repeatable: false)
 
     /// Ends backends of the lane's earlier connections, so that what they still hold locked is freed.

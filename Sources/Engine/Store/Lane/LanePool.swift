@@ -67,6 +67,9 @@ public final class LanePool: Sendable {
     /// Mutations that have had no outcome yet, in all lanes.
     public var rowCount: Int { writers.reduce(0) { $0 + $1.load.rows } }
 
+    /// The longest that one of them has been waiting for a batch.
+    package var longestWait: Duration { writers.map(\.longestWait).max() ?? .zero }
+
     /// Whether Postgres has lately refused a batch for lack of disk space.
     public var isDiskFull: Bool { writers.contains(where: \.isDiskFull) }
 

@@ -18,7 +18,7 @@ final class LaneWriter: Sendable {
     private let lastFullDisk = Locked<Duration?>(nil)
     private let changedChannels = Locked<Set<ChannelID>>([])
 
-    /// Beyond this many, changed channels are left to the search index's check of all channels.
+    /// Beyond this many, changed channels are left to the search index's marks.
     private static let changedChannelLimit = 100_000
 
     /// A commit that has had no answer for this long is given up, and its fate read over a new connection. Longer than
@@ -89,6 +89,8 @@ final class LaneWriter: Sendable {
         let (waiting, now) = (lane.withLock { $0.pendingCount }, UInt64(now.wholeMilliseconds))
         return backlog.withLock { $0.isOverloaded(waiting: waiting, at: now) }
     }
+
+    var longestWait: Duration { lane.withLock { $0.pendingSince }.map { now - $0 } ?? .zero }
 
     func takeChangedChannels() -> Set<ChannelID> {
         changedChannels.withLock { channels in
@@ -228,7 +230,7 @@ final class LaneWriter: Sendable {
             guard let failure = result.failure else {
                 // Before the commit wakes the search index.
                 noteChannels(of: batch)
-                try live.committed(batch.number, by: SeenHistory.writer(ofLane: fence.lane))
+                try live.committed(batch.number, by: SeenHistory.writer(ofLane: fence.lane), isRoutine: batch.isRoutine)
                 noteBacklog()
                 metrics.recordCommit(rows: batch.count, took: .now - begun)
                 step { lane, _ in lane.committed() }

@@ -115,6 +115,10 @@ extension LeaseStore {
     static let allLeases = PreparedQuery(
         "leases.all", "SELECT slot, node, incarnation, epoch FROM leases ORDER BY slot")
 
+    static let heldEpochs = PreparedQuery(
+        "leases.heldEpochs", "SELECT slot, epoch FROM leases WHERE node = $2 AND incarnation = $3 OR slot = ANY ($1)",
+        [.int2Array, .int2, .int8])
+
     // Without the limit, Postgres joins by reading every lease.
     static let epochs = PreparedQuery.forEach(
         "leases.epochs", order: 1, [], "SELECT slot, epoch FROM leases WHERE slot = wanted.id LIMIT 1")

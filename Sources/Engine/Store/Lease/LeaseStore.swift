@@ -93,6 +93,14 @@ public struct LeaseStore: Sendable {
         return try LeaseStore.epochs(rows)
     }
 
+    /// The same, together with all slots that `owner` holds, from one snapshot.
+    package func epochs(of slots: [Slot], andThoseOf owner: NodeRun) async throws(StoreError) -> [Slot: Epoch] {
+        let numbers = SQLValue.intArray(slots.map { Int64($0.rawValue) })
+        return try LeaseStore.epochs(
+            try await database.run(
+                Statement(LeaseStore.heldEpochs, [numbers, .int(owner.node), .int(owner.incarnation)])))
+    }
+
     /// Marks the database as restored on purpose. Its epochs rise above all that the lost time has seen, and it supersedes every
     /// other server. Nodes that still run are fenced off, and restart.
     /// - Parameter time: that of the backup, if it is known.

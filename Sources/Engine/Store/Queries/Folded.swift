@@ -19,10 +19,14 @@ enum Folded {
         return "(\(parameter) = '' OR strpos(\(all), (SELECT \(name(parameter)))) > 0)"
     }
 
-    /// Whether the parameter is the id in `user`, or a part of that user's names or of the column `other`.
-    static func user(_ user: String, or other: String, matches parameter: String) -> String {
-        let isNamed = names("username", "global_name", other, contain: parameter)
-        return
-            "(\(parameter) = '' OR \(user)::text = \(parameter) OR (SELECT \(isNamed) FROM users WHERE id = \(user)))"
+    /// Whether the parameter is a part of a column that stores a folded name. Postgres can estimate LIKE, but not `strpos`.
+    static func column(_ column: String, contains parameter: String) -> String {
+        #"\#(column) LIKE ('%' || regexp_replace(\#(name(parameter)), '[\\%_]', '\\\&', 'g') || '%')"#
+    }
+
+    /// The same for a column with an index of its bigrams, which only a statement that is `replanned` can use.
+    static func indexedColumn(_ column: String, contains parameter: String) -> String {
+        let hasBigrams = "length(\(name(parameter))) < 2 OR bigrams(\(column)) @> bigrams(\(name(parameter)))"
+        return "(\(Self.column(column, contains: parameter)) AND (\(hasBigrams)))"
     }
 }

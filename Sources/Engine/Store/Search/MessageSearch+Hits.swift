@@ -31,6 +31,9 @@ extension MessageSearch {
         public var total = 0
         /// False if there may be more hits than `total`.
         public var isCounted = true
+        /// Set if the budget has ended the search, and no hit follows the page. It is the next search's `before`, or its `after` if
+        /// the oldest hits come first.
+        public var continuation: MessageID?
         public var page: [Mentions.Place] = []
         public var coverage = Coverage.complete
         public var terms: [Term] = []

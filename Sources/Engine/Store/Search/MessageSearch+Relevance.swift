@@ -9,18 +9,14 @@ extension MessageSearch {
     /// The newest hits of each keyword that are compared.
     private static let candidatesPerKeyword = 200
 
-    /// Ranks all hits if the query needs their total. Otherwise it ranks the newest thousand, then the next thousand, and so on.
+    /// Ranks the newest thousand hits, then the next thousand, and so on.
     func rank(_ patterns: [SearchPattern], _ query: SearchQuery, in scope: Scope) async throws(StoreError) -> Scan {
         let ranked = patterns.filter { !$0.term.isExcluded }.map(\.rankedQuery).joined(separator: "&")
         let (end, size) = (query.offset + query.limit, SearchQuery.countLimit)
-        guard !query.needsTotal else {
-            return try await scan(
-                patterns.conditions, query, in: scope, listing: max(end, Self.fewFullHits), counting: nil,
-                ranked: ranked)
-        }
         let listed = (end + size - 1) / size * size
         var found = try await scan(
-            patterns.conditions, query, in: scope, listing: listed, counting: listed + 1, ranked: ranked)
+            patterns.conditions, query, in: scope, listing: listed, counting: max(listed, query.countLimit) + 1,
+            ranked: ranked)
         found.hits = found.hits.enumerated()
             .sorted { ($0.offset / size, $1.element.rank, $0.offset) < ($1.offset / size, $0.element.rank, $1.offset) }
             .map(\.element)
@@ -53,7 +49,7 @@ extension MessageSearch {
         for keyword in keywords {
             let found = try await scan([keyword.query] + required, query, in: scope, listing: limit, counting: limit)
             for hit in found.hits { candidates[hit.place.messageID] = hit.place.channelID }
-            weights.append(Int64(100 * log(5 * Double(limit) / Double(found.count + 1))))
+            weights.append(Int64(100 * log(5 * Double(limit) / Double(min(found.count, limit) + 1))))
         }
         var hits = full.hits
         for hit in full.hits { candidates[hit.place.messageID] = nil }

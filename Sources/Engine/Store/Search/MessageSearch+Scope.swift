@@ -48,7 +48,8 @@ extension MessageSearch {
         scope.start = scope.channels.ids.min() ?? MessageID(0)
         // Pins are not indexed: a pin's row is written after its log entry, so the index could miss it.
         if query.isPinned != nil {
-            scope.pins = try await run(Self.pins, scope.channels.parameters).map(Mentions.Place.read)
+            let pins = scope.channels.parents.isEmpty ? Self.pinsOfChannels : Self.pinsWithThreads
+            scope.pins = try await database.run(Statement(pins, scope.channels.parameters)).map(Mentions.Place.read)
         }
         return scope
     }
@@ -68,14 +69,17 @@ extension MessageSearch {
         SELECT ARRAY(SELECT id FROM channels thread WHERE \(ReadableChannels.hasThread) AND id <> ALL ($1) LIMIT \(namedThreadLimit + 1))
         """, ReadableChannels.types)
 
+    private static let pinsOfChannels = PreparedQuery(
+        "search.pinsOfChannels",
+        "SELECT channel_id, id FROM messages WHERE pinned_at IS NOT NULL AND channel_id = ANY ($1)",
+        ReadableChannels.types)
+
     // OFFSET 0 keeps the planner from planning the access check for each partition.
-    private static let pins = PreparedQuery(
-        "search.pins",
+    private static let pinsWithThreads = PreparedQuery(
+        "search.pinsWithThreads",
         """
-        SELECT channel_id, id FROM (
-            SELECT channel_id, id FROM messages
-            WHERE pinned_at IS NOT NULL AND ($2 <> '{}' OR channel_id = ANY (\(PreparedQuery.unsized("$1")))) OFFSET 0) m
-        WHERE \(ReadableChannels.has("m.channel_id"))
+        SELECT channel_id, id FROM (SELECT channel_id, id FROM messages WHERE pinned_at IS NOT NULL OFFSET 0) m
+        WHERE \(ReadableChannels.hasEach("m.channel_id"))
         """, ReadableChannels.types)
 }
 

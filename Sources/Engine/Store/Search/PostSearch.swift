@@ -66,6 +66,10 @@ package struct PostSearch: Sendable {
             let patterns = expression.phrases.map { SearchPattern($0, in: vocabulary) }
             terms = (patterns.conditions + [Self.term(of: query.forum)]).joined(separator: "&")
         }
+        // The listing is planned at each call, so it must not name the partitioned messages.
+        let newest =
+            Self.order(of: query, hasWords: terms != nil) == .activity
+            ? try await database.run(Statement(Self.newestQuery, [.id(query.guild), .id(query.forum)])).first : nil
         let tags: SQLValue = query.tags.isEmpty ? .null : .ids(query.tags)
         let statement = Statement(
             Self.listing(query, hasWords: terms != nil),
@@ -75,7 +79,8 @@ package struct PostSearch: Sendable {
                 (query.order == .archiving ? true : query.isArchived).map(SQLValue.bool) ?? .null,
                 query.isAnswered.map(SQLValue.bool) ?? .null, .id(query.after), .id(query.before),
                 .timestamp(query.archivedBefore), .int(query.offset), .int(query.limit + 1), .text(terms),
-                .id(query.following?.user), .id(query.activeBefore),
+                .id(query.following?.user), .id(query.activeBefore), .ids(try newest?.ids(0) ?? []),
+                .ids(try newest?.ids(1) ?? []),
             ])
         guard let row = try await database.transaction([Statement(MessageSearch.settings), statement])[1].first else {
             return Hits()
@@ -115,10 +120,23 @@ package struct PostSearch: Sendable {
 
     private static let loadedQuery = PreparedQuery("postSearch.loaded", "SELECT ARRAY(\(loaded))", [.int8, .int8])
 
+    /// The loaded posts that have messages since their row was written, and the newest message of each.
+    private static let newestQuery = PreparedQuery(
+        "postSearch.newest",
+        """
+        SELECT coalesce(array_agg(c.id), '{}'), coalesce(array_agg(m.id), '{}') FROM (\(loaded)) c, LATERAL (
+            SELECT id FROM messages WHERE channel_id = c.id AND id > (SELECT last_message_id FROM posts WHERE id = c.id)
+            ORDER BY id DESC LIMIT 1) m
+        """, [.int8, .int8])
+
+    private static func order(of query: PostQuery, hasWords: Bool) -> PostQuery.Order {
+        query.order == .relevance && !hasWords ? .activity : query.order
+    }
+
     /// There is a query for each order and each set of joins, so that an index can give the order. It merges the unloaded posts,
     /// which that index sorts, with the few loaded ones, which may be pinned or have newer messages.
     private static func listing(_ query: PostQuery, hasWords: Bool) -> PreparedQuery {
-        let order = query.order == .relevance && !hasWords ? .activity : query.order
+        let order = order(of: query, hasWords: hasWords)
         let direction = query.isAscending && order != .relevance ? "ASC" : "DESC"
         let key =
             switch order {
@@ -127,10 +145,7 @@ package struct PostSearch: Sendable {
             case .archiving: "p.archived_at"
             case .relevance: "s.title @@ $12::tsquery"
             }
-        let loadedKey =
-            order == .activity
-            ? "coalesce((SELECT id FROM messages WHERE channel_id = h.id AND id >= h.key ORDER BY id DESC LIMIT 1), key)"
-            : "key"
+        let loadedKey = order == .activity ? "greatest(($16)[array_position($15, h.id)], key)" : "key"
         let following = query.following.map {
             "AND \($0.isFollowed ? "" : "NOT") EXISTS (SELECT FROM thread_members WHERE thread_id = p.id AND user_id = $13)"
         }
@@ -157,7 +172,7 @@ package struct PostSearch: Sendable {
             """,
             [
                 .int8, .int8, .int8Array, .int8Array, .bool, .bool, .int8, .int8, .timestamptz, .int4, .int4, .text,
-                .int8, .int8,
+                .int8, .int8, .int8Array, .int8Array,
             ],
             repeatable: true)
     }

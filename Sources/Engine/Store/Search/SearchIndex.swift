@@ -1,4 +1,5 @@
 import FluxCore
+import NIOConcurrencyHelpers
 
 /// Brings the search index up to date from committed messages and log entries. Any number of nodes may do so at once.
 ///
@@ -25,11 +26,25 @@ public struct SearchIndex: Sendable {
 
     package let database: Database
 
+    /// Whether a search waits for the steps. They then use no cache of words, or their speed would tell what others have written.
+    var servesSearch = false
+
+    /// The size at which a step merges the GIN index's pending list. Every search reads that list, several times.
+    private var pendingListLimit = "256kB"
+
     public init(_ database: Database) { self.database = database }
+
+    /// The same index for many steps in a row. They merge far less often, which saves much of their WAL. Call `mergePendingList` after them.
+    public var inBulk: SearchIndex {
+        var index = self
+        index.pendingListLimit = "16MB"
+        return index
+    }
 
     /// The cursors of those channels that have changes to index.
     public func behind(among channels: [ChannelID]) async throws(StoreError) -> [Cursor] {
-        try await cursors(in: database.lookUp(Statement(Queries.behind, [.ids(channels)])))
+        guard !channels.isEmpty else { return [] }
+        return try await cursors(in: database.lookUp(Statement(Queries.behind, [.ids(channels)])))
     }
 
     func cursors(in rows: Rows) async throws(StoreError) -> [Cursor] {
@@ -52,7 +67,17 @@ public struct SearchIndex: Sendable {
     /// Indexes one bounded piece and returns the cursors that are still behind.
     public func step(_ waiting: [Cursor]) async throws(StoreError) -> [Cursor] {
         let taken = Array(waiting.prefix(Self.stepChannels))
-        guard !taken.isEmpty else { return [] }
+        let (won, unfinished) = try await index(taken)
+        let lost = taken.map(\.channel).filter { !won.contains($0) }
+        return Array(waiting.dropFirst(taken.count)) + unfinished + (try await behind(among: lost))
+    }
+
+    /// Returns the channels in which no other step came first, and the cursors of those among them that may have more.
+    /// - Parameter renewing: messages to index again, though they have not changed.
+    func index(_ taken: [Cursor], renewing: [SearchStep.Key] = []) async throws(StoreError)
+        -> (won: Set<ChannelID>, unfinished: [Cursor])
+    {
+        guard !taken.isEmpty else { return ([], []) }
         let channels = taken.map(\.channel)
         var piece = SearchStep(taken, share: Self.stepRows / taken.count)
         // The log is read before the messages. A change in between is then applied twice, but never missed.
@@ -61,7 +86,7 @@ public struct SearchIndex: Sendable {
             Statement(Queries.new, [.ids(channels), .ids(taken.map(\.message)), .int(piece.share)]),
             Statement(Queries.stale, [.ids(channels), .int(piece.share)]),
         ])
-        let changed = try piece.apply(log: answers[0])
+        let changed = try piece.apply(log: answers[0]) + renewing
         try piece.apply(new: answers[1])
         try piece.apply(stale: answers[2])
         if !changed.isEmpty {
@@ -69,19 +94,20 @@ public struct SearchIndex: Sendable {
                 Statement(Queries.changed, [.ids(changed.map(\.channel)), .ids(changed.map(\.message))]))
             try piece.apply(changed: rows)
         }
-        if case let origins = Array(piece.origins), !origins.isEmpty {
+        if !piece.origins.isEmpty {
+            let replies = piece.origins.compactMap { key, origin in origin.target.map { (key: key, target: $0) } }
             let columns: [SQLValue] = [
-                .ids(origins.map(\.key.channel)), .ids(origins.map(\.key.message)), .ids(origins.map(\.value.author)),
-                .ids(origins.map { $0.value.target ?? MessageID(0) }),
+                .ids(replies.map(\.key.channel)), .ids(replies.map(\.key.message)), .ids(replies.map(\.target)),
             ]
-            try piece.apply(origins: await database.lookUp(Statement(Queries.origins, columns)))
+            let authors = Array(Set(piece.origins.values.map(\.author)))
+            let found = try await database.lookUp([
+                Statement(Queries.bots, [.ids(authors)]), Statement(Queries.replies, columns),
+            ])
+            try piece.apply(bots: Set(found[0].first?.ids(0) ?? []), replies: found[1])
         }
         let moved = piece.movedCursors
         let won = try await write(moved, piece)
-        var rest = Array(waiting.dropFirst(taken.count))
-        rest += moved.filter { won.contains($0.channel) && piece.isFull($0.channel) }
-        if won.count < channels.count { rest += try await behind(among: channels.filter { !won.contains($0) }) }
-        return rest
+        return (won, moved.filter { won.contains($0.channel) && piece.isFull($0.channel) })
     }
 
     /// Whoever changes the vocabulary or the titles holds this until the commit, so that each sees the entries of all before it. It is
@@ -93,34 +119,38 @@ public struct SearchIndex: Sendable {
 
     /// Returns the channels in which no other step came first.
     private func write(_ cursors: [Cursor], _ piece: SearchStep) async throws(StoreError) -> Set<ChannelID> {
-        let texts = piece.texts
-        let stems = try await SearchStems(of: texts.lazy.flatMap(\.terms.stemmed), in: database)
+        let words = piece.words()
+        let cache = servesSearch ? NIOLockedValueBox(SearchWordCache()) : database.searchWords
+        let stems = try await SearchStems(of: words.spellings, cache: cache, in: database)
         let entries = Self.entries(cursors, piece, stems)
-        let words = SearchVocabulary.add(texts.map { ($0.key.message, $0.terms) }, stems: stems)
-        return try await database.transaction(timeout: .seconds(120)) { transaction throws(StoreError) in
-            let written = try transaction.run([Statement(MessageSearch.settings), entries])[1]
+        let unlisted = cache.withLockedValue { $0.unlisted(among: words.ids.keys) }
+        let (won, listed) = try await database.transaction(timeout: .seconds(120)) { transaction throws(StoreError) in
+            let limit = Statement(Queries.limitPendingList, [.text(pendingListLimit)])
+            let written = try transaction.run([Statement(Database.lookUpSettings), limit, entries])[2]
             let won = Set(try written.map { row throws(StoreError) in try row.id(0) })
-            let kept = texts.filter { won.contains($0.key.channel) }.map { ($0.key.message, $0.terms) }
-            try transaction.run([
-                PostSearch.index(Array(won)), Self.lock, Self.indexTitles(of: won + piece.entries.keys.map(\.message)),
-                kept.count == texts.count ? words : SearchVocabulary.add(kept, stems: stems),
-            ])
-            return won
+            let kept = won.count == cursors.count ? words : piece.words(where: won.contains)
+            let threads = cursors.filter { $0.title != nil && won.contains($0.channel) }.map(\.channel)
+            let posts = threads.isEmpty ? [] : [PostSearch.index(threads)]
+            let locking = posts + [Self.lock, Self.indexTitles(of: threads + piece.entries.keys.map(\.message))]
+            let listed = try SearchVocabulary.complete(
+                kept.ids, unlisted: unlisted, stems: stems, after: locking, in: transaction)
+            return (won, listed)
         }
+        cache.withLockedValue { $0.list(listed.words, at: listed.version) }
+        return won
     }
 
     private static func entries(_ cursors: [Cursor], _ piece: SearchStep, _ stems: SearchStems) -> Statement {
         // In key order, so that a channel's entries lie together on disk.
-        let entries = piece.entries.sorted { ($0.key.channel, $0.key.message) < ($1.key.channel, $1.key.message) }
+        let keys = piece.entries.keys.sorted { ($0.channel, $0.message) < ($1.channel, $1.message) }
         return Statement(
             Queries.write,
             [
                 .ids(cursors.map(\.channel)), .ids(cursors.map(\.message)), .intArray(cursors.map(\.logSeq)),
-                .intArray(cursors.map(\.version)), .boolArray(cursors.map(\.isBuilt)), .ids(entries.map(\.key.channel)),
-                .ids(entries.map(\.key.message)),
-                .textArray(entries.map { $0.value?.vector(with: stems) }),
+                .intArray(cursors.map(\.version)), .boolArray(cursors.map(\.isBuilt)), .ids(keys.map(\.channel)),
+                .ids(keys.map(\.message)), .bytesArray(keys.map { piece.entries[$0]??.vector(with: stems) }),
                 .textArray(cursors.map(\.title)),
-                .textArray(cursors.map { $0.titleTerms?.vector(with: stems) }),
+                .bytesArray(cursors.map { $0.titleTerms?.vector(with: stems) }),
                 .ids(cursors.map { piece.renewedUpTo[$0.channel] ?? .maximum }),
             ])
     }
@@ -135,13 +165,25 @@ public struct SearchIndex: Sendable {
     }
 
     enum Queries {
+        // Most messages are newer than every thread, and so have started none.
         static let titles = PreparedQuery(
-            "search.titles", "SELECT index_titles($1) IS NULL", [.int8Array], repeatable: false)
+            "search.titles",
+            """
+            SELECT index_titles(array_agg(id)) IS NULL FROM unnest($1) id
+            WHERE id <= greatest((SELECT max(channel_id) FROM search_cursors), (SELECT max(thread_id) FROM search_titles))
+            HAVING count(*) > 0
+            """, [.int8Array], repeatable: false)
 
-        // A channel without a cursor starts at the head of its log: its messages are read as they stand.
-        // Every search runs this for each channel, so it reads a span only for an old cursor, and stale entries only if there are any.
         static let behind = PreparedQuery(
             "search.behind",
+            """
+            \(cursors.sql) AND (newest.id IS NOT NULL OR greatest(logged.seq, f.seq) > s.log_seq OR own.title IS DISTINCT FROM s.title
+                OR (SELECT min(channel_id) FROM search_stale) IS NOT NULL AND EXISTS (SELECT FROM search_stale WHERE channel_id = c.id OFFSET 0))
+            """, [.int8Array])
+
+        // A channel without a cursor starts at the head of its log: its messages are read as they stand. Only an old cursor needs a span.
+        static let cursors = PreparedQuery(
+            "search.cursors",
             """
             SELECT \(columns)
             FROM channels c LEFT JOIN LATERAL (SELECT * FROM search_cursors WHERE channel_id = c.id LIMIT 1) s ON true
@@ -154,9 +196,7 @@ public struct SearchIndex: Sendable {
                 ORDER BY id DESC LIMIT 1) newest ON true
             \(ChannelRow.logHeads)
             CROSS JOIN LATERAL (SELECT CASE WHEN c.kind IN (10, 11, 12) THEN c.name END AS title) own
-            WHERE c.id = ANY ($1) AND (c.deleted_at IS NULL OR c.is_kept) AND (newest.id IS NOT NULL OR greatest(logged.seq, f.seq) > s.log_seq
-                OR own.title IS DISTINCT FROM s.title
-                OR (SELECT min(channel_id) FROM search_stale) IS NOT NULL AND EXISTS (SELECT FROM search_stale WHERE channel_id = c.id OFFSET 0))
+            WHERE c.id = ANY ($1) AND (c.deleted_at IS NULL OR c.is_kept)
             """, [.int8Array])
 
         static let restart = PreparedQuery(
@@ -205,38 +245,53 @@ public struct SearchIndex: Sendable {
                 SELECT * FROM messages WHERE channel_id = c.id AND id = c.message AND deleted_seq IS NULL LIMIT 1) m
             """, [.int8Array, .int8Array])
 
-        static let origins = PreparedQuery(
-            "search.origins",
+        static let bots = PreparedQuery(
+            "search.bots", "SELECT ARRAY(SELECT id FROM users WHERE id = ANY ($1) AND is_bot)", [.int8Array])
+
+        static let replies = PreparedQuery(
+            "search.replies",
             """
-            SELECT channel, id, coalesce((SELECT is_bot FROM users u WHERE u.id = e.author), false),
-                CASE WHEN target > 0 THEN (SELECT author_id FROM messages m WHERE m.channel_id = e.channel AND m.id = e.target) END
-            FROM unnest($1, $2, $3, $4) AS e (channel, id, author, target)
-            """, [.int8Array, .int8Array, .int8Array, .int8Array])
+            SELECT channel, id, (SELECT author_id FROM messages m WHERE m.channel_id = e.channel AND m.id = e.target)
+            FROM unnest($1, $2, $3) AS e (channel, id, target)
+            """, [.int8Array, .int8Array, .int8Array])
+
+        static let limitPendingList = PreparedQuery(
+            "search.limitPendingList", "SELECT set_config('gin_pending_list_limit', $1, true)", [.text])
 
         // Cursors are locked in the order of their ids, so two steps cannot deadlock. The last condition on them drops a step
-        // that began before the index was emptied.
+        // that began before the index was emptied, or before its channel was removed, which nothing would purge again.
+        // Only the winner of a cursor adds entries to its channel, so those beyond the last one need no conflict clause.
         static let write = PreparedQuery(
             "search.write",
             """
             WITH won AS (
                 INSERT INTO search_cursors AS s (channel_id, message_id, log_seq, version, is_built, title, title_terms)
-                SELECT id, message, seq, version, is_built, title, terms::tsvector
+                SELECT id, message, seq, version, is_built, title, terms
                 FROM unnest($1, $2, $3, $4, $5, $9, $10) AS c (id, message, seq, version, is_built, title, terms)
-                WHERE c.version = 1 OR (SELECT true FROM search_cursors WHERE channel_id = c.id) ORDER BY 1
+                WHERE CASE WHEN c.version = 1 THEN (SELECT true FROM channels WHERE id = c.id FOR KEY SHARE)
+                    ELSE (SELECT true FROM search_cursors WHERE channel_id = c.id) AND (SELECT true FROM channels WHERE id = c.id) END
+                ORDER BY 1
                 ON CONFLICT (channel_id) DO UPDATE SET message_id = excluded.message_id, log_seq = excluded.log_seq,
                     version = excluded.version, is_built = excluded.is_built, title = excluded.title, title_terms = excluded.title_terms
                 WHERE s.version = excluded.version - 1
                 RETURNING channel_id
+            ), ends AS MATERIALIZED (
+                SELECT array_agg(channel_id) AS channels,
+                    array_agg(coalesce((SELECT max(message_id) FROM search_entries WHERE channel_id = won.channel_id), 0)) AS ids
+                FROM won
             ), entries AS (
-                SELECT * FROM unnest($6, $7, $8) AS e (channel_id, message_id, terms)
+                SELECT *, message_id > (SELECT ids FROM ends)[array_position((SELECT channels FROM ends), channel_id)] AS is_new
+                FROM unnest($6, $7, $8) AS e (channel_id, message_id, terms)
                 WHERE channel_id = ANY (ARRAY(SELECT channel_id FROM won))
             ), removed AS (
                 DELETE FROM search_entries WHERE ctid = ANY (ARRAY(
                     SELECT (SELECT ctid FROM search_entries WHERE channel_id = e.channel_id AND message_id = e.message_id)
                     FROM entries e WHERE e.terms IS NULL)) AND EXISTS (SELECT FROM entries WHERE terms IS NULL)
+            ), added AS (
+                INSERT INTO search_entries SELECT channel_id, message_id, terms FROM entries WHERE terms IS NOT NULL AND is_new
             ), written AS (
-                INSERT INTO search_entries SELECT channel_id, message_id, terms::tsvector FROM entries WHERE terms IS NOT NULL
-                ON CONFLICT (channel_id, message_id) DO UPDATE SET terms = excluded.terms
+                INSERT INTO search_entries SELECT channel_id, message_id, terms FROM entries WHERE terms IS NOT NULL AND NOT is_new
+                ON CONFLICT (channel_id, message_id) DO UPDATE SET terms = excluded.terms WHERE search_entries.terms <> excluded.terms
             ), renewed AS (
                 DELETE FROM search_stale WHERE ctid = ANY (ARRAY(
                     SELECT s.ctid FROM unnest($1, $11) AS c (id, last) CROSS JOIN LATERAL (
@@ -246,8 +301,8 @@ public struct SearchIndex: Sendable {
             SELECT channel_id FROM won
             """,
             [
-                .int8Array, .int8Array, .int8Array, .int8Array, .boolArray, .int8Array, .int8Array, .textArray,
-                .textArray, .textArray, .int8Array,
+                .int8Array, .int8Array, .int8Array, .int8Array, .boolArray, .int8Array, .int8Array, .tsvectorArray,
+                .textArray, .tsvectorArray, .int8Array,
             ])
     }
 }

@@ -28,6 +28,8 @@ struct SearchPattern: Sendable {
         }
     }
 
+    private static let quotedRoles: [SearchTerms.Role] = [.whole, .plain]
+
     let term: MessageSearch.Term
     private var slots: [Slot]
     /// Other ways to cut the phrase into words: `rtx 4090` for `RTX4090`, and the reverse.
@@ -73,7 +75,7 @@ struct SearchPattern: Sendable {
 
     private func query(checksLanguage: Bool) -> String {
         // Quotes ask for whole words, and an exclusion takes no more than was typed.
-        let roles: [SearchTerms.Role] = term.isExcluded ? [.whole] : term.isQuoted ? [.whole, .plain] : []
+        let roles: [SearchTerms.Role] = term.isExcluded ? [.whole] : term.isQuoted ? Self.quotedRoles : []
         func either(_ terms: [String], isPrefix: Bool = false) -> String {
             let marks = (isPrefix ? "*" : "") + roles.map(\.rawValue).joined()
             return "("
@@ -100,6 +102,12 @@ struct SearchPattern: Sendable {
         }
         ways += respellings.map { $0.query(checksLanguage: checksLanguage) }
         return "(" + ways.joined(separator: "|") + ")"
+    }
+
+    /// What the GIN index can tell of a `query`. It has neither positions nor roles, so only an entry itself shows those.
+    static func indexed(_ query: String) -> String {
+        let roles = quotedRoles.map(\.rawValue).joined()
+        return query.replacing("<->", with: "&").replacing("<0>", with: "&").replacing("':" + roles, with: "'")
     }
 
     /// The patterns for the first words of a query. Each of these is compared with every word of a page, so they must be few.

@@ -9,6 +9,8 @@ struct SearchPeriods {
         let ids: ClosedRange<UInt64>
         /// A `tsquery` for the round's periods. Nil for the last round, which takes all that is left.
         let tags: String?
+        /// Whether it covers three days at most. Such a round is read whole, so that every search advances.
+        var isShort = false
     }
 
     /// The bits of an id below its shortest period.
@@ -23,6 +25,8 @@ struct SearchPeriods {
     private let present: Int
     /// The periods from `origin` to the end of the last round.
     private var width = 0
+    /// The `width` after a round that had too many entries. Later rounds approach it in parts.
+    private var crowdedWidth = 0
 
     /// - Parameter start: where the first hits are expected. The first round also takes whatever lies on its other side.
     init(after: MessageID, before: MessageID, isAscending: Bool, start: MessageID, now: MessageID) {
@@ -37,18 +41,27 @@ struct SearchPeriods {
     /// All that the rounds so far have left.
     var rest: Round? { left.map { Round(ids: $0, tags: nil) } }
 
+    /// The exclusive bound at which `rest` begins.
+    var position: MessageID? { left.map { MessageID(isAscending ? $0.lowerBound - 1 : $0.upperBound + 1) } }
+
     /// Whether weeks have had so few hits that half a year would not have enough. Wide periods then cost more than they save.
     func seemsSparse(found: Int, of needed: Int) -> Bool {
         width > 8 * Self.firstWidth && found * Self.lastWidth < 8 * needed * width
     }
 
-    /// - Parameter needed: the hits at which the search ends.
-    mutating func next(found: Int, of needed: Int) -> Round? {
+    /// - Parameter progress: the share of the search's hits or of its budget that the rounds so far have reached, below 1.
+    mutating func next(progress: Double) -> Round? {
         guard let range = left else { return nil }
-        let growth = min(Self.growthLimit, 1.2 * Double(needed) / max(Double(found), 0.1))
-        width = width == 0 ? Self.firstWidth : Int(Double(width) * growth) + 1
+        let (former, growth) = (width, min(Self.growthLimit, 1.2 / max(progress, 0.01)))
+        width = former == 0 ? Self.firstWidth : Int(Double(former) * growth) + 1
         left = nil
-        guard width < Self.lastWidth else { return Round(ids: range, tags: nil) }
+        if former < crowdedWidth {
+            width = min(width, former + max(Self.firstWidth, (crowdedWidth - former) / 4))
+        } else if width >= Self.lastWidth {
+            let last = Int((isAscending ? range.upperBound : range.lowerBound) >> Self.shift)
+            width = abs(last - origin) + 1
+            return Round(ids: range, tags: nil)
+        }
         var (low, high) = (range.lowerBound, range.upperBound)
         if isAscending {
             high = min(high, UInt64(origin + width) << Self.shift - 1)
@@ -57,8 +70,13 @@ struct SearchPeriods {
             low = max(low, UInt64(max(0, origin + 1 - width)) << Self.shift)
             if low > range.lowerBound { left = range.lowerBound...low - 1 }
         }
-        return Round(ids: low...high, tags: tags(from: Int(low >> Self.shift), to: Int(high >> Self.shift)))
+        return Round(
+            ids: low...high, tags: tags(from: Int(low >> Self.shift), to: Int(high >> Self.shift)),
+            isShort: width - former <= Self.firstWidth)
     }
+
+    /// Makes the next rounds narrower than the one that `tried`, a copy, has taken.
+    mutating func narrow(after tried: SearchPeriods) { crowdedWidth = tried.width }
 
     /// The fewest tags that cover these periods. A prefix reads all its entries, so it stands only for the future, which has hardly any.
     private func tags(from first: Int, to last: Int) -> String {

@@ -21,10 +21,13 @@ public struct SearchQuery: Sendable {
     public var order = Order.newest
     public var offset = 0
     public var limit = 25
-    /// Without it, the search counts up to `countLimit` hits, or to the end of its page if that is further.
+    /// Whether the search counts as far as its budget allows.
     public var needsTotal = true
 
-    public static let countLimit = 1_000
+    static let countLimit = 1_000
+
+    /// The search counts up to so many hits, or to the end of its page if that is further.
+    var countLimit: Int { needsTotal ? SearchScan.budget : Self.countLimit }
 
     public init() {}
 

@@ -1,3 +1,5 @@
+import NIOConcurrencyHelpers
+
 /// The stems of some words by Postgres's Snowball stemmers.
 ///
 /// A stem counts only in a text that may be in its language. Otherwise `hate`, whose German stem is `hat`, would find every English hat.
@@ -85,21 +87,61 @@ struct SearchStems {
     /// Words of one query, which keeps it far from its timeout.
     private static let batchSize = 5_000
 
-    /// Those of one word. A stop word's stem is empty. A language is its index in `languages`, because hashing it is slow.
-    private typealias Stems = [(language: Int, stem: String)]
+    /// Those of one word. A language is its index in `languages`, because hashing it is slow.
+    struct Stems {
+        /// A stop word's stem is empty.
+        let all: [(language: Int, stem: String)]
+        /// The languages in which it is a stop word. Each word of each text is asked for them.
+        let stopLanguages: [Int]
+
+        init(_ all: [(language: Int, stem: String)]) {
+            self.all = all
+            stopLanguages = all.filter(\.stem.isEmpty).map(\.language)
+        }
+
+        /// Only this script has several languages.
+        var isLatin: Bool { all.count > 1 }
+        var isEnglishStopWord: Bool { stopLanguages.contains { languages[$0] == .english } }
+    }
 
     /// By spelling.
     private var stems: [String: Stems] = [:]
 
     /// Stems the words as they are spelled, and in their plain form.
     init(of words: some Sequence<SearchWords.Word>, in database: Database) async throws(StoreError) {
+        try await add(Self.spellings(of: words), in: database)
+    }
+
+    /// Stems spellings with a cache. A search must not use the node's, or its speed would tell what others have written.
+    init(of spellings: [String], cache: NIOLockedValueBox<SearchWordCache>, in database: Database)
+        async throws(StoreError)
+    {
+        var missing: Set<String> = []
+        stems = cache.withLockedValue { cache in
+            var known = [String: Stems](minimumCapacity: spellings.count)
+            for spelling in spellings {
+                if let found = cache.stems.find(spelling) { known[spelling] = found } else { missing.insert(spelling) }
+            }
+            return known
+        }
+        try await add(missing, in: database)
+        cache.withLockedValue { [stems] cache in
+            for spelling in missing { if let found = stems[spelling] { cache.stems.insert(found, for: spelling) } }
+        }
+    }
+
+    private static func spellings(of words: some Sequence<SearchWords.Word>) -> Set<String> {
         var spellings: Set<String> = []
-        for word in words { if let spelling = word.spelling { spellings.formUnion([spelling, word.plain]) } }
-        try await add(spellings, in: database)
+        for word in words {
+            guard let spelling = word.spelling else { continue }
+            spellings.insert(spelling)
+            if word.plain != spelling { spellings.insert(word.plain) }
+        }
+        return spellings
     }
 
     mutating func add(_ spellings: Set<String>, in database: Database) async throws(StoreError) {
-        let missing = spellings.filter { stems[$0] == nil }
+        let missing = Array(spellings).filter { stems[$0] == nil }
         for script in Self.scripts {
             let wanted = missing.filter { script.letters.contains($0.unicodeScalars.first?.value ?? 0) }.map(
                 Optional.init)
@@ -107,7 +149,7 @@ struct SearchStems {
             for start in stride(from: 0, to: wanted.count, by: Self.batchSize) {
                 let batch = Array(wanted[start...].prefix(Self.batchSize))
                 for row in try await database.run(Statement(script.query, [.textArray(batch)])) {
-                    stems[try row.text(0)] = zip(languages, try row.texts(1)).map { ($0, $1) }
+                    stems[try row.text(0)] = Stems(zip(languages, try row.texts(1)).map { ($0, $1) })
                 }
             }
         }
@@ -115,29 +157,32 @@ struct SearchStems {
 
     /// A spelling's stem in each language of its script in which it is no stop word.
     func stems(of spelling: String) -> [Stem] {
-        (stems[spelling] ?? []).filter { !$0.stem.isEmpty }.map {
+        (stems[spelling]?.all ?? []).filter { !$0.stem.isEmpty }.map {
             Stem(language: Self.languages[$0.language], text: $0.stem)
         }
     }
 
-    func isEnglishStopWord(_ word: SearchWords.Word) -> Bool {
-        self[word].contains { $0.stem.isEmpty && Self.languages[$0.language] == .english }
-    }
+    func isEnglishStopWord(_ word: SearchWords.Word) -> Bool { self[word]?.isEnglishStopWord == true }
 
     /// The tags for the language of one text: those with the most stop words in it, and the hints.
-    func tags(ofText words: [SearchWords.Word]) -> [String] {
-        let stems = words.map { self[$0] }
-        guard stems.contains(where: { $0.count > 1 }) else { return [] }
-        let votes = stopWordCounts(stems)
+    func tags(ofText words: ArraySlice<SearchWords.Word>) -> [String] {
+        var votes = Self.noVotes
+        var (hasLatin, hasAccents, hasLongStopWord) = (false, false, false)
+        // By index, because copying a word costs more than all that is done with it here.
+        for index in words.indices {
+            guard let spelling = words[index].spelling, let found = stems[spelling] else { continue }
+            for language in found.stopLanguages { votes[language] += 1 }
+            if found.isEnglishStopWord, words[index].text.utf8.count > 2 { hasLongStopWord = true }
+            guard found.isLatin else { continue }
+            hasLatin = true
+            if spelling.utf8.contains(where: { $0 >= 0x80 }) { hasAccents = true }
+        }
+        guard hasLatin else { return [] }
         let most = votes.max() ?? 0
         let leading = zip(Self.languages, votes).filter { $1 == most }.map(\.0)
-        let hasAccents = zip(words, stems).contains {
-            $1.count > 1 && $0.spelling?.utf8.contains { $0 >= 0x80 } == true
-        }
         var tags = most < 2 ? [Hint.uncertain.rawValue] : []
         if !leading.contains(.english) { return tags + leading.map(\.tag) + [Hint.foreign.rawValue] }
         // English shares its shortest stop words with languages that Postgres has no list for: "to", "i" and "on" are Polish too.
-        let hasLongStopWord = words.contains { $0.text.utf8.count > 2 && isEnglishStopWord($0) }
         if hasAccents ? hasLongStopWord && most >= 2 : hasLongStopWord || most >= 2 {
             tags.append(Language.english.tag)
         } else if hasAccents {
@@ -148,22 +193,16 @@ struct SearchStems {
 
     /// Leaves out the stop words of English, and those of the text's language if it has two of them.
     func withoutStopWords(_ words: [SearchWords.Word]) -> [SearchWords.Word] {
-        let votes = stopWordCounts(words.map { self[$0] })
+        let stopLanguages = words.map { self[$0]?.stopLanguages ?? [] }
+        var votes = Self.noVotes
+        for language in stopLanguages.joined() { votes[language] += 1 }
         let most = max(2, votes.max() ?? 0)
-        return words.filter { word in
-            !self[word].contains { language, stem in
-                stem.isEmpty && (Self.languages[language] == .english || votes[language] == most)
-            }
-        }
+        return zip(words, stopLanguages).filter { _, languages in
+            !languages.contains { Self.languages[$0] == .english || votes[$0] == most }
+        }.map(\.0)
     }
 
-    private func stopWordCounts(_ words: [Stems]) -> [Int] {
-        var counts = [Int](repeating: 0, count: Self.languages.count)
-        for stems in words {
-            for (language, stem) in stems where stem.isEmpty { counts[language] += 1 }
-        }
-        return counts
-    }
+    private static let noVotes = [Int](repeating: 0, count: languages.count)
 
-    private subscript(word: SearchWords.Word) -> Stems { word.spelling.flatMap { stems[$0] } ?? [] }
+    private subscript(word: SearchWords.Word) -> Stems? { word.spelling.flatMap { stems[$0] } }
 }

@@ -40,12 +40,14 @@ struct SearchStep {
         }
     }
 
-    /// The entries and the titles that it writes. A title has its thread's id for that of a message.
-    var texts: [(key: Key, terms: SearchTerms)] {
-        entries.compactMap { key, terms in terms.map { (key, $0) } }
-            + cursors.values.compactMap { cursor in
-                cursor.titleTerms.map { (Key(channel: cursor.channel, message: cursor.channel), $0) }
-            }
+    /// The words of the entries and the titles that it writes in some channels. A title has its thread's id for that of a message.
+    func words(where isIncluded: (ChannelID) -> Bool = { _ in true }) -> StemmedWords {
+        var texts: [(id: MessageID, terms: SearchTerms)] = []
+        for case (let key, let terms?) in entries where isIncluded(key.channel) { texts.append((key.message, terms)) }
+        for cursor in cursors.values where isIncluded(cursor.channel) {
+            if let terms = cursor.titleTerms { texts.append((cursor.channel, terms)) }
+        }
+        return StemmedWords(of: texts)
     }
 
     /// Returns the indexed messages that have to be read again.
@@ -103,12 +105,12 @@ struct SearchStep {
         for row in messages { _ = try index(row) }
     }
 
-    /// - Parameter rows: an entry's key, whether its author is a bot, and the author whom it replies to.
-    mutating func apply(origins rows: Rows) throws(StoreError) {
-        for row in rows {
+    /// - Parameter replies: an entry's key, and the author whom it replies to.
+    mutating func apply(bots: Set<UserID>, replies: Rows) throws(StoreError) {
+        for (key, origin) in origins where bots.contains(origin.author) { entries[key]??.add(.byBot) }
+        for row in replies {
             let key = Key(channel: try row.id(0), message: try row.id(1))
-            if try row.bool(2) { entries[key]??.add(.byBot) }
-            if let user = try row.optionalID(3) { entries[key]??.add(.repliesToUser(user)) }
+            if let user = try row.optionalID(2) { entries[key]??.add(.repliesToUser(user)) }
         }
     }
 

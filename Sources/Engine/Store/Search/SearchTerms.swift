@@ -17,6 +17,14 @@ struct SearchTerms {
         case plain = "B"
         /// A piece of an identifier or of an encoded link, or another spelling.
         case piece = "C"
+
+        var weight: UInt16 {
+            switch self {
+            case .whole: 0
+            case .piece: 1
+            case .plain: 2
+            }
+        }
     }
 
     enum Tag: String {
@@ -74,31 +82,29 @@ struct SearchTerms {
 
     var count: Int { tags.count + words.count + pieces.count }
 
-    /// Its words that have forms. The vocabulary lists them, and `vector` needs their stems.
-    var stemmed: [SearchWords.Word] { (words + pieces.map(\.word)).filter { $0.spelling != nil } }
+    /// Visits its words that have forms. The vocabulary lists them, and `vector` needs the stems of both strings.
+    func forEachStemmed(_ body: (_ spelling: String, _ plain: String) -> Void) {
+        for index in words.indices { if let spelling = words[index].spelling { body(spelling, words[index].plain) } }
+        for (word, _) in pieces { if let spelling = word.spelling { body(spelling, word.plain) } }
+    }
 
-    /// The text form of the `tsvector`. It has only the stems that depend on accents.
-    func vector(with stems: SearchStems) -> String {
-        let languages = stems.tags(ofText: Array(words.prefix(Self.stemmedLimit)))
-        var vector = Array((tags + languages).joined(separator: " ").utf8)
+    /// The binary form of the `tsvector`. It has only the stems that depend on accents.
+    func vector(with stems: SearchStems) -> [UInt8] {
+        let languages = stems.tags(ofText: words.prefix(Self.stemmedLimit))
+        var vector = TextVector(tags: tags + languages)
         func append(_ term: String, at position: Int, as role: Role = .whole) {
-            vector += " '".utf8
-            vector += term.utf8
-            vector += "':".utf8
-            vector += String(position).utf8
-            vector += role.rawValue.utf8
+            vector.append(term, at: position, weight: role.weight)
         }
         func counted(_ spelling: String) -> [SearchStems.Stem] {
             stems.stems(of: spelling).filter { $0.tags.isEmpty || $0.tags.contains(where: languages.contains) }
         }
-        for (index, (word, position)) in zip(words, positions).enumerated() {
-            append(word.text, at: position)
-            if word.plain != word.text { append(word.plain, at: position, as: .plain) }
-            if let pair = word.pair { append(pair, at: position) }
-            guard index < Self.stemmedLimit, let spelling = word.spelling, spelling != word.plain else {
-                continue
-            }
-            let derived = counted(word.plain)
+        for (index, position) in positions.enumerated() {
+            let (text, plain) = (words[index].text, words[index].plain)
+            append(text, at: position)
+            if plain != text { append(plain, at: position, as: .plain) }
+            if let pair = words[index].pair { append(pair, at: position) }
+            guard index < Self.stemmedLimit, let spelling = words[index].spelling, spelling != plain else { continue }
+            let derived = counted(plain)
             for stem in counted(spelling)
             where !derived.contains(where: { $0.language == stem.language && $0.plain == stem.plain }) {
                 append(stem.term, at: position)
@@ -108,7 +114,7 @@ struct SearchTerms {
             append(word.plain, at: position, as: .piece)
             if let pair = word.pair { append(pair, at: position, as: .piece) }
         }
-        return String(decoding: vector, as: UTF8.self)
+        return vector.bytes
     }
 
     static let shownKeys: Set = ["title", "description", "name", "value", "text", "content", "filename"]

@@ -99,22 +99,47 @@ struct SearchVocabulary {
         try await database.lookUp(Statement(knownQuery, [.textArray(Array(words))])).first?.texts(0) ?? []
     }
 
-    /// Adds the words of these entries, each with the first id at which it occurs. The transaction must hold `SearchIndex.lock`.
-    static func add(_ entries: [(id: MessageID, terms: SearchTerms)], stems: SearchStems) -> Statement {
-        var first: [String: MessageID] = [:]
-        for (id, terms) in entries {
-            for word in terms.stemmed where first[word.plain] == nil { first[word.plain] = id }
+    /// Adds those of the words that the vocabulary lacks.
+    /// - Parameters:
+    ///   - words: each with an id at which it occurs.
+    ///   - unlisted: what the node's cache says of them.
+    ///   - locking: statements to run first. They must take `SearchIndex.lock`, so that no word is dropped before the commit.
+    /// - Returns: what the cache may note after the commit.
+    static func complete(
+        _ words: [String: MessageID], unlisted: (words: [String], version: Int64), stems: SearchStems,
+        after locking: [Statement], in transaction: borrowing Transaction
+    ) throws(StoreError) -> (words: [String], version: Int64) {
+        var unsure = unlisted.words.filter { words[$0] != nil }
+        let answers = try transaction.run(
+            locking + [Statement(versionQuery), Statement(knownQuery, [.textArray(unsure)])])
+        let version = try answers[locking.count].first?.int(0) ?? 0
+        var known = answers[locking.count + 1]
+        if version != unlisted.version {
+            unsure = Array(words.keys)
+            known = try transaction.run(Statement(knownQuery, [.textArray(unsure)]))
         }
-        let keys = first.keys.map { word in
-            Set(Set(stems.stems(of: word).map(\.text)).map { SearchFolding.plain(SearchFolding.withoutAccents($0)) })
-                .subtracting([word, ""]).map { "'\($0)'" }.joined(separator: " ")
+        let present = Set(try known.first?.texts(0) ?? [])
+        let missing = unsure.filter { !present.contains($0) }.compactMap { word in words[word].map { (word, $0) } }
+        if !missing.isEmpty { try transaction.run(add(missing, stems: stems)) }
+        return (unsure, version)
+    }
+
+    /// Adds these words, each with an id at which it occurs.
+    static func add(_ words: [(word: String, id: MessageID)], stems: SearchStems, mayExist: Bool = false) -> Statement {
+        let keys = words.map { word, _ in
+            // Most languages agree, and a set costs more than these few comparisons. Postgres drops the repeats that remain.
+            var distinct: [SearchStems.Stem] = []
+            for stem in stems.stems(of: word) where !distinct.contains(where: { $0.text == stem.text }) {
+                distinct.append(stem)
+            }
+            return distinct.map(\.plain).filter { $0 != word && !$0.isEmpty }.map { "'\($0)'" }.joined(separator: " ")
         }
-        return Statement(addQuery, [.textArray(Array(first.keys)), .textArray(keys), .ids(Array(first.values))])
+        return Statement(
+            mayExist ? mergeQuery : addQuery, [.textArray(words.map(\.word)), .textArray(keys), .ids(words.map(\.id))])
     }
 
     /// Drops the words and titles whose last entry has gone. Returns whether more removed entries may be waiting.
     static func forget(in database: Database) async throws(StoreError) -> Bool {
-        guard try await !database.run(Statement(removedQuery)).isEmpty else { return false }
         let recent = SearchPeriods.tags(of: .lowest(atMilliseconds: Timestamp.now().milliseconds))[1]
         let statements = [
             Statement(MessageSearch.genericPlans), SearchIndex.lock, Statement(forgetQuery, [.text(recent)]),
@@ -147,10 +172,15 @@ struct SearchVocabulary {
         "search.addWords",
         """
         INSERT INTO search_words (word, stems, message_id)
-        SELECT word, stems::tsvector, id FROM unnest($1, $2, $3) AS w (word, stems, id) ON CONFLICT DO NOTHING
+        SELECT word, stems::tsvector, id FROM unnest($1, $2, $3) AS w (word, stems, id)
         """, [.textArray, .textArray, .int8Array])
 
-    private static let removedQuery = PreparedQuery("search.removed", "SELECT true FROM search_removed LIMIT 1")
+    // The clause costs almost half as much again.
+    private static let mergeQuery = PreparedQuery(
+        "search.mergeWords", addQuery.sql + " ON CONFLICT DO NOTHING", addQuery.parameterTypes)
+
+    private static let versionQuery = PreparedQuery(
+        "search.wordsVersion", "SELECT version FROM search_words_version WHERE id")
 
     // Only a word that has lost the entry which it names is looked for. A recent entry is cheap to find, and retention takes it last.
     private static let forgetQuery = PreparedQuery(

@@ -27,7 +27,8 @@ enum SearchWords {
 
         /// It as it is typed without `ä`, `ö`, `ü`, `ø` and `å`. Nil if it has none of them.
         var withDigraphs: Word? {
-            spelling.flatMap(SearchFolding.withDigraphs).map { spelling in
+            guard spelling != plain else { return nil }
+            return spelling.flatMap(SearchFolding.withDigraphs).map { spelling in
                 let text = SearchFolding.withoutAccents(spelling)
                 return Word(text: text, plain: SearchFolding.plain(text), range: range, spelling: spelling)
             }
@@ -213,6 +214,12 @@ enum SearchWords {
     }
 
     private static func word(of letters: ArraySlice<Letter>) -> Word {
+        let range = (letters.first?.range.lowerBound ?? 0)..<(letters.last?.range.upperBound ?? 0)
+        // Most words have nothing to fold.
+        if letters.count <= wordLimit, letters.allSatisfy({ $0.scalar >= "a" && $0.scalar <= "z" }) {
+            let text = String(decoding: letters.map { UInt8(ascii: $0.scalar) }, as: UTF8.self)
+            return Word(text: text, plain: text, range: range, spelling: text)
+        }
         var bytes: [UInt8] = []
         for letter in letters where bytes.count < 4 * wordLimit {
             UTF8.encode(letter.kind == .letter ? letter.scalar : "'") { bytes.append($0) }
@@ -220,7 +227,6 @@ enum SearchWords {
         let spelling = String(decoding: bytes, as: UTF8.self)
         let text = SearchFolding.withoutAccents(spelling)
         let hasForms = bytes.count <= wordLimit && !letters.contains(where: \.isDigit)
-        let range = (letters.first?.range.lowerBound ?? 0)..<(letters.last?.range.upperBound ?? 0)
         return Word(text: text, plain: SearchFolding.plain(text), range: range, spelling: hasForms ? spelling : nil)
     }
 

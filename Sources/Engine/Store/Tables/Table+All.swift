@@ -61,6 +61,8 @@ extension Table {
             "search_words", guild: .code("SearchIndex.forgetRemoved"), account: .shared, export: .omitted,
             restore: .backup),
         Table("search_removed", guild: .expire, export: .omitted, restore: .backup),
+        Table("search_words_version", export: .omitted, restore: .backup),
+        Table("search_marks", guild: .expire, export: .omitted, restore: .backup),
         Table("search_queue", guild: .expire, export: .omitted, restore: .backup),
         Table("crossposts", guild: .expire, export: .omitted, restore: .backup),
         Table("interactions", guild: .expire, account: .expire, export: .omitted, restore: .backup),

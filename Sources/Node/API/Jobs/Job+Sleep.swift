@@ -13,11 +13,13 @@ extension Job {
     /// A run that finds nothing to do must not write, or it wakes every job.
     /// - Parameter nextDue: when the job has work even though nothing changes, or nil for never. A past time means at once.
     ///   It is asked only before a sleep, so a busy server does not pay for it.
+    /// - Parameter routineToo: whether plain messages, reactions, read marks or their indexing may give it work.
     package func onChange(
-        in database: Database, orAt nextDue: @escaping @Sendable () async throws -> Timestamp? = { nil }
+        in database: Database, routineToo: Bool = false,
+        orAt nextDue: @escaping @Sendable () async throws -> Timestamp? = { nil }
     ) -> Job {
         var job = self
-        job.trigger = .change(database.changes, nextDue: nextDue)
+        job.trigger = .change(routineToo ? database.changes : database.changes.withoutRoutine, nextDue: nextDue)
         return job
     }
 

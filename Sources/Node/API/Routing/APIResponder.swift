@@ -43,6 +43,7 @@ public struct APIResponder: Sendable {
     private let configuration: Configuration
     private let date = HTTPDate()
     private let bodies = BodyBudget()
+    private let metrics = RequestMetrics.Cache()
 
     /// - Parameter roots: the first segments of the paths that belong to the routes, whether or not there is one.
     init(routes: RouterResponder<FluxRequestContext>, roots: Set<Substring>, configuration: Configuration) {
@@ -62,7 +63,12 @@ public struct APIResponder: Sendable {
         let peer = ClientAddress(channel.remoteAddress)
         let response = try await answer(request, peer: peer)
         do {
-            try await writer.write(response: response.head, body: response.body)
+            if response.body.contentLength ?? 0 < ConnectionBodyWriter.smallestBody {
+                try await writer.write(response: response.head, body: response.body)
+            } else {
+                let base = try await writer.writeHead(response.head)
+                try await response.body.write(ConnectionBodyWriter(base: base, channel: channel))
+            }
         } catch let error as HTTPParserError {
             // Passed on as it is, this would make the server write a second head into the middle of the first answer.
             throw BrokenRequest(cause: error)
@@ -78,16 +84,19 @@ public struct APIResponder: Sendable {
     package func answer(_ request: Request, peer: ClientAddress, cause: EventCause?) async throws -> Response {
         let id = RequestID(traceparent: request.headers[values: .traceparent]) ?? RequestID()
         let trace = RequestTrace(id: id, cause: cause)
-        var (route, status) = ("none", "none")
+        var (route, status): (String, Int?) = ("none", nil)
         defer {
             let length = request.headers[.contentLength].flatMap(Int.init) ?? 0
             let isUpload = length > Self.uploadBytes || request.headers.contains(.transferEncoding)
             configuration.slowRequests.check(trace, trace.finish(), isPacedByClient: isUpload) {
-                ["route": route, "method": Self.name(of: request.method), "status": status]
+                [
+                    "route": route, "method": Self.name(of: request.method),
+                    "status": status.map { String($0) } ?? "none",
+                ]
             }
         }
         var response = try await RequestTrace.with(trace) { try await answer(request, peer: peer, route: &route) }
-        status = String(response.status.code)
+        status = response.status.code
         response.headers[.requestID] = trace.id.description
         if response.headers[.accessControlAllowOrigin] != nil {
             response.headers[values: .accessControlExposeHeaders].append(RequestID.header)
@@ -129,7 +138,7 @@ public struct APIResponder: Sendable {
                 }
                 route = context.endpointPath ?? "none"
             }
-            RequestMetrics(route: route, method: Self.name(of: head.method), status: response.status.code)
+            metrics.series(route: route, method: Self.name(of: head.method), status: response.status.code)
                 .record(since: context.start)
         }
         if let version = path.version { response.downgrade(to: version, for: head) }

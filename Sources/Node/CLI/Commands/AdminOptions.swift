@@ -7,7 +7,7 @@ import Foundation
 struct AdminOptions: ParsableArguments {
     /// A client of the admin port that an option or `FLUX_ADMIN` names, or else of this machine's node.
     static func client(of option: String?) throws(CommandFailure) -> AdminClient {
-        let installation = try? ConfigurationOptions.parse([]).installation()
+        let installation = try? Installation(configuration: ConfigurationOptions.parse([]).load().configuration)
         let installed = installation.flatMap { installation in
             let address = installation.configuration.adminListen
             return address.port == 0 ? installation.card?.admin : address.description

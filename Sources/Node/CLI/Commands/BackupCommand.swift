@@ -13,8 +13,9 @@ struct BackupCommand: AsyncParsableCommand {
         abstract: "Copy database, files, identity and configuration into a new directory.",
         discussion: """
             The nodes may keep running. In a cluster, run it on any one node. The backup contains all of the server's keys: \
-            keep it private, or encrypt it with a passphrase. \(ConfigurationOptions.installedHelp)
-            """)
+            keep it private, or encrypt it with a passphrase.
+            """
+    ).withExamples(["flux backup /var/backups/monday", "flux backup /var/backups/flux --keep 7"])
 
     @Argument(help: "The directory to create. Default: a new one in backup.directory.", completion: .directory)
     var directory: String?
@@ -31,6 +32,7 @@ struct BackupCommand: AsyncParsableCommand {
     @Flag(help: "Print one JSON object.")
     var json = false
 
+    @OptionGroup var consent: TerminalConsent
     @OptionGroup var passphrase: PassphraseOption
     @OptionGroup var options: ConfigurationOptions
 
@@ -49,7 +51,10 @@ struct BackupCommand: AsyncParsableCommand {
         guard let path = directory ?? installation.configuration.backup.directory else {
             throw CommandFailure(.usage, "specify a directory, or set backup.directory")
         }
-        if loseFiles { try await CommandFailure.explaining { try await giveUpMissingFiles(of: installation) } }
+        if loseFiles {
+            try consent.ask("This permanently gives up all files that are missing now.")
+            try await CommandFailure.explaining { try await giveUpMissingFiles(of: installation) }
+        }
         let isSeries = directory == nil || keep != nil
         let terminal = TerminalProgress()
         installation.progress = terminal.steps

@@ -17,7 +17,8 @@ struct BotCommand: ParsableCommand {
                 Answers for Discord's host names to this one program and its children, and passes their requests to the server. \
                 Signals reach the program, and its exit status is this command's. As with `env`, 125 means that this command \
                 failed, 126 that the program cannot be run, and 127 that it was not found.
-                """)
+                """
+        ).withExamples(["flux bot run --server https://chat.example.org -- python3 bot.py"])
 
         @Option(help: ArgumentHelp("The server's address, such as https://chat.example.org.", valueName: "url"))
         var server: String

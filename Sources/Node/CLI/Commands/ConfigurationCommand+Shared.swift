@@ -27,7 +27,8 @@ extension ConfigurationCommand {
             discussion: """
                 It takes effect within a second and persists across restarts. Editing the key in one node's configuration \
                 and restarting that node does the same.
-                """)
+                """
+        ).withExamples(["flux config set auth.registration invitation"])
 
         @OptionGroup var options: AdminOptions
 

@@ -15,11 +15,12 @@ struct ConfigurationCommand: ParsableCommand {
     struct Check: ParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Validate a configuration and list all errors.",
-            discussion: "Exit status: 0 if it is valid, otherwise 78. Nothing is started or written.")
+            discussion: "Exit status: 0 if it is valid, otherwise 78. Nothing is started or written."
+        ).withExamples(["flux config check", "flux config check --config new.yaml"])
 
         @OptionGroup var options: ConfigurationOptions
 
-        @Flag(help: "One JSON object: {ok, problems: [{place, message}], warnings: []}.")
+        @Flag(help: "One JSON object: {ok, file, problems: [{place, message}], warnings: []}.")
         var json = false
 
         func run() throws {
@@ -32,13 +33,14 @@ struct ConfigurationCommand: ParsableCommand {
             } catch {
                 problems = error.problems
             }
+            let file = options.foundFile() ?? options.file(ProcessInfo.processInfo.environment)
             if json {
-                print(Self.report(problems, warnings))
+                print(Self.report(file, problems, warnings))
             } else {
                 AdminOptions.advise(warnings.map { "warning: " + $0 })
                 guard problems.isEmpty else { throw ConfigurationProblems(problems: problems) }
-                let file = options.file(ProcessInfo.processInfo.environment)
-                print("\(file ?? "the default configuration") is valid")
+                let missing = options.installedFile().map { "there is no \($0)" } ?? "no file was read"
+                print(file.map { "\($0) is valid" } ?? "\(missing); the defaults, variables and options are valid")
             }
             if !problems.isEmpty { throw ExitCode(ExitStatus.configuration.rawValue) }
         }
@@ -54,12 +56,13 @@ struct ConfigurationCommand: ParsableCommand {
             }
         }
 
-        private static func report(_ problems: [ConfigurationProblem], _ warnings: [String]) -> String {
+        private static func report(_ file: String?, _ problems: [ConfigurationProblem], _ warnings: [String]) -> String
+        {
             let listed = problems.map {
                 ["place": .string($0.place.description), "message": .string($0.message)] as JSON
             }
             let report: JSON = [
-                "ok": .bool(problems.isEmpty), "problems": .array(listed),
+                "ok": .bool(problems.isEmpty), "file": file.map(JSON.string) ?? .null, "problems": .array(listed),
                 "warnings": .array(warnings.map(JSON.string)),
             ]
             return String(decoding: report.encoded(), as: UTF8.self)
@@ -70,7 +73,8 @@ struct ConfigurationCommand: ParsableCommand {
     struct Print: ParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Print the effective configuration, and where each value comes from.",
-            discussion: "Secrets are shown as ***. The cluster overrides the keys that `flux config shared` lists.")
+            discussion: "Secrets are shown as ***. The cluster overrides the keys that `flux config shared` lists."
+        ).withExamples(["flux config print", "flux config print --reference >new.yaml"])
 
         @OptionGroup var options: ConfigurationOptions
 
@@ -87,6 +91,7 @@ struct ConfigurationCommand: ParsableCommand {
                 print(ConfigurationPrinter.reference(), terminator: "")
             } else {
                 let loaded = try options.load()
+                options.nameFoundFile()
                 AdminOptions.advise(loaded.warnings.map { "warning: " + $0 })
                 print(ConfigurationPrinter.effective(loaded), terminator: "")
             }

@@ -4,7 +4,11 @@ import Foundation
 
 /// The options that override a node's configuration.
 struct ConfigurationOptions: ParsableArguments {
-    @Option(help: "The YAML file (or FLUX_CONFIG). If omitted, the defaults are used.", completion: .file())
+    @Option(
+        help: ArgumentHelp(
+            "The YAML file (or FLUX_CONFIG). Default: \(Installation.systemFile), or ./node.yaml if /etc/flux is missing, "
+                + "but no file if a data directory is given.", valueName: "file"),
+        completion: .file())
     var config: String?
 
     @Option(help: "The node's name.")
@@ -40,14 +44,14 @@ struct ConfigurationOptions: ParsableArguments {
         }
     }
 
-    /// Reads the file, the environment and these options.
-    func load(environment: [String: String] = ProcessInfo.processInfo.environment) throws(ConfigurationProblems)
-        -> LoadedConfiguration
+    /// Reads this file, the environment and these options.
+    func load(file: String?, environment: [String: String] = ProcessInfo.processInfo.environment)
+        throws(ConfigurationProblems) -> LoadedConfiguration
     {
-        try ConfigurationLoader(file: file(environment), environment: environment, options: overrides).load()
+        try ConfigurationLoader(file: file, environment: environment, options: overrides).load()
     }
 
-    /// The file that is read, if any.
+    /// The file that the operator has named, if any.
     func file(_ environment: [String: String]) -> String? {
         let given = config ?? environment["FLUX_CONFIG"]?.normalized
         return given.flatMap { $0.isEmpty ? nil : $0.asPath ?? $0 }

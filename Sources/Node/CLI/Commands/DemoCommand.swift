@@ -16,8 +16,9 @@ struct DemoCommand: AsyncParsableCommand {
         discussion: """
             Writes thirteen people, three guilds and ten weeks of messages into the data directory and database of a stopped \
             node, and prints how to log in. Then start it with `flux node run` and the same options. A server that already \
-            has accounts is left unchanged.
-            """)
+            has accounts is left unchanged. Beside an installed server, it needs --data-dir or --config.
+            """
+    ).withExamples(["flux demo --data-dir demo && flux node run --data-dir demo"])
 
     @Option(help: "The password of all accounts: 8 to 72 characters. If omitted, one is generated.")
     var password: String?
@@ -49,6 +50,10 @@ struct DemoCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
+        if let found = options.foundFile() {
+            throw CommandFailure(
+                .usage, "\(found) belongs to this machine's server; give the demo a --data-dir of its own")
+        }
         let loaded = try options.load()
         let logger = loaded.configuration.logging.logger("flux.demo")
         let password = password ?? SecureRandom.text(byteCount: 12)
@@ -69,11 +74,9 @@ struct DemoCommand: AsyncParsableCommand {
         do {
             try await NodeFounding(configuration: configuration, isAnew: false, logger: logger).run {
                 if large {
-                    // It has no files, but a backup refuses a node without their directory.
-                    _ = try configuration.storage.open(
-                        dataDirectory: $1.path, group: .singletonMultiThreadedEventLoopGroup)
                     try await DemoFilling.fillLarge(
-                        $0, isTenth: tenth, isYoung: young, seed: seed ?? 1, password: password, logger: logger,
+                        $0, configuration: configuration, in: $1, isTenth: tenth, isYoung: young, seed: seed ?? 1,
+                        password: password, logger: logger,
                         plugins: BundledPlugins.provision)
                 } else {
                     try await DemoFilling.fill(

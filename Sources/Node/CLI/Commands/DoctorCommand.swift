@@ -10,8 +10,9 @@ struct DoctorCommand: AsyncParsableCommand {
         abstract: "Check this machine's node for common problems, and suggest fixes.",
         discussion: """
             Checks clock, disk, file descriptors, Postgres, bucket, certificate, proxy, mail, OpenID and the ports of other nodes. Exits \
-            with status 1 if it finds a problem; warnings do not count. \(ConfigurationOptions.installedHelp)
-            """)
+            with status 1 if it finds a problem; warnings do not count.
+            """
+    ).withExamples(["flux doctor", "flux doctor --json"])
 
     @Flag(help: "Print one JSON object.")
     var json = false

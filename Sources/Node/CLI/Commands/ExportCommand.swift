@@ -13,7 +13,8 @@ struct ExportCommand: ParsableCommand {
             discussion: """
                 Run it on a node's machine, with the node's configuration. The node may be running. Private channels are \
                 included. `flux import discord` reads the folder on another server.
-                """)
+                """
+        ).withExamples(["flux export guild \"Chess Club\" --out chess"])
 
         @Argument(help: "The guild's id or name.")
         var guild: String

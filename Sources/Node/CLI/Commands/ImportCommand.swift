@@ -47,7 +47,8 @@ struct ImportCommand: ParsableCommand {
         static let configuration = CommandConfiguration(
             abstract:
                 "Move a guild by a bot token, or import the files of DiscordChatExporter or of `flux export guild`.",
-            discussion: ImportCommand.discussion)
+            discussion: ImportCommand.discussion
+        ).withExamples(["flux import discord chess --dry-run", "flux import discord chess --owner ada"])
 
         @Argument(help: "A JSON file, a folder with such files at any depth, or a ZIP file.", completion: .file())
         var path: String?

@@ -37,7 +37,8 @@ struct NodeCommand: ParsableCommand {
                 signal, at least a second later, stops it immediately. SIGHUP reloads the certificates.
 
                 While it runs, node.json in the data directory contains its process id and addresses.
-                """)
+                """
+        ).withExamples(["flux node run --config node.yaml", "flux node run --data-dir trial"])
 
         @OptionGroup var options: ConfigurationOptions
 
@@ -82,10 +83,16 @@ struct NodeCommand: ParsableCommand {
         @Flag(help: "Print one JSON object.")
         var json = false
 
+        @OptionGroup var consent: TerminalConsent
         @OptionGroup var options: ConfigurationOptions
 
         func run() async throws {
             let (loaded, logger) = try NodeCommand.load(options)
+            var effects: [String] = []
+            if anew { effects.append("This replaces the database's cluster. Its other nodes must join again.") }
+            if anew, !keepTokens { effects.append("All logins, invites and tokens end.") }
+            if loseSecrets { effects.append("Sealed secrets whose key is missing are permanently lost.") }
+            if !effects.isEmpty { try consent.ask(effects.joined(separator: " ")) }
             let member = try await NodeFounding(
                 configuration: loaded.configuration, isAnew: anew, keepsTokens: keepTokens, losesSecrets: loseSecrets,
                 logger: logger
@@ -114,7 +121,8 @@ struct NodeCommand: ParsableCommand {
                 Exit status, in addition to those of `run`: 10 unknown token, 11 token already used, 12 token expired, 13 \
                 wrong cluster, 14 name already taken, 15 this build is too old or too new for the cluster, 17 node \
                 unreachable, 69 Postgres unreachable. In these cases nothing has changed.
-                """)
+                """
+        ).withExamples(["flux node join 10.0.0.11:7400 --token-file token.txt"])
 
         @Argument(help: ArgumentHelp("A node of the cluster.", valueName: "host:port"))
         var address: String
@@ -164,9 +172,16 @@ struct NodeCommand: ParsableCommand {
 
     private static func load(_ options: ConfigurationOptions) throws -> (LoadedConfiguration, Logger) {
         let loaded = try options.load()
+        let found = options.foundFile()
+        // The service could not read the files that root would store.
+        if let found, ServiceUser(owning: loaded.configuration.dataDirectory) != nil {
+            throw CommandFailure(
+                .usage, "the node of \(found) does not run as root; run this as its user, such as with `sudo -u flux`")
+        }
         let settings = loaded.configuration.logging
         LoggingSystem.bootstrap { FluxLogHandler(label: $0, settings: settings, sink: .standardError) }
         let logger = Logger(label: "flux")
+        if let found { logger.info("using the configuration", metadata: ["file": "\(found)"]) }
         for warning in loaded.warnings {
             logger.warning("\(warning)")
         }

@@ -13,7 +13,7 @@ extension NodeCommand {
                 started again; dead was active or draining, but its heartbeats have stopped; unready takes no traffic; \
                 unreachable sends heartbeats, but the asked node does not hear from it. PROBLEM says why, and from whom a node is \
                 cut off. The last line has the cluster's version, and the nodes for which it waits during an upgrade.
-                """)
+                """, aliases: ["list"])
 
         @OptionGroup var options: AdminOptions
 
@@ -180,9 +180,11 @@ extension NodeCommand {
             discussion: """
                 Its certificate is revoked, its slots are released, and its name can be reused. A running node cannot be \
                 removed: use `flux node leave` first. Removing a node twice is not an error.
-                """)
+                """
+        ).withExamples(["flux node remove chat-3"])
 
         @OptionGroup var options: AdminOptions
+        @OptionGroup var consent: TerminalConsent
 
         @Flag(help: "Remove it even if it may have files that no other node has copied.")
         var loseFiles = false
@@ -194,6 +196,9 @@ extension NodeCommand {
             guard ConfigurationValueType<String>.nodeName.parse(.scalar(name)) != nil else {
                 throw CommandFailure(.usage, "\(name): invalid node name")
             }
+            try consent.ask(
+                "This permanently removes the node \(name), and revokes its certificate."
+                    + (loseFiles ? " Files that only this node has are lost." : ""))
             let answer = try await options.client().call(
                 .DELETE, ClusterRoutes.root + "/nodes/\(name)", body: ["lose_files": .bool(loseFiles)])
             options.show(answer) { answer in

@@ -18,7 +18,8 @@ struct NodeTokenCommand: ParsableCommand {
             discussion: """
                 Prints the token on standard output, and instructions on standard error. The token identifies the cluster \
                 and its certificate authority. It can be used once, until it expires, and cannot be shown again.
-                """)
+                """
+        ).withExamples(["flux node token create --ttl 10m >token.txt"])
 
         @OptionGroup var options: AdminOptions
 
@@ -52,7 +53,7 @@ struct NodeTokenCommand: ParsableCommand {
     /// `flux node token ls`.
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "ls", abstract: "List the unused, used and expired tokens.")
+            commandName: "ls", abstract: "List the unused, used and expired tokens.", aliases: ["list"])
 
         @OptionGroup var options: AdminOptions
 

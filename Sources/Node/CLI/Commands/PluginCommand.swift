@@ -16,6 +16,7 @@ struct PluginCommand: ParsableCommand {
 
     struct New: ParsableCommand {
         static let configuration = CommandConfiguration(abstract: "Create a folder with a working plugin and its test.")
+            .withExamples(["flux plugin new dice-roller"])
 
         @Argument(help: "The folder to create. Its name becomes the plugin's id, such as dice-roller.")
         var name: PluginFolder
@@ -54,7 +55,8 @@ struct PluginCommand: ParsableCommand {
     struct Test: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Run a plugin's test.lua against a temporary server.",
-            discussion: "Each test has a new guild. The exit status is 0 if all pass.")
+            discussion: "Each test has a new guild. The exit status is 0 if all pass."
+        ).withExamples(["flux plugin test dice-roller"])
 
         @Argument(help: "The folders of plugins.", completion: .directory)
         var folders = [PluginFolder(argument: ".")]
@@ -85,6 +87,7 @@ struct PluginCommand: ParsableCommand {
 
     struct Install: AdminJob {
         static let abstract = "Add a plugin to the server, or update it. Each guild decides whether to turn it on."
+        static let examples = ["flux plugin install dice-roller"]
         @OptionGroup var options: AdminOptions
         @Flag(help: "Do not ask before a downgrade, or before replacing a plugin that has another name.")
         var yes = false
@@ -126,7 +129,7 @@ struct PluginCommand: ParsableCommand {
 
     struct List: AdminJob {
         static let abstract = "List the server's plugins, with how many guilds use each."
-        static let configuration = CommandConfiguration(abstract: abstract, aliases: ["ls"])
+        static let aliases = ["ls"]
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
@@ -136,7 +139,7 @@ struct PluginCommand: ParsableCommand {
 
     struct Remove: AdminJob {
         static let abstract = "Remove an installed plugin, with its settings and data in all guilds."
-        static let configuration = CommandConfiguration(abstract: abstract, aliases: ["rm"])
+        static let aliases = ["rm"]
         @OptionGroup var options: AdminOptions
         @OptionGroup var consent: Consent
         @Argument(help: "The plugin's id.") var id: String

@@ -11,7 +11,7 @@ extension PostgresCommand {
             abstract: "Restore a dump into the private Postgres, while its nodes are stopped.",
             discussion: """
                 The file must come from `pg_dump --format=custom`, of this or another Postgres. It replaces the current \
-                data as `flux restore --replace` does. \(ConfigurationOptions.installedHelp)
+                data as `flux restore --replace` does.
                 """)
 
         @Argument(help: "The dump file.", completion: .file())
@@ -43,8 +43,7 @@ extension PostgresCommand {
             abstract: "Upgrade the private Postgres to the newest installed version, while its nodes are stopped.",
             discussion: """
                 Postgres reads only data of its own major version, so both the old and the new version must be installed. \
-                The old data stays in use until the new is whole, and is then kept as long as backups are. \
-                \(ConfigurationOptions.installedHelp)
+                The old data stays in use until the new is whole, and is then kept as long as backups are.
                 """)
 
         @OptionGroup var options: ConfigurationOptions
@@ -78,7 +77,7 @@ extension PostgresCommand {
             abstract: "Add the keys, indexes and triggers that the database lacks.",
             discussion: """
                 Each blocks writes to its table while it is built. What was written without a trigger is not corrected, so \
-                prefer a backup from before the damage. \(ConfigurationOptions.installedHelp)
+                prefer a backup from before the damage.
                 """)
 
         @OptionGroup var options: ConfigurationOptions

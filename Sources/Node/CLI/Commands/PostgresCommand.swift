@@ -74,12 +74,15 @@ struct PostgresCommand: ParsableCommand {
         @OptionGroup var options: ConfigurationOptions
 
         func run() async throws {
-            let loaded = try options.load()
-            guard let url = loaded.configuration.database.url?.exposed else {
+            // Whoever gives a URL may be unable to read the node's file, and needs nothing from it.
+            let configuration =
+                try options.databaseUrl != nil && options.foundFile() != nil
+                ? options.load(file: nil).configuration : options.installation().configuration
+            guard let url = configuration.database.url?.exposed else {
                 throw CommandFailure(
                     .usage, "no database.url is set; for the private Postgres use `flux postgres restore FILE`")
             }
-            let logger = loaded.configuration.logging.logger("flux.postgres")
+            let logger = configuration.logging.logger("flux.postgres")
             try await CommandFailure.explaining {
                 let database = try Database(
                     configuration: DatabaseConfiguration(url: url, applicationName: "flux/restored", connections: 1),

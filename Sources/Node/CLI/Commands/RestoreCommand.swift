@@ -12,9 +12,10 @@ struct RestoreCommand: AsyncParsableCommand {
         abstract: "Restore a server from a backup, while its nodes are stopped.",
         discussion: """
             A wrong passphrase, a damaged or newer backup (status 78), or one from another server (13), changes nothing. \
-            \(ConfigurationOptions.installedHelp) If the file is missing, it is created from the backup and the options, \
+            If the configuration file is missing, it is created from the backup and the options, \
             with a private Postgres and a directory for files unless the options say otherwise.
-            """)
+            """
+    ).withExamples(["flux restore /var/backups/monday --check", "flux restore /var/backups/monday --replace"])
 
     @Argument(
         help:
@@ -103,14 +104,12 @@ struct RestoreCommand: AsyncParsableCommand {
 
     /// The configuration file, if it has yet to be written.
     var newFile: String? {
-        options.installedFile.flatMap { FileManager.default.fileExists(atPath: $0) ? nil : $0 }
+        options.installedFile().flatMap { FileManager.default.fileExists(atPath: $0) ? nil : $0 }
     }
 
     /// The options over the configuration file, if that exists.
     func currentConfiguration() throws -> NodeConfiguration {
-        var options = options
-        if newFile != nil { options.config = "" }
-        return try newFile == nil ? options.installation().configuration : options.load().configuration
+        try newFile == nil ? options.installation().configuration : options.load(file: nil).configuration
     }
 
     private func restoreDump(_ terminal: TerminalProgress) async throws -> Report {

@@ -16,11 +16,11 @@ struct SetupCommand: AsyncParsableCommand {
             and only the missing steps are run. An option then changes a shared setting, or is refused if it differs from the file. \
             Exits with status 69 if the server runs but its backup or its address does not work yet.
 
-              flux setup --yes --address chat.example.org
-              flux setup --yes --address chat.example.org --front nginx --password-file FILE
-
             Postgres, files and certificates can be set by their keys: --set database.url_file=FILE.
-            """)
+            """
+    ).withExamples([
+        "flux setup --yes --address chat.example.org", "flux setup --yes --address chat.example.org --front nginx",
+    ])
 
     @Flag(help: "Do not prompt: use the options and the defaults.")
     var yes = false
@@ -64,7 +64,7 @@ struct SetupCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await CommandFailure.explaining {
-            let file = options.installedFile ?? ConfigurationOptions.usualFile
+            let file = options.installedFile() ?? ConfigurationOptions.usualFile
             let password = try readPassword()
             var repeated: RepeatedSetup?
             if FileManager.default.fileExists(atPath: file) {

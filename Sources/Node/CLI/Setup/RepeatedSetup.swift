@@ -13,13 +13,12 @@ struct RepeatedSetup {
     init(_ command: SetupCommand, file: String) throws {
         let kept = try ConfigurationLoader(file: file, environment: [:]).load().configuration
         var options = command.options
-        options.config = file
         let answers = [
             "public_url": command.address.map { $0.contains("://") ? $0 : "https://" + $0 },
             "auth.registration": command.registration, "auth.homes.enabled": command.homes,
         ]
         options.assignments += answers.compactMap { key, answer in answer.map { "\(key)=\($0)" } }
-        let asked = try options.load(environment: [:])
+        let asked = try options.load(file: file, environment: [:])
 
         var settings: [String: String] = [:]
         var differing: [String] = []

@@ -94,9 +94,7 @@ package struct Installation {
     /// Opens one connection for the time of `work`. The schema stays as it is.
     package func withDatabase<Value>(at url: String, _ work: (Database) async throws -> Value) async throws -> Value {
         try await DatabaseInspection(url: url, logger: logger).run()
-        let database = try Database(
-            configuration: DatabaseConfiguration(url: url, applicationName: "flux/command", connections: 1),
-            logger: logger)
+        let database = try Database(configuration: .command(url: url), logger: logger)
         return try await withCleanup({ try await work(database) }, cleanup: { await database.close() })
     }
 

@@ -1,4 +1,5 @@
 import FluxCore
+import FluxSecurity
 
 /// Puts a node's configuration together: defaults, under the file, under the environment, under the command line.
 ///
@@ -24,7 +25,7 @@ public struct ConfigurationLoader: Sendable {
     /// Variables with our prefix that are no keys of the configuration.
     static let reservedVariables: Set<String> = [
         "FLUX_CONFIG", "FLUX_FUZZ", "FLUX_ADMIN", AdminToken.variable, RehearsedWire.variable,
-        StandingDelay.Rule.variable,
+        StandingDelay.Rule.variable, PasswordHasher.Parameters.variable,
     ]
 
     private let file: String?

@@ -2,7 +2,7 @@ import FluxConfiguration
 import FluxSecurity
 import Foundation
 
-/// The encryption of a backup under a passphrase. `docs/operating/backup.md` has the format.
+/// The encryption of a backup under a passphrase. `docs/operating/formats.md` has the format.
 struct BackupCipher: Sendable {
     /// What a manifest says of its encryption.
     struct Header: Equatable {

@@ -55,9 +55,7 @@ struct ReplacedDatabase {
 
     private func open(_ url: String?, _ work: (Database?) async throws -> Void) async throws {
         guard let url else { return try await work(nil) }
-        let database = try Database(
-            configuration: DatabaseConfiguration(url: url, applicationName: "flux/command", connections: 1),
-            logger: installation.logger)
+        let database = try Database(configuration: .command(url: url), logger: installation.logger)
         try await withCleanup {
             // One that the operator has named must be there.
             if url == givenURL { try await database.connect() }

@@ -74,7 +74,7 @@ extension Restore {
     static let needsPrivatePostgres = CommandFailure(
         .configuration, "this backup restores only a private Postgres; remove database.url")
 
-    /// Puts files into the storage, and takes the new ones out again if `work` fails. Some were deleted on purpose.
+    /// Puts files into the storage, and takes the new ones out again if `work` fails.
     private func withFiles(
         _ keys: [ObjectKey], open: @escaping @Sendable (ObjectKey) async throws -> (any ObjectReader)?,
         _ work: () async throws -> Void
@@ -87,7 +87,7 @@ extension Restore {
             }
             try await work()
         } catch {
-            for key in added.withLockedValue(\.self) { try? await storage.delete(key) }
+            await storage.deleteRestored(added.withLockedValue(\.self), advise: advise)
             throw error
         }
     }

@@ -109,17 +109,33 @@ extension Installation {
         return try await SchemaCheck(database).complaint()
     }
 
-    /// Copies several at a time.
+    /// Reads several at a time, and stores them in batches.
     func copyFiles(
         _ keys: [ObjectKey], _ step: String, into storage: any ObjectStorage,
         open: @escaping @Sendable (ObjectKey) async throws -> (any ObjectReader)?
     ) async throws {
         let spool = try UploadSpool(directory: dataDirectory + "/uploads", reserve: DiskReserve(bytes: 0))
+        let batch = ObjectBatch { try await storage.put($0) }
         _ = try await keys.failing(step, progress) { key in
             guard let reader = try await open(key) else { return true }
-            try await storage.put(spool.collect(reader), at: key, contentType: "application/octet-stream")
+            try await batch.add(NewObject(spool.collect(reader), at: key, contentType: "application/octet-stream"))
             return true
         }
+        try await batch.flush()
+    }
+}
+
+extension ObjectStorage {
+    /// Takes out the files that a failed restore has added. Some were deleted on purpose, and nothing would delete them again.
+    func deleteRestored(_ keys: [ObjectKey], advise: ([String]) -> Void) async {
+        var failures: [String] = []
+        for key in keys {
+            do { try await delete(key) } catch { failures.append("  \(key): \(error)") }
+        }
+        guard !failures.isEmpty else { return }
+        advise(
+            ["The failed restore could not remove \(counted(failures.count, "file")) from the storage. Delete these:"]
+                + failures)
     }
 }
 

@@ -6,7 +6,7 @@ import Foundation
 import NIOCore
 import NIOPosix
 
-/// The directory or bucket of a continuous backup, with its key. `docs/operating/continuous-backup.md` describes what it holds.
+/// The directory or bucket of a continuous backup, with its key. `docs/operating/formats.md` describes what it holds.
 struct BackupTarget: Sendable {
     private static let format = 1
     private static let catalogName = "catalog"

@@ -151,14 +151,16 @@ package struct ContinuousRestore: Sendable {
         func complete(_ database: Database, reached: Timestamp, bareServer: PrivatePostgres?) async throws -> Outcome {
             var keys = try await FilesInUse(database).all().compactMap(ObjectKey.init(path:))
             if keys.count > fileLimit { keys = Array(keys.shuffled().prefix(fileLimit)) }
+            let batch = storage.map { storage in ObjectBatch { try await storage.put($0) } }
             let missing = try await keys.failing("Fetching the files", postgres.installation.progress) { key in
                 let size = try await storage?.open(key, range: nil)?.size
                 if let size, try await target.hasFile(at: key, size: size) { return true }
                 guard let content = try await target.file(at: key, spool: spool) else { return size != nil }
                 if size == nil { added.withLockedValue { $0.append(key) } }
-                try await storage?.put(content, at: key, contentType: "application/octet-stream")
+                try await batch?.add(NewObject(content, at: key, contentType: "application/octet-stream"))
                 return true
             }
+            try await batch?.flush()
             guard try skipsMissingFiles || chain.lacked(missing.map(target.storedKey).map(BackupTarget.digest)) else {
                 throw IncompleteFiles(keys: missing)
             }
@@ -182,8 +184,7 @@ package struct ContinuousRestore: Sendable {
                 }
             }
         } catch {
-            // Some were deleted on purpose, and nothing would delete them again.
-            for key in added.withLockedValue(\.self) { try? await storage?.delete(key) }
+            await storage?.deleteRestored(added.withLockedValue(\.self), advise: postgres.advise)
             throw error
         }
     }

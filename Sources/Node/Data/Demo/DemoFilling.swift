@@ -9,7 +9,7 @@ import NIOPosix
 
 /// Fills a new server with ``DemoCommunity`` or ``LargeDemo``, before a node serves it.
 ///
-/// Everything is written in one transaction: after an interruption nobody is there, and it can be done again.
+/// Everything but the large demo's import is written in one transaction: after an interruption nobody is there, and it can be done again.
 package enum DemoFilling {
     /// - Parameter password: everybody's.
     package static func fill(
@@ -29,7 +29,8 @@ package enum DemoFilling {
     }
 
     package static func fillLarge(
-        _ database: Database, isTenth: Bool, isYoung: Bool, seed: UInt64, password: String, logger: Logger,
+        _ database: Database, configuration: NodeConfiguration, in directory: DataDirectory, isTenth: Bool,
+        isYoung: Bool, seed: UInt64, password: String, logger: Logger,
         plugins: DemoPlugins.Setup
     ) async throws {
         try await requireNew(database)
@@ -37,7 +38,21 @@ package enum DemoFilling {
             scale: isTenth ? 1 : 10, halfYears: isYoung ? 1 : 10, seed: seed,
             passwordHash: try await PasswordHasher().hash(password), now: .now())
         try demo.addPlugins(plugins)
+        let storage = try configuration.storage.open(
+            dataDirectory: directory.path, group: MultiThreadedEventLoopGroup.singleton)
+        logger.info("writing files")
+        try await demo.addFiles(to: AttachmentStore(storage: storage, files: StoredFiles(database)))
         try await demo.history.write(to: database) { logger.info("writing \($0)") }
+
+        logger.info("importing a guild")
+        let export = try ScratchFolder()
+        defer { withExtendedLifetime(export) {} }
+        try demo.writeExport(to: export)
+        try await Importer(export.path, mediaFolder: nil).run(
+            on: ServerData(database: database, storage: storage), owner: demo.history.users[LargeDemo.Login.owner.rank],
+            actors: nil, report: MoveReport(isSilent: true), http: configuration.outgoingHTTP())
+        logger.info("writing statistics")
+        try await GeneratedHistory.gatherStatistics(of: database)
     }
 
     private static func requireNew(_ database: Database) async throws {

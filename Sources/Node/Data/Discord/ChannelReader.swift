@@ -34,7 +34,7 @@ struct ChannelReader: Sendable {
     private let stored: (database: Database, guild: GuildID)?
     private var cursor: MessageID
     private var waiting: ArraySlice<(id: MessageID, json: JSON)> = []
-    private var known: HistoryAdditions.Known?
+    private var known: KnownHistory?
     private var pins: [MessageID: JSON]?
     private var isOver: Bool
     /// Nil once its messages have been read again.
@@ -186,7 +186,8 @@ struct ChannelReader: Sendable {
 
     private mutating func enqueue(_ page: [(id: MessageID, json: JSON)]) async throws {
         if let stored {
-            known = try await HistoryAdditions(in: channel, stored.database).known(page.map(\.id), guild: stored.guild)
+            let places = page.map { Mentions.Place(channelID: channel, messageID: $0.id) }
+            known = try await KnownHistory.read(at: places, of: stored.guild, in: stored.database)[channel]
         }
         waiting = page[...]
     }

@@ -62,37 +62,12 @@ extension Result where Failure == ExportFolder.Unusable {
 /// The downloads that are at hand.
 final class DiscordMedia: MediaSource {
     var files: DiscordDownloads.Files = [:]
-    /// Those of the files that are attachments, and are not stored yet.
-    private var upcoming: [NamedFile] = []
-    private var kept: [NamedFile: Attachment] = [:]
     private var pictures: DiscordDownloads.Files = [:]
     private let downloads: DiscordDownloads
     private let waitsOutOutages: Bool
 
     init(_ downloads: DiscordDownloads, waitsOutOutages: Bool = false) {
         (self.downloads, self.waitsOutOutages) = (downloads, waitsOutOutages)
-    }
-
-    /// Replaces the files by those of one channel's next messages.
-    func take(_ files: DiscordDownloads.Files, of messages: [ExportedMessage]) {
-        (self.files, kept) = (files, [:])
-        upcoming = messages.flatMap { $0.json.elements("attachments") }.compactMap { entry in
-            guard let address = entry["url"]?.stringValue, let name = entry["fileName"]?.stringValue else { return nil }
-            return NamedFile(
-                address: address, name: FileName.clean(name), description: entry["description"]?.stringValue)
-        }
-    }
-
-    /// Storing a file mostly waits for commits and the storage. One that fails here is left to the caller, which names the reason.
-    func keep(_ file: NamedFile, in channel: ChannelID, by store: AttachmentStore) async throws -> Attachment? {
-        let wanted = upcoming.compactMap { one in (try? files[one.address]?.get()).map { (file: one, content: $0) } }
-        upcoming = []
-        let results = try await boundedMap(wanted, concurrency: DiscordDownloads.concurrency) { one in
-            let (file, content) = one
-            return (file, try? await store.keep(content, named: file.name, description: file.description, in: channel))
-        }
-        for (file, attachment) in results { kept[file] = attachment }
-        return kept.removeValue(forKey: file)
     }
 
     func locate(_ address: String, from file: String) -> String? { (try? files[address]?.get()) == nil ? nil : address }

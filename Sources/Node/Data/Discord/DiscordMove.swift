@@ -54,7 +54,7 @@ struct DiscordMove {
         survey.guild.clientID = preview.applicationID
         let downloads = DiscordDownloads(client: client, format: survey.format, spool: spool)
         let source = DiscordMedia(downloads, waitsOutOutages: true)
-        let media = ImportedMedia(source, report: report, server: server)
+        let media = ImportedMedia(source, report: report, server: server, storesInBatches: true)
         let job = GuildImport(
             survey.guild, owner: owner, database: server.database, media: media, actors: actors, now: .now())
         // Without the intent they would come empty, and no later run would read them again.
@@ -230,8 +230,8 @@ struct DiscordMove {
         }
         let messages = job.survey.meet(piece.messages, in: name, report: report)
         try await job.placeholders.write()
-        media.take(piece.files, of: messages)
-        defer { media.take([:], of: []) }
+        media.files = piece.files
+        defer { media.files = [:] }
         var statements = MoveManifest.remove(piece.gone, in: channel)
         if let last = piece.last { statements.append(job.run.advance(channel, to: last)) }
         try await history.write(

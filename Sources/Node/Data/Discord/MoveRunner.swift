@@ -34,7 +34,7 @@ package struct MoveRunner: Sendable {
         var tasks: [Moves.Work: Task<Void, Never>] = [:]
         var wanted: Set<Moves.Work> = []
         repeat {
-            let seen = database.changes.count
+            let seen = database.changes.withoutRoutine.count
             let latest = try? await Moves(database).work(for: node)
             wanted = latest ?? wanted
             for (work, task) in tasks where !wanted.contains(work) {
@@ -44,7 +44,7 @@ package struct MoveRunner: Sendable {
             }
             for work in wanted where tasks[work] == nil { tasks[work] = Task { await keepRunning(work) } }
             try? await Task.sleep(for: .seconds(1))
-            if latest != nil { await database.changes.wait(after: seen) }
+            if latest != nil { await database.changes.withoutRoutine.wait(after: seen) }
         } while !Task.isCancelled
         for task in tasks.values { task.cancel() }
         for task in tasks.values { await task.value }

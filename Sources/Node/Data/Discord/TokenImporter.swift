@@ -53,8 +53,7 @@ package struct TokenImporter {
                 try await move.run(preview) { progress in
                     guard progress.step == .messages else { return }
                     if let outage = progress.outage { return report.progress(outage) }
-                    let left =
-                        progress.secondsLeft.map { ", about \($0 < 120 ? "\($0) s" : "\($0 / 60) min") left" } ?? ""
+                    let left = ImportProgress.timeLeft(progress.secondsLeft)
                     report.progress("writing: \(progress.messages) messages, \(Int(progress.share * 100)) %\(left)")
                 }
             }

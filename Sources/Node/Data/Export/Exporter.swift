@@ -8,7 +8,7 @@ package enum Exporter {
     /// - Parameter guild: its id or name.
     package static func export(_ guild: String, of installation: Installation, to out: String?) async throws {
         try await ServerData.use(installation) { server in
-            let ids = try await HistoryReader(server.database).guilds(called: guild)
+            let ids = try await GuildLoading(server.database).ids(called: guild)
             guard ids.count < 2 else {
                 throw CommandFailure(.usage, "\(guild): several guilds have this name; specify an id: \(ids)")
             }

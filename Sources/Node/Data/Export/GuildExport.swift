@@ -46,8 +46,10 @@ final class GuildExport {
         }
         try await writeLayout(people: Set(listed).sorted().compactMap { people[$0] }, timeOuts: timeOuts)
         let names = Dictionary(loaded.channels.map { ($0.id, $0.name) }) { first, _ in first }
-        for channel in channels where channel.kind.holdsMessages {
-            try await write(channel, parent: channel.parentID.flatMap { names[$0] })
+        let written = channels.filter(\.kind.holdsMessages)
+        var history = HistoryReader(of: written.map(\.id), in: loaded.guild.id, database)
+        for channel in written {
+            try await write(channel, parent: channel.parentID.flatMap { names[$0] }, from: &history)
         }
         return count
     }
@@ -147,16 +149,15 @@ final class GuildExport {
         try file.close()
     }
 
-    private func write(_ channel: Channel, parent: String?) async throws {
+    private func write(_ channel: Channel, parent: String?, from history: inout HistoryReader) async throws {
         let title = [loaded.guild.name, parent, channel.name].compactMap(\.self).map {
             ExportedMedia.safe($0, bytes: 70)
         }
         let file = try media.create("\(title.joined(separator: " - ")) [\(channel.id)].json")
         var text = Array(try await head(of: channel, parent: parent).encoded().dropLast())
         text += ",\"messages\":[".utf8
-        let (reading, before) = (HistoryReader(database), count)
-        var page = try await reading.page(of: channel, after: MessageID(0))
-        while let last = page.last?.message.id {
+        let before = count
+        while case let page = try await history.next(in: channel.id), !page.isEmpty {
             try await meetPeople(of: page)
             for message in page {
                 text += (count == before ? "\n" : ",\n").utf8
@@ -166,7 +167,6 @@ final class GuildExport {
             }
             try file.write(contentsOf: text)
             text = []
-            page = try await reading.page(of: channel, after: last)
         }
         text += "\n],\"messageCount\":\(count - before)}\n".utf8
         try file.write(contentsOf: text)

@@ -20,13 +20,15 @@ struct ChannelMerge {
         self.now = now
     }
 
-    /// Reads one stretch. Returns the messages that no later stretch can precede, and the stretch's size.
-    mutating func next() throws -> (messages: [ExportedMessage], read: Int)? {
+    /// Reads one stretch. Returns the messages that no later stretch can precede, and the stretch's size. A skipped one has no bytes.
+    mutating func next() throws -> (messages: [ExportedMessage], count: Int, bytes: Int)? {
         guard let stretch = stretches.popFirst() else { return nil }
-        if stretch.ids.upperBound > stored { try read(stretch) }
+        let isNew = stretch.ids.upperBound > stored
+        if isNew { try read(stretch) }
         let bound = stretches.first?.ids.lowerBound ?? .maximum
         let ready = waiting.keys.filter { $0 < bound }.sorted()
-        return (ready.compactMap { waiting.removeValue(forKey: $0)?.message }, stretch.count)
+        let messages = ready.compactMap { waiting.removeValue(forKey: $0)?.message }
+        return (messages, stretch.count, isNew ? stretch.end - stretch.start.offset : 0)
     }
 
     private mutating func read(_ stretch: ExportedGuild.Stretch) throws {

@@ -1,5 +1,7 @@
 import FluxConfiguration
+import FluxFiles
 import Foundation
+import NIOCore
 
 /// The files of an export. Nothing outside of its folders is read, whatever path or link the export names.
 struct ExportFolder {
@@ -25,7 +27,7 @@ struct ExportFolder {
         }
         let path = Self.resolved(path)
         mediaRoot = media.map(Self.resolved)
-        let isFolder = Self.type(of: path) == .typeDirectory
+        let isFolder = Self.type(of: path) == S_IFDIR
         root = isFolder ? path : Self.folder(of: path)
         files = isFolder ? try list(path) : [path]
     }
@@ -38,7 +40,7 @@ struct ExportFolder {
         // A JSON file among the media is somebody's attachment, and must not pass for a channel.
         for name in names.sorted() where !name.hasPrefix("._") && !name.hasSuffix("_Files") {
             let path = folder + "/" + name
-            if Self.type(of: path) == .typeDirectory {
+            if Self.type(of: path) == S_IFDIR {
                 if path != mediaRoot { found += try list(path) }
             } else if [".json", ".html", ".csv", ".zip"].contains(where: name.lowercased().hasSuffix) {
                 found.append(path)
@@ -51,14 +53,15 @@ struct ExportFolder {
     func name(of file: String) -> String { String(file.dropFirst(root.count).drop { $0 == "/" }) }
 
     func source(of file: String) throws(Unusable) -> ExportScanner.Source {
-        guard isInside(file), let handle = FileHandle(forReadingAtPath: file) else {
+        let file = try open(file)
+        return { range in Array(buffer: try file.read(range.clamped(to: 0..<file.size()))) }
+    }
+
+    private func open(_ path: String) throws(Unusable) -> PosixFile {
+        guard isInside(path), let file = try? PosixFile(reading: path) else {
             throw Unusable(reason: "not readable by this user, or a symlink that points outside the export")
         }
-        return { range in
-            let size = Int(try handle.seekToEnd())
-            try handle.seek(toOffset: UInt64(range.lowerBound))
-            return Array(try handle.read(upToCount: range.clamped(to: 0..<size).count) ?? Data())
-        }
+        return file
     }
 
     static func isOnWeb(_ address: String) -> Bool {
@@ -81,17 +84,23 @@ struct ExportFolder {
     }
 
     func media(_ address: String, from file: String, limit: Int = Self.fileLimit) throws(Unusable) -> [UInt8] {
-        guard let path = locate(address, from: file) else {
-            if Self.isOnWeb(address) { throw Unusable(reason: "only its URL is in the export; export with --media") }
-            let kind = "not in the export; see --media-dir"
-            throw Unusable(reason: "\(address) is \(kind)", kind: kind)
-        }
-        return try bytes(at: path, limit: limit)
+        try bytes(at: path(of: address, from: file), limit: limit)
+    }
+
+    func path(of address: String, from file: String) throws(Unusable) -> String {
+        if let path = locate(address, from: file) { return path }
+        if Self.isOnWeb(address) { throw Unusable(reason: "only its URL is in the export; export with --media") }
+        let kind = "not in the export; see --media-dir"
+        throw Unusable(reason: "\(address) is \(kind)", kind: kind)
     }
 
     func bytes(at path: String, limit: Int) throws(Unusable) -> [UInt8] {
-        let read = try source(of: path)
-        guard (try? read(limit..<limit + 1))?.isEmpty == true, let bytes = try? read(0..<limit) else {
+        Array(buffer: try buffer(at: path, limit: limit))
+    }
+
+    func buffer(at path: String, limit: Int) throws(Unusable) -> ByteBuffer {
+        let file = try open(path)
+        guard let size = try? file.size(), size <= limit, let bytes = try? file.read(0..<size) else {
             throw Unusable(reason: "\(name(of: path)) is larger than \(limit >> 20) MiB, or cannot be read")
         }
         return bytes
@@ -99,11 +108,15 @@ struct ExportFolder {
 
     private func isInside(_ path: String) -> Bool {
         let path = Self.resolved(path)
-        return Self.type(of: path) == .typeRegular
+        return Self.type(of: path) == S_IFREG
             && [root, mediaRoot ?? root].contains { path.utf8.starts(with: ($0 == "/" ? $0 : $0 + "/").utf8) }
     }
 
-    static func folder(of file: String) -> String { URL(fileURLWithPath: file).deletingLastPathComponent().path }
+    /// - Parameter file: an absolute path.
+    static func folder(of file: String) -> String {
+        let folder = file.utf8[..<(file.utf8.lastIndex(of: UInt8(ascii: "/")) ?? file.utf8.startIndex)]
+        return folder.isEmpty ? "/" : String(decoding: folder, as: UTF8.self)
+    }
 
     /// The path without links and dots; empty where it leads nowhere.
     private static func resolved(_ path: String) -> String {
@@ -113,7 +126,8 @@ struct ExportFolder {
         return String(cString: real)
     }
 
-    private static func type(of path: String) -> FileAttributeType? {
-        (try? FileManager.default.attributesOfItem(atPath: path))?[.type] as? FileAttributeType
+    private static func type(of path: String) -> mode_t? {
+        var status = stat()
+        return lstat(path, &status) == 0 ? status.st_mode & S_IFMT : nil
     }
 }

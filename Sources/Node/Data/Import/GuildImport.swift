@@ -3,7 +3,7 @@ import FluxConfiguration
 import FluxCore
 import FluxStore
 
-/// Writes one surveyed guild: `begin`, each channel's `history`, and `finish`.
+/// Writes one surveyed guild: `begin`, each channel's `history`, `flush` and `finish`.
 ///
 /// A new guild's own rows come last, in one transaction. A guild that is here already gets its new parts first, from its actor.
 final class GuildImport {
@@ -14,6 +14,14 @@ final class GuildImport {
     let run: ImportRun
     /// What this import has brought.
     var counts = (messages: 0, changed: 0, channels: 0, closed: 0)
+    /// The messages that wait for `flush`.
+    var batch = MessageBatch()
+    /// The same of a later import.
+    var additions = AdditionBatch()
+    /// Whether some of its messages may be stored already.
+    private(set) var hasEarlierMessages = false
+    /// Of the channels that an interrupted first import has begun.
+    private var writers: [ChannelID: HistoryWriter] = [:]
     private let owner: User
     private let actors: (any ImportActors)?
     private var later: LaterImport?
@@ -47,7 +55,10 @@ final class GuildImport {
     func begin(addsParts: Bool = true) async throws {
         switch try await run.begin(channels: survey.layout.channels.keys.sorted(), fingerprint: survey.fingerprint) {
         case .fresh: break
-        case .resumed: report.say("\(title): resuming the interrupted import")
+        case .resumed:
+            report.say("\(title): resuming the interrupted import")
+            writers = try await StoredHistory(database).writers(of: survey.layout.channels.keys.sorted())
+            hasEarlierMessages = true
         case .restarted: report.say("\(title): the interrupted import had different messages, so it starts over")
         case .adding(let wasInterrupted):
             guard let actors else {
@@ -57,7 +68,7 @@ final class GuildImport {
             try await placeholders.write()
             var later = LaterImport(actors: actors, wasInterrupted: wasInterrupted)
             try await later.prepare(self, addsParts: addsParts)
-            self.later = later
+            (self.later, hasEarlierMessages) = (later, true)
             return
         case .taken:
             throw CommandFailure(
@@ -76,7 +87,9 @@ final class GuildImport {
     /// - Parameter newest: the last message that is to come, as far as it is known.
     func history(of channel: ChannelID, upTo newest: MessageID) async throws -> (any HistoryImport)? {
         guard survey.layout.channels[channel]?.kind.holdsMessages == true else { return nil }
-        guard let later else { return try await FirstHistory(of: channel, in: self) }
+        guard let later else {
+            return FirstHistory(of: channel, in: self, writer: writers[channel] ?? HistoryWriter(of: channel))
+        }
         return later.channels.contains(channel)
             ? try await LaterHistory(of: channel, upTo: newest, in: self, later) : nil
     }
@@ -85,8 +98,14 @@ final class GuildImport {
         MessageImport(source, in: channel, of: survey, media: media, names: names)
     }
 
-    func message(_ page: Messages.Page, in channel: ChannelID) async throws -> Message? {
-        try await Messages(database).history(page, in: channel, guildID: guildID, limit: 1).first
+    /// Writes the messages that wait.
+    func flush(as checkpoint: MoveCheckpoint? = nil, progress: (Int) -> Void = { _ in }) async throws {
+        if let later {
+            try await exchange(&additions, with: AdditionBatch())
+                .write(for: self, to: later.actors, as: checkpoint, progress: progress)
+        } else {
+            try await exchange(&batch, with: MessageBatch()).write(for: self, as: checkpoint, progress: progress)
+        }
     }
 
     func finish() async throws {
@@ -174,15 +193,14 @@ final class GuildImport {
         all.stickers = try await parts.stickers(without: [], room: Sticker.limit)
         all.rules = parts.rules(without: [])
         rows += all.roles.map(Statement.insertRole)
-        for var channel in all.channels {
-            if channel.kind.isThread { channel.ownerID = channel.ownerID ?? owner.id }
-            rows.append(.insertChannel(channel))
-            if channel.kind.isThread { rows.append(.putThread(channel)) }
+        rows += all.channels.filter { !$0.kind.isThread }.map(Statement.insertChannel)
+        var threads = all.channels.filter(\.kind.isThread)
+        for index in threads.indices { threads[index].ownerID = threads[index].ownerID ?? owner.id }
+        rows += Statement.importThreads(threads)
+        for channel in all.channels {
             rows += channel.overwrites.map { .putOverwrite($0, channelID: channel.id, guildID: guildID) }
         }
         rows += Statement.importPosts(all.channels.filter { $0.post != nil })
-        let archived = all.channels.filter { $0.post == nil && $0.thread?.isArchived == true }
-        rows += Statement.unloadInPieces(archived)
         rows +=
             all.emojis.map(Statement.putEmoji) + all.stickers.map(Statement.putSticker)
             + all.rules.map(Statement.putRule)

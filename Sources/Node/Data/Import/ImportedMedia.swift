@@ -1,31 +1,58 @@
 import FluxAPI
 import FluxCore
+import FluxFiles
 import FluxStore
 
 /// Stores the files of an export with the checks of an upload. A file that cannot be taken is named, and the result is nil.
 final class ImportedMedia {
+    /// The files that are read side by side, at most.
+    private static let readAhead = FileBudget.Load(files: 32, bytes: 64 << 20)
+
     let source: any MediaSource
     let report: MoveReport
     private let images: ImageStore
     private let attachments: AttachmentStore
     /// By path, because a webhook's picture comes with each of its messages.
     private var hashes: [String: String?] = [:]
+    private let batch: ObjectBatch?
+    private let imageBatch: ObjectBatch
+    private var expected: ArraySlice<NamedFile> = []
+    /// Those that were read ahead. Nil for one that has to be read again, which names its problem.
+    private var prepared: [NamedFile: AttachmentStore.PreparedFile?] = [:]
 
-    init(_ source: any MediaSource, report: MoveReport, server: ServerData) {
+    /// - Parameter storesInBatches: the files of messages may then wait for `flush`.
+    init(_ source: any MediaSource, report: MoveReport, server: ServerData, storesInBatches: Bool = false) {
         self.source = source
         self.report = report
         images = ImageStore(storage: server.storage, files: StoredFiles(server.database))
         attachments = AttachmentStore(storage: server.storage, files: StoredFiles(server.database))
+        batch = storesInBatches ? ObjectBatch { [attachments] in try await attachments.keep($0) } : nil
+        imageBatch = ObjectBatch { [images] in try await images.keep($0) }
+    }
+
+    /// Says which files of messages are asked for next, in their order.
+    func expect(_ files: [NamedFile]) { (expected, prepared) = (files[...], [:]) }
+
+    /// Returns when all files and pictures are stored. Call it before the rows that name them are written.
+    func flush() async throws {
+        try await batch?.flush()
+        try await imageBatch.flush()
     }
 
     /// Stores an avatar or an icon and returns its hash.
-    func image(_ picture: ExportedGuild.Picture?, of owner: String) async throws -> String? {
+    /// - Parameter mayWait: whether it may be stored as late as in `flush`.
+    func image(_ picture: ExportedGuild.Picture?, of owner: String, mayWait: Bool = false) async throws -> String? {
         guard let picture else { return nil }
         let path = source.locate(picture.address, from: picture.file) ?? picture.address
         if let known = hashes[path] { return known }
         let hash = try await attempt("picture of \(owner)", at: source.name(of: picture.file)) {
-            try await keep(picture) { try await images.keep($0, field: "image") }
+            try await keep(picture) { bytes in
+                let (hash, object) = try ImageStore.prepare(bytes, field: "image")
+                try await imageBatch.add(object)
+                return hash
+            }
         }
+        if !mayWait { try await imageBatch.flush() }
         hashes[path] = .some(hash)
         return hash
     }
@@ -70,18 +97,51 @@ final class ImportedMedia {
         }
     }
 
-    func file(
-        _ address: String, named name: String, description: String? = nil, of message: ExportedMessage,
-        in channel: ChannelID
-    ) async throws -> Attachment? {
-        let file = NamedFile(address: address, name: name, description: description)
-        if let kept = try await source.keep(file, in: channel, by: attachments) { return kept }
+    func file(_ file: NamedFile, of message: ExportedMessage) async throws -> Attachment? {
+        if expected.first == file, prepared[file] == nil { try await readAhead() }
+        if expected.first == file { expected.removeFirst() }
         // Slack's hidden and deleted files have no address, and a description for a name.
-        return try await attempt(address.isEmpty ? name : "file \(name)", at: place(of: message)) {
-            try await attachments.keep(
-                source.content(address, from: message.file, limit: ExportFolder.fileLimit), named: name,
-                description: description, in: channel)
+        return try await attempt(file.address.isEmpty ? file.name : "file \(file.name)", at: place(of: message)) {
+            let ready: AttachmentStore.PreparedFile
+            if case let known?? = prepared[file] {
+                // Another message with the same file needs its own copy.
+                prepared[file] = .some(nil)
+                ready = known
+            } else {
+                ready = try await attachments.prepare(content(of: file), for: file)
+            }
+            guard let batch else { return try await attachments.keep(ready) }
+            try await batch.add(ready.object)
+            return ready.attachment
         }
+    }
+
+    private func content(of file: NamedFile) async throws -> UploadedContent {
+        try await source.content(file.address, from: file.place, limit: ExportFolder.fileLimit)
+    }
+
+    /// Fetches, cleans and measures the next files side by side.
+    private func readAhead() async throws {
+        var (files, load) = ([NamedFile](), FileBudget.Load())
+        for file in expected {
+            let more = FileBudget.Load(files: 1, bytes: file.size)
+            guard load.hasRoom(for: more, within: Self.readAhead) else { break }
+            files.append(file)
+            load = load.adding(more)
+        }
+        prepared = [:]
+        try await source.prepare(files: files.map(\.address))
+        var (contents, bytes) = ([(file: NamedFile, content: UploadedContent)](), 0)
+        // A stated size may be wrong.
+        for file in files where prepared.updateValue(nil, forKey: file) == nil && bytes < Self.readAhead.bytes {
+            guard let content = try? await content(of: file) else { continue }
+            contents.append((file, content))
+            bytes += content.size
+        }
+        let results = try await boundedMap(contents, concurrency: 8) { [attachments] in
+            ($0.file, try? await attachments.prepare($0.content, for: $0.file))
+        }
+        for (file, result) in results { prepared[file] = .some(result) }
     }
 
     func place(of message: ExportedMessage) -> String {
@@ -108,5 +168,11 @@ final class ImportedMedia {
                 place, "\(subject) skipped: \(error.fieldsAndReasons)", kind: "file skipped: \(error.fieldsAndReasons)")
         }
         return nil
+    }
+}
+
+extension AttachmentStore {
+    fileprivate func prepare(_ content: UploadedContent, for file: NamedFile) async throws -> PreparedFile {
+        try await prepare(content, named: file.name, description: file.description, in: file.channel)
     }
 }

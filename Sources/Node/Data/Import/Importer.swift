@@ -15,6 +15,9 @@ package struct Importer {
         let scratch: [ScratchFolder]
     }
 
+    /// The messages that fill a batch, or their bytes in the export.
+    private static let batch = (count: 500, bytes: 2 << 20)
+
     private let path: String
     private let mediaFolder: String?
     private let slackToken: String?
@@ -40,16 +43,24 @@ package struct Importer {
     /// - Parameter actors: nil if no node runs.
     package func run(into installation: Installation, owner: String, actors: (any ImportActors)?) async throws {
         try await ServerData.importing(into: installation, owner: owner) { server, account, report in
-            let export = try open(report, http: installation.configuration.outgoingHTTP())
-            defer { withExtendedLifetime(export) {} }
-            let media = ImportedMedia(export.media, report: report, server: server)
-            for guild in try guilds(in: export, report) {
-                let job = GuildImport(
-                    guild, owner: account, database: server.database, media: media, actors: actors, now: now)
-                try await job.begin()
-                try await writeMessages(job, from: export.folder)
-                try await job.finish()
-            }
+            try await run(
+                on: server, owner: account, actors: actors, report: report,
+                http: installation.configuration.outgoingHTTP())
+        }
+    }
+
+    func run(on server: ServerData, owner: User, actors: (any ImportActors)?, report: MoveReport, http: OutgoingHTTP)
+        async throws
+    {
+        let export = try open(report, http: http)
+        defer { withExtendedLifetime(export) {} }
+        let media = ImportedMedia(export.media, report: report, server: server, storesInBatches: true)
+        for guild in try guilds(in: export, report) {
+            let job = GuildImport(
+                guild, owner: owner, database: server.database, media: media, actors: actors, now: now)
+            try await job.begin()
+            try await writeMessages(job, from: export.folder)
+            try await job.finish()
         }
     }
 
@@ -83,27 +94,50 @@ package struct Importer {
     }
 
     private func writeMessages(_ job: GuildImport, from folder: ExportFolder) async throws {
-        var read = 0
+        var started = try await startedThreads(job)
+        var (progress, began) = (ImportProgress(total: job.survey.messageCount), ContinuousClock.now)
+        var waiting = (count: 0, bytes: 0)
+        func flush() async throws {
+            func show(_ converted: Int) { job.report.progress(progress.text(adding: converted, after: .now - began)) }
+            try await job.flush(progress: show)
+            progress.written += waiting.count
+            waiting = (0, 0)
+            show(0)
+        }
         for (id, stretches) in job.survey.stretches.sorted(by: { $0.key < $1.key }) {
             let newest = stretches.map(\.ids.upperBound).max() ?? MessageID(0)
-            guard let history = try await job.history(of: id, upTo: newest) else { continue }
-            let skipped = try await hasStarterInParent(id, job) ? id : MessageID(0)
+            guard let history = try await job.history(of: id, upTo: newest) else {
+                progress.skipped += stretches.reduce(0) { $0 + $1.count }
+                continue
+            }
+            let skipped = started.contains(id) ? id : MessageID(0)
             var merge = ChannelMerge(stretches, after: max(history.resumesAfter, skipped), in: folder, now: now)
-            while let (messages, count) = try merge.next() {
-                job.report.progress("writing: \(read) of \(job.survey.messageCount) messages")
+            while let (messages, count, bytes) = try merge.next() {
                 try await history.write(messages, as: nil)
-                read += count
+                for message in messages where Self.starterParent(of: message.id, job) == id {
+                    started.insert(message.id)
+                }
+                if bytes == 0 { progress.skipped += count } else { waiting.count += count }
+                waiting.bytes += bytes
+                if waiting.count >= Self.batch.count || waiting.bytes >= Self.batch.bytes { try await flush() }
             }
             try await history.finish()
         }
+        try await flush()
     }
 
-    /// A thread's file begins with a copy of its starter. The parent is older, so its messages are stored by now.
-    private func hasStarterInParent(_ id: ChannelID, _ job: GuildImport) async throws -> Bool {
-        guard let channel = job.survey.layout.channels[id], channel.kind.isThread, channel.post == nil,
-            let parent = channel.parentID
-        else { return false }
-        return try await job.message(.around(id), in: parent)?.id == id
+    /// A thread's file begins with a copy of its starter, which is left out if the parent has it. The parent is older, so it comes first.
+    private static func starterParent(of id: ChannelID, _ job: GuildImport) -> ChannelID? {
+        job.survey.layout.channels[id].flatMap { $0.kind.isThread && $0.post == nil ? $0.parentID : nil }
+    }
+
+    /// The threads whose starters an earlier run has stored in their parents.
+    private func startedThreads(_ job: GuildImport) async throws -> Set<ChannelID> {
+        guard job.hasEarlierMessages else { return [] }
+        let threads = job.survey.stretches.keys.compactMap { id in
+            Self.starterParent(of: id, job).map { (id: id, parentID: $0) }
+        }
+        return try await StoredHistory(job.database).started(among: threads)
     }
 }
 

@@ -1,13 +1,16 @@
-import FluxAPI
 import FluxCore
 import FluxFiles
-import NIOCore
 
 /// A file of a message, as it is to be stored.
 struct NamedFile: Hashable, Sendable {
     let address: String
     let name: String
     let description: String?
+    /// The export's file that names it.
+    let place: String
+    let channel: ChannelID
+    /// As the source states it.
+    var size = 0
 }
 
 /// Where the files that messages name come from: an export's folder, or the web.
@@ -22,8 +25,8 @@ protocol MediaSource {
     func content(_ address: String, from file: String, limit: Int) async throws -> UploadedContent
     /// Says that these pictures are asked for next.
     func prepare(_ addresses: [String]) async throws
-    /// Stores a file together with those that are asked for next. Nil if the caller has to store it.
-    func keep(_ file: NamedFile, in channel: ChannelID, by store: AttachmentStore) async throws -> Attachment?
+    /// Says that these files of messages are asked for next.
+    func prepare(files addresses: [String]) async throws
     /// What stands in the text for a file that is missing; nil for its name.
     func link(to address: String) -> String?
 }
@@ -35,13 +38,13 @@ extension MediaSource {
 
     func prepare(_ addresses: [String]) async throws {}
 
-    func keep(_ file: NamedFile, in channel: ChannelID, by store: AttachmentStore) async throws -> Attachment? { nil }
+    func prepare(files addresses: [String]) async throws {}
 
     func link(to address: String) -> String? { ExportFolder.isOnWeb(address) ? address : nil }
 }
 
 extension ExportFolder: MediaSource {
     func content(_ address: String, from file: String, limit: Int) throws -> UploadedContent {
-        UploadedContent(ByteBuffer(bytes: try media(address, from: file, limit: limit)))
+        UploadedContent(try buffer(at: path(of: address, from: file), limit: limit))
     }
 }

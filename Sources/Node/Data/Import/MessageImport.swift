@@ -224,6 +224,18 @@ final class MessageImport {
         FileName.clean(ExportFolder.isOnWeb(address) ? String(address.prefix { $0 != "?" }) : address)
     }
 
+    private func namedFile(_ entry: JSON) -> NamedFile {
+        let address = (entry["url"] ?? entry["sourceUrl"])?.stringValue ?? ""
+        return NamedFile(
+            address: address, name: entry["fileName"]?.stringValue.map(FileName.clean) ?? Self.name(in: address),
+            description: (entry["description"] ?? entry["name"])?.stringValue, place: source.file,
+            channel: message.channelID, size: min(max(0, entry["fileSizeBytes"]?.intValue ?? 0), ExportFolder.fileLimit)
+        )
+    }
+
+    /// The files that `run` asks for first.
+    var listedFiles: [NamedFile] { fileEntries(of: source.json).filter { $0["format"] != "Lottie" }.map(namedFile) }
+
     /// Stores attachments, GIFs and Discord's stickers. One that is missing leaves its address or its name for the text.
     private func files(of json: JSON) async throws -> (files: [Attachment], links: [String]) {
         var (files, links) = ([Attachment](), [String]())
@@ -233,12 +245,9 @@ final class MessageImport {
                 links.append(entry.label("name") ?? "")
                 continue
             }
-            let address = (entry["url"] ?? entry["sourceUrl"])?.stringValue ?? ""
-            let name = entry["fileName"]?.stringValue.map(FileName.clean) ?? Self.name(in: address)
-            let description = (entry["description"] ?? entry["name"])?.stringValue
-            if var file = try await media.file(
-                address, named: name, description: description, of: source, in: message.channelID)
-            {
+            let named = namedFile(entry)
+            let (address, name) = (named.address, named.name)
+            if var file = try await media.file(named, of: source) {
                 file.recording = VoiceRecording(json: entry)
                 file.readTitleAndFlags(of: entry)
                 files.append(file)
@@ -298,7 +307,7 @@ final class MessageImport {
     private func number(of address: String) async throws -> Int? {
         if let known = inner.firstIndex(where: { $0.address == address }) { return known }
         guard !address.isEmpty, inner.count < 200,
-            let file = try await media.file(address, named: Self.name(in: address), of: source, in: message.channelID)
+            let file = try await media.file(namedFile(["url": .string(address)]), of: source)
         else { return nil }
         inner.append((address, file))
         return inner.count - 1

@@ -23,7 +23,7 @@ struct Placeholders {
             let known = try await Users(database).batch(batch).filter { !$0.value.isForgottenImport }
             try await media.source.prepare(
                 people.filter { known[$0.author.user.id]?.avatar == nil }.compactMap(\.avatar?.address))
-            var statements: [Statement] = []
+            var (users, avatars) = ([User](), [UserID: String]())
             for person in people {
                 let (author, picture) = (person.author, person.avatar)
                 let user = known[author.user.id]
@@ -36,9 +36,11 @@ struct Placeholders {
                 }
                 if author.user.id != ExportFormat.deletedUser { authors.append(author) }
                 guard user?.avatar == nil, user?.isPlaceholder != false else { continue }
-                let avatar = try await media.image(picture, of: author.name)
-                if user == nil || avatar != nil { statements += ImportRun.putPlaceholder(author.user, avatar: avatar) }
+                avatars[author.user.id] = try await media.image(picture, of: author.name, mayWait: true)
+                if user == nil || avatars[author.user.id] != nil { users.append(author.user) }
             }
+            try await media.flush()
+            let statements = ImportRun.putPlaceholders(users, avatars: avatars)
             if !statements.isEmpty { try await database.transaction(statements, timeout: .seconds(60)) }
         }
         return authors

@@ -80,16 +80,20 @@ extension GatewayHandler {
 
     /// Sends what has gathered. Called by the loop at the end of a turn.
     func flush() {
-        guard isFlushDue, let context else { return }
+        guard isFlushDue, context != nil else { return }
         isFlushDue = false
-        if backlog.isTooLong {
-            loop.counters.slowConsumers += 1
-            context.close(promise: nil)
-            return
-        }
+        if backlog.isTooLong { return cutOff() }
         // Behind a full socket runs stay references.
-        guard !socket.isBusy else { return }
-        send(context)
+        guard !socket.isBusy else { return countHeld() }
+        send()
+    }
+
+    private func countHeld() { loop.hold(socket.heldCapacity + frames.buffer.capacity + runs.byteCount, for: self) }
+
+    /// Ends the connection of a client that is too slow, and drops its output. The session waits to be resumed.
+    func cutOff() {
+        loop.counters.slowConsumers += 1
+        context?.close(promise: nil)
     }
 
     /// Takes all that waits, as frames. The loop's cache owns the buffer if `isCached`.
@@ -104,15 +108,16 @@ extension GatewayHandler {
         return (frames.exchangeBuffer(for: ByteBuffer()), false)
     }
 
-    private func send(_ context: ChannelHandlerContext) {
-        guard hasOutput else { return sentEverything(context) }
+    /// It leaves the context alone while the socket takes everything, because reaching that would miss the cache.
+    private func send() {
+        guard hasOutput else { return sentEverything() }
         var (bytes, isCached) = takeFrames()
         loop.counters.flushes += 1
         loop.counters.bytesSent += bytes.readableBytes
         switch socket.send(&bytes) {
         case .sent:
             if !isCached { loop.giveBack(consume bytes) }
-            sentEverything(context)
+            sentEverything()
         case .full:
             loop.counters.fullSockets += 1
             // The rest may wait long, and must not keep the loop's large buffer.
@@ -122,33 +127,36 @@ extension GatewayHandler {
         case .useChannel:
             sendThroughChannel(isCached ? ByteBuffer(bytes: bytes.readableBytesView) : bytes, context)
         case .failed:
-            context.close(promise: nil)
+            context?.close(promise: nil)
         }
     }
 
     /// Hands the frames to the channel's queue. Until it is done with them nothing else is sent, so that order is kept.
-    private func sendThroughChannel(_ bytes: ByteBuffer, _ context: ChannelHandlerContext) {
-        socket.handedOver(bytes.readableBytes)
+    private func sendThroughChannel(_ bytes: ByteBuffer, _ context: ChannelHandlerContext?) {
+        guard let context else { return }
+        socket.handedOver(bytes)
         let promise = context.eventLoop.makePromise(of: Void.self)
         let handler = NIOLoopBound(self, eventLoop: context.eventLoop)
         promise.futureResult.whenSuccess { handler.value.channelHasSent() }
         context.writeAndFlush(wrapOutboundOut(bytes), promise: promise)
+        if socket.isBusy { countHeld() }
     }
 
     private func channelHasSent() {
         guard let context else { return }
+        loop.release(self)
         socket.channelHasSent(on: context, isSecure: isSecure)
         guard !isFlushDue else { return }
-        send(context)
+        send()
     }
 
-    private func sentEverything(_ context: ChannelHandlerContext) {
+    private func sentEverything() {
         backlog.clientHasTaken()
         switch ending {
-        case .whenSent: context.close(promise: nil)
+        case .whenSent: context?.close(promise: nil)
         case .none:
             if backlog.isHoldingBack { fetch() }
-            if unsent == 0, let work = whenTaken.take() { work() }
+            if whenTaken != nil, unsent == 0, let work = whenTaken.take() { work() }
         case .awaitingClose, .closed: break
         }
     }

@@ -33,19 +33,35 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
         case closed
     }
 
-    let gateway: Gateway
+    // Every delivery reads the following fields, mostly after they have left the processor's cache. So they stand together.
     let loop: GatewayLoop
+    var context: ChannelHandlerContext?
+    var isFlushDue = false
+    let isBatched: Bool
+    let isDeflated: Bool
+    var ending = Ending.none
+    /// At most one for each kind of event. Nil instead of empty, because every delivery tests it.
+    var claims: [PendingClaim]?
+    /// The last dispatch that was taken.
+    var lastSequence: UInt64 = 0
+    var flushState = FlushState()
+    var backlog: Backlog
+    /// Comes after all that is in `frames`. Unchecked, because no change of it calls other code.
+    @exclusivity(unchecked) var runs = WaitingRuns()
+    /// Unchecked, because it only asks NIO and OpenSSL, which call nothing back.
+    @exclusivity(unchecked) var socket = OutboundSocket()
+    /// The session's callback for when the client has taken everything.
+    var whenTaken: (() -> Void)?
+    var frames: OutboundFrames
+
+    let gateway: Gateway
     /// Belongs to ``ConnectionWheel``.
     var wheelPlace = WheelPlace()
-
-    var context: ChannelHandlerContext?
     /// Needed until the handshake is answered and the session is there.
     @Boxed var upgrade: GatewayUpgrade?
-    let isBatched: Bool
     let isSecure: Bool
     let isFromBotRun: Bool
     let asksForServerInfo: Bool
-    let isDeflated: Bool
     /// The next MEMBER_LIST_UPDATE answers an op 14.
     var awaitsMemberList = false
 
@@ -58,27 +74,13 @@ final class GatewayHandler: ChannelInboundHandler, RemovableChannelHandler, Whee
     var identity: GatewayIdentity?
     /// Checked again at each heartbeat. Nil for a person, and during a check.
     var botToken: String?
-    /// At most one for each kind of event. Nil instead of empty, because every delivery tests it.
-    var claims: [PendingClaim]?
     /// Whether the client's RESUME carries an IDENTIFY.
     var canIdentify = false
     var openRequests: UInt8 = 0
     /// Payloads that came between IDENTIFY and READY.
     var heldBack: [(opcode: GatewayOpcode, body: JSON)] = []
 
-    var frames: OutboundFrames
-    /// Comes after all that is in `frames`.
-    var runs = WaitingRuns()
-    var socket = OutboundSocket()
-    var isFlushDue = false
-    var flushState = FlushState()
-    var backlog: Backlog
-    /// The last dispatch that was taken.
-    var lastSequence: UInt64 = 0
-    /// The session's callback for when the client has taken everything.
-    var whenTaken: (() -> Void)?
     var isReconnectSent = false
-    var ending = Ending.none
     /// The code of the client's close frame, for the session.
     var clientCloseCode: UInt16?
 

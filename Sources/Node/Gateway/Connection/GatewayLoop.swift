@@ -2,7 +2,7 @@ import FluxCluster
 import FluxRealtime
 import NIOCore
 
-/// The resources that the gateway's connections of one event loop share: the schedule of writes, buffers, and the deadlines.
+/// The resources that the gateway's connections of one event loop share: the schedule of writes, buffers and their bound, and the deadlines.
 ///
 /// `@unchecked Sendable`: it is handed out by ``Gateway`` to handlers of its own loop, and touched only there.
 final class GatewayLoop: @unchecked Sendable {
@@ -20,9 +20,13 @@ final class GatewayLoop: @unchecked Sendable {
 
     private let due = DueList<GatewayHandler>()
     private var isTurnEnding = false
-    private var schedule: FlushSchedule<GatewayHandler>
+    /// Unchecked, because no change of it calls other code.
+    @exclusivity(unchecked) private var schedule: FlushSchedule<GatewayHandler>
     private let isOpeningMany: @Sendable () -> Bool
     private var nextStep: (deadline: NIODeadline, timer: Scheduled<Void>)?
+
+    /// Unchecked, because no change of it calls other code.
+    @exclusivity(unchecked) private var budget: SendBudget<GatewayHandler>
 
     let frameCache = FrameCache()
     let deflate = PerMessageDeflate()
@@ -32,7 +36,12 @@ final class GatewayLoop: @unchecked Sendable {
     private var wheel = ConnectionWheel<GatewayHandler>()
     private var isTicking = false
 
-    init(executor: LoopExecutor, mesh: LoopMesh, pace: Pace, isOpeningMany: @escaping @Sendable () -> Bool) {
+    /// - Parameter sendMemory: the bytes that its connections may hold behind full sockets.
+    init(
+        executor: LoopExecutor, mesh: LoopMesh, pace: Pace, sendMemory: Int,
+        isOpeningMany: @escaping @Sendable () -> Bool
+    ) {
+        budget = SendBudget(limit: sendMemory)
         self.isOpeningMany = isOpeningMany
         self.executor = executor
         eventLoop = executor.eventLoop
@@ -66,7 +75,11 @@ final class GatewayLoop: @unchecked Sendable {
 
     private func endTurn() {
         isTurnEnding = false
-        due.takeAll { $0.flush() }
+        keepBudget()
+        due.takeAll {
+            $0.flush()
+            keepBudget()
+        }
         frameCache.forget()
         guard let deadline = schedule.nextStep(after: .now()), deadline < nextStep?.deadline ?? .distantFuture else {
             return
@@ -83,6 +96,21 @@ final class GatewayLoop: @unchecked Sendable {
     }
 
     // MARK: Buffers
+
+    /// The handler's socket is full, and it holds this many bytes now.
+    func hold(_ byteCount: Int, for handler: GatewayHandler) {
+        budget.hold(byteCount, for: handler, at: .now())
+        if budget.isExceeded { endTurnSoon() }
+    }
+
+    /// The handler's socket has taken its write.
+    func release(_ handler: GatewayHandler) { budget.release(handler) }
+
+    @inline(__always)
+    private func keepBudget() {
+        guard budget.isExceeded else { return }
+        for handler in budget.takeExcess(at: .now()) { handler.cutOff() }
+    }
 
     /// A buffer to collect frames in.
     func takeBuffer() -> ByteBuffer {
@@ -123,6 +151,7 @@ final class GatewayLoop: @unchecked Sendable {
     /// The handler is gone.
     func forget(_ handler: GatewayHandler) {
         wheel.remove(handler)
+        budget.release(handler)
     }
 
     private func advance() {

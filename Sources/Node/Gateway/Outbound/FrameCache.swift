@@ -9,7 +9,8 @@ final class FrameCache {
     /// Larger writes are rare, and would leave a large buffer behind (I8).
     static let byteLimit = Backlog.room
 
-    private var entries: [Entry] = []
+    /// This and the fields of an entry are unchecked, because nothing here calls code that could reach the cache.
+    @exclusivity(unchecked) private var entries: [Entry] = []
 
     /// - Returns: the sealed frames; nil if they are too many, or their numbers differ in length. Whoever keeps the buffer makes the
     ///   next call copy it.
@@ -33,10 +34,10 @@ final class FrameCache {
     private final class Entry {
         let digits: Int
         let isBatched: Bool
-        var runs = WaitingRuns()
-        private var output: OutboundFrames
+        @exclusivity(unchecked) var runs = WaitingRuns()
+        @exclusivity(unchecked) private var output: OutboundFrames
         /// Where each sequence number begins. Empty until a second connection needs it.
-        private var offsets: [Int] = []
+        @exclusivity(unchecked) private var offsets: [Int] = []
 
         init(digits: Int, isBatched: Bool) {
             self.digits = digits

@@ -20,22 +20,24 @@ struct OutboundSocket {
         case failed
     }
 
-    /// The channel is held until `closed()`, because a context reaches it only by a weak reference, which is slow.
-    private var direct: (descriptor: NIOBSDSocket.Handle, channel: any Channel)?
-    private(set) var tls: (handler: TLSHandler, context: ChannelHandlerContext)?
+    /// Nil once the channel is closed, because the number may then belong to another connection. NIO closes a descriptor and
+    /// fires `channelInactive`, which calls `closed()`, within one call on this loop. No turn ends within that call, so only a
+    /// write's promise could send in between, and `channelHasSent` asks the channel first.
+    private var descriptor: NIOBSDSocket.Handle?
     private var isFirstWrite = true
+    private(set) var tls: (handler: TLSHandler, context: ChannelHandlerContext)?
 
     /// Bytes that the channel holds.
     private(set) var unsent = 0
+    /// The size of their buffer, which stays in memory until the last of them is sent.
+    private(set) var heldCapacity = 0
 
     /// Whether the channel holds bytes, so that nothing else may be sent.
     var isBusy: Bool { unsent > 0 }
 
     /// Sends what is readable in `buffer`, as far as the socket takes it.
-    mutating func send(_ buffer: inout ByteBuffer) -> Outcome {
-        // A channel closes its descriptor in the same step in which it becomes inactive, on this loop: while it is
-        // active the number cannot belong to another connection.
-        guard let (descriptor, channel) = direct, channel.isActive else { return .useChannel }
+    func send(_ buffer: inout ByteBuffer) -> Outcome {
+        guard let descriptor else { return .useChannel }
         guard let tls else { return send(&buffer, to: descriptor) }
         guard var record = tls.handler.encryptForSocket(buffer, context: tls.context) else { return .useChannel }
         if send(&record, to: descriptor) == .sent { return .sent }
@@ -61,15 +63,17 @@ struct OutboundSocket {
         return errno == EAGAIN || errno == EWOULDBLOCK || errno == EINTR ? .full : .failed
     }
 
-    /// The channel has been given `count` bytes, more than none.
-    mutating func handedOver(_ count: Int) {
-        unsent = count
+    /// The channel has been given these bytes, more than none.
+    mutating func handedOver(_ bytes: ByteBuffer) {
+        (unsent, heldCapacity) = (bytes.readableBytes, bytes.capacity)
     }
 
     /// The channel has passed on what it was given.
     mutating func channelHasSent(on context: ChannelHandlerContext, isSecure: Bool) {
-        unsent = 0
-        guard exchange(&isFirstWrite, with: false), context.channel.isActive else { return }
+        (unsent, heldCapacity) = (0, 0)
+        guard isFirstWrite || descriptor != nil else { return }
+        guard context.channel.isActive else { return closed() }
+        guard exchange(&isFirstWrite, with: false) else { return }
         if isSecure {
             // The pipeline of an HTTP/2 stream has none.
             guard let found = try? context.pipeline.syncOperations.context(handlerType: TLSHandler.self),
@@ -77,14 +81,14 @@ struct OutboundSocket {
             else { return }
             tls = (handler, found)
         }
-        let descriptor = try? context.pipeline.syncOperations.withUnsafeTransportIfAvailable(
+        descriptor = try? context.pipeline.syncOperations.withUnsafeTransportIfAvailable(
             of: NIOBSDSocket.Handle.self, { $0 })
-        direct = descriptor.map { ($0, context.channel) }
     }
 
     /// The channel is closed.
     mutating func closed() {
-        direct = nil
+        (unsent, heldCapacity) = (0, 0)
+        descriptor = nil
         tls = nil
     }
 

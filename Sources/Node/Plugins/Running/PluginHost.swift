@@ -29,8 +29,9 @@ package final class PluginHost {
     package nonisolated var jobs: [Job] {
         let database = services.store.database
         return [
+            // A DM to a plugin is queued in its own commit.
             Job("plugins.poll", every: .seconds(1)) { try await self.poll() }
-                .onChange(in: database) { try await self.nextPoll() },
+                .onChange(in: database, routineToo: true) { try await self.nextPoll() },
             Job("plugins.commit", every: .seconds(1)) { try await self.commit() }
                 .onChange(in: database) { await self.areAtRest ? nil : .now() },
             Job("plugins.roles", every: .seconds(5)) { try await self.services.roles.syncOutdated(self.catalog.all()) }

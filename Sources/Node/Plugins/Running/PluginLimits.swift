@@ -51,7 +51,7 @@ enum PluginLimits {
     static let incomingSeconds = 9
 
     // Of a node.
-    /// Of events and incoming requests.
+    /// Of events and incoming requests, and as much again of uncommitted changes.
     static let allQueuedBytes = 64 << 20
     static let concurrentFetches = 32
     static let fetchCacheBytes = 32 << 20

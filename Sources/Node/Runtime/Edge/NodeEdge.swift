@@ -54,7 +54,7 @@ package struct NodeEdge: Sendable {
         let identifiers = engine.identifiers
         self.tls = tls
         accounts = AccountSystem(
-            database: store.database, hasher: PasswordHasher(), publicURL: address.origin,
+            database: store.database, hasher: PasswordHasher(parameters: .node), publicURL: address.origin,
             revoker: realtime, logger: logger, mintID: { try identifiers.next() })
         accounts.ended.follow(in: store.leases) { readiness.outage.withLockedValue { $0.forLogins(at: .now) } }
         accounts.ended.onEnd { realtime.closeSessions(of: $0) }
@@ -170,6 +170,7 @@ package struct NodeEdge: Sendable {
 
         var settings = GatewayConfiguration(publicOrigin: address.origin)
         settings.unsentByteLimit = configuration.limits.slowConsumerBytes
+        settings.sendMemory = configuration.limits.sendMemory.bytes(ofMemory: MachineMemory.bytes)
         settings.slowRequests = answers.slowRequests
         settings.isBanned = answers.isBanned
         settings.payloadLimit = { shared.current(\.gatewayPayloads) }

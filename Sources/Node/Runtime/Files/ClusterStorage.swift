@@ -31,6 +31,8 @@ final class ClusterStorage: ObjectStorage {
         peerFiles = PeerFiles(system)
     }
 
+    var directory: DirectoryStorage? { own.directory }
+
     /// The members whose files may differ from this node's.
     func peers() async throws(StoreError) -> [FileCopies.Peer] { try await copies.peers() }
 

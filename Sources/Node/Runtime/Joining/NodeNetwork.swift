@@ -78,7 +78,7 @@ struct NodeNetwork: Sendable {
         return [
             Job("certificates.refresh", every: Self.interval) {
                 accept(Set(try await store.fingerprints().compactMap { CertificateFingerprint(bytes: $0) }))
-            }.onChange(in: store.database),
+            }.onChange(in: store.database, orAt: .nodeCertificates),
             Job("certificates.renew", every: Self.renewalInterval) {
                 let old = current.withLockedValue(\.self)
                 guard Timestamp.now() >= Self.renewal(of: old) else { return }

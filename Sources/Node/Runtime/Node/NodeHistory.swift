@@ -9,12 +9,13 @@ import NIOPosix
 
 /// Keeps what the node has seen of its database across restarts, and restarts the node when the database has gone back (I13).
 final class NodeHistory: Sendable {
-    /// Seconds between two saves while the version stays. A crash forgets the commits of that time.
-    private static let saveInterval: Int64 = 5
+    /// Seconds between two saves while the version stays. A crash forgets the commits of that time, and of a second more.
+    private static let saveInterval: Int64 = 4
 
     private let history: HistoryGuard
     private let file: HistoryFile?
     private let logger: Logger
+    private let writing = NIOLock()
     private let saved = NIOLockedValueBox<HistoryGuard.Snapshot?>(nil)
 
     init(_ history: HistoryGuard, file: HistoryFile?, logger: Logger) {
@@ -45,23 +46,23 @@ final class NodeHistory: Sendable {
 
     var jobs: [Job] {
         let job = Job("history.save", every: .milliseconds(500)) { [self] in
-            let snapshot = history.snapshot
-            if let last = saved.withLockedValue({ $0 }), last.seen.version == snapshot.seen.version,
-                abs(snapshot.lastCommit.seconds - last.lastCommit.seconds) < Self.saveInterval
-            {
-                return
-            }
-            try await NIOThreadPool.singleton.runIfActive { try self.save() }
+            if isSaveDue { try await NIOThreadPool.singleton.runIfActive { try self.save() } }
         }
-        return file == nil ? [] : [job]
+        return file == nil ? [] : [job.when { self.isSaveDue }]
+    }
+
+    private var isSaveDue: Bool {
+        let seen = history.snapshot.seen
+        guard let last = saved.withLockedValue({ $0 }), last.seen.version == seen.version else { return true }
+        return last.seen != seen && abs(Timestamp.now().seconds - last.lastCommit.seconds) >= Self.saveInterval
     }
 
     func save() throws {
-        // Under the lock, because the job may still be writing when the node stops.
-        try saved.withLockedValue { saved in
+        // The job may still be writing when the node stops. `saved` stays free, because the status poll reads it.
+        try writing.withLock {
             let snapshot = history.snapshot
             try file?.write(snapshot)
-            saved = snapshot
+            saved.withLockedValue { $0 = snapshot }
         }
     }
 }

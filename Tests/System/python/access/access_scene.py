@@ -32,6 +32,7 @@ STAFF_PERMISSIONS = (1 << 53) - 1 - ADMINISTRATOR + PUBLISH_CHANNELS
 KEEPER = "no loss"
 # A group holds ten people, and the other losses do not touch conversations.
 IN_CONVERSATIONS = KEEPER, "kick", "block", "deleted account"
+LOWEST_THRESHOLD = 50
 POLL = {"question": {"text": "When?"}, "answers": [{"poll_media": {"text": "Now"}}, {"poll_media": {"text": "Later"}}]}
 
 
@@ -47,7 +48,7 @@ class Listener:
         if resumes:
             self.send(6, {"token": token, "session_id": resumes.ready["session_id"], "seq": 1})
         else:
-            self.send(2, {"token": token, "properties": {}, "intents": 0x0331FFFF, **identify})
+            self.send(2, {"token": token, "properties": {}, "intents": 0x0331FFFF, "large_threshold": 250, **identify})
         self.wait("READY|RESUMED")
         self.ready = next((frame["d"] for frame in self.frames if frame.get("t") == "READY"), None)
 
@@ -470,6 +471,14 @@ class Scene:
         looking.wait("WATCH_ACK")
         return looking, hidden
 
+    def add_crowd(self):
+        """Gives every member a `lazy` session. Only to these is the guild large."""
+        self.crowd = [self.person() for _ in range(LOWEST_THRESHOLD + 1 - len(self.owner.get(f"{self.path}/members?limit=100")))]
+        for person in self.crowd:
+            self.owner.invite(person, self.channels[TEXT])
+        for member in self.members.values():
+            member.lazy = self.listen(member, watch=[], large_threshold=LOWEST_THRESHOLD)
+
     def connect(self):
         """Gives everybody a `session`. `user` is on the stage, and those who have a DM are in its call."""
         for client in self.owner, self.user, self.app, *(one for member in self.members.values() for one in (member, member.bot)):
@@ -524,6 +533,8 @@ class Scene:
             self.owner.patch(f"{self.path}/roles/{self.staff}", {"permissions": str(permissions)})
         for member in self.members_of(DM):
             self.owner.post(f"/channels/{member.dm}/messages/{Names(self, DM, member).own_message}/ack", {})
+        self.owner.post(f"{self.path}/bulk-ban", {"user_ids": [person.id for person in self.crowd]})
+        self.members[KEEPER].lazy.wait("GUILD_MEMBERS_REFRESH")
         looking, hidden = self.members[KEEPER].watching
         for channel in (self.channels[place] for place in (TEXT, THREAD)):
             self.owner.delete(f"/channels/{channel}/messages/{self.owner.send(channel, '@everyone')['id']}")

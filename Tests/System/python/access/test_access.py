@@ -81,6 +81,7 @@ class Run:
         self.losers = [one for one in scene.members.values() if one.loss != KEEPER]
         requests = [Request(scene, entry, place, member) for entry in TRIES for place in entry.places for member in scene.members_of(place)]
         self.visit()
+        scene.add_crowd()
         scene.connect()
         self.lose_access_while_away()
         sessions = self.sessions_from_now_on()
@@ -157,7 +158,7 @@ class Run:
             for client in member, member.bot:
                 for session, start in (client.session, len(client.session.frames)), (self.scene.listen(client), 0):
                     sessions.append(SimpleNamespace(member=member, listener=session, start=start))
-            sessions += [SimpleNamespace(member=member, listener=one, start=len(one.frames)) for one in member.watching]
+            sessions += [SimpleNamespace(member=member, listener=one, start=len(one.frames)) for one in (*member.watching, member.lazy)]
             sessions += [SimpleNamespace(member=member, listener=one, start=0) for one in self.scene.watch(member)]
         return sessions
 
@@ -318,7 +319,7 @@ def test_every_request_works_with_access(run):
 
 def test_every_secret_and_event_shows_with_access(run):
     keeper = run.scene.members[KEEPER]
-    sessions = keeper.session, keeper.bot.session, run.scene.owner.session, *keeper.watching
+    sessions = keeper.session, keeper.bot.session, run.scene.owner.session, *keeper.watching, keeper.lazy
     names = {frame.get("t") for session in sessions for frame in session.frames}
     assert set(EVENT_NEEDS) - names == set()
     secrets = {secret: place.name for (place, _), secret in run.scene.secrets.items() if place is not ANYWHERE}

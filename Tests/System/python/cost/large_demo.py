@@ -10,9 +10,11 @@ from harness.client import Client
 from harness.machine import run, sql
 from harness.plugins import Plugin
 from harness.settling import settle
+from harness.undo import ended, since_now, start
 from nodes import Cluster, Node, wait_for
 
 PASSWORD = "correct horse"
+LOGINS = ["nia", "jonas", "bea", "ravi", "maren"]
 VIEW, SEND = 1 << 10, 1 << 11
 
 
@@ -31,9 +33,16 @@ def large_demo(program, *flags, count=1, options=()):
         for node in cluster.nodes:
             node.start()
         cluster.wait_until_whole()
+        wait_until_indexed(cluster)
         yield cluster
     finally:
         cluster.stop()
+
+
+def wait_until_indexed(cluster):
+    """The demo leaves its gallery and its imported guild to the node."""
+    wait_for("the search index", lambda: sql(cluster.database, "SELECT (SELECT count(*) FROM search_entries) >= count(*) FROM messages") == "t",
+             300, interval=0.5)
 
 
 class Workshop:
@@ -41,7 +50,7 @@ class Workshop:
 
     def __init__(self, cluster):
         self.cluster = cluster
-        self.owner, self.moderator, self.member, self.regular, self.returning = map(self.log_in, ["nia", "jonas", "bea", "ravi", "maren"])
+        self.owner, self.moderator, self.member, self.regular, self.returning = map(self.log_in, LOGINS)
         self.id, = self.column("SELECT min(id) FROM guilds")
         self.path = f"/guilds/{self.id}"
         self.channels = dict(row.split("|") for row in self.column(f"SELECT name, id FROM channels WHERE guild_id = {self.id} AND kind <> 11"))
@@ -55,7 +64,7 @@ class Workshop:
         if self.cluster.certificate:
             client.transport = httpx.HTTPTransport(verify=ssl.create_default_context(cafile=self.cluster.certificate))
         session = client.post("/auth/login", {"login": name, "password": PASSWORD, "return_token": True})
-        client.token, client.id, client.password = session["token"], session["user"]["id"], PASSWORD
+        client.token, client.id, client.name, client.password = session["token"], session["user"]["id"], name, PASSWORD
         return client
 
     def turn_off_plugins(self):
@@ -115,8 +124,17 @@ class Workshop:
 
     def removals(self):
         """The same for actions whose effect grows with the guild."""
+        verified = self.roles["Verified"]
+        category, = self.column(f"SELECT parent_id FROM channels WHERE id = {self.channels['general']}")
+        yield "change a category's overwrites", lambda: self.owner.put(f"/channels/{category}/permissions/{verified}", {"type": 0, "deny": str(SEND)})
+        banned = self.column(f"SELECT user_id FROM members WHERE guild_id = {self.id} AND roles = ARRAY[{verified}] ORDER BY user_id DESC LIMIT 200")
+        selection = since_now(self.owner)
+        yield "ban 200 members", lambda: self.owner.post(f"{self.path}/bulk-ban", {"user_ids": banned})
         yield "prune", lambda: self.owner.post(f"{self.path}/prune", {"days": 30})
-        yield "delete a common role", lambda: self.owner.delete(f"{self.path}/roles/{self.roles['Verified']}")
+        yield "delete a common role", lambda: self.owner.delete(f"{self.path}/roles/{verified}")
+        yield "restore that role", lambda: self.owner.post(f"{self.path}/deleted/{verified}/restore")
+        yield "delete it again", lambda: self.owner.delete(f"{self.path}/roles/{verified}")
+        yield "undo the bans, the prune and the deletion", lambda: ended(self.owner, self.id, start(self.owner, self.id, **selection)["id"], 600)
         yield "delete the busiest channel", lambda: self.owner.delete(f"/channels/{self.channels['general']}")
         yield "delete the guild", lambda: self.owner.delete(self.path)
 

@@ -1,6 +1,5 @@
 """Measures how long one request or frame holds an event loop. `scripts/bench stalls` runs it."""
 import contextlib
-import itertools
 import sys
 import threading
 import time
@@ -19,9 +18,9 @@ class Probe(threading.Thread):
     """Pings the one loop of a node without a pause. The loop was held for as long as a ping waited, but for no longer than the loop's
     thread ran meanwhile: the rest was the machine's doing. The media thread answers no ping, so all of its time counts."""
 
-    def __init__(self, node):
+    def __init__(self, node, pause=0.001):
         super().__init__(daemon=True)
-        self.node, self.longest, self.pings = node, 0.0, 0
+        self.node, self.pause, self.longest, self.pings, self.is_stopped = node, pause, 0.0, 0, False
         self.open()
         tasks = [task for task in Path(f"/proc/{node.process.pid}/task").iterdir() if (task / "comm").read_text().startswith("NIO-ELT")]
         before = {task: self.ran(task) for task in tasks}
@@ -44,7 +43,7 @@ class Probe(threading.Thread):
 
     def run(self):
         ran = self.ran(self.loop)
-        while self.node.process.poll() is None:
+        while self.node.process.poll() is None and not self.is_stopped:
             # A connection that has not identified ends after 30 s.
             if time.monotonic() - self.opened > 20:
                 self.socket.close()
@@ -54,7 +53,11 @@ class Probe(threading.Thread):
             waited, before, ran = time.monotonic() - start, ran, self.ran(self.loop)
             self.longest = max(self.longest, min(waited, ran - before))
             self.pings += 1
-            time.sleep(0.001)
+            time.sleep(self.pause)
+
+    def stop(self):
+        self.is_stopped = True
+        self.join()
 
     def begin(self):
         self.longest, self.before = 0.0, [self.ran(task) for task in self.others]
@@ -84,13 +87,13 @@ class Meter:
                 assert probe.is_alive()
                 time.sleep(0.0005)
 
-    def once(self, send):
+    def once(self, send, held=Probe.held):
         self.settle()
         for probe in self.probes:
             probe.begin()
         send()
         self.settle()
-        return max(probe.held() for probe in self.probes)
+        return max(map(held, self.probes))
 
     def measure(self, name, prepare, nodes):
         """`prepare(node)` returns the sending. A time near the aim is taken three times, and the middle one counts."""
@@ -130,11 +133,13 @@ def measure_target(meter, name, target):
         meter.measure(f"{name}: {one.name}", lambda node: target.prepare(one.body("costly"), node), [nodes[turn % len(nodes)]])
 
 
-def measure_large(meter, workshop):
-    """Each action builds on those before it. The second after it counts too, because events and cleanup follow the response."""
-    for name, action in itertools.chain(workshop.everyday(), workshop.removals()):
+def measure_actions(meter, actions):
+    """Each action builds on those before it. The second after it counts too, because events and cleanup follow the response.
+
+    Only the loop counts. These actions send no media, and the sum of another thread's turns would grow with their duration."""
+    for name, action in actions:
         with meter.attempt(name):
-            meter.results.append((meter.once(lambda: (action(), time.sleep(1))), name))
+            meter.results.append((meter.once(lambda: (action(), time.sleep(1)), lambda probe: probe.longest), name))
 
 
 def measure(cluster, send):

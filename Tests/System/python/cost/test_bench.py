@@ -72,3 +72,16 @@ def test_an_overloaded_node_sheds_reads_and_loses_nothing(own_cluster, tmp_path)
     assert figures["failed_per_second"] > 0 == figures["quiet_sends_failed"]
     assert re.search(r'flux_shed_total\{kind="history"\} [1-9]', node.get("/metrics"))
     assert "Useful answers a second" in page.read_text()
+
+
+def test_a_ranking_shows_its_worst_rows_and_names_what_it_could_not_measure():
+    from benchmarks.ranking.server import Cost
+    from benchmarks.ranking.table import Outcome, rows, worst
+    from benchmarks.results import Results
+
+    tenth = {f"GET /{n}": Outcome(Cost(100 - n, 0, 1, 0)) for n in range(30)}
+    whole = tenth | {"GET /20": Outcome(Cost(80, 0, 1, 5000)), "GET /21": Outcome(), "GET /22": Outcome(Cost(1, 0, 90, 0), 404)}
+    runs, others = worst([rows(tenth, whole)])
+    text = Results(runs).markdown()
+    assert "`GET /0`" in text and "`GET /20` | 80 | 0 | 1 | 5,000" in text and "`GET /22`, refused" in text and "`GET /19`" not in text
+    assert "worst of 29 rows" in others and "**Not measured:** `GET /21`." in others

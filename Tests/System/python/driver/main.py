@@ -51,7 +51,7 @@ def parse():
 def main():
     options, tally = parse(), Tally()
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    Cluster.place = memory_directory()
+    Cluster.place, Cluster.migrated = memory_directory(), options.flux
     with ExitStack() as stack:
         cluster = Cluster(3, [word for one in SETTINGS for word in ("--set", one)], program=options.flux)
         stack.callback(cluster.stop)

@@ -14,10 +14,12 @@ TRANSPORT = httpx.HTTPTransport()
 
 def until(condition, seconds=TIMEOUT):
     """Waits until `condition()` gives something true, and returns that."""
-    end = time.monotonic() + seconds
+    began = time.monotonic()
     while not (result := condition()):
-        assert time.monotonic() < end, "the condition did not come true"
-        time.sleep(0.05)
+        waited = time.monotonic() - began
+        assert waited < seconds, "the condition did not come true"
+        # Each try takes processor time from the nodes that it waits for.
+        time.sleep(min(0.03 + waited / 5, 0.25))
     return result
 
 

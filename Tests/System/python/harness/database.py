@@ -2,10 +2,11 @@
 import subprocess
 
 from harness.machine import run
+from nodes import psql
 
 
 def sql(cluster, text):
-    return subprocess.run(["psql", cluster.database, "-XAtc", text], check=True, capture_output=True, text=True).stdout.strip()
+    return subprocess.run([psql(), cluster.database, "-XAtc", text], check=True, capture_output=True, text=True).stdout.strip()
 
 
 def tables_with(database, text):

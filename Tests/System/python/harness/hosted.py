@@ -1,4 +1,13 @@
-"""A Postgres as a hosting service might set it up: no superuser, a Turkish collation, short timeouts, odd formats and default grants."""
+"""A Postgres as a hosting service might set it up: no superuser, a Turkish collation, short timeouts, odd formats and default grants.
+
+`python -m harness.hosted COMMAND...` runs a command with such a server's database in FLUX_TEST_DATABASE, and its URL in FLUX_TEST_DATABASE_URL.
+"""
+import os
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
 from harness.machine import sql
 from harness.replication import Server
 
@@ -15,8 +24,8 @@ PLAIN_SESSION = (r"-c statement_timeout=0 -c lock_timeout=0 -c transaction_timeo
 class HostedServer(Server):
     """`database` is the URL for Flux, and `as_provider` runs SQL there as a superuser. The role `anon` gets everything by default."""
 
-    def __init__(self, folder):
-        super().__init__(folder)
+    def __init__(self, folder, sockets=""):
+        super().__init__(folder, sockets=sockets)
         self.major = int(self.sql("SHOW server_version_num")) // 10_000
         self.database = f"postgres://flux@127.0.0.1:{self.port}/flux"
         self.sql("CREATE DATABASE flux OWNER flux TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'tr-TR'")
@@ -33,3 +42,17 @@ def start(home):
     """For `Cluster.other_postgres`."""
     server = HostedServer(home / "postgres")
     return server.process, server.database
+
+
+if __name__ == "__main__":
+    with tempfile.TemporaryDirectory() as folder:
+        os.chmod(folder, 0o777)
+        # The lanes' tests put a proxy in front of a Unix socket.
+        hosted = HostedServer(Path(folder, "postgres"), sockets=folder)
+        variables = {"FLUX_TEST_DATABASE": f"host={folder} port={hosted.port} user=flux dbname=flux",
+                     "FLUX_TEST_DATABASE_URL": hosted.database, "PGOPTIONS": PLAIN_SESSION}
+        try:
+            hosted.sql("ALTER ROLE flux CREATEDB")
+            sys.exit(subprocess.call(sys.argv[1:], env=os.environ | variables))
+        finally:
+            hosted.crash()

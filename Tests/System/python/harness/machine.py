@@ -8,7 +8,7 @@ import tempfile
 from pathlib import Path
 
 from harness.client import Client, until
-from nodes import NO_PREVIEWS, Cluster, free_port
+from nodes import NO_PREVIEWS, Cluster, free_port, psql
 
 
 def run(*command, status=0, **options):
@@ -19,7 +19,7 @@ def run(*command, status=0, **options):
 
 
 def sql(url, text):
-    return run("psql", "-XAtc", text, url).stdout.strip()
+    return run(psql(), "-XAtc", text, url).stdout.strip()
 
 
 def log_in(url, name, password):

@@ -15,9 +15,9 @@ NOT_ROOT = {"user": "nobody", "cwd": "/"} if os.geteuid() == 0 else {}
 class Server:
     """A new primary, or a standby of another server. Flux gets an ordinary user."""
 
-    def __init__(self, folder, primary=None):
+    def __init__(self, folder, primary=None, sockets=""):
         self.programs = max(Path("/usr/lib/postgresql").glob("*/bin/initdb")).parent
-        self.data, self.port = folder, free_port()
+        self.data, self.port, self.sockets = folder, free_port(), sockets
         self.url = f"postgres://postgres@127.0.0.1:{self.port}/postgres"
         run("install", "-d", "-m", "700", *(["-o", "nobody"] if NOT_ROOT else []), folder)
         if primary:
@@ -29,7 +29,7 @@ class Server:
             self.sql("CREATE USER flux; ALTER DATABASE postgres OWNER TO flux")
 
     def start(self):
-        self.process = subprocess.Popen([self.programs / "postgres", "-D", self.data, "-p", str(self.port), "-k", "", "-B", "32MB"], **NOT_ROOT)
+        self.process = subprocess.Popen([self.programs / "postgres", "-D", self.data, "-p", str(self.port), "-k", self.sockets, "-B", "32MB"], **NOT_ROOT)
         until(lambda: run("psql", "-Xc", "", self.url, status=None).returncode == 0, 120)
 
     def signal(self, number):

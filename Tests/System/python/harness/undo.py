@@ -1,7 +1,9 @@
 """Previewing and running an undo, and the state of a guild that it must bring back."""
+from contextlib import contextmanager
 from datetime import UTC, datetime
 
 from harness.client import TIMEOUT, until
+from harness.machine import sql
 
 
 def since_now(person):
@@ -22,6 +24,19 @@ def start(owner, guild, **selection):
 def ended(owner, guild, id, seconds=TIMEOUT):
     until(lambda: owner.get(f"/guilds/{guild}/undos/{id}?limit=1")["status"] != "running", seconds)
     return owner.get(f"/guilds/{guild}/undos/{id}")
+
+
+@contextmanager
+def before_last_item(cluster, owner, guild, **selection):
+    """Starts an undo and gives its id. Its last item waits until the block has ended."""
+    pause = f"pause_{guild}"
+    sql(cluster.database, f"""CREATE FUNCTION {pause}() RETURNS trigger AS $$ BEGIN NEW.due = NULL; RETURN NEW; END $$ LANGUAGE plpgsql;
+        CREATE TRIGGER {pause} BEFORE UPDATE OF finished ON undos FOR EACH ROW
+        WHEN (NEW.guild_id = {guild} AND NEW.finished = cardinality(NEW.item_ends) - 1) EXECUTE FUNCTION {pause}()""")
+    id = start(owner, guild, **selection)["id"]
+    until(lambda: sql(cluster.database, f"SELECT due IS NULL FROM undos WHERE id = {id}") == "t")
+    yield id
+    sql(cluster.database, f"DROP FUNCTION {pause} CASCADE; UPDATE undos SET due = now() WHERE id = {id}")
 
 
 def undo(owner, guild, **selection):

@@ -16,7 +16,7 @@ from harness.client import Client, until
 from harness.database import sql
 from harness.environments import environment
 from harness.http2 import Line, trust
-from harness.machine import new_channel, run
+from harness.machine import new_channel, run, upload
 
 
 def begin(who, channel, size, **headers):
@@ -161,6 +161,55 @@ def test_the_example_with_tuspy_works(club, tmp_path):
     bot = club.owner.make_bot(club.guild)
     run(environment("tus") / "bin/python", "-c", f"origin, channel, token, path = {bot.url, club.channel, bot.token, str(path)}\n{example}")
     assert contents(club.owner.get(f"/channels/{club.channel}/messages")[0]) == [content]
+
+
+def test_a_replaced_request_leaves_nothing_in_the_file(club):
+    ada, content = club.member, os.urandom(900_000)
+    url = begin(ada, club.channel, len(content))
+    ada.patch(url, **chunk(0, content[:200_000]))
+    with unfinished(ada, url, len(content), bytes(300_000), at=200_000):
+        # This fences the request off, after it has written its bytes or before.
+        rest = ada.request("PATCH", url, **chunk(200_000, content[200_000:]))
+    if rest.status_code == 409:
+        kept = offset(ada, url)
+        content = content[:200_000] + bytes(kept - 200_000) + content[kept:]
+        ada.patch(url, **chunk(kept, content[kept:]))
+    assert contents(ada.send(club.channel, "", **naming(url))) == [content]
+
+
+def test_a_file_is_written_once_and_read_in_any_range(own_cluster):
+    [node] = own_cluster(1).nodes
+    ada, content = Client(node.url).register(), os.urandom(12 << 20)
+    channel = new_channel(ada)
+
+    def written():
+        return int(re.search(r"wchar: (\d+)", Path(f"/proc/{node.process.pid}/io").read_text())[1])
+
+    def in_chunks():
+        url = begin(ada, channel, len(content))
+        for at in range(0, len(content), 5 << 20):
+            ada.patch(url, **chunk(at, content[at:at + (5 << 20)]))
+        return ada.send(channel, "", **naming(url))
+
+    for send in in_chunks, lambda: upload(ada, channel, content):
+        before = written()
+        message = send()
+        assert written() - before < 1.2 * len(content)
+        with httpx.Client(trust_env=False) as reader:
+            for first, last in (0, len(content) - 1), (1, 300_000), (5_000_001, len(content) - 2), (7, 9):
+                answer = reader.get(message["attachments"][0]["url"], headers={"Range": f"bytes={first}-{last}"})
+                assert answer.content == content[first:last + 1]
+
+
+@pytest.mark.long
+def test_a_download_that_nobody_reads_is_ended(club):
+    content = os.urandom(24 << 20)
+    address = httpx.URL(club.member.send(club.channel, "", **naming(whole(club.member, club.channel, content)))["attachments"][0]["url"])
+    with socket.create_connection((address.host, address.port), 90) as line:
+        line.sendall(b"GET " + address.raw_path + b" HTTP/1.1\r\nHost: flux\r\n\r\n")
+        time.sleep(70)
+        body = line.makefile("rb").read().partition(b"\r\n\r\n")[2]
+    assert 0 < len(body) < len(content) and content.startswith(body)
 
 
 def test_edits_posts_and_scheduled_messages_take_uploads(club):

@@ -7,6 +7,7 @@ from harness.client import Client, until
 from harness.database import sql, tables_with
 from harness.guilds import erase, purge
 from harness.search import found, search
+from nodes import wait_for
 
 INSERT = "INSERT INTO messages (channel_id, id, seq, epoch, author_id, flags, kind, tts, mention_everyone, content)"
 
@@ -132,6 +133,25 @@ def test_pages_over_many_years(cluster, club):
 
 
 @pytest.mark.long
+def test_a_search_that_its_budget_has_ended_can_be_continued(cluster, club):
+    channel = club.owner.post(f"/guilds/{club.guild}/channels", {"name": "old"})["id"]
+    place, count = f"/channels/{channel}", 24_000
+    # One message an hour.
+    ids = [int(channel) - (count + 1 - n) * (3_600_000 << 22) for n in range(1_000, count + 1, 1_000)]
+    sql(cluster, f"""{INSERT} SELECT {channel}, {channel} - ({count + 1} - n) * {3_600_000 << 22}, n, 1, 1, 0, 0, false, false,
+                         CASE WHEN n % 1000 = 0 THEN 'green tea' ELSE 'tea green' END FROM generate_series(1, {count}) n""")
+    wait_for("the index", lambda: search(club.owner, place, "tea", limit=1).get("doing_deep_historical_index") is False, 300, interval=1)
+    counted = search(club.owner, place, "tea", offset=9_975)
+    assert (counted["total_results"] >= 10_000, counted["exact_total"], counted["continue_from"], len(counted["messages"])) == (True, False, None, 25)
+    for order, bound in ("desc", "max_id"), ("asc", "min_id"):
+        pages = [search(club.owner, place, '"green tea"', sort_order=order, min_id=ids[0] - (1_000 * 3_600_000 << 22))]
+        while position := pages[-1]["continue_from"]:
+            pages.append(search(club.owner, place, '"green tea"', sort_order=order, **{bound: position}))
+        assert [int(hit["id"]) for page in pages for hit, in page["messages"]] == sorted(ids, reverse=order == "desc")
+        assert len(pages) > 1 and [page["exact_total"] for page in pages] == [False] * (len(pages) - 1) + [True]
+
+
+@pytest.mark.long
 def test_a_guild_with_most_of_the_index_finds_only_its_own(own_cluster):
     cluster = own_cluster(1)
     ada = Client(cluster.nodes[0].url).register()
@@ -181,13 +201,16 @@ def test_the_index_keeps_itself(cluster, club):
     def entries(word):
         return sql(cluster, f"SELECT count(*) FROM search_entries WHERE channel_id = {club.channel} AND terms @@ '{word}'::tsquery")
 
-    club.owner.send(club.channel, "apple")
+    last = club.owner.send(club.channel, "apple")["id"]
     until(lambda: entries("apple") == "1")
     assert "\nflux_search_lag_seconds " in cluster.nodes[0].get("/metrics")
+    # No lane knows of this message, as if its node had died.
+    sql(cluster, f"{INSERT} VALUES ({club.channel}, {last} + 1, -1, 1, 1, 0, 0, false, false, 'plum')")
+    until(lambda: entries("plum") == "1", 90)
     sql(cluster, "TRUNCATE search_cursors, search_entries")
     until(lambda: entries("apple") == "1")
     # An edit whose log entry was purged before the index saw it.
-    sql(cluster, f"""UPDATE messages SET content = 'pear' WHERE channel_id = {club.channel};
+    sql(cluster, f"""UPDATE messages SET content = 'pear' WHERE channel_id = {club.channel} AND id = {last};
                      INSERT INTO channel_floors VALUES ({club.channel}, 2, 1, 0)""")
     until(lambda: entries("pear") == "1")
     purge(club.owner, club.guild, club.channel)

@@ -10,7 +10,7 @@ from harness.errors import fields
 from harness.guilds import join, members, new_invite, role
 from harness.machine import Machine, log_in, run, sql, upload
 from harness.messages import file_of, word
-from harness.operating import admin, attempt
+from harness.operating import admin, attempt, metric
 from harness.plugins import start, wait_until_configured
 from harness.search import found
 
@@ -180,6 +180,34 @@ def test_the_owner_of_a_large_guild_has_it_back_at_once(own_cluster):
         INSERT INTO members (guild_id, user_id, joined_at) SELECT {guild}, n, now() FROM generate_series(1000, 2999) n""")
     owner.post(f"/guilds/{guild}/restore")
     assert [one["id"] for one in owner.connect().ready["guilds"]] == [guild]
+
+
+def test_a_large_guild_goes_and_returns_without_loading_its_absent_members(own_cluster):
+    cluster = own_cluster(1)
+    owner, member = (Client(cluster.nodes[0].url).register() for _ in range(2))
+    guild = owner.post("/guilds", {"name": "Club"})["id"]
+    owner.invite(member, owner.post(f"/guilds/{guild}/channels", {"name": "talk"})["id"])
+    member.patch("/users/@me/settings", {"default_guilds_restricted": True})
+    session = member.connect()
+    owner.delete(f"/guilds/{guild}")
+    session.expect("GUILD_DELETE", id=guild)
+    # The first of them closes new guilds to DMs, and the second was here just now.
+    sql(cluster.database, f"""
+        INSERT INTO users (id, is_bot, username, discriminator, created_at) SELECT n, false, 'm' || n, 0, now() FROM generate_series(1000, 1299) n;
+        INSERT INTO members (guild_id, user_id, joined_at) SELECT {guild}, n, now() FROM generate_series(1000, 1299) n;
+        INSERT INTO user_settings SELECT 1000, settings FROM user_settings WHERE user_id = {member.id};
+        DELETE FROM last_seen;
+        INSERT INTO last_seen VALUES (1001, now())""")
+    before = metric(cluster, "flux_actor_activations_total")
+
+    owner.post(f"/guilds/{guild}/restore")
+    session.expect("GUILD_CREATE", id=guild)
+    until(lambda: sql(cluster.database, "SELECT count(*) FROM outbox") == "0")
+    assert guild in sql(cluster.database, "SELECT convert_from(settings, 'UTF8') FROM user_settings WHERE user_id = 1000")
+    owner.delete(f"/guilds/{guild}")
+    session.expect("GUILD_DELETE", id=guild)
+    until(lambda: sql(cluster.database, "SELECT count(*) FROM outbox") == "0")
+    assert 2 <= metric(cluster, "flux_actor_activations_total") - before < 30
 
 
 def test_a_browser_confirms_a_deletion(cluster, club):

@@ -9,6 +9,7 @@ from harness.guilds import join, members, role
 from harness.machine import sql
 from harness.moderation import listening_bot, log
 from harness.permissions import BAN, KICK, MANAGE_GUILD
+from harness.settling import settle
 
 
 @pytest.mark.quick
@@ -65,6 +66,8 @@ def test_a_prune_removes_only_the_inactive(own_cluster):
     node.start()
     join(club, newcomer)
     hidden.connect(presence={"status": "invisible"})
+    # This loads their actor, which the prune has to tell.
+    away.put(f"/users/@me/notes/{owner.id}", {"note": "Owner"})
     sql(cluster.database, f"""
         UPDATE last_seen SET seen_at = now() - interval '40 days';
         UPDATE last_seen SET seen_at = now() - interval '10 days' WHERE user_id = {lately.id}""")
@@ -79,11 +82,15 @@ def test_a_prune_removes_only_the_inactive(own_cluster):
     for query, count in ("", 2), ("days=30", 1), (f"days=30&include_roles={tag},{high}", 2), (f"include_roles={tag}&include_roles={other}", 4):
         assert moderator.get(f"{path}?{query}") == {"pruned": 1200 + count}, query
 
-    events = bot.connect()
+    events, tab = bot.connect(), owner.connect(watch=[club.channel])
     assert moderator.post(path, {"days": 30, "include_roles": [tag, high], "reason": "tidy"}) == {"pruned": 1202}
     assert members(club) == {one.id for one in (owner, moderator, lately, back, logged_out, hidden, newcomer, trusted, senior, bot)}
     assert events.expect("GUILD_MEMBER_REMOVE")["user"]["id"] == "1000"
+    assert [tab.expect("GUILD_MEMBERS_REFRESH")["member_count"] for _ in range(2)] == [212, 10]
+    assert "GUILD_MEMBER_REMOVE" not in [event["t"] for event in tab.passed]
     assert away.refusal("GET", f"/channels/{club.channel}/messages") == (403, 50001)
+    settle(cluster)
+    assert away.connect().ready["guilds"] == []
     assert [(one["action_type"], one["options"], one["reason"]) for one in log(club, user_id=moderator.id, after=0)] == [
         (21, {"delete_member_days": "30", "members_removed": count}, "tidy") for count in ("1000", "202")]
     assert moderator.post(path, {"compute_prune_count": False}) == {"pruned": None}

@@ -69,6 +69,19 @@ def test_members_are_sorted_and_filtered(club, person):
     assert list(search(club, offset=1, limit=1)) == [newer.id] and owner.get(f"{path}?limit=1")["total_result_count"] == 4
     for query in {"query": "CAGLA (дм"}, {"query": older.id}, {"role_id": marked}, {"joined_after": joined}:
         assert list(search(club, **query)) == [older.id], query
+    newer.patch("/users/@me", {"global_name": "100% Ünal_\\"})
+    for text in "0% unal_\\", "% ", "_\\", "ANN":
+        assert newer.id in (found := search(club, query=text)) and older.id not in found, text
+    assert not search(club, query="1_0% ") and not search(club, query="100%al")
+    # Only two or more characters use the index. Whoever matches by two names counts once.
+    older.patch("/users/@me", {"global_name": "Дмитрий Жук"})
+    for text in "д", "дм", "дми", "ж", "жу", "(", "(д":
+        assert list(search(club, query=text)) == [older.id], text
+        assert owner.get(path, params={"query": text})["total_result_count"] == 1, text
+    by_name = list(search(club, sort="name"))
+    assert [id for offset in range(4) for id in search(club, sort="name", offset=offset, limit=1)] == by_name
+    assert len(by_name) == 4 and by_name.index(newer.id) < by_name.index(older.id)
+    newer.patch("/users/@me", {"global_name": None})
     assert len(search(club, created_after="2020-01-01T00:00:00Z")) == 4 and not search(club, created_after="2070-01-01T00:00:00Z")
     for text in ".*", "\\", "[^", "%", "ﷺ" * 100, "🤡":
         assert not search(club, query=text)

@@ -16,7 +16,7 @@ from harness.operating import admin
 from harness.plugins import Operator, Plugin, wait_until_configured
 from harness.search import found
 from harness.settling import settle
-from harness.undo import ended, preview, since_now, start, undo
+from harness.undo import before_last_item, ended, preview, since_now, start, undo
 from mocks.discord_api import PNG
 
 ADMINISTRATOR, VIEW, ANSWER = 8, 1 << 10, 1 << 26
@@ -193,6 +193,22 @@ def test_a_new_policy_is_undone_with_its_files_and_threads_but_without_the_scam(
     assert [said(owner, one) for one in (talk, post)] == before and owner.get(address(honest))
     assert owner.get(f"/channels/{photos}/messages") == [captioned] and status(captioned) == 200
     assert thread_of(club, post)["name"] == "Old"
+
+
+def test_nothing_expires_while_an_undo_has_set_back_a_channels_policy_but_not_yet_the_guilds(cluster, club):
+    owner, spared = club.owner, make(club, "spared")
+    thread = owner.post(f"/channels/{spared}/threads", {"name": "Empty", "type": 11})["id"]
+    owner.patch(f"/channels/{thread}", {"archived": True})
+    for one in spared, club.channel:
+        owner.send(one, "old")
+    selection = since_now(club.moderator)
+    club.moderator.put(f"/channels/{spared}/retention", {})
+    expire_all(club, club.channel, by=club.moderator)
+    with before_last_item(cluster, owner, club.guild, **selection) as id:
+        # The channel follows the guild again, so the guild's pass has started over.
+        until(lambda: sql(cluster.database, f"SELECT due > now() + interval '31 s' FROM retentions WHERE guild_id = {club.guild}") == "t")
+    ended(owner, club.guild, id)
+    assert (said(owner, club.channel), said(owner, spared), owner.request("GET", f"/channels/{thread}").status_code) == (["old"], ["old"], 200)
 
 
 def test_an_established_policy_stays_final_under_a_new_one(cluster, club):

@@ -185,6 +185,17 @@ def test_the_owner_is_told_of_a_bot_that_goes_with_its_developer(cluster, club, 
     assert sum(f"{name} in {club.owner.get(path)['name']}" in message for message in told(cluster, club)) == 1
 
 
+def test_a_suspended_bot_returns_with_its_new_name(club):
+    moderator, owner = Moderator(club), club.owner
+    bot, name = moderator.bot.id, f"b{moderator.bot.id}"
+    owner.delete(f"{moderator.path}/members/{moderator.id}/roles/{moderator.role}")
+    moderator.person.patch(f"/applications/{bot}/bot", {"username": name})
+    until(lambda: name in [one["name"] for one in suspensions(owner, club.guild)["items"]])
+    session = owner.connect()
+    owner.post(f"{moderator.path}/suspensions/bot/{bot}/adopt", {})
+    assert session.expect("GUILD_MEMBER_ADD")["user"]["username"] == name
+
+
 def test_following_again_takes_a_suspended_follower_over(club):
     moderator, owner = Moderator(club), club.owner
     followers, body = f"/channels/{make(club, 'news', type=5)}/followers", {"webhook_channel_id": club.channel}

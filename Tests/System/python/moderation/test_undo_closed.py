@@ -8,7 +8,15 @@ from harness.moderation import log
 from harness.permissions import HISTORY, KICK, SEND, VIEW
 from harness.takeover import ADMINISTRATOR
 from harness.threads import start as start_thread
-from harness.undo import ended, preview, revealed, since_now, start, undo
+from harness.undo import (
+    before_last_item,
+    ended,
+    preview,
+    revealed,
+    since_now,
+    start,
+    undo,
+)
 from harness.visitor import Visitor, public_pages
 
 MANAGE_THREADS = 1 << 34
@@ -146,23 +154,16 @@ def test_a_later_action_hides_no_earlier_write(club, way, then):
 
 @pytest.mark.parametrize("way", [way if way in QUICK else pytest.param(way, marks=pytest.mark.long) for way in WAYS if way is not by_move])
 def test_what_is_written_while_the_gains_wait_counts(cluster, club, way):
-    pause = f"pause_{club.guild}"
-    sql(cluster.database, f"""CREATE FUNCTION {pause}() RETURNS trigger AS $$ BEGIN NEW.due = NULL; RETURN NEW; END $$ LANGUAGE plpgsql;
-        CREATE TRIGGER {pause} BEFORE UPDATE OF finished ON undos FOR EACH ROW
-        WHEN (NEW.guild_id = {club.guild} AND NEW.finished = cardinality(NEW.item_ends) - 1) EXECUTE FUNCTION {pause}()""")
     for writes in False, True:
         pinned = club.owner.send(club.quiet, "the last item")["id"]
         place, selection = close(club, way)
         club.moderator.put(f"/channels/{club.quiet}/pins/{pinned}")
-        id = start(club.owner, club.guild, **selection)["id"]
-        until(lambda id=id: sql(cluster.database, f"SELECT due IS NULL FROM undos WHERE id = {id}") == "t")
-        assert not reads(club.member, place)
-        if writes:
-            club.owner.send(place, "in private")
-        sql(cluster.database, f"UPDATE undos SET due = now() WHERE id = {id}")
+        with before_last_item(cluster, club.owner, club.guild, **selection) as id:
+            assert not reads(club.member, place)
+            if writes:
+                club.owner.send(place, "in private")
         items = ended(club.owner, club.guild, id)["items"]
         assert (bool(closed(items)), reads(club.member, place), reads(club.member, club.quiet)) == (writes, not writes, True)
-    sql(cluster.database, f"DROP FUNCTION {pause} CASCADE")
     stored = sql(cluster.database, f"SELECT count(*) FROM overwrites WHERE guild_id = {club.guild}")
     assert int(stored) == sum(len(one["permission_overwrites"]) for one in club.owner.get(f"{club.path}/channels"))
 
@@ -285,3 +286,13 @@ def test_an_archived_post_counts(cluster, club, write):
         owner.patch(f"/channels/{post}", {"archived": True})
     sql(cluster.database, f"UPDATE channels SET is_unloaded = true WHERE id = {post}")
     assert closed(undo(owner, club.guild, **selection)) == {forum}
+
+
+def test_a_thread_returns_to_those_who_regain_its_channel(club):
+    thread, selection = start_thread(club.owner, club.channel), since_now(club.moderator)
+    permissions = int(next(one for one in club.owner.get(f"{club.path}/roles") if one["id"] == club.guild)["permissions"])
+    club.moderator.patch(f"{club.path}/roles/{club.guild}", {"permissions": str(permissions & ~VIEW)})
+    club.moderator.delete(f"/channels/{thread}")
+    session = club.member.connect()
+    undo(club.owner, club.guild, **selection)
+    assert revealed(session, club.owner, club.guild) >= {club.channel, thread}

@@ -204,6 +204,40 @@ def test_a_killed_import_goes_on(cluster, person, tmp_path, is_changed):
     assert sql(cluster, f"SELECT count(*) FROM reactions WHERE channel_id = {talk['id']}") == str(len(messages))
 
 
+def test_threads_and_files_share_their_transactions(cluster, person, tmp_path):
+    owner, guild, talk, ada = person(), snowflake(), channel("talk"), author("ada")
+    (tmp_path / "a.json_Files").mkdir()
+    starters = []
+    for number in range(40):
+        (tmp_path / f"a.json_Files/{number}.txt").write_text(str(number))
+        starters.append(message(10 * number + 1, ada, "start"))
+        thread = {**channel(f"thread {number}", categoryId=talk["id"], category="talk"), "id": starters[-1]["id"], "type": "GuildPublicThread"}
+        reply = message(10 * number + 2, ada, "reply", attachments=[{"id": "1", "url": f"a.json_Files/{number}.txt", "fileName": "n.txt"}] * 2)
+        write(tmp_path / f"{number}.json", guild, thread, [starters[-1], reply])
+    write(tmp_path / "a.json", guild, talk, starters)
+    bring(cluster, tmp_path, owner)
+    assert sql(cluster, f"SELECT count(*), count(DISTINCT m.xmin::text) FROM messages m JOIN channels c ON c.id = channel_id WHERE guild_id = {guild}") == "80|1"
+    for number in 0, 39:
+        thread = owner.get(f"/channels/{starters[number]['id']}")
+        [reply] = owner.get(f"/channels/{thread['id']}/messages")
+        assert (thread["parent_id"], thread["message_count"], thread["last_message_id"]) == (talk["id"], 1, reply["id"])
+        assert len({file["id"] for file in reply["attachments"]}) == 2
+        assert [download(file["url"]) for file in reply["attachments"]] == [str(number).encode()] * 2
+
+    # So do those that a later import adds.
+    for number, starter in enumerate(starters):
+        thread = {**channel(f"thread {number}", categoryId=talk["id"], category="talk"), "id": starter["id"], "type": "GuildPublicThread"}
+        write(tmp_path / f"later-{number}.json", guild, thread, [message(10 * number + 3, ada, f"later {number}")])
+    bring(cluster, tmp_path, owner)
+    count, transactions = sql(cluster, f"""SELECT count(*), count(DISTINCT m.xmin::text) FROM messages m JOIN channels c ON c.id = channel_id
+        WHERE guild_id = {guild} AND content LIKE 'later %'""").split("|")
+    assert count == "40" and int(transactions) <= 2
+    for number in 0, 39:
+        thread = owner.get(f"/channels/{starters[number]['id']}")
+        added, _ = owner.get(f"/channels/{thread['id']}/messages")
+        assert (added["content"], thread["message_count"], thread["last_message_id"]) == (f"later {number}", 2, added["id"])
+
+
 def comparable(value):
     """An answer without the parts that belong to one server: usernames, the log's numbers, and the ids of files."""
     if isinstance(value, list):

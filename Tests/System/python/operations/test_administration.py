@@ -76,7 +76,7 @@ def test_an_account_from_start_to_end(node, cluster):
     for answer, status in ((b"\n", 1), (b"y\n", 0)):
         os.write(keyboard, answer)
         assert attempt(node, "user", "delete", name, stdin=terminal).returncode == status
-    assert "Unknown User" in attempt(node, "user", "show", made["id"]).stderr
+    assert "Unknown User; `flux admin user find`" in attempt(node, "user", "show", made["id"]).stderr
     assert made["password"] not in node.log.read_text()
 
 
@@ -120,6 +120,20 @@ def test_quota_and_clean_up(node, club):
     direct = ben.post("/users/@me/channels", {"recipient_id": ada.id})["id"]
     assert upload(ben, direct, 5000).is_success
     assert [file["filename"] for file in ada.get(f"/admin/files?user={ben.id}")["files"]] == [None, "f100.bin"]
+
+
+def test_many_files_are_removed_in_steps(node, club):
+    ada, ben = club.owner, club.member
+    admin(node, "user", "promote", ada.name)
+    # The first step ends within a message.
+    for _ in range(24):
+        assert upload(ben, club.channel, *range(1, 10), text="kept").is_success
+    path = f"/admin/files?user={ben.id}"
+    assert ada.refusal("DELETE", f"{path}&cursor=1-2") == (400, 50035)
+    first = ada.delete(path)
+    second = ada.delete(f"{path}&cursor={first['cursor']}")
+    assert (first["removed"], first["remaining"], second["removed"], second["remaining"]) == (100, 116, 100, None)
+    assert ada.delete(f"{path}&cursor={second['cursor']}") == {"removed": 16, "remaining": 0, "cursor": None}
 
 
 def test_announcement_reaches_every_node(node, person):

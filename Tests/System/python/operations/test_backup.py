@@ -6,6 +6,7 @@ import socket
 import subprocess
 import threading
 from concurrent.futures import ThreadPoolExecutor
+from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import httpx
 import pytest
@@ -122,6 +123,42 @@ def test_a_bad_backup_changes_nothing(taken, tmp_path, name, change, reason):
     with Machine() as machine:
         assert reason in machine.flux("restore", backup, "--replace", status=78).stderr
         assert not list(machine.home.iterdir())
+
+
+@pytest.mark.long
+def test_a_failed_restore_names_the_files_that_it_cannot_remove(taken):
+    stored = []
+
+    class Bucket(BaseHTTPRequestHandler):
+        """It takes three files, and deletes none."""
+
+        def answer(self, status, body=b""):
+            self.rfile.read(int(self.headers.get("Content-Length", 0)))
+            self.send_response(status)
+            self.send_header("Content-Length", str(len(body)))
+            self.end_headers()
+            self.wfile.write(body)
+
+        def do_GET(self):
+            self.answer(404, b"<Error><Code>NoSuchKey</Code></Error>")
+
+        def do_PUT(self):
+            if len(stored) < 3:
+                stored.append(self.path)
+            self.answer(200 if self.path in stored else 403)
+
+        def do_DELETE(self):
+            self.answer(403)
+
+    with HTTPServer(("127.0.0.1", 0), Bucket) as server, Machine() as machine:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        bucket = {"endpoint": f"http://127.0.0.1:{server.server_port}", "bucket": "files", "access_key": "key", "secret_key": "secret"}
+        result = machine.configure(storage={"kind": "s3", "s3": bucket}).flux("restore", taken[0], status=None)
+        server.shutdown()
+    text = result.stdout + result.stderr
+    assert result.returncode != 0, text
+    advice = text.partition("The failed restore could not remove")[2]
+    assert [path.removeprefix("/files/") in advice for path in stored] == [True] * 3, text
 
 
 @pytest.mark.long

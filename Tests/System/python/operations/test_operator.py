@@ -155,10 +155,10 @@ def test_each_mistake_has_its_own_status_and_one_clear_line(site, node, closed):
         (78, ["node", "run", "--data-dir", private, "--admin-listen", "127.0.0.1:0", "--listen", "127.0.0.1:0",
               "--database-url", site.database.replace(password_of(site), "hush")], "password authentication failed"),
         (73, ["node", "run", "--data-dir", "/proc/none"], "data_dir"),
-        (78, ["node", "run", "--rate-limits", "maybe"], "on or off"),
-        (78, ["node", "run", "--set", "nonsense=1"], "unknown key nonsense"),
+        (78, ["node", "run", "--data-dir", private, "--rate-limits", "maybe"], "on or off"),
+        (78, ["node", "run", "--data-dir", private, "--set", "nonsense=1"], "unknown key nonsense"),
         (78, ["node", "run", "--data-dir", private, "--set", "tls.cert=/none", "--set", "tls.key=/none"], "/none"),
-        (78, ["config", "check", "--set", "tls.cert=/none", "--set", "tls.key=/none"], "/none"),
+        (78, ["config", "check", "--data-dir", private, "--set", "tls.cert=/none", "--set", "tls.key=/none"], "/none"),
     ]
     for status, arguments, words in cases:
         error = run("timeout", 2 * TIMEOUT, node.program, *arguments, status=status).stderr

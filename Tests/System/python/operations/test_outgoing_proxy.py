@@ -60,7 +60,7 @@ def test_the_proxy_gets_checked_addresses(own_cluster, proxy):
 
 @pytest.mark.parametrize(("url", "works"), [("http://ada:s3cret@localhost:1", True), ("http://ada:12/s3cret@localhost", False), ("ftp://ada:s3cret@localhost", False)])
 def test_the_login_is_never_printed(url, works):
-    done = subprocess.run([os.environ["FLUX"], "config", "print"], env={"FLUX_OUTGOING_PROXY": url}, capture_output=True, text=True, check=False)
+    done = subprocess.run([os.environ["FLUX"], "config", "print", "--data-dir", "data"], env={"FLUX_OUTGOING_PROXY": url}, capture_output=True, text=True, check=False)
     said = done.stdout + done.stderr
     assert (done.returncode == 0) == works and "s3cret" not in said
     assert ('proxy: "***"' if works else "outgoing.proxy: needs a URL") in said

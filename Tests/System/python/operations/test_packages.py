@@ -135,7 +135,7 @@ def test_a_copy_is_restored_as_documented_from_a_directory_that_the_service_cann
     root.run("sh", "-c", "rm -r /etc/flux/* /var/lib/flux/*")
 
     root.run("flux", "restore", "/root/copy", "--set", f"public_url=http://localhost:{port}")
-    root.run("sh", "-ec", "cd /root/copy; runuser -u flux -- flux node init --anew --config /etc/flux/node.yaml")
+    root.run("sh", "-ec", "cd /root/copy; runuser -u flux -- flux node init --anew")
     assert "Created the administrator" not in root.run("flux", "setup", "--yes")
     assert json.loads((root.data / "identity.json").read_text())["cluster"] != original
 
@@ -150,6 +150,8 @@ def test_the_manual_comes_with_the_files_that_it_tells_an_operator_to_use(root):
     links = [page.parent / link for page in manual.rglob("*.md") for link in re.findall(r"\]\(([\w./-]+)[#)]", page.read_text())]
     bots = [manual / path for path in re.findall(r"examples/\w+\.py", (manual / "api/bots.md").read_text())]
     assert links and bots and [path for path in links + bots if not path.exists()] == []
+    listed = root.run("dpkg", "--listfiles", "flux-chat")
+    assert all(name in listed for name in ("man1/flux.1.gz", "completions/flux", "/_flux", "/flux.fish"))
 
 
 def test_a_bundled_plugin_and_an_installed_one_work(root):

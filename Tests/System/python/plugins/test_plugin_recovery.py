@@ -44,6 +44,18 @@ def test_timers_and_storage_survive_a_restart(own_cluster):
     assert sql(cluster, "SELECT name, due > now() FROM plugin_timers") == "again|t"
 
 
+@pytest.mark.standalone
+def test_a_plugin_starts_after_a_take_over_on_an_idle_cluster(own_cluster):
+    cluster = own_cluster(2)
+    club = club_on(cluster.nodes[1])
+    start(cluster, club, 'flux.on("MESSAGE_CREATE", function() end)')
+    run = f"SELECT run FROM guild_plugins WHERE guild_id = {club.guild}"
+    before = sql(cluster, run)
+    cluster.nodes[1].end(signal.SIGKILL)
+    # It only reads, because any commit would wake the job that starts plugins.
+    until(lambda: sql(cluster, run) != before, 30)
+
+
 @pytest.fixture(scope="module")
 def three_nodes():
     cluster = Cluster(3, program=os.environ["FLUX"])

@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 import FluxStore
 
@@ -104,16 +105,24 @@ extension [CachedMessage] {
     }
 }
 
-/// The newest page in gzip, as everybody sees it who has no reaction on it.
+/// The newest page, as everybody sees it who has no reaction on it.
 final class CachedPage: Sendable {
-    let limit: Int
-    let body: [UInt8]
-    let reactors: Set<UserID>
+    /// What a reader asks for.
+    struct Form: Hashable {
+        let limit: Int
+        let takesGzip: Bool
+    }
 
-    init(_ page: [CachedMessage], limit: Int, compressed: [UInt8]) {
-        (self.limit, body) = (limit, compressed)
+    let form: Form
+    let reply: CommandReply
+    let reactors: Set<UserID>
+    /// Names these bytes to the nodes that keep a copy. No other page may have it, also of another owner, and it is never 0.
+    let version: UInt64
+
+    init(_ page: [CachedMessage], _ form: Form, reply: CommandReply, version: UInt64) {
+        (self.form, self.reply, self.version) = (form, reply, version)
         reactors = Set(page.lazy.flatMap(\.reactions).flatMap(\.users))
     }
 
-    var bytes: Int { body.capacity + 16 * reactors.count + 256 }
+    var bytes: Int { reply.body.capacity + 16 * reactors.count + 256 }
 }

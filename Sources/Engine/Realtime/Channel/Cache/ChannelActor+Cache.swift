@@ -55,18 +55,19 @@ extension ChannelActor {
         return (CommandReply(status: 200, body: page.encoded(for: reader, personal: bodies ?? [])), head)
     }
 
-    /// The newest page, if the cache has all that this reader needs. It is compressed once for all who see the same.
+    /// The newest page, if the cache has all that this reader needs. It is encoded and compressed once for all who see the same.
     func sharedPage(limit: Int, for reader: UserID, takesGzip: Bool) -> CommandReply? {
-        if takesGzip, let kept = state.cache.compressed(limit), !kept.reactors.contains(reader) {
-            return CommandReply(status: CompressedPage.status, body: kept.body)
-        }
+        let form = CachedPage.Form(limit: limit, takesGzip: takesGzip)
+        if let kept = state.cache.page(form), !kept.reactors.contains(reader) { return kept.reply }
         guard let page = state.cache.newest(limit), page.allSatisfy(\.personal.isEmpty) else { return nil }
-        let json = page.encoded(for: reader)
-        guard takesGzip, !page.contains(where: { $0.hasReaction(of: reader) }), let body = services.settings.gzip(json)
-        else { return CommandReply(status: 200, body: json) }
-        state.cache.keep(CachedPage(page, limit: limit, compressed: body))
+        var reply = CommandReply(status: 200, body: page.encoded(for: reader))
+        guard !page.contains(where: { $0.hasReaction(of: reader) }) else { return reply }
+        if takesGzip, let body = services.settings.gzip(reply.body) {
+            reply = CommandReply(status: CompressedPage.status, body: body)
+        }
+        state.cache.keep(CachedPage(page, form, reply: reply, version: .random(in: 1 ... .max)))
         chargeCache()
-        return CommandReply(status: CompressedPage.status, body: body)
+        return reply
     }
 
     func forgetChangedNames() {

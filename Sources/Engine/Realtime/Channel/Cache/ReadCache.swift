@@ -12,8 +12,8 @@ package struct ReadCache: Sendable {
     /// The bytes of live events that it takes between two fills.
     static let liveBytes = 16 << 10
     private static let changeLimit = 1_024
-    /// For how many lengths the newest page is kept compressed.
-    private static let pageLengths = 3
+    /// In how many forms the newest page is kept whole.
+    private static let pageForms = 4
 
     /// A guild member as encoded now; nil for anybody else.
     package typealias Members = (UserID) -> [UInt8]?
@@ -90,12 +90,15 @@ package struct ReadCache: Sendable {
         return page.count == min(limit, newest.ids.count) ? page : nil
     }
 
-    func compressed(_ limit: Int) -> CachedPage? { pages.first { $0.limit == limit } }
+    func page(_ form: CachedPage.Form) -> CachedPage? { pages.first { $0.form == form } }
+
+    /// The version of the kept page that has exactly these bytes.
+    func version(of body: [UInt8]) -> UInt64? { pages.first { $0.reply.body == body }?.version }
 
     // MARK: Filling
 
     /// Keeps a page that was made from `newest`, until the version changes.
-    mutating func keep(_ page: CachedPage) { pages = [page] + pages.prefix(Self.pageLengths - 1) }
+    mutating func keep(_ page: CachedPage) { pages = [page] + pages.prefix(Self.pageForms - 1) }
 
     /// Returns the copy for a fill that begins now.
     package mutating func beginFill() -> ReadCache {

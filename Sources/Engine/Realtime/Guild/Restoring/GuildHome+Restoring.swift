@@ -36,13 +36,17 @@ extension GuildHome {
         guard let (id, holders) = state?.unstoredRoles.first else { return ([], { _ in }) }
         let (step, rest) = (Array(holders.suffix(GuildLimits.cleanupRows)), holders.dropLast(GuildLimits.cleanupRows))
         for userID in step where state?.isMember(userID) == true {
-            if let event = state?.memberEvent(.guildMemberUpdate, of: userID) { publish(event) }
+            guard var event = state?.memberEvent(.guildMemberUpdate, of: userID) else { continue }
+            event.isSummarized = sendsSummaries
+            publish(event)
         }
         return (
             Statement.giveRestoredRole(id, to: step, rest: rest.last, guildID: guildID),
             { home in
                 guard home.state?.unstoredRoles[id] == holders else { return }
                 home.state?.unstoredRoles[id] = rest.isEmpty ? nil : Array(rest)
+                // The restoration had a summary, but the moderators' lists show the role only now.
+                if rest.isEmpty, home.sendsSummaries, let event = home.state?.membersSummary { home.publish(event) }
             }
         )
     }

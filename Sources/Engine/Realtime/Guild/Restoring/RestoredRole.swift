@@ -82,7 +82,10 @@ extension GuildState {
         }
         try requireRoom(forChannels: placed + reopened)
 
-        let holders = deleted.holders.filter { hasStayed($0, since: deletedAt) }
+        var (holders, leavers) = ([UserID](), [UserID]())
+        for userID in deleted.holders {
+            if hasStayed(userID, since: deletedAt) { holders.append(userID) } else { leavers.append(userID) }
+        }
         let restored = RestoredRole(
             id: role.id, holders: holders, emojis: try emojis(of: deleted), placed: (placed + reopened).map(\.id),
             reopened: reopened.map(\.id))
@@ -93,7 +96,7 @@ extension GuildState {
         restoration.changes += placed.map(GuildChange.channelUpdated) + [.subject(restored)]
         restoration.changes += reopened.map(GuildChange.channelUpdated)
         restoration.changes.append(
-            .subject(RemovalChange.roleRestored(role.id, holders: deleted.holders, deletedAt: deletedAt)))
+            .subject(RemovalChange.roleRestored(role.id, holders: leavers, deletedAt: deletedAt)))
         if !withheld.isEmpty { restoration.remarks.append(.withheld(withheld)) }
         if !reopened.isEmpty { restoration.remarks.append(.reopens(reopened.map(\.id))) }
         return restoration

@@ -10,7 +10,7 @@ enum RemovalChange: SubjectChange {
     /// An undo corrects what somebody had when they were removed, such as a role that the moderator gave or took before.
     /// Take it from `GuildState.removal(of:covering:_:)`, and change its `member` or `overwrites`.
     case amended(Removal)
-    /// A role is restored. `holders` are all who had it. The restoration itself gives it only to those who have stayed (`hasStayed`).
+    /// A role is restored. `holders` had it, and may lack those who have stayed (`hasStayed`), to whom the restoration itself gives it.
     case roleRestored(RoleID, holders: [UserID], deletedAt: Timestamp)
     /// A channel is restored. It is given here as it was deleted. The restoration itself keeps only the denials of those who
     /// have not stayed (`Overwrite.denial`).
@@ -24,7 +24,8 @@ enum RemovalChange: SubjectChange {
 extension GuildState {
     /// Whether somebody has been a member since that time. One who has returned after an undo has their former `joinedAt`.
     func hasStayed(_ userID: UserID, since moment: Timestamp) -> Bool {
-        members[userID].map { $0.member.joinedAt <= moment } ?? false
+        // By index, which copies no entry. A restoration asks this of every holder in one turn.
+        members.index(forKey: userID).map { members.values[$0].member.joinedAt <= moment } ?? false
     }
 
     /// The removal that ended the membership which somebody had at that time, unless they have got it back.

@@ -61,6 +61,16 @@ extension GuildState {
         return update() + withdrawal(ofBot: entry, at: now)
     }
 
+    /// The changes that follow the account of a suspended bot, which returns with the one that is kept here.
+    func changes(withSuspendedBot user: User) -> [GuildChange] {
+        guard let item = sponsors.suspendedBot(user.id), item.former?.user != user else { return [] }
+        var new = item
+        new.former?.user = user
+        return [
+            .subject(SponsorChange.updated(new, from: item)), .subject(SponsorChange.announced(isSuspension: false)),
+        ]
+    }
+
     /// The changes that remove a suspended bot for good.
     func removal(ofSuspended item: Sponsored) -> [GuildChange] {
         guard case .bot(let id) = item.id else { return [] }

@@ -103,7 +103,10 @@ extension GuildState {
     /// The sights of the listeners whom the changes may concern.
     mutating func threadSights(before changes: [GuildChange], listens: (UserID) -> Bool) -> [UserID: ThreadSights] {
         let restored = changes.compactMap(\.restoredChannel).filter { !$0.threads.isEmpty }.map(\.channel.id)
-        guard !threads.active.isEmpty || !restored.isEmpty else { return [:] }
+        // An undo may bring a thread back, and only then open its channel.
+        let receiving = changes.compactMap { $0.restoredChannel?.channel ?? $0.updatedThread }
+            .filter(\.kind.isThread).compactMap(\.parentID)
+        guard !threads.active.isEmpty || !restored.isEmpty || !receiving.isEmpty else { return [:] }
         var users: Set<UserID> = []
         var changedChannels: [Channel] = []
         var concernsAll = !restored.isEmpty
@@ -123,7 +126,7 @@ extension GuildState {
         let concerned = concernsAll ? memberIDs : users + membersAffected(byOverwritesOf: changedChannels)
         let listeners = concerned.filter(listens)
         guard !listeners.isEmpty else { return [:] }
-        let parents = Set(threads.active.compactMap { threads[$0]?.parentID } + restored)
+        let parents = Set(threads.active.compactMap { threads[$0]?.parentID } + restored + receiving)
         var known: [AccessKey: [ChannelID: ThreadSight]] = [:]
         var sights: [UserID: ThreadSights] = [:]
         for userID in listeners {

@@ -279,7 +279,7 @@ enum GuildThreads {
             guard let cutoff = policy?.messageCutoff(at: request.purgeCutoff) else { return false }
             return (thread.lastMessageID ?? id) < cutoff && details.createdAt < cutoff.timestamp
         }
-        guard expires(by: state.retention(in: id)) else { return none }
+        guard !state.isRetentionPaused, expires(by: state.retention(in: id)) else { return none }
         let item = try request.lookups.find(policyChanges, id)?.item { !expires(by: $0) }
         let kept = item.map {
             KeptDeletion([id: $0.id], in: id, of: state.id).keeping(thread: thread, by: $0.userID)

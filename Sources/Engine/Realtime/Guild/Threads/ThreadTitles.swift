@@ -6,7 +6,11 @@ import FluxStore
 /// A title goes with the message that it came from. A thread has the id of that message.
 extension ChannelActor {
     /// Call it before the messages' deletion, which a retry would not repeat.
-    func removeTitles(from messages: [Message], by right: WriteRight?, keeping deletion: KeptDeletion?) async throws {
+    /// - Parameter isDue: whether the deletion will still go ahead. It is asked in the guild's turn.
+    func removeTitles(
+        from messages: [Message], by right: WriteRight?, keeping deletion: KeptDeletion?,
+        if isDue: @escaping @Sendable (GuildState) -> Bool = { _ in true }
+    ) async throws {
         guard let home else { return }
         let starters = messages.filter {
             $0.flags & ThreadDetails.starterFlag != 0 || $0.id == channelID || home.state?.threads[$0.id] != nil
@@ -21,7 +25,8 @@ extension ChannelActor {
         } catch { throw APIError.notCommitted }
         if let right { try check(right) }
         try await applyToGuild { state in
-            starters.flatMap { GuildThreads.removalOfTitle(from: $0, kept: kept, keeping: deletion, state) }
+            guard isDue(state) else { return [] }
+            return starters.flatMap { GuildThreads.removalOfTitle(from: $0, kept: kept, keeping: deletion, state) }
         }
     }
 

@@ -3,7 +3,7 @@ import FluxCore
 import FluxStore
 
 extension GuildActor {
-    /// Plans every item on a copy of the guild, as the undo would on the guild itself. It holds no turn, and gives way after each item.
+    /// Plans every item on a copy of the guild, as the undo would on the guild itself. It holds neither the turn nor the loop.
     func previewUndo(_ command: GuildCommand) async throws -> CommandReply {
         try requireOwner(command)
         let selection = try UndoSelection(json: command.body, needsUntil: false)
@@ -22,10 +22,11 @@ extension GuildActor {
         let written = try await Lookups.resolve(on: self, logger: services.logger) {
             try WrittenMessages.find(selection, GuildRequest(command, planning($0)))
         }
-        guard var state = home.state else { throw APIError.unknownGuild }
-        state.undoneAccess = access
+        let copy = try GuildCopy(of: home)
+        defer { copy.discard() }
+        copy.state.undoneAccess = access
         // Only Postgres has the webhooks, so the preview follows them itself. A restoration drops those of former members.
-        var webhooks = stored + kept.filter { state.isMember($0.creator.id) }
+        var webhooks = stored + kept.filter { copy.state.isMember($0.creator.id) }
 
         var (counts, shown, matches): ([UndoOutcome: Int], [JSON], Int) = ([:], [], 0)
         func count(_ outcome: UndoOutcome, _ json: @autoclosure () -> JSON) {
@@ -37,12 +38,18 @@ extension GuildActor {
         if let written { count(.undone, written.json(withChanges: true)) }
         for item in scope.items {
             // Its channel may have been restored only just now.
-            if let id = item.targetID, state.threads[id] == nil, let thread = threads[id] { state.load(thread: thread) }
-            let (result, changes) = try await Lookups.resolve(on: self, logger: services.logger, reusing: lookups) {
-                let planner = try UndoPlanner(item, GuildRequest(command, planning($0)), state)
-                return (planner.result, planner.plan.changes)
+            if let id = item.targetID, copy.state.threads[id] == nil, let thread = threads[id] {
+                copy.state.load(thread: thread)
             }
-            _ = state.apply(changes, at: .now()) { _ in false }
+            let (result, changes) = try await Lookups.resolveAwaiting(
+                on: self, logger: services.logger, reusing: lookups
+            ) { lookups, guild in
+                try await copy.plan(GuildRequest(command, guild.planning(lookups))) { state, request in
+                    let planner = try UndoPlanner(item, request, state)
+                    return (planner.result, planner.plan.changes)
+                }
+            }
+            try await copy.run { state in _ = state.apply(changes, at: .now()) { _ in false } }
             if item.kind == .channel || item.kind == .webhook {
                 for case .subject(IntegrationChange.webhookDeleted(let old)) in changes {
                     webhooks.removeAll { $0.id == old.id }
@@ -50,11 +57,10 @@ extension GuildActor {
                 for case .subject(IntegrationChange.webhookChanged(let new, _)) in changes {
                     webhooks = webhooks.map { $0.id == new.id ? new : $0 }
                 }
-                let standing = webhooks.filter { state.channels[$0.channelID] != nil }
+                let standing = webhooks.filter { copy.state.channels[$0.channelID] != nil }
                 lookups.give([guildID: standing], to: Integrations.storedWebhooks)
             }
             count(result.outcome, result.json(withChanges: true))
-            await Task.yield()
         }
         try requireOwner(command)
         let until = [scope.until, written?.newest].compactMap(\.self).max()

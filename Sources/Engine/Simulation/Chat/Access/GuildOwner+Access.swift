@@ -110,6 +110,8 @@ extension GuildOwner {
 
 extension GuildOwner: GuildHost {
     var purgeCutoff: Timestamp { moment }
+    /// No simulated session has lazy members.
+    var sendsSummaries: Bool { false }
 
     func commit(_ statements: [Statement], _ completion: @escaping (LaneOutcome.Result) -> Void) {
         do throws(StoreError) {

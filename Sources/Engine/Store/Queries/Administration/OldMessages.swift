@@ -2,8 +2,8 @@ import FluxCore
 
 /// The messages below an id that meet each condition that is set. Only their channels' owners may delete them.
 public struct OldMessages: Sendable {
-    /// Counting stops here, so that it answers within seconds.
-    public static let countLimit = 1_000_000
+    /// Counting stops here, so that its cost does not grow with the history.
+    public static let countLimit = 10_000
 
     /// A message in the order of a walk: by channel, then by id. One author's messages come by id first.
     public typealias Place = (channel: ChannelID, message: MessageID)
@@ -22,8 +22,7 @@ public struct OldMessages: Sendable {
 
     /// The number of messages with the restorable ones, and of those in DMs among them.
     public func count() async throws(StoreError) -> (all: Int, direct: Int) {
-        let row = try await database.run(Statement(author == nil ? Queries.count : Queries.countOfAuthor, parameters))
-            .first
+        let row = try await read(Statement(author == nil ? Queries.count : Queries.countOfAuthor, parameters)).first
         let kept: Int = try await database.run(Statement(Queries.countKept, parameters)).first?.integer(0) ?? 0
         return (try kept + (row?.integer(0) ?? 0), try row?.integer(1) ?? 0)
     }
@@ -31,7 +30,7 @@ public struct OldMessages: Sendable {
     /// The next messages. A walk that names its last place reads no tombstone twice.
     public func page(after place: Place?, limit: Int) async throws(StoreError) -> [Place] {
         let start = place ?? (ChannelID(0), MessageID(0))
-        let rows = try await database.run(
+        let rows = try await read(
             Statement(
                 author == nil ? Queries.page : Queries.pageOfAuthor,
                 parameters + [.id(start.channel), .id(start.message), .int(limit)]))
@@ -41,6 +40,12 @@ public struct OldMessages: Sendable {
     /// Erases those that are deleted already and still restorable, and counts them.
     package func eraseKept() async throws(StoreError) -> Int {
         try await KeptMessages(database).erase("oldMessages.eraseKept", where: Queries.kept, parameters, Queries.types)
+    }
+
+    // The current partition has no index by author. A look-up would read all of it through another index, in random order.
+    private func read(_ statement: Statement) async throws(StoreError) -> Rows {
+        if author == nil { return try await database.run(statement) }
+        return try await database.replanned(statement)
     }
 
     private var parameters: [SQLValue] { [.id(before), .id(guild), .id(channel), .id(author), .bool(includesPinned)] }
@@ -65,7 +70,9 @@ public struct OldMessages: Sendable {
                 AND ($4 IS NULL OR m.user_id = $4) AND ($5 OR NOT m.former_row ? 'pinned_at')
             """
         static let countKept = PreparedQuery(
-            "oldMessages.countKept", "SELECT count(*) FROM deleted_messages m WHERE part = 0 AND \(kept)", types)
+            "oldMessages.countKept",
+            "SELECT count(*) FROM (SELECT FROM deleted_messages m WHERE part = 0 AND \(kept) LIMIT \(countLimit)) found",
+            types)
         private static let itsChannel = "LATERAL (\(channels) AND c.id = m.channel_id OFFSET 0) c"
 
         static let countOfAuthor = PreparedQuery(
@@ -84,14 +91,16 @@ public struct OldMessages: Sendable {
             "oldMessages.count",
             """
             SELECT count(*), count(*) FILTER (WHERE guild_id IS NULL)
-            FROM (SELECT c.guild_id FROM (\(channels)) c, LATERAL (\(messages) LIMIT \(countLimit)) m LIMIT \(countLimit)) found
+            FROM (SELECT c.guild_id FROM (\(channels) AND \(MessageSpans.mayBegin("c.id", before: "$1"))) c,
+                LATERAL (\(messages) LIMIT \(countLimit)) m LIMIT \(countLimit)) found
             """, types)
+        // A lateral join is a nested loop, which keeps both orders. An outer ORDER BY would read all later channels for each page.
         static let page = PreparedQuery(
             "oldMessages.page",
             """
             SELECT c.id, m.id FROM (\(channels) AND c.id >= $6 ORDER BY c.id) c,
                 LATERAL (\(messages) AND id > CASE c.id WHEN $6 THEN $7 ELSE 0 END ORDER BY id LIMIT $8) m
-            ORDER BY c.id, m.id LIMIT $8
+            LIMIT $8
             """, types + [.int8, .int8, .int4])
     }
 }

@@ -18,6 +18,9 @@ public struct Uploads: Sendable {
         fileprivate var parameters: [SQLValue] { [.id(file), .id(user), .id(guild), .id(before), .int(largerThan)] }
     }
 
+    /// A file in the order of a walk. Neighbours lie in one partition, so that a lane changes their messages in one statement.
+    public typealias Place = (channel: ChannelID, message: MessageID, file: AttachmentID)
+
     private let database: Database
 
     public init(_ database: Database) { self.database = database }
@@ -57,6 +60,20 @@ public struct Uploads: Sendable {
     /// The largest files of a choice.
     public func list(_ filter: Filter, limit: Int) async throws(StoreError) -> [JSON] {
         try await database.listing(Queries.list, filter.parameters + [.int(limit)])
+    }
+
+    /// The next files of a choice, with their authors.
+    public func page(_ filter: Filter, after place: Place?, limit: Int) async throws(StoreError)
+        -> [(place: Place, author: UserID)]
+    {
+        let start: Place = place ?? (ChannelID(0), MessageID(0), AttachmentID(0))
+        let values: [SQLValue] = [.id(start.channel), .id(start.message), .id(start.file), .int(limit)]
+        var files: [(place: Place, author: UserID)] = []
+        for row in try await database.replanned(Statement(Queries.page, filter.parameters + values)) {
+            let place: Place = (try row.id(0), try row.id(1), try row.id(2))
+            files.append((place, try row.id(3)))
+        }
+        return files
     }
 
     /// The number and the bytes of all files of a choice.
@@ -108,6 +125,12 @@ public struct Uploads: Sendable {
                 to_timestamp(((f.message_id >> 22) + \(Snowflake.discordEpochMilliseconds)) / 1000) AS created_at
             \(chosen) ORDER BY f.bytes DESC, f.message_id, f.id LIMIT $6
             """, filter + [.int4])
+        static let page = PreparedQuery(
+            "uploads.page",
+            """
+            SELECT f.channel_id, f.message_id, f.id, f.user_id \(chosen) AND (f.channel_id, f.message_id, f.id) > ($6, $7, $8)
+            ORDER BY 1, 2, 3 LIMIT $9
+            """, filter + [.int8, .int8, .int8, .int4])
         static let total = PreparedQuery(
             "uploads.total", "SELECT count(*), coalesce(sum(f.bytes), 0)::bigint \(chosen)", filter)
     }

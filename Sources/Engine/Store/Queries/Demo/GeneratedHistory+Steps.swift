@@ -228,6 +228,7 @@ extension GeneratedHistory {
             ) texts, unnest(tsvector_to_array(terms)) word WHERE id IS NOT NULL GROUP BY 1)
         UPDATE search_words w SET message_id = used.id FROM used WHERE w.word = used.word COLLATE "C" AND w.message_id = 0;
         DELETE FROM search_words WHERE message_id = 0;
+        DELETE FROM search_marks WHERE channel_id IN (SELECT id FROM demo_heads);
         DELETE FROM search_queue WHERE channel_id IN (SELECT id FROM demo_heads);
         """
 }

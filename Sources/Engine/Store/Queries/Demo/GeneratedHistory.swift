@@ -51,13 +51,13 @@ package struct GeneratedHistory: Sendable {
         self.guildID = guildID
     }
 
-    /// Writes everything in one transaction, and then gathers the planner's statistics.
+    /// Writes everything in one transaction.
     package func write(to database: Database, progress: @escaping @Sendable (String) -> Void) async throws(StoreError) {
-        let sources = (texts + titles + ["everyone"]).map { (id: MessageID(0), terms: SearchTerms(texts: [$0])) }
-        let stems = try await SearchStems(of: sources.lazy.flatMap(\.terms.stemmed), in: database)
+        let words = StemmedWords(of: (texts + titles + ["everyone"]).map { (MessageID(0), SearchTerms(texts: [$0])) })
+        let stems = try await SearchStems(of: words.spellings, cache: .init(SearchWordCache()), in: database)
         let phrases = [
             Self.insert(texts, areTitles: false, stems), Self.insert(titles, areTitles: true, stems),
-            SearchVocabulary.add(sources, stems: stems),
+            SearchVocabulary.add(words.ids.map { ($0.key, $0.value) }, stems: stems, mayExist: true),
         ]
         let outline =
             [.approveAccounts, Provision.insert(users[...])] + statements + [Provision.insert(members[...])] + phrases
@@ -65,7 +65,9 @@ package struct GeneratedHistory: Sendable {
         try await database.transaction(timeout: Self.timeout) { transaction throws(StoreError) in
             progress("people, guilds and channels")
             try transaction.runScript(Array(Self.preparation.utf8))
-            try transaction.run(outline)
+            // No pipeline: Postgres reads nothing during a slow statement, and bytes that wait for
+            // `unacknowledgedTimeout` end the connection.
+            for statement in outline { try transaction.run(statement) }
             for step in Self.steps {
                 progress(step.name)
                 try transaction.runScript(Array(step.sql.utf8))
@@ -75,7 +77,10 @@ package struct GeneratedHistory: Sendable {
             try transaction.run(finalStatements)
             try DefaultGrants.revoke(in: transaction)
         }
-        progress("statistics")
+    }
+
+    /// Gives the planner what autovacuum would have given it over the years.
+    package static func gatherStatistics(of database: Database) async throws(StoreError) {
         try await database.run(Statement(Queries.vacuum), timeout: Self.timeout)
     }
 
@@ -100,7 +105,7 @@ package struct GeneratedHistory: Sendable {
     /// Each text is split and stemmed once, however many messages have it.
     private static func insert(_ texts: [String], areTitles: Bool, _ stems: SearchStems) -> Statement {
         let vectors = texts.map { SearchTerms(texts: [$0]).vector(with: stems) }
-        return Statement(Queries.texts, [.bool(areTitles), .textArray(texts), .textArray(vectors)])
+        return Statement(Queries.texts, [.bool(areTitles), .textArray(texts), .bytesArray(vectors)])
     }
 
     private enum Queries {
@@ -114,8 +119,8 @@ package struct GeneratedHistory: Sendable {
 
         static let texts = PreparedQuery(
             "demo.texts",
-            "INSERT INTO demo_texts SELECT $1, n, text, terms::tsvector FROM unnest($2, $3) WITH ORDINALITY AS t (text, terms, n)",
-            [.bool, .textArray, .textArray])
+            "INSERT INTO demo_texts SELECT $1, n, text, terms FROM unnest($2, $3) WITH ORDINALITY AS t (text, terms, n)",
+            [.bool, .textArray, .tsvectorArray])
 
         static let conversations = PreparedQuery(
             "demo.conversations",

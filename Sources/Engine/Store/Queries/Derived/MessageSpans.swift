@@ -12,6 +12,14 @@ package enum MessageSpans {
         """
     }
 
+    /// A condition that every channel with a message below `id` meets. Among many channels, it costs far less than a look into each.
+    static func mayBegin(_ channel: String, before id: String) -> String {
+        """
+        (\(id) > (SELECT l.complete_below FROM message_span_limit l WHERE l.id)
+            OR \(channel) IN (SELECT span.channel_id FROM message_spans span WHERE span.first_id < \(id)))
+        """
+    }
+
     /// Ids of one period, which lasts 50 days, lie in one partition.
     static func period(of id: MessageID) -> UInt64 { id.rawValue >> 54 }
 

@@ -25,6 +25,11 @@ extension NextDue {
     package static let remoteLogins = NextDue("remoteLogins", "SELECT min(due) FROM remote_logins")
     package static let uploads = NextDue("resumableUploads", "SELECT min(expires_at) FROM resumable_uploads")
 
+    /// One that has just expired stays due for a while, so that a run follows its end.
+    package static let nodeCertificates = NextDue(
+        "nodeCertificates",
+        "SELECT min(expires_at) FROM node_certificates WHERE expires_at > now() - interval '1 minute'")
+
     package static let pushes = NextDue(
         "pendingPushes", "SELECT now() FROM push_events LIMIT 1", "SELECT min(due) FROM push_fanouts",
         "SELECT min(due) FROM pending_pushes")

@@ -46,6 +46,11 @@ package struct ResumableUploads: Sendable {
         return try await read(upload.id, Statement(Queries.append, values))
     }
 
+    /// The key of the chunk that ends at the upload's offset.
+    package func lastChunk(of upload: Upload) async throws(StoreError) -> String? {
+        try await database.run(Statement(Queries.lastChunk, [.id(upload.id), .int(upload.offset)])).first?.text(0)
+    }
+
     /// Asks the upload's writer to store what it has, and to stop.
     package func interrupt(_ upload: Upload) async throws(StoreError) {
         try await database.run(Statement(Queries.interrupt, [.id(upload.id), .id(upload.writer)]))
@@ -105,6 +110,10 @@ package struct ResumableUploads: Sendable {
             ), added AS (INSERT INTO upload_chunks SELECT $1, $2, $4 FROM grown)
             SELECT * FROM grown
             """, [.int8, .int8, .int8, .text, .int8, .bool])
+        static let lastChunk = PreparedQuery(
+            "resumableUploads.lastChunk",
+            "SELECT key FROM upload_chunks WHERE upload_id = $1 AND start < $2 ORDER BY start DESC LIMIT 1",
+            [.int8, .int8])
         static let claim = PreparedQuery(
             "resumableUploads.claim",
             """

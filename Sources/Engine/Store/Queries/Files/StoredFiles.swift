@@ -28,6 +28,21 @@ public struct StoredFiles: Sendable {
         try await database.run(Statement(Queries.begin, [.text(name), .text(key)])).first?.bool(0) ?? false
     }
 
+    /// The same for many attachments.
+    package func beginUploads(_ files: [(name: String, key: String)]) async throws(StoreError) {
+        try await database.run(
+            Statement(Queries.beginAll, [.textArray(files.map(\.name)), .textArray(files.map(\.key))]))
+    }
+
+    /// The same for many pictures. Returns the names for which `beginUpload` would have returned false.
+    package func beginUploads(ofPictures files: [(name: String, key: String)]) async throws(StoreError) -> Set<String> {
+        // In one order, so that two imports cannot wait for each other's rows.
+        let files = files.sorted { $0.name < $1.name }
+        let rows = try await database.run(
+            Statement(Queries.beginPictures, [.textArray(files.map(\.name)), .textArray(files.map(\.key))]))
+        return Set(try rows.list { try $0.text(0) })
+    }
+
     /// Takes back the upload of a refused request. If nothing else needs the file, `remove` deletes the caller's copy while
     /// nobody can upload it again, and then the nodes are told to look for theirs.
     public func abandonUpload(_ name: String, remove: () async -> Void) async throws(StoreError) {
@@ -79,6 +94,18 @@ public struct StoredFiles: Sendable {
                 SELECT FROM files WHERE name = $1 AND removal = 0 AND holds > 0 AND due > now() + interval '23 hours'
             ) THEN true ELSE begin_upload($1, $2) END
             """, [.text, .text], repeatable: true)
+
+        // An attachment's id is new, so only a repeat of the statement finds its row.
+        static let beginAll = PreparedQuery(
+            "files.beginAll",
+            """
+            INSERT INTO files (name, key, holds, due) SELECT *, 1, now() + interval '1 day' FROM unnest($1, $2)
+            ON CONFLICT (name) DO NOTHING
+            """, [.textArray, .textArray], repeatable: true)
+
+        static let beginPictures = PreparedQuery(
+            "files.beginPictures", "SELECT name FROM unnest($1, $2) AS f (name, key) WHERE NOT begin_upload(name, key)",
+            [.textArray, .textArray], repeatable: true)
 
         static let abandon = PreparedQuery("files.abandon", "SELECT abandon_upload($1)", [.text], repeatable: false)
 

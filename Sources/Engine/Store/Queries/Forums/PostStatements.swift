@@ -17,8 +17,23 @@ extension Statement {
     package static func importPosts(_ posts: [Channel]) -> [Statement] {
         let archived = posts.filter { $0.thread?.isArchived == true }
         let newest = Dictionary(posts.map { ($0.parentID ?? $0.id, $0.id) }, uniquingKeysWith: max)
-        return posts.map(putPost) + newest.map { setNewestPost($0.value, in: $0.key) }
-            + unloadInPieces(archived)
+        return stride(from: 0, to: posts.count, by: 1_000).map { insertPosts(posts[$0...].prefix(1_000)) }
+            + newest.map { setNewestPost($0.value, in: $0.key) } + unloadInPieces(archived)
+    }
+
+    private static func insertPosts(_ posts: ArraySlice<Channel>) -> Statement {
+        let tags = posts.map {
+            "{" + ($0.post?.tags ?? []).map { "\(Int64(truncatingIfNeeded: $0.rawValue))" }.joined(separator: ",") + "}"
+        }
+        return Statement(
+            Queries.insert,
+            [
+                .ids(posts.map(\.id)), .optionalIDs(posts.map(\.parentID)),
+                .ids(posts.map { $0.lastMessageID ?? $0.id }),
+                .optionalIDs(posts.map(\.post?.answerID)),
+                .timestampArray(posts.map { $0.thread?.isArchived == true ? $0.thread?.changedAt : nil }),
+                .boolArray(posts.map { $0.post?.isPinned ?? false }), .textArray(tags),
+            ])
     }
 
     /// Its messages are removed little by little, as those of any channel.
@@ -38,6 +53,16 @@ extension Statement {
             ON CONFLICT (id) DO UPDATE SET last_message_id = $3, answer_id = excluded.answer_id, archived_at = $5,
                 is_pinned = $6, tags = $7
             """, [.int8, .int8, .int8, .int8, .timestamptz, .bool, .int8Array])
+
+        static let insert = PreparedQuery(
+            "posts.insert",
+            """
+            INSERT INTO posts (id, forum_id, last_message_id, answer_id, archived_at, is_pinned, tags)
+            SELECT p.id, forum_id, last_message_id, CASE WHEN answer_id IS NOT NULL THEN (
+                    SELECT m.id FROM messages m WHERE m.channel_id = p.id AND m.id = p.answer_id AND m.deleted_seq IS NULL) END,
+                archived_at, is_pinned, tags::bigint[]
+            FROM unnest($1, $2, $3, $4, $5, $6, $7) AS p (id, forum_id, last_message_id, answer_id, archived_at, is_pinned, tags)
+            """, [.int8Array, .int8Array, .int8Array, .int8Array, .timestamptzArray, .boolArray, .textArray])
 
         static let delete = PreparedQuery(
             "posts.delete",

@@ -22,7 +22,8 @@ extension AuditLog {
         return try await read(UndoQueries.ofAccess, Self.values(of: selection, in: guildID))
     }
 
-    /// A person's entries in a selection that give or take roles or add a bot, also those that have been undone. Of a single request, it returns all.
+    /// A person's entries in a selection that give or take roles or add a bot, also those that have been undone. It leaves out those
+    /// about people who have no entries of their own. Of a single request, it returns all.
     func grants(_ selection: UndoSelection, of guildID: GuildID) async throws(StoreError) -> [AuditEntry] {
         guard case .person = selection else { return try await entries(selection, of: guildID) ?? [] }
         return try await read(UndoQueries.ofGrants, Self.values(of: selection, in: guildID))
@@ -77,7 +78,13 @@ extension AuditLog {
             ORDER BY id DESC
             """, [.int8, .int8, .int8])
         static let ofPerson = personal("ofPerson", where: "undone_by IS NULL")
-        static let ofGrants = personal("ofGrants", where: "action IN (25, 28)")
+        // A regular expression would cost several times as much as the rest.
+        static let ofGrants = personal(
+            "ofGrants",
+            where: """
+                action IN (25, 28) AND split_part(split_part(body::text, '"target_id":"', 2), '"', 1) IN (
+                    SELECT user_id::text FROM audit_entries WHERE guild_id = $1 AND id >= $2 GROUP BY user_id)
+                """)
         static let ofAccess = personal(
             "ofAccess", where: "action IN (10, 13, 14, 15, 25, 30, 31, 32, 110, 111) AND request_id IS NOT NULL")
 

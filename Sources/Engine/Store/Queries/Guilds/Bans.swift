@@ -37,8 +37,8 @@ public struct Bans: Sendable {
     package func search(_ text: String, in guildID: GuildID, offset: Int, limit: Int) async throws(StoreError)
         -> [BannedUser]
     {
-        let statement = Statement(Queries.search, [.id(guildID), .text(text), .int(offset), .int(limit)])
-        return try await database.run(statement).map(Self.columns.read)
+        let values: [SQLValue] = [.id(guildID), .text(text), .int(offset), .int(limit), .id(UserID(text))]
+        return try await database.replanned(Statement(Queries.search, values)).map(Self.columns.read)
     }
 
     /// Nil if the user is banned for good, or not at all.
@@ -61,11 +61,14 @@ public struct Bans: Sendable {
             "bans.search",
             """
             SELECT \(columns) FROM (
-                SELECT * FROM bans WHERE guild_id = $1 AND \(Folded.user("user_id", or: "reason", matches: "$2"))
+                SELECT * FROM bans WHERE guild_id = $1 AND ($2 = '' OR user_id = $5 OR \(Folded.column("folded_reason", contains: "$2"))
+                    OR user_id IN (
+                        SELECT id FROM bans JOIN users ON id = user_id
+                        WHERE guild_id = $1 AND \(Folded.indexedColumn("folded_names", contains: "$2"))))
                 ORDER BY created_at DESC, user_id DESC OFFSET $3 LIMIT $4) b
             CROSS JOIN LATERAL (SELECT * FROM users WHERE id = b.user_id OFFSET 0) u
             ORDER BY b.created_at DESC, b.user_id DESC
-            """, [.int8, .text, .int4, .int4])
+            """, [.int8, .text, .int4, .int4, .int8])
 
         static let forward = PreparedQuery(
             "bans.forward",

@@ -43,6 +43,11 @@ public struct GuildLoading: Sendable {
         try await database.run(Statement(Self.row, [.id(id)])).first.map(Guild.columns.read)
     }
 
+    /// The guilds that have this id or name.
+    package func ids(called name: String) async throws(StoreError) -> [GuildID] {
+        try await database.run(Statement(Self.called, [.text(name)])).first?.ids(0) ?? []
+    }
+
     /// The guild's roles and one channel's overwrites.
     package func permissions(in channel: ChannelID, of id: GuildID) async throws(StoreError) -> ([Role], [Overwrite]) {
         let answers = try await database.lookUp([
@@ -50,6 +55,11 @@ public struct GuildLoading: Sendable {
         ])
         return (try answers[0].map(Role.columns.read), try answers[1].map(OverwriteRow.read).map(\.overwrite))
     }
+
+    private static let called = PreparedQuery(
+        "guildLoading.called",
+        "SELECT ARRAY(SELECT id FROM guilds WHERE $1 IN (name, id::text) AND deleted_at IS NULL ORDER BY id LIMIT 20)",
+        [.text])
 
     private static let guildRoles = PreparedQuery(
         "guildLoading.guildRoles", "SELECT \(Role.columns) FROM roles r WHERE r.guild_id = $1", [.int8])

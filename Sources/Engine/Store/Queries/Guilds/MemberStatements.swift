@@ -18,6 +18,12 @@ extension Statement {
         Statement(Queries.deleteMember, [.id(guildID), .id(userID), .timestamp(cutoff)])
     }
 
+    /// The same for several members, in one statement.
+    package static func deleteMembers(_ userIDs: [UserID], guildID: GuildID, cutoff: Timestamp?) -> Statement {
+        guard userIDs.count != 1 else { return deleteMember(userIDs[0], guildID: guildID, cutoff: cutoff) }
+        return Statement(Queries.deleteMembers, [.id(guildID), .ids(userIDs), .timestamp(cutoff)])
+    }
+
     /// Somebody may not enter any more. A ban that stands keeps its reason and its time.
     public static func insertBan(_ ban: Ban, by moderator: UserID?) -> Statement {
         Statement(
@@ -98,19 +104,27 @@ extension Statement {
             """, types)
 
         static let deleteMember = PreparedQuery(
-            "members.delete",
+            "members.delete", deletion(of: "$2", guild: "guild_id"), [.int8, .int8, .timestamptz])
+
+        // The sum hides the guild from the indexes. Otherwise a guild that has outgrown its statistics could be read once for each user.
+        static let deleteMembers = PreparedQuery(
+            "members.deleteMany", deletion(of: "ANY (\(PreparedQuery.unsized("$2")))", guild: "guild_id + 0"),
+            [.int8, .int8Array, .timestamptz])
+
+        private static func deletion(of users: String, guild: String) -> String {
             """
-            WITH gone AS (DELETE FROM members WHERE guild_id = $1 AND user_id = $2 RETURNING joined_at, timed_out_until),
+            WITH gone AS (DELETE FROM members WHERE \(guild) = $1 AND user_id = \(users) RETURNING user_id, joined_at, timed_out_until),
                 former AS (INSERT INTO former_members (guild_id, user_id, joined_at, left_at)
-                    SELECT $1, $2, joined_at, greatest(now(), joined_at) FROM gone
+                    SELECT $1, user_id, joined_at, greatest(now(), joined_at) FROM gone
                     WHERE joined_at > coalesce($3, now()) - interval '30 days'
                     ON CONFLICT (guild_id, user_id) DO UPDATE SET joined_at = excluded.joined_at, left_at = excluded.left_at),
                 threads AS (DELETE FROM thread_members m
-                    WHERE user_id = $2 AND (SELECT guild_id FROM channels WHERE id = m.thread_id) = $1)
+                    WHERE user_id = \(users) AND (SELECT guild_id FROM channels WHERE id = m.thread_id) = $1)
             INSERT INTO time_outs (guild_id, user_id, ends_at)
-            SELECT $1, $2, timed_out_until FROM gone WHERE timed_out_until IS NOT NULL
+            SELECT $1, user_id, timed_out_until FROM gone WHERE timed_out_until IS NOT NULL
             ON CONFLICT (guild_id, user_id) DO UPDATE SET ends_at = excluded.ends_at
-            """, [.int8, .int8, .timestamptz])
+            """
+        }
 
         static let insertBan = PreparedQuery(
             "bans.insert",

@@ -4,32 +4,12 @@ import FluxCore
 ///
 /// The channel's actor must have reserved their ids first (`HistoryOperation.announce`).
 package struct HistoryAdditions: Sendable {
-    /// What a channel knows of some ids of an import.
-    package struct Known: Sendable {
-        /// By the import's ids. The bridge's copy of a message has another id.
-        package let stored: [MessageID: Message]
-        /// Deleted here, or left to the bridge.
-        fileprivate let excluded: Set<MessageID>
-
-        /// Whether an import leaves it alone. Of the bridge's copies it takes only those that the check finds damaged.
-        package func excludes(_ id: MessageID, isDamaged: Bool) -> Bool {
-            excluded.contains(id) && !(isDamaged && stored[id] != nil)
-        }
-    }
-
     private let channel: ChannelID
     private let database: Database
 
     package init(in channel: ChannelID, _ database: Database) {
         self.channel = channel
         self.database = database
-    }
-
-    /// - Parameter ids: at most `Messages.pageLimit`.
-    package func known(_ ids: [MessageID], guild: GuildID) async throws(StoreError) -> Known {
-        let stored = try await BridgedMessages(in: channel, database).messages(remote: ids, guild: guild)
-        let rows = try await database.run(Statement(Queries.excluded, [.id(channel), .ids(ids), .id(guild)]))
-        return Known(stored: stored, excluded: Set(try rows.first?.ids(0) ?? []))
     }
 
     /// The id up to which the actor has reserved; 0 if it has not.
@@ -52,14 +32,22 @@ package struct HistoryAdditions: Sendable {
         [.setNewestPost(id, in: channel), Statement(Queries.outdatePages, [.id(channel)])]
     }
 
+    /// What an import changes, in any channels.
+    package struct Changes: Sendable {
+        package var new: [ImportedMessage] = []
+        /// Stored messages in a new form, each with the `editedAt` that it must still have.
+        package var changed: [(message: Message, editedAt: Timestamp?)] = []
+        /// Reactions of stored messages. An emoji that the message has here is left as it is.
+        package var reacted: [ImportedMessage] = []
+
+        package init() {}
+
+        package var messages: [Message] { (new + reacted).map(\.message) + changed.map(\.message) }
+    }
+
     /// The statements of one transaction.
-    /// - Parameters:
-    ///   - changed: stored messages in a new form, each with the `editedAt` that it must still have.
-    ///   - reactions: of stored messages. An emoji that the message has here is left as it is.
-    package func write(
-        new: [ImportedMessage], changed: [(message: Message, editedAt: Timestamp?)], reactions: [ImportedMessage],
-        guild: GuildID
-    ) -> [Statement] {
+    package static func write(_ changes: Changes, guild: GuildID) -> [Statement] {
+        let (new, changed) = (changes.new, changes.changed)
         var statements: [Statement] = []
         let rows = new.map { past in
             var message = past.message
@@ -68,46 +56,41 @@ package struct HistoryAdditions: Sendable {
         }
         if !rows.isEmpty { statements.append(LaneStatements.insertMessages(rows)) }
         for past in new {
-            if let moment = past.pinnedAt { statements.append(.pin(past.message.id, channelID: channel, at: moment)) }
+            guard let moment = past.pinnedAt else { continue }
+            statements.append(.pin(past.message.id, channelID: past.message.channelID, at: moment))
         }
         for (message, editedAt) in changed {
             statements.append(
                 Statement(
                     Queries.update,
                     [
-                        .id(channel), .id(message.id), .text(message.content),
+                        .id(message.channelID), .id(message.id), .text(message.content),
                         MessageExtras.encode(message).map(SQLValue.bytes) ?? .null,
                         .timestamp(message.editedAt), .ids(message.mentions), .timestamp(editedAt),
                     ]))
         }
-        let additions = (new + reactions).flatMap(\.reactionRows)
+        let additions = (new + changes.reacted).flatMap(\.reactionRows)
         if !additions.isEmpty {
             statements.append(Statement(Queries.react, LaneStatements.addReactions(additions).parameters))
         }
-        let written = new.map(\.message.id) + changed.map(\.message.id)
-        let ids = written + reactions.map(\.message.id)
-        guard let first = ids.min(), let last = ids.max() else { return statements }
-        statements.append(AuthorMove.apply(from: first, to: last, in: channel, of: guild))
-        return statements + (written.isEmpty ? [] : [Statement(Queries.outdateSearch, [.id(channel), .ids(written)])])
+        let (all, written) = (changes.messages, new.map(\.message) + changed.map(\.message))
+        func places(_ messages: [Message]) -> [SQLValue] {
+            [.ids(messages.map(\.channelID)), .ids(messages.map(\.id))]
+        }
+        if !all.isEmpty { statements.append(Statement(Queries.applyClaims, places(all) + [.id(guild)])) }
+        return statements + (written.isEmpty ? [] : [Statement(Queries.outdateSearch, places(written))])
+    }
+
+    /// SQL for `reserved`. A floor that retention has left comes with a seq, and so keeps the head too.
+    static func reservedID(in channel: String) -> String {
+        """
+        greatest((SELECT id FROM messages WHERE channel_id = \(channel) ORDER BY id DESC LIMIT 1),
+            (SELECT last_message_id FROM channel_floors WHERE channel_id = \(channel) AND seq > 0))
+        """
     }
 
     private enum Queries {
-        static let excluded = PreparedQuery(
-            "historyAdditions.excluded",
-            """
-            SELECT ARRAY(SELECT id FROM unnest($2) AS asked (id)
-                WHERE EXISTS (SELECT FROM imported_ids i WHERE guild_id = $3 AND kind = 3 AND i.id = asked.id)
-                    OR EXISTS (SELECT FROM bridged_messages WHERE channel_id = $1 AND remote_id = asked.id)
-                    OR id > (SELECT start_id FROM bridged_channels WHERE channel_id = $1))
-            """, [.int8, .int8Array, .int8])
-
-        // A floor that retention has left comes with a seq, and so keeps the head too.
-        static let reserved = PreparedQuery(
-            "historyAdditions.reserved",
-            """
-            SELECT greatest((SELECT id FROM messages WHERE channel_id = $1 ORDER BY id DESC LIMIT 1),
-                (SELECT last_message_id FROM channel_floors WHERE channel_id = $1 AND seq > 0))
-            """, [.int8])
+        static let reserved = PreparedQuery("historyAdditions.reserved", "SELECT \(reservedID(in: "$1"))", [.int8])
 
         static let replyCount = PreparedQuery(
             "historyAdditions.replyCount",
@@ -147,7 +130,17 @@ package struct HistoryAdditions: Sendable {
             ON CONFLICT DO NOTHING
             """, [.int8Array, .int8Array, .int8Array, .textArray, .int8Array, .boolArray])
 
+        static let applyClaims = PreparedQuery(
+            "historyAdditions.applyClaims",
+            "SELECT apply_claims($3, channel, min(id), max(id)) FROM unnest($1, $2) AS m (channel, id) GROUP BY channel",
+            [.int8Array, .int8Array, .int8])
+
+        // The indexer locks its cursors in the same order.
         static let outdateSearch = PreparedQuery(
-            "historyAdditions.outdateSearch", "SELECT outdate_search($1, $2)", [.int8, .int8Array])
+            "historyAdditions.outdateSearch",
+            """
+            SELECT outdate_search(channel, array_agg(id)) FROM unnest($1, $2) AS m (channel, id)
+            GROUP BY channel ORDER BY channel
+            """, [.int8Array, .int8Array])
     }
 }

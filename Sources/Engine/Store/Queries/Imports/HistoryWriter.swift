@@ -26,41 +26,54 @@ public struct HistoryWriter: Sendable {
     private static let epoch: Epoch = 1
 
     private let channelID: ChannelID
-    /// The number and the id of the last message that was written.
-    private var last = (seq: SequenceNumber(0), id: MessageID(0))
+    /// The number and the id of the newest message.
+    package internal(set) var last: (seq: SequenceNumber, id: MessageID)?
+    package internal(set) var first: (id: MessageID, authorID: UserID)?
     private var lastPinAt: Timestamp?
 
-    /// - Parameter newest: the last message that an interrupted writer has stored.
-    public init(of channelID: ChannelID, after newest: Message? = nil) {
-        self.channelID = channelID
-        if let newest { last = (newest.seq, newest.id) }
+    public init(of channelID: ChannelID) { self.channelID = channelID }
+
+    /// Counts the next message, and returns its number. Throws `.invalid` unless its id is above all earlier ones.
+    package mutating func number(_ id: MessageID, by authorID: UserID) throws(StoreError) -> SequenceNumber {
+        let (seq, lastID) = last ?? (0, MessageID(0))
+        guard id > lastID else { throw .invalid("message \(id) does not follow \(lastID) in channel \(channelID)") }
+        first = first ?? (id, authorID)
+        last = (seq + 1, id)
+        return seq + 1
     }
 
     /// The statements that write the next messages.
     /// - Parameter messages: of this channel, by growing ids.
     /// - Throws: ``StoreError/invalid(_:)`` where they are not; then nothing has changed.
     public mutating func write(_ messages: [ImportedMessage]) throws(StoreError) -> [Statement] {
-        var next = last
-        var rows: [MessageRow] = []
-        for var past in messages {
-            guard past.message.channelID == channelID, past.message.id > next.id else {
-                throw .invalid("message \(past.message.id) does not follow \(next.id) in channel \(channelID)")
+        guard !messages.isEmpty else { return [] }
+        var (next, numbered) = (self, messages)
+        for (index, past) in messages.enumerated() {
+            guard past.message.channelID == channelID else {
+                throw .invalid("message \(past.message.id) is not of channel \(channelID)")
             }
-            next = (next.seq + 1, past.message.id)
-            (past.message.seq, past.message.epoch) = (next.seq, Self.epoch)
-            rows.append(MessageRow(past.message))
+            numbered[index].message.seq = try next.number(past.message.id, by: past.message.authorID)
         }
-        guard !rows.isEmpty else { return [] }
-        last = next
-        var statements = [LaneStatements.insertMessages(rows)]
+        self = next
+        lastPinAt = (messages.map(\.pinnedAt) + [lastPinAt]).compactMap(\.self).max()
+        return Self.insert(numbered) + (lastPinAt.map { [.setLastPin($0, channelID: channelID)] } ?? [])
+    }
+
+    /// The statements that store numbered messages of any channels, with their reactions and pins. None may be stored already.
+    package static func insert(_ messages: [ImportedMessage]) -> [Statement] {
+        guard !messages.isEmpty else { return [] }
+        let rows = messages.map { past in
+            var message = past.message
+            message.epoch = epoch
+            return MessageRow(message)
+        }
+        var statements = [LaneStatements.insertNewMessages(rows)]
         let reactions = messages.flatMap(\.reactionRows)
         if !reactions.isEmpty { statements.append(LaneStatements.addReactions(reactions)) }
         for past in messages {
             guard let pinnedAt = past.pinnedAt else { continue }
-            statements.append(.pin(past.message.id, channelID: channelID, at: pinnedAt))
-            lastPinAt = max(lastPinAt ?? pinnedAt, pinnedAt)
+            statements.append(.pin(past.message.id, channelID: past.message.channelID, at: pinnedAt))
         }
-        if let lastPinAt { statements.append(.setLastPin(lastPinAt, channelID: channelID)) }
         return statements
     }
 }

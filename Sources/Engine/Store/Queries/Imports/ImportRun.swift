@@ -171,18 +171,19 @@ public struct ImportRun: Sendable {
         Statement(Queries.usePlaceholders, [.id(guild), .ids(ids)])
     }
 
-    /// Makes a placeholder, or gives it the names and the avatar that it lacks. Only the change to a picture takes its file up.
-    package static func putPlaceholder(_ user: User, avatar: String?) -> [Statement] {
-        [
-            Statement(
-                Queries.insertUser,
-                [
-                    .id(user.id), .text(user.username), .text(user.discriminator), .text(user.globalName),
-                    .bool(user.isBot), .timestamp(user.createdAt),
-                ]),
-            Statement(Queries.nameAgain, [.id(user.id), .text(user.username), .text(user.globalName)]),
+    /// Makes placeholders, or gives them the names and the avatars that they lack. Only the change to a picture takes its file up.
+    package static func putPlaceholders(_ users: [User], avatars: [UserID: String]) -> [Statement] {
+        guard !users.isEmpty else { return [] }
+        let names: [SQLValue] = [
+            .ids(users.map(\.id)), .textArray(users.map(\.username)), .textArray(users.map(\.globalName)),
         ]
-            + (avatar.map { [Statement(Queries.setAvatar, [.id(user.id), .text($0)])] } ?? [])
+        let rest: [SQLValue] = [
+            .textArray(users.map(\.discriminator)), .boolArray(users.map(\.isBot)),
+            .timestampArray(users.map(\.createdAt)),
+        ]
+        let pictures: [SQLValue] = [.ids(Array(avatars.keys)), .textArray(Array(avatars.values))]
+        return [Statement(Queries.insertUsers, names + rest), Statement(Queries.nameAgain, names)]
+            + (avatars.isEmpty ? [] : [Statement(Queries.setAvatars, pictures)])
     }
 
     /// Makes uploads go with the forwards that show them. They have no message of their own.
@@ -307,17 +308,19 @@ public struct ImportRun: Sendable {
                 SELECT user_id FROM imported_authors WHERE guild_id = $1 EXCEPT SELECT unnest($2))
             """, [.int8, .int8Array])
 
-        static let insertUser = PreparedQuery(
-            "imports.insertUser",
+        static let insertUsers = PreparedQuery(
+            "imports.insertUsers",
             """
-            INSERT INTO users (id, username, discriminator, global_name, is_bot, created_at, bio, pronouns, public_flags, locale)
-            VALUES ($1, $2, $3, $4, $5, $6, '', '', 0, 'en-US') ON CONFLICT DO NOTHING
-            """, [.int8, .text, .text, .text, .bool, .timestamptz])
+            INSERT INTO users (id, username, global_name, discriminator, is_bot, created_at)
+            SELECT * FROM unnest($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING
+            """, [.int8Array, .textArray, .textArray, .textArray, .boolArray, .timestamptzArray])
 
         static let nameAgain = PreparedQuery(
             "imports.nameAgain",
-            "UPDATE users SET username = $2, global_name = $3 WHERE id = $1 AND username = '\(User.placeholderSign)' || id",
-            [.int8, .text, .text])
+            """
+            UPDATE users SET username = $2[array_position($1, id)], global_name = $3[array_position($1, id)]
+            WHERE id = ANY ($1) AND username = '\(User.placeholderSign)' || id
+            """, [.int8Array, .textArray, .textArray])
 
         // The lock waits for `forget_placeholders`, or makes that wait.
         static let usePlaceholders = PreparedQuery(
@@ -331,8 +334,10 @@ public struct ImportRun: Sendable {
         static let releasePlaceholders = PreparedQuery(
             "imports.releasePlaceholders", "DELETE FROM placeholder_uses WHERE guild_id = $1", [.int8])
 
-        static let setAvatar = PreparedQuery(
-            "imports.setAvatar", "UPDATE users SET avatar = $2 WHERE id = $1 AND avatar IS NULL", [.int8, .text])
+        static let setAvatars = PreparedQuery(
+            "imports.setAvatars",
+            "UPDATE users SET avatar = $2[array_position($1, id)] WHERE id = ANY ($1) AND avatar IS NULL",
+            [.int8Array, .textArray])
 
         static let leave = PreparedQuery(
             "imports.leave", "UPDATE files SET holds = holds - 1, is_left = true WHERE name = ANY ($1)", [.textArray])
@@ -345,14 +350,16 @@ public struct ImportRun: Sendable {
             WHERE channel_id = ANY ($1) AND position('"face":'::bytea IN extras) > 0 AND hash IS NOT NULL
             """#, [.int8Array])
 
+        private static let lastPin =
+            "SELECT max(pinned_at) FROM messages WHERE channel_id = c.id AND pinned_at IS NOT NULL"
+
         static let finish = PreparedQuery(
             "imports.finish",
             """
             WITH done AS (UPDATE imports SET channels = '{}', is_adding = false, is_new = is_new OR $2 WHERE guild_id = $1),
                 pins AS (
-                    UPDATE channels c SET last_pin_at = (
-                        SELECT max(pinned_at) FROM messages WHERE channel_id = c.id AND pinned_at IS NOT NULL)
-                    WHERE guild_id = $1 AND $2)
+                    UPDATE channels c SET last_pin_at = (\(lastPin))
+                    WHERE guild_id = $1 AND $2 AND last_pin_at IS DISTINCT FROM (\(lastPin)))
             INSERT INTO imported_authors AS a (guild_id, user_id, name, roles, message_count)
             SELECT $1, u.id, split_part(u.username, '~', 1), '{}', written.count FROM (
                 SELECT coalesce(former_author, author_id) AS id, count(*) FROM messages

@@ -93,10 +93,12 @@ public struct MessageReactions: Sendable {
         return found
     }
 
-    /// Every reaction of one message, in the order in which the emoji came; of more than `setLimit` the first ones.
-    public func all(of messageID: MessageID, in channelID: ChannelID) async throws(StoreError) -> [ReactionSet] {
+    /// Every reaction of one message, in the order in which the emoji came; of more than `limit` the first ones.
+    public func all(of messageID: MessageID, in channelID: ChannelID, limit: Int = setLimit) async throws(StoreError)
+        -> [ReactionSet]
+    {
         let rows = try await database.run(
-            Statement(Queries.all, [.id(channelID), .id(messageID), .int(Self.setLimit)]))
+            Statement(Queries.all, [.id(channelID), .id(messageID), .int(limit)]))
         var sets: [(first: Int64, set: ReactionSet)] = []
         for row in rows {
             let emoji = Self.emoji(try row.text(0), animated: try row.bool(1))

@@ -26,6 +26,14 @@ package struct DeletedGuilds: Sendable {
         return Absentees(deleted: try row.ids(0), atLimit: try row.ids(1))
     }
 
+    /// Those of the members whose actors must hear of a change to the guild even if they are not loaded.
+    ///
+    /// Some close every new guild to DMs. The others may have a session whose relay has yet to load their actor after a node's death.
+    /// Of a guild that is being purged, it is those with settings for it, which only their actors may remove.
+    package func affected(by guild: GuildID, among members: [UserID]) async throws(StoreError) -> [UserID] {
+        try await database.lookUp(Statement(Self.affectedMembers, [.id(guild), .ids(members)])).first?.ids(0) ?? []
+    }
+
     /// Starts the guild's purge, and returns its owner. Nil if it was not restorable.
     /// - Parameter owner: nil for an administrator.
     package func purge(_ guild: GuildID, ownedBy owner: UserID?) async throws(StoreError) -> UserID? {
@@ -42,17 +50,32 @@ package struct DeletedGuilds: Sendable {
         FROM deleted_items d JOIN guilds g ON g.id = d.guild_id WHERE \(isRestorable) ORDER BY d.deleted_at DESC
         """, [.int8, .timestamptz])
 
+    // Only the few who have that many rows are counted with a look at each guild.
     private static let absentees = PreparedQuery(
         "deletedGuilds.absentees",
         """
         SELECT d.holders, ARRAY(
-            SELECT m.user_id FROM members m CROSS JOIN LATERAL (
+            SELECT m.user_id FROM (
+                SELECT user_id FROM members m WHERE guild_id = $3
+                    AND (SELECT true FROM members WHERE user_id = m.user_id OFFSET \(Memberships.personLimit) LIMIT 1) OFFSET 0
+            ) m CROSS JOIN LATERAL (
                 SELECT count(*) AS held FROM members o
                 WHERE o.user_id = m.user_id AND (SELECT deleted_at IS NULL FROM guilds WHERE id = o.guild_id)) others
-            WHERE m.guild_id = $3 AND held >= \(Memberships.personLimit)
+            WHERE held >= \(Memberships.personLimit)
                 AND (held >= \(Memberships.botLimit) OR NOT (SELECT is_bot FROM users WHERE id = m.user_id)))
         FROM deleted_items d WHERE d.guild_id = $3 AND d.id = 0 AND \(isRestorable)
         """, [.int8, .timestamptz, .int8])
+
+    private static let affectedMembers = PreparedQuery(
+        "deletedGuilds.affected",
+        """
+        SELECT ARRAY(SELECT member FROM unnest($2) AS member WHERE CASE WHEN g.deleted_at IS NOT NULL
+            THEN NOT g.is_kept AND (SELECT true FROM user_guild_settings WHERE user_id = member AND guild_id = $1)
+            ELSE (SELECT is_bot FROM users WHERE id = member)
+            OR (SELECT seen_at > now() - interval '\(LastSeen.marginSeconds) seconds' FROM last_seen WHERE user_id = member)
+            OR (SELECT position('"default_guilds_restricted":true' IN settings) > 0 FROM user_settings WHERE user_id = member) END)
+        FROM guilds g WHERE id = $1
+        """, [.int8, .int8Array])
 
     private static let purge = PreparedQuery(
         "deletedGuilds.purge",

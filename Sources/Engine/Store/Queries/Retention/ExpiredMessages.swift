@@ -86,13 +86,15 @@ package struct ExpiredMessages: Sendable {
 
         static let count = PreparedQuery(
             "expiredMessages.count", "SELECT \(counting(messages)), \(counting(files))", types)
+        // It has no outer ORDER BY, like `OldMessages.Queries.page`.
         static let page = PreparedQuery(
             "expiredMessages.page",
             """
             SELECT c.id, found.id FROM (\(channels) AND c.id >= $6 ORDER BY c.id) c, LATERAL (
                 (SELECT m.id \(messages) AND m.id > \(start) ORDER BY 1 LIMIT $8) UNION ALL
-                (SELECT DISTINCT u.message_id \(files) AND u.message_id >= $3 AND u.message_id > \(start) ORDER BY 1 LIMIT $8)) found
-            ORDER BY c.id, found.id LIMIT $8
+                (SELECT DISTINCT u.message_id \(files) AND u.message_id >= $3 AND u.message_id > \(start) ORDER BY 1 LIMIT $8)
+                ORDER BY 1) found
+            LIMIT $8
             """, types + [.int8, .int8, .int4])
         // A later import adds a thread before its messages.
         static let emptyThreads = PreparedQuery(

@@ -58,16 +58,20 @@ package struct Retentions: Sendable {
             messageSeconds: row["message_seconds"], fileSeconds: row["file_seconds"], keepsPinned: row["keeps_pinned"])
     }
 
+    /// The end of a SELECT that finds a channel's policy. Both parameters are SQL.
+    static func inForce(in channel: String, of guild: String) -> String {
+        """
+        FROM retentions WHERE guild_id = \(guild)
+            AND channel_id IN (0, (SELECT \(ExpiredMessages.policyChannel) FROM channels c WHERE c.id = \(channel)))
+        ORDER BY channel_id DESC LIMIT 1
+        """
+    }
+
     enum Queries {
         private static let isGiven = "guild_id = $1 AND channel_id = $2"
         private static let startOver = "changed_at = DEFAULT, due = DEFAULT, after_channel = 0, after_message = 0"
         static let inForce = PreparedQuery(
-            "retentions.inForce",
-            """
-            SELECT \(columns) FROM retentions WHERE guild_id = $1
-                AND channel_id IN (0, (SELECT \(ExpiredMessages.policyChannel) FROM channels c WHERE c.id = $2))
-            ORDER BY channel_id DESC LIMIT 1
-            """, [.int8, .int8])
+            "retentions.inForce", "SELECT \(columns) \(Retentions.inForce(in: "$2", of: "$1"))", [.int8, .int8])
         static let own = PreparedQuery(
             "retentions.own",
             """

@@ -53,11 +53,6 @@ package struct Sponsorships: Sendable {
         try await database.listing(Queries.counts, [.ids(userIDs)])
     }
 
-    /// The guilds in which a bot is suspended.
-    package func guilds(suspending botID: UserID) async throws(StoreError) -> [GuildID] {
-        try await database.run(Statement(Queries.suspending, [.id(botID)])).first?.ids(0) ?? []
-    }
-
     /// Where an account's bots work or are suspended, by the person who owns those guilds.
     package func hostedBots(of userID: UserID) async throws(StoreError) -> [HostedBots] {
         try await database.run(Statement(Queries.hosted, [.id(userID)])).map { row throws(StoreError) in
@@ -143,8 +138,6 @@ package struct Sponsorships: Sendable {
             FROM sponsored_items i JOIN guilds g ON g.id = i.guild_id AND g.deleted_at IS NULL
             WHERE i.sponsor_id = ANY ($1) AND i.suspension IS NULL GROUP BY g.id, i.type ORDER BY g.id, i.type LIMIT 1000
             """, [.int8Array])
-        static let suspending = PreparedQuery(
-            "sponsorships.suspending", "SELECT ARRAY(SELECT guild_id FROM suspended_bots WHERE bot_id = $1)", [.int8])
         static let hosted = PreparedQuery(
             "sponsorships.hosted",
             """

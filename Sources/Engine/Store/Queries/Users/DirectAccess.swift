@@ -21,6 +21,7 @@ package struct DirectAccess: Sendable {
     package var areFriends = false
     /// The recipient's settings.
     package var settings: [UInt8]?
+    /// They are left out if nothing closes a guild to the sender, neither the settings nor a pause.
     package var mutualGuilds: [GuildID] = []
     /// The recipient's guilds that have paused DMs, or whose rules the sender has yet to accept. Neither protects a bot, or applies
     /// where one of the two moderates the guild.
@@ -48,7 +49,7 @@ package struct DirectAccessReads: Sendable {
         let statement = Statement(
             Queries.find, [.ids(pairs.map(\.sender)), .ids(pairs.map(\.recipient)), .timestamp(now), .int(moderating)])
         var found: [DirectAccess.Pair: DirectAccess] = [:]
-        for row in try await database.run(statement, timeout: Self.timeout) {
+        for row in try await database.lookUp([statement], timeout: Self.timeout)[0] {
             var access = DirectAccess()
             access.contact = try Contact(row, own: 2, theirs: 8)
             access.areFriends = try row.bool(3)
@@ -70,15 +71,18 @@ package struct DirectAccessReads: Sendable {
 
         /// Each row of a relationship follows the other one through the outbox, so both are read: the sender's may still say
         /// "outgoing" after the recipient has accepted, and the recipient's may still say "friend" after the sender has ended it.
+        ///
+        /// Guilds cost a lookup each, so they are read only if one may be closed: a setting's name contains "restricted", the sender
+        /// is pending somewhere, or a guild of the recipient has a pause. `IS NOT NULL` tells the planner how rare pauses are.
         static let find = PreparedQuery(
             "directAccess.find",
             """
-            SELECT p.sender, p.recipient, r.own, r.are_friends,
-                (SELECT settings FROM user_settings WHERE user_id = p.recipient AND NOT r.are_friends),
-                coalesce(s.mutual, '{}'), coalesce(s.paused, '{}'),
-                EXISTS (SELECT FROM users WHERE id = p.recipient AND CASE WHEN is_bot THEN refuses_direct_message(id, p.sender) END),
-                r.theirs
+            SELECT p.sender, p.recipient, r.own, r.are_friends, u.settings, coalesce(s.mutual, '{}'), coalesce(s.paused, '{}'),
+                CASE WHEN u.is_bot THEN refuses_direct_message(p.recipient, p.sender) ELSE false END, r.theirs
             FROM unnest($1, $2) p (sender, recipient)
+            CROSS JOIN (
+                SELECT ARRAY(SELECT id FROM guilds WHERE dms_disabled_until IS NOT NULL AND dms_disabled_until > $3)
+                OFFSET 0) pausing (ids)
             CROSS JOIN LATERAL (
                 SELECT own, theirs, theirs = \(friend) AND own IN (\(friend), \(outgoing)) AS are_friends
                 FROM (SELECT
@@ -86,19 +90,26 @@ package struct DirectAccessReads: Sendable {
                     coalesce((SELECT kind FROM relationships WHERE user_id = p.recipient AND other_id = p.sender), 0) AS theirs
                     OFFSET 0) kinds) r
             CROSS JOIN LATERAL (
-                SELECT array_agg(m.guild_id) FILTER (WHERE g.pending IS NOT NULL) AS mutual,
-                    array_agg(m.guild_id) FILTER (WHERE (g.dms_disabled_until > $3 OR g.pending)
+                SELECT (SELECT is_bot FROM users WHERE id = p.recipient),
+                    (SELECT settings FROM user_settings WHERE user_id = p.recipient AND NOT r.are_friends) OFFSET 0) u
+            CROSS JOIN LATERAL (
+                SELECT array_agg(m.guild_id) FILTER (WHERE m.pending IS NOT NULL) AS mutual,
+                    array_agg(m.guild_id) FILTER (WHERE (m.is_pausing OR m.pending)
                         AND g.owner_id NOT IN (p.sender, p.recipient)
                         AND NOT EXISTS (
                             SELECT FROM members o JOIN roles ON roles.guild_id = o.guild_id AND roles.id = ANY (o.roles || o.guild_id)
                             WHERE o.guild_id = m.guild_id AND o.user_id IN (p.sender, p.recipient)
                                 AND roles.permissions & $4 <> 0 OFFSET 0)) AS paused
-                FROM members m CROSS JOIN LATERAL (
-                    SELECT owner_id, dms_disabled_until,
-                        (SELECT pending FROM members WHERE guild_id = m.guild_id AND user_id = p.sender)
-                    FROM guilds WHERE id = m.guild_id AND deleted_at IS NULL OFFSET 0) g
-                WHERE m.user_id = p.recipient AND NOT r.are_friends
-                    AND NOT EXISTS (SELECT FROM users WHERE id = p.recipient AND is_bot)) s
+                FROM (
+                    SELECT guild_id, guild_id = ANY (pausing.ids) AS is_pausing,
+                        (SELECT pending FROM members WHERE guild_id = theirs.guild_id AND user_id = p.sender)
+                    FROM members theirs WHERE user_id = p.recipient OFFSET 0) m
+                CROSS JOIN LATERAL (SELECT owner_id FROM guilds WHERE id = m.guild_id AND deleted_at IS NULL OFFSET 0) g
+                WHERE (m.is_pausing OR m.pending IS NOT NULL) AND NOT r.are_friends AND NOT u.is_bot AND (
+                    position('restricted' IN u.settings) > 0
+                    OR EXISTS (SELECT FROM members WHERE user_id = p.sender AND pending OFFSET 0)
+                    OR cardinality(pausing.ids) > 0 AND EXISTS (
+                        SELECT FROM members WHERE user_id = p.recipient AND guild_id + 0 = ANY (pausing.ids) OFFSET 0))) s
             """, [.int8Array, .int8Array, .timestamptz, .int8])
 
         static let hasWritten = PreparedQuery(

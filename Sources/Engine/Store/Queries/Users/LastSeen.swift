@@ -5,7 +5,7 @@ public struct LastSeen: Sendable {
     /// How often a node records its connections, in seconds.
     public static let intervalSeconds: Int64 = 15 * 60
     /// A record is renewed at every second interval, so it is up to three intervals old. Somebody is inactive only this much later.
-    private static let marginSeconds = 4 * intervalSeconds
+    static let marginSeconds = 4 * intervalSeconds
     /// Longer than any prune looks back.
     private static let keptSeconds: Int64 = 31 * 86_400
 
@@ -19,13 +19,13 @@ public struct LastSeen: Sendable {
         try await database.run(Statement(Queries.record, [.ids(userIDs), .timestamp(now), .timestamp(recent)]))
     }
 
-    /// A page of the members who have neither joined nor been seen since `moment`, by growing id.
-    public func inactiveMembers(of guildID: GuildID, since moment: Timestamp, after: UserID, limit: Int)
-        async throws(StoreError) -> [UserID]
-    {
+    /// A page of the members who have neither joined nor been seen since `moment` and have no other roles than these, by growing id.
+    public func inactiveMembers(
+        of guildID: GuildID, since moment: Timestamp, withOnly roles: [RoleID], after: UserID, limit: Int
+    ) async throws(StoreError) -> [UserID] {
         let seenBefore = moment.adding(seconds: -Self.marginSeconds)
-        let statement = Statement(Queries.inactive, [.id(guildID), .id(after), .timestamp(seenBefore), .int(limit)])
-        return try await database.run(statement).first?.ids(0) ?? []
+        let values: [SQLValue] = [.id(guildID), .id(after), .timestamp(seenBefore), .int(limit), .ids(roles)]
+        return try await database.replanned(Statement(Queries.inactive, values)).first?.ids(0) ?? []
     }
 
     /// Forgets the records that no prune needs, a piece at a time.
@@ -43,14 +43,16 @@ public struct LastSeen: Sendable {
             ON CONFLICT (user_id) DO UPDATE SET seen_at = greatest(last_seen.seen_at, $2)
             """, [.int8Array, .timestamptz, .timestamptz], repeatable: true)
 
+        // A member's row may still name a deleted role.
         static let inactive = PreparedQuery(
             "lastSeen.inactive",
             """
             SELECT ARRAY(
-                SELECT m.user_id FROM members m WHERE m.guild_id = $1 AND m.user_id > $2
-                    AND greatest(m.joined_at, (SELECT seen_at FROM last_seen WHERE user_id = m.user_id)) < $3
+                SELECT m.user_id FROM members m WHERE m.guild_id = $1 AND m.user_id > $2 AND m.joined_at < $3
+                    AND NOT m.roles && ARRAY(SELECT id FROM roles WHERE guild_id = $1 AND id <> ALL ($5))
+                    AND NOT EXISTS (SELECT FROM last_seen WHERE user_id = m.user_id AND seen_at >= $3)
                 ORDER BY m.user_id LIMIT $4)
-            """, [.int8, .int8, .timestamptz, .int4])
+            """, [.int8, .int8, .timestamptz, .int4, .int8Array])
 
         static let purge = PreparedQuery.purge("last_seen", key: "user_id", where: "seen_at < $1", [.timestamptz])
     }

@@ -42,6 +42,11 @@ public struct Memberships: Sendable {
         try await database.run(Statement(Queries.restricting, [.id(userID)])).list { try $0.id(0) }
     }
 
+    /// The guilds in which a bot is suspended.
+    package func guildIDs(suspending botID: UserID) async throws(StoreError) -> [GuildID] {
+        try await database.run(Statement(Queries.suspending, [.id(botID)])).list { try $0.id(0) }
+    }
+
     /// All the person's guilds by growing id.
     public func allGuilds(of userID: UserID) async throws(StoreError) -> [Guild] {
         var all: [Guild] = []
@@ -117,6 +122,9 @@ public struct Memberships: Sendable {
             SELECT guild_id FROM overwrites WHERE target_id = $1 AND target_kind = 1
             UNION SELECT guild_id FROM absent_mutes WHERE user_id = $1
             """, [.int8])
+
+        static let suspending = PreparedQuery(
+            "memberships.suspending", "SELECT guild_id FROM suspended_bots WHERE bot_id = $1", [.int8])
 
         static let guildsForward = PreparedQuery(
             "memberships.guildsForward",

@@ -21,7 +21,8 @@ extension ReadStates {
         static let find = PreparedQuery(
             "readStates.findMarks",
             """
-            SELECT wanted.request, wanted.channel_id, r.last_message_id FROM unnest($1, $2, $3) AS wanted (request, id, channel_id)
+            SELECT wanted.request, wanted.channel_id, r.last_message_id
+            FROM unnest(\(PreparedQuery.unsized("$1")), $2, $3) AS wanted (request, id, channel_id)
             CROSS JOIN LATERAL (
                 SELECT last_message_id FROM read_states WHERE user_id = wanted.id AND channel_id = wanted.channel_id OFFSET 0) r
             """, [.int8Array, .int8Array, .int8Array])

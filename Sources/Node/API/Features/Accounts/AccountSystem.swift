@@ -69,7 +69,7 @@ public struct AccountSystem: Sendable {
     var jobs: [Job] {
         [
             Job("logins.refresh", every: .seconds(EndedLogins.refreshSeconds)) { try await ended.refresh() }
-                .onChange(in: database) { ended.hasPeers ? .now() : nil },
+                .when { !ended.confirm() },
             Job("logins.expire", every: .seconds(3_600)) { try await logins.endExpired() },
             Job("password_tries.expire", every: .seconds(3_600)) { try await PasswordTries(database).removeExpired() },
             Job("usernames.expire", every: .seconds(3_600)) { try await Accounts(database).removeExpiredUsernames() },

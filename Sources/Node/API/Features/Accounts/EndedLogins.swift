@@ -5,11 +5,11 @@ import NIOConcurrencyHelpers
 
 /// The logins that have ended while access tokens of theirs are still in date (protocol 10.1).
 ///
-/// The node that ends a login tells the others. One that is not reached finds it with the next ``refresh()``, which it calls every
-/// ``refreshSeconds``, and trusts no list that is older than `lease`. An entry is kept until its last token is out of date, so the set is
-/// as large as the logins that end in a quarter of an hour.
+/// The node that ends a login tells the others. One that is not reached finds it with the next ``refresh()``, which it calls after
+/// any commit, and trusts no list that may be older than `lease`. An entry is kept until its last token is out of date, so the
+/// set is as large as the logins that end in a quarter of an hour.
 public final class EndedLogins: Sendable {
-    /// How often a node reads what ended elsewhere.
+    /// How often at most a node reads what ended elsewhere.
     public static let refreshSeconds: Int64 = 2
 
     /// How far each reading looks back before the one before it: a row carries the time at which its writing began, by
@@ -24,6 +24,11 @@ public final class EndedLogins: Sendable {
         var readUntil: Timestamp?
         /// When the last reading that succeeded began.
         var readAt = ContinuousClock.now
+        /// `DatabaseChanges.count` at that moment.
+        var readChanges: UInt64?
+        /// The last moment at which nothing had been committed since.
+        var confirmedAt = ContinuousClock.now
+        var changes: DatabaseChanges?
         var isCatchingUp = false
         var logins: Logins
         var circumstances: @Sendable () -> Circumstances? = { nil }
@@ -67,7 +72,11 @@ public final class EndedLogins: Sendable {
 
     /// - Parameter database: is read from now on. Requests must not be able to fill its queue.
     package func follow(in database: Database, _ circumstances: @escaping @Sendable () -> Circumstances?) {
-        state.withLockedValue { ($0.logins, $0.circumstances) = (Logins(database), circumstances) }
+        state.withLockedValue {
+            ($0.logins, $0.changes, $0.circumstances) = (
+                Logins(database), database.changes.withoutRoutine, circumstances
+            )
+        }
     }
 
     /// - Parameter handler: gets the logins whose end a reading has found, and nobody had told this node of.
@@ -76,7 +85,18 @@ public final class EndedLogins: Sendable {
     }
 
     /// Whether the list can be trusted now.
-    var isCurrent: Bool { .now - state.withLockedValue { $0.readAt } <= Self.lease || !hasPeers }
+    var isCurrent: Bool { .now - state.withLockedValue { max($0.readAt, $0.confirmedAt) } <= Self.lease || !hasPeers }
+
+    /// Renews the lease without a reading if the database has not changed since the last one. Returns whether it could.
+    func confirm() -> Bool {
+        state.withLockedValue { state in
+            guard let count = state.readChanges, let until = state.changes?.unchangedUntil(after: count) else {
+                return false
+            }
+            state.confirmedAt = until
+            return true
+        }
+    }
 
     /// Returns when the list is recent. Throws 503 if another node would serve the request better, or after 30 s.
     func waitUntilCurrent() async throws {
@@ -89,8 +109,7 @@ public final class EndedLogins: Sendable {
         }
     }
 
-    /// With peers the list is read at every interval, which renews its lease. Otherwise only a change makes it old.
-    var hasPeers: Bool { circumstances?.hasPeers == true }
+    private var hasPeers: Bool { circumstances?.hasPeers == true }
 
     private var circumstances: Circumstances? { state.withLockedValue { $0.circumstances }() }
 
@@ -118,7 +137,7 @@ public final class EndedLogins: Sendable {
         let last = state.withLockedValue(\.readUntil).flatMap {
             $0 <= moment ? $0.adding(seconds: -Self.overlapSeconds) : nil
         }
-        let (logins, readAt) = state.withLockedValue { ($0.logins, $0.readAt) }
+        let (logins, readAt, changes) = state.withLockedValue { ($0.logins, $0.readAt, $0.changes?.count) }
         // A commit that has waited for a standby becomes visible long after the time that it carries.
         var since = circumstances?.lastOutage ?? readAt <= readAt ? max(oldest, last ?? oldest) : oldest
         while true {
@@ -135,7 +154,7 @@ public final class EndedLogins: Sendable {
             since = newest
         }
         state.withLockedValue { state in
-            state.readUntil = moment
+            (state.readUntil, state.readChanges) = (moment, changes)
             state.readAt = max(state.readAt, begun)
             state.ended = state.ended.filter { $0.value >= oldest }
         }

@@ -13,6 +13,18 @@ extension APIRequest {
     }
 }
 
+extension QueryParameters {
+    /// The ids at which a removal goes on.
+    func cursor(of count: Int) throws(APIError) -> [Snowflake]? {
+        guard let parts = self["cursor"]?.split(separator: "-") else { return nil }
+        let ids = parts.compactMap { Snowflake(String($0)) }
+        guard parts.count == count, ids.count == count else {
+            throw .form(["cursor"], code: "BASE_TYPE_INVALID", message: "Must be the cursor of the last answer.")
+        }
+        return ids
+    }
+}
+
 /// The conditions that choose both files and messages.
 extension Administration {
     /// The lowest id that is too young for `older_than_seconds`.

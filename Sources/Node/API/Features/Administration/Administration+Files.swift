@@ -27,12 +27,20 @@ extension Administration {
         }
         admin(
             .delete, "/admin/files", "Delete files", query: .fileFilter,
-            response: ["removed": .integer, "remaining": .integer]
+            response: ["removed": .integer, "remaining": .nullable(.integer), "cursor": .nullable(.text)]
         ) { request in
             let filter = try await filter(request)
             guard filter != Uploads.Filter() else { throw APIError.notAdministrable("Give at least one condition.") }
-            let removed = try await remove(uploads.list(filter, limit: Self.removalLimit))
-            return ["removed": JSON(removed), "remaining": JSON(try await uploads.total(filter).count)]
+            let start = try request.query.cursor(of: 3).map { ids -> Uploads.Place in (ids[0], ids[1], ids[2]) }
+            let page = try await uploads.page(filter, after: start, limit: Self.removalLimit)
+            let removed = try await remove(page)
+            let last = page.count == Self.removalLimit ? page.last?.place : nil
+            // Counting in every step would make a walk quadratic.
+            let remaining = start == nil || last == nil ? try await uploads.total(filter).count : nil
+            return [
+                "removed": JSON(removed), "remaining": remaining.map { JSON($0) } ?? .null,
+                "cursor": last.map { .string("\($0.channel)-\($0.message)-\($0.file)") } ?? .null,
+            ]
         }
         admin(
             .get, "/admin/files/usage", "List the use of storage", query: ["limit?": .range(1, 200)],
@@ -106,7 +114,7 @@ extension Administration {
 
     private func filter(_ request: APIRequest) async throws -> Uploads.Filter {
         let query = try request.conditions(
-            "file_id", "user", "guild_id", "older_than_seconds", "larger_than_bytes", "limit")
+            "file_id", "user", "guild_id", "older_than_seconds", "larger_than_bytes", "limit", "cursor")
         var filter = Uploads.Filter()
         filter.file = try query.snowflake("file_id")
         filter.guild = try query.snowflake("guild_id")
@@ -117,15 +125,12 @@ extension Administration {
     }
 
     /// Takes files off their messages and returns how many. The files of one message go one after the other.
-    private func remove(_ files: [JSON]) async throws -> Int {
-        let byMessage = Dictionary(grouping: files) { $0["message_id"]?.snowflakeValue }
+    private func remove(_ files: [(place: Uploads.Place, author: UserID)]) async throws -> Int {
+        let byMessage = Dictionary(grouping: files) { $0.place.message }.sorted { $0.key < $1.key }.map(\.value)
         let schedule = ScheduledMessages(system.database)
-        return try await boundedMap(Array(byMessage.values), concurrency: 8) { files in
+        return try await boundedMap(byMessage, concurrency: 25) { files in
             var removed = 0
-            for file in files {
-                guard let id = file["id"]?.snowflakeValue, let message = file["message_id"]?.snowflakeValue,
-                    let channel = file["channel_id"]?.snowflakeValue, let author = file["user_id"]?.snowflakeValue
-                else { continue }
+            for ((channel, message, id), author) in files {
                 if let scheduled = try await schedule.find(message, of: author) {
                     if try await schedule.remove(file: id, from: scheduled) { removed += 1 }
                 } else if try await expunge(message, file: id, in: channel) {

@@ -23,8 +23,8 @@ extension Administration {
             response: ["deleted": .integer, "cursor": .nullable(.text)]
         ) { request in
             let messages = try await oldMessages(request)
-            let page = try await messages.page(
-                after: request.query["cursor"].map(Self.place), limit: Self.batch.request)
+            let start = try request.query.cursor(of: 2).map { ids -> OldMessages.Place in (ids[0], ids[1]) }
+            let page = try await messages.page(after: start, limit: Self.batch.request)
             let counts = try await boundedMap(Array(Dictionary(grouping: page, by: \.channel)), concurrency: 4) {
                 try await delete($0.value.map(\.message), in: $0.key)
             }
@@ -49,14 +49,6 @@ extension Administration {
         messages.author = try await author(in: query)
         messages.includesPinned = try query.flag("include_pinned") ?? false
         return messages
-    }
-
-    private static func place(_ cursor: String) throws(APIError) -> OldMessages.Place {
-        let parts = cursor.split(separator: "-").map { Snowflake(String($0)) }
-        guard parts.count == 2, let channel = parts[0], let message = parts[1] else {
-            throw .form(["cursor"], code: "BASE_TYPE_INVALID", message: "Must be the cursor of the last answer.")
-        }
-        return (channel, message)
     }
 
     private func delete(_ messages: [MessageID], in channel: ChannelID) async throws -> Int {

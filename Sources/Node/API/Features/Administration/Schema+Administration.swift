@@ -48,6 +48,6 @@ extension Schema {
     ]
     static let fileFilter: Schema = [
         "file_id?": .id, "user?": .text, "guild_id?": .id, "older_than_seconds?": .seconds,
-        "larger_than_bytes?": .byteCount, "limit?": .range(1, 200),
+        "larger_than_bytes?": .byteCount, "limit?": .range(1, 200), "cursor?": .text,
     ]
 }

@@ -130,12 +130,13 @@ public struct ApplicationService: Sendable {
         return try await entry(of: application)
     }
 
-    /// Takes the bot out of its guilds and removes the application. The bot's user stays, because messages name it.
+    /// Takes the bot out of its guilds and removes the application. The bot's user stays, as a deleted account's does.
+    /// Messages name it, and it tells a restore that the application and its token were revoked.
     func delete(_ id: ApplicationID, for ownerID: UserID) async throws {
         _ = try await owned(id, by: ownerID)
         let owners = owners
         let bot = Caller(userID: id, isBot: true)
-        let guilds = try await directory.guilds(of: id) + Sponsorships(system.database).guilds(suspending: id)
+        let guilds = try await directory.guilds(of: id) + Memberships(system.database).guildIDs(suspending: id)
         _ = try await boundedMap(guilds, concurrency: 8) { guild in
             do {
                 let command = GuildCommand(

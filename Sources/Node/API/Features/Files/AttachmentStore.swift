@@ -63,7 +63,9 @@ public struct AttachmentStore: Sendable {
         var kept: [KeptFile] = []
         do {
             for file in files {
-                kept.append(try await keep(file, describedBy: Self.description(of: file.index, payload), in: channelID))
+                let described = Self.description(of: file.index, payload)
+                let attachment = try await keep(prepare(file, describedBy: described, in: channelID))
+                kept.append(KeptFile(index: file.index, attachment: attachment))
             }
         } catch {
             await discard(kept.map(\.attachment), in: channelID)
@@ -83,10 +85,28 @@ public struct AttachmentStore: Sendable {
     package func keep(_ content: UploadedContent, named filename: String, description: String?, in channelID: ChannelID)
         async throws -> Attachment
     {
+        try await keep(prepare(content, named: filename, description: description, in: channelID))
+    }
+
+    /// A file that is checked, cleaned and described, and has yet to be stored.
+    package struct PreparedFile: Sendable {
+        package let attachment: Attachment
+        package let object: NewObject
+    }
+
+    package func prepare(
+        _ content: UploadedContent, named filename: String, description: String?, in channelID: ChannelID
+    ) async throws -> PreparedFile {
         let file = MultipartForm.File(index: 0, filename: nil, contentType: nil, content: content)
         var described = JSONObject([.init(key: "filename", value: .string(filename))])
         described["description"] = description.map(JSON.string)
-        return try await keep(file, describedBy: .object(described), in: channelID).attachment
+        return try await prepare(file, describedBy: .object(described), in: channelID)
+    }
+
+    /// Stores prepared files with one statement. If that fails, they go a day later.
+    package func keep(_ objects: [NewObject]) async throws {
+        try await files?.beginUploads(objects.map { (name: $0.name, key: "\($0.key)") })
+        try await storage.put(objects)
     }
 
     /// A file that is kept, and which one of the request it was.
@@ -109,9 +129,9 @@ public struct AttachmentStore: Sendable {
         }
     }
 
-    private func keep(
+    private func prepare(
         _ file: MultipartForm.File, describedBy described: JSON?, in channelID: ChannelID
-    ) async throws -> KeptFile {
+    ) async throws -> PreparedFile {
         let filename = FileName.clean(Self.name(of: file, described))
         let start = Array(buffer: try await file.content.read(0..<min(file.content.size, 128 << 10)))
         let claimed = file.contentType.flatMap { $0 != MediaType.unknown && MediaType.isValid($0) ? $0 : nil }
@@ -130,15 +150,21 @@ public struct AttachmentStore: Sendable {
         guard let key = Self.key(channelID: channelID, attachmentID: attachment.id, filename: filename) else {
             throw APIError.internalFailure
         }
-        _ = try await files?.beginUpload("\(attachment.id)", at: "\(key)")
+        let object = NewObject(content, at: key, contentType: type ?? MediaType.unknown, name: "\(attachment.id)")
+        return PreparedFile(attachment: attachment, object: object)
+    }
+
+    package func keep(_ file: PreparedFile) async throws -> Attachment {
+        let (attachment, object) = (file.attachment, file.object)
+        _ = try await files?.beginUpload("\(attachment.id)", at: "\(object.key)")
         do {
-            try await storage.put(content, at: key, contentType: type ?? MediaType.unknown)
+            try await storage.put(object.content, at: object.key, contentType: object.contentType)
         } catch {
             // It may be stored here, and lack only its second copy.
             try? await files?.abandonUpload("\(attachment.id)") {}
             throw error
         }
-        return KeptFile(index: file.index, attachment: attachment)
+        return attachment
     }
 
     /// The entry of a message's `attachments` that speaks of `files[index]`.

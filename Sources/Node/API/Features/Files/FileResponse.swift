@@ -74,7 +74,11 @@ struct FileResponse {
     private static func body(_ object: OpenObject, first: ByteBuffer?, for request: APIRequest) -> ResponseBody {
         let isWanted = request.http.method == .get
         return ResponseBody(contentLength: object.range.count) { writer in
-            if isWanted {
+            var isDone = !isWanted
+            if isWanted, let slice = object.slice, let connection = writer as? ConnectionBodyWriter {
+                isDone = try await connection.send(slice)
+            }
+            if !isDone {
                 if let first { try await writer.write(first) }
                 while let piece = try await object.reader.next() { try await writer.write(piece) }
             }

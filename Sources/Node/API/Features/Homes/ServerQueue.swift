@@ -39,7 +39,7 @@ extension Job {
         Job(name) {
             await withDiscardingTaskGroup { tasks in
                 while !Task.isCancelled {
-                    let seen = database.changes.count
+                    let seen = database.changes.withoutRoutine.count
                     // Other jobs report an outage of Postgres.
                     let all = (try? await due()) ?? []
                     for (server, work) in Dictionary(grouping: all, by: origin) {
@@ -47,8 +47,8 @@ extension Job {
                     }
                     guard all.count < Remotes.dueLimit else { continue }
                     try? await Task.sleep(for: .seconds(2))
-                    guard database.changes.count == seen else { continue }
-                    try? await database.changes.wait(after: seen, orUntil: nextDue())
+                    guard database.changes.withoutRoutine.count == seen else { continue }
+                    try? await database.changes.withoutRoutine.wait(after: seen, orUntil: nextDue())
                 }
             }
         }

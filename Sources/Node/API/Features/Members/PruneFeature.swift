@@ -77,15 +77,21 @@ public struct PruneFeature: Feature {
     {
         let (guild, credential) = (try request.id("guild"), try request.caller)
         let since = clock.purgeCutoff.adding(seconds: -86_400 * Int64(first.days))
-        var (batch, count) = (first, 0)
+        // A prune reads each batch just before it removes it, because somebody may log in meanwhile.
+        let pageSize = operation == .prune ? PruneBatch.limit : Guild.maximumMembers
+        var (batch, page, count) = (first, [UserID](), 0)
         repeat {
-            batch.inactive = try await lastSeen.inactiveMembers(
-                of: guild, since: since, after: batch.inactive.last ?? UserID(0), limit: PruneBatch.limit)
-            let command = GuildCommand(
-                caller: Caller(credential), reason: reason,
-                idempotencyKey: .random(in: 1 ... .max), operation: operation, body: batch.json)
-            count += try DeletedCount(await services.owners.perform(command, on: guild)).count
-        } while batch.inactive.count == PruneBatch.limit
+            page = try await lastSeen.inactiveMembers(
+                of: guild, since: since, withOnly: first.roles, after: page.last ?? UserID(0), limit: pageSize)
+            // The guild checks the request even if nobody is inactive.
+            for start in stride(from: 0, to: max(1, page.count), by: PruneBatch.limit) {
+                batch.inactive = Array(page[start...].prefix(PruneBatch.limit))
+                let command = GuildCommand(
+                    caller: Caller(credential), reason: reason,
+                    idempotencyKey: .random(in: 1 ... .max), operation: operation, body: batch.json)
+                count += try DeletedCount(await services.owners.perform(command, on: guild)).count
+            }
+        } while page.count == pageSize
         return count
     }
 

@@ -1,3 +1,4 @@
+import FluxCore
 import FluxOutgoing
 import Logging
 import Metrics

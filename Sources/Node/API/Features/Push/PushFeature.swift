@@ -26,7 +26,7 @@ public struct PushFeature: Feature {
     public var jobs: [Job] {
         [
             Job("push.plan", every: .milliseconds(500)) { try await sender.plan(start: tasks.start) }
-                .onChange(in: reader.database) {
+                .onChange(in: reader.database, routineToo: true) {
                     try await sender.isBusy ? .now() : NextDue.pushes.read(in: reader.database)
                 },
             Job("push.ring", every: .milliseconds(500)) { try await rings.plan(start: tasks.start) }

@@ -33,7 +33,8 @@ extension Schema {
             "total_results": .integer, "exact_total": .bool, "messages": .list(.list(searchHit)),
             "doing_deep_historical_index": .bool, "threads": .list(.channel), "members": .list(.threadMember),
             "terms": .list(["text": .text, "excluded": .bool, "quoted": .bool, "prefix": .bool]),
-            "suggestion": .nullable(.text), "partial": .bool, "unavailable_guilds": .list(.id),
+            "suggestion": .nullable(.text), "partial": .bool, "continue_from": .nullable(.id),
+            "unavailable_guilds": .list(.id),
         ])
     static let indexNotReady = named("IndexNotReady", ["message": .text, "code": .integer, "retry_after": .number])
 

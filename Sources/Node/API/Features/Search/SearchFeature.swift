@@ -16,20 +16,30 @@ package struct SearchFeature: Feature {
     private let reader: HitReader
     private let authors: AuthorSearch
     private let sweep: SearchSweep
+    private let backlog: SearchBacklog
+    private let database: Database
 
     package init(services: Services, database: Database, node: UInt16, lanes: LanePool, render: @escaping Render) {
         self.services = services
+        self.database = database
         scopes = SearchScopes(services: services, channels: SearchChannels(database))
         search = MessageSearch(database)
         reader = HitReader(services: services, database: database, render: render)
         authors = AuthorSearch(names: AuthorNames(database), search: search, reader: reader)
-        sweep = SearchSweep(index: SearchIndex(database), node: node, lanes: lanes)
+        sweep = SearchSweep(index: SearchIndex(database), lanes: lanes)
+        backlog = SearchBacklog(index: SearchIndex(database), node: node, lanes: lanes, sweep: sweep)
     }
 
     package var jobs: [Job] {
         [
-            Job("search.index", every: .seconds(1)) { try await sweep.round() }.deferrable
-                .onChange(in: sweep.database) { await sweep.nextDue() }
+            Job("search.index", every: SearchSweep.interval) {
+                try await Database.$isRoutine.withValue(true) { try await sweep.round() }
+            }
+            .onChange(in: database, routineToo: true) { await sweep.nextDue() },
+            Job("search.backlog", every: .seconds(1)) {
+                try await Database.$isRoutine.withValue(true) { try await backlog.round() }
+            }.deferrable
+                .onChange(in: database, routineToo: true) { await backlog.nextDue() },
         ]
     }
 

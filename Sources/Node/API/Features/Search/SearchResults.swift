@@ -25,7 +25,7 @@ struct SearchResults {
             "messages": .array(hits.map { [json(of: $0)] }),
             "doing_deep_historical_index": .bool(found.coverage != .complete),
             "terms": .array(found.terms.map(Self.json)), "suggestion": found.suggestion.map(JSON.string) ?? .null,
-            "partial": .bool(found.isPartial),
+            "partial": .bool(found.isPartial), "continue_from": found.continuation.map { JSON($0) } ?? .null,
         ]
     }
 

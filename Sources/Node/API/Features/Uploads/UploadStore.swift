@@ -7,7 +7,7 @@ struct UploadStore: Sendable {
     typealias Upload = ResumableUploads.Upload
 
     private static let uploadsPerUser = 100
-    /// Each attempt copies the file, so small requests must not cause that without end.
+    /// Each attempt may copy the file, so small requests must not cause that without end.
     private static let sendLimit = 10
     /// A writer notices within `UploadWriting.interval` that it is to stop, and then stores a chunk.
     private static let stopTimeout = Duration.seconds(4)
@@ -61,12 +61,22 @@ struct UploadStore: Sendable {
         }
     }
 
+    /// Begins the next chunk. If possible, it is written to the end of the file that holds the earlier ones.
+    func beginChunk(of upload: Upload) async throws -> UploadWriter {
+        // A node of 0.6 that has mounted the same directory would take the whole file for the chunk.
+        guard upload.offset > 0, rows.database.version.allows(.seven), let directory = storage.directory,
+            let last = try await rows.lastChunk(of: upload).flatMap(ObjectKey.init(path:))
+        else { return try spool.begin() }
+        return try spool.begin(appendingAt: try await directory.fileForChunk(after: last))
+    }
+
     /// Returns nil if the upload has another writer by now, or is gone.
     /// - Parameter isLast: the writer releases the upload with it.
     func append(_ chunk: UploadedContent, to upload: Upload, isLast: Bool) async throws -> Upload? {
         guard chunk.size > 0 else { return isLast ? try await rows.release(upload) : upload }
         // Two requests may race for one offset, so each has a key of its own.
-        guard let key = ObjectKey([ObjectKey.chunkFolder, "\(AttachmentStore.unguessableID())"]) else {
+        let range = upload.offset..<upload.offset + chunk.size
+        guard let key = ObjectKey.chunk(AttachmentStore.unguessableID(), range: range) else {
             throw APIError.internalFailure
         }
         _ = try await files.beginUpload("\(key)", at: "\(key)")
@@ -92,6 +102,7 @@ struct UploadStore: Sendable {
     }
 
     private func join(_ keys: [ObjectKey]) async throws -> UploadedContent {
+        if let last = keys.last, let whole = try await storage.directory?.upload(endingWith: last) { return whole }
         var writer = try spool.begin()
         for key in keys {
             guard let chunk = try await storage.open(key, range: nil) else { break }

@@ -93,7 +93,7 @@ struct UploadWriting: Sendable {
             while (try? await Task.sleep(for: Self.interval)) != nil { events.continuation.yield(.tick) }
         }
         defer { timer.cancel() }
-        var writer = try store.spool.begin()
+        var writer = try await store.beginChunk(of: upload)
         var count = 0
         var ending: Ending?
         collecting: for await event in events.stream {

@@ -62,6 +62,7 @@ public struct WebClient: Sendable {
         var file = files[path]
         if file == nil, isHashed { file = try await archive?.file(at: path) }
         if let file { return answer(to: request, with: file) }
+        if let answer = answerOfManual(to: request, at: path) { return answer }
         guard !isHashed, Self.isAddress(path, request.headerFields) else {
             var missing = APIResponse.refusal(.notFound)
             // The next version of the client may bring it.
@@ -83,6 +84,20 @@ public struct WebClient: Sendable {
         headers[.contentType] = file.type
         headers[.contentEncoding] = form.coding
         return APIResponse(status: 200, headers: headers, body: ResponseBody(byteBuffer: form.bytes))
+    }
+
+    /// Answers a path of the manual that is no file. Nil for other paths, and without a manual, which only packages have.
+    private func answerOfManual(to request: HTTPRequest, at path: String) -> APIResponse? {
+        let folder = path.hasSuffix("/") ? path : path + "/"
+        guard folder.hasPrefix("/help/"), let notFound = files["/help/404.html"] else { return nil }
+        let index = folder + "index.html"
+        if files[index] != nil { return APIResponse(status: 302, headers: [.location: index]) }
+        // Otherwise the answer might have no body.
+        var unconditional = request
+        unconditional.headerFields[.ifNoneMatch] = nil
+        var response = answer(to: unconditional, with: notFound)
+        response.status = 404
+        return response
     }
 
     /// Whether a path is the client's to read: one of its own addresses, or any that a browser wants to show as a page.

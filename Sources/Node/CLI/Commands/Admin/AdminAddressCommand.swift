@@ -8,6 +8,7 @@ struct AdminAddressCommand: ParsableCommand {
 
     struct Ls: AdminJob {
         static let abstract = "List the active bans."
+        static let aliases = ["list"]
         @OptionGroup var options: AdminOptions
 
         func run() async throws {
@@ -17,6 +18,7 @@ struct AdminAddressCommand: ParsableCommand {
 
     struct Ban: AdminJob {
         static let abstract = "Reject all requests and new connections from an address."
+        static let examples = ["flux admin address ban 192.0.2.0/24 --for 2h --reason spam"]
         @OptionGroup var options: AdminOptions
         @Argument(help: "An IP address, or a network such as 192.0.2.0/24.") var address: String
         @Option(help: "A note for other administrators.") var reason = ""

@@ -4,7 +4,11 @@ import FluxCore
 
 /// `flux admin user bulk`.
 struct AdminBulkCommand: AdminJob {
-    enum Action: String, CaseIterable, ExpressibleByArgument { case list, lock, unlock, delete }
+    enum Action: String, CaseIterable, ExpressibleByArgument {
+        case list, lock, unlock, delete
+
+        init?(argument: String) { self.init(rawValue: argument == "ls" ? "list" : argument) }
+    }
 
     /// An ISO 8601 time, or a duration that counts back from now.
     struct Moment: ExpressibleByArgument {
@@ -18,7 +22,9 @@ struct AdminBulkCommand: AdminJob {
     }
 
     static let abstract = "List, lock or delete a wave of accounts, by their registration. Administrators are left out."
-    static let configuration = CommandConfiguration(commandName: "bulk", abstract: abstract)
+    static let configuration = CommandConfiguration(commandName: "bulk", abstract: abstract).withExamples([
+        "flux admin user bulk list --since 2h", "flux admin user bulk lock --since 2h --except ben",
+    ])
     /// Accounts of one request.
     private static let batch = 20
 

@@ -13,6 +13,7 @@ extension AdminCommand {
 
     struct Announce: AdminJob {
         static let abstract = "Show an announcement to everyone in the web client."
+        static let examples = ["flux admin announce \"We restart at 18:00.\" --for 2h"]
         @OptionGroup var options: AdminOptions
         @Argument(help: "The new announcement. If omitted, the current one is shown.") var text: String?
         @Option(
@@ -26,6 +27,7 @@ extension AdminCommand {
 
     struct LogLevel: AdminJob {
         static let abstract = "Temporarily change the log level of all nodes."
+        static let examples = ["flux admin log-level debug --for 10m"]
         @OptionGroup var options: AdminOptions
         @Argument(
             help: "trace, debug, info, notice, warning, error or critical. If omitted, the current override is shown.")

@@ -49,6 +49,7 @@ struct AdminFileCommand: ParsableCommand {
 
     struct Find: AdminJob {
         static let abstract = "List files, the largest first."
+        static let aliases = ["ls", "list"]
         @OptionGroup var options: AdminOptions
         @OptionGroup var choice: Choice
         @Option(help: "Maximum number of rows, up to 200.") var limit = 50
@@ -64,6 +65,7 @@ struct AdminFileCommand: ParsableCommand {
 
     struct Quota: AdminJob {
         static let abstract = "Set the default quota, or one user's."
+        static let examples = ["flux admin file quota 5GiB", "flux admin file quota 20GiB --user ada"]
         @OptionGroup var options: AdminOptions
         @Argument(help: "A size such as 2GiB, or none. For a user, none means the default quota.") var size: String
         @Option(help: "A username or an id.") var user: String?
@@ -107,29 +109,37 @@ struct AdminFileCommand: ParsableCommand {
 
     struct Clean: AdminJob {
         static let abstract = "Remove the matching files from their messages and from storage."
+        static let examples = ["flux admin file clean --older-than 365d --larger-than 10MiB"]
         @OptionGroup var options: AdminOptions
         @OptionGroup var consent: Consent
         @OptionGroup var choice: Choice
 
         func run() async throws {
-            let query = try choice.query()
+            var query = try choice.query()
             guard query.values.contains(where: { $0 != nil }) else {
                 throw CommandFailure(.usage, "specify at least one filter, such as --older-than 365d")
             }
             let found = try await call(.GET, "files", query: query)
-            var (removed, remaining) = (0, found["count"]?.intValue ?? 0)
-            if remaining > 0 {
-                try consent.ask(
-                    "This permanently removes \(remaining) files (\(AdminText.field("bytes", of: found))). Their messages keep their text."
-                )
-            }
+            let count = found["count"]?.intValue ?? 0
+            guard count > 0 else { return show(["removed": 0], saying: "No files match.") }
+            try consent.ask(
+                "This permanently removes \(count) files (\(AdminText.field("bytes", of: found))). Their messages keep their text."
+            )
+            var (removed, remaining) = (0, count)
+            // Files come of age meanwhile, so one walk may leave some.
             while remaining > 0 {
-                let step = try await call(.DELETE, "files", query: query)
-                let left = step["remaining"]?.intValue ?? 0
-                removed += step["removed"]?.intValue ?? 0
-                guard left < remaining else { throw CommandFailure(.failure, "\(left) files could not be removed") }
-                remaining = left
-                if left > 0 { AdminOptions.advise(["\(left) files remaining"]) }
+                let before = removed
+                var cursor: String?
+                repeat {
+                    query["cursor"] = cursor
+                    let step = try await call(.DELETE, "files", query: query)
+                    removed += step["removed"]?.intValue ?? 0
+                    (cursor, remaining) = (step["cursor"]?.stringValue, step["remaining"]?.intValue ?? 0)
+                    if cursor != nil { AdminOptions.advise(["\(removed) of \(count)"]) }
+                } while cursor != nil
+                guard removed > before || remaining == 0 else {
+                    throw CommandFailure(.failure, "\(remaining) files could not be removed")
+                }
             }
             show(["removed": JSON(removed)], saying: "Removed \(removed) files.")
         }

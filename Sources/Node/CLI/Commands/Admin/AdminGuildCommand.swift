@@ -12,6 +12,7 @@ struct AdminGuildCommand: ParsableCommand {
 
     struct Find: AdminJob {
         static let abstract = "List guilds, the newest first."
+        static let aliases = ["ls", "list"]
         @OptionGroup var options: AdminOptions
         @OptionGroup var paging: Paging
         @Argument(help: "Part of a name, or an id.") var text: String?

@@ -8,6 +8,7 @@ struct AdminHomeCommand: ParsableCommand {
 
     struct Ls: AdminJob {
         static let abstract = "List the home servers, with how many accounts have no other way to log in."
+        static let aliases = ["list"]
         @OptionGroup var options: AdminOptions
 
         func run() async throws {

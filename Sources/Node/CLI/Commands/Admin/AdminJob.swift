@@ -9,11 +9,25 @@ import NIOHTTP1
 protocol AdminJob: AsyncParsableCommand {
     /// Its line in the help.
     static var abstract: String { get }
+    /// Its other names.
+    static var aliases: [String] { get }
+    /// Whole command lines for its help.
+    static var examples: [String] { get }
     var options: AdminOptions { get }
 }
 
+/// Where to look for what the API does not know, by the message of its error.
+private let listingCommands = [
+    "Unknown User": "user find", "Unknown Guild": "guild find", "Unknown Member": "guild members GUILD",
+    "Unknown File": "file find", "Unknown Report": "report ls", "Unknown Registration": "registration ls",
+]
+
 extension AdminJob {
-    static var configuration: CommandConfiguration { CommandConfiguration(abstract: abstract) }
+    static var aliases: [String] { [] }
+    static var examples: [String] { [] }
+    static var configuration: CommandConfiguration {
+        CommandConfiguration(abstract: abstract, aliases: aliases).withExamples(examples)
+    }
 
     /// Calls the administrators' API. The path is given by its segments, which may hold any text.
     func call(
@@ -30,6 +44,9 @@ extension AdminJob {
             guard await client.isDiskFull() else { throw failure }
             throw CommandFailure(
                 .unavailable, "Postgres's disk is full; stop what fills it, free 64 MiB or enlarge it, and try again")
+        } catch let failure as CommandFailure {
+            guard let command = listingCommands[failure.message] else { throw failure }
+            throw CommandFailure(failure.status, "\(failure.message); `flux admin \(command)` lists those that exist")
         }
     }
 
@@ -68,25 +85,6 @@ extension AccountJob {
 
     func change(_ fields: JSON, saying outcome: String) async throws {
         show(try await call(.PATCH, "users", user, body: fields), saying: "\(user) \(outcome).")
-    }
-}
-
-/// The question before a command that cannot be undone.
-struct Consent: ParsableArguments {
-    @Flag(help: "Do not ask for confirmation. Without a terminal and without this flag, the command is a dry run.")
-    var yes = false
-
-    /// Says on standard error what will happen, and returns only if the operator agrees.
-    func ask(_ effect: String) throws(CommandFailure) { try Self.ask(effect, yes: yes) }
-
-    static func ask(_ effect: String, yes: Bool) throws(CommandFailure) {
-        AdminOptions.advise([effect])
-        if yes { return }
-        guard isatty(STDIN_FILENO) == 1 else { throw CommandFailure(.usage, "nothing was done; add --yes to continue") }
-        FileHandle.standardError.write(Data("Continue? [y/N] ".utf8))
-        guard ["y", "yes"].contains(readLine()?.lowercased()) else {
-            throw CommandFailure(.failure, "nothing was done")
-        }
     }
 }
 

@@ -8,6 +8,7 @@ struct AdminMessageCommand: ParsableCommand {
 
     struct Clean: AdminJob {
         static let abstract = "Delete messages by age, with their files."
+        static let examples = ["flux admin message clean --older-than 365d --user ben"]
         @OptionGroup var options: AdminOptions
         @OptionGroup var consent: Consent
         @Option(help: ArgumentHelp("The age, such as 365d.", valueName: "time")) var olderThan: TimeArgument

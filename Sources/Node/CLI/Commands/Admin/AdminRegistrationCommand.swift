@@ -10,6 +10,7 @@ struct AdminRegistrationCommand: ParsableCommand {
 
     struct Ls: AdminJob {
         static let abstract = "List pending registrations, the newest first."
+        static let aliases = ["list"]
         @OptionGroup var options: AdminOptions
         @OptionGroup var paging: Paging
 

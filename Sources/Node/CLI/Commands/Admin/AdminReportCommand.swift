@@ -10,6 +10,7 @@ struct AdminReportCommand: ParsableCommand {
 
     struct Ls: AdminJob {
         static let abstract = "List reports, the newest first."
+        static let aliases = ["list"]
         @OptionGroup var options: AdminOptions
         @OptionGroup var paging: Paging
         @Option(help: "open, resolved or dismissed.") var state = "open"

@@ -33,6 +33,8 @@ struct AdminUserCommand: ParsableCommand {
 
     struct Find: AdminJob {
         static let abstract = "List accounts, the newest first."
+        static let examples = ["flux admin user find ada", "flux admin user find --filter locked"]
+        static let aliases = ["ls", "list"]
         @OptionGroup var options: AdminOptions
         @OptionGroup var paging: Paging
         @Argument(help: "Part of a name, email address or home server, an id, or the IP address of a device.") var text:
@@ -69,6 +71,7 @@ struct AdminUserCommand: ParsableCommand {
 
     struct Create: AdminJob {
         static let abstract = "Create an account, even if registration is closed."
+        static let examples = ["flux admin user create ada --administrator"]
         @OptionGroup var options: AdminOptions
         @OptionGroup var source: PasswordSource
         @Argument(help: "2 to 32 of a-z, 0-9, . and _") var username: String
@@ -127,6 +130,7 @@ struct AdminUserCommand: ParsableCommand {
 
     struct Lock: AccountJob {
         static let abstract = "Log a person out and block new logins. Nothing is deleted."
+        static let examples = ["flux admin user lock ben --reason spam"]
         @OptionGroup var target: AccountTarget
         @Option(help: "A note for other administrators.") var reason = ""
 
@@ -174,6 +178,7 @@ struct AdminUserCommand: ParsableCommand {
 
     struct Password: AccountJob {
         static let abstract = "Reset a person's password, and log them out."
+        static let examples = ["flux admin user password ben --remove-totp"]
         @OptionGroup var target: AccountTarget
         @OptionGroup var consent: Consent
         @OptionGroup var source: PasswordSource

@@ -111,6 +111,7 @@ extension LargeDemo {
         plugins = DemoPlugins(
             guild: guildID, channel: add("reception", .text, in: hall, common), menu: Array(roles.interests.prefix(5)),
             staff: roles.moderator, topPosition: roles.interests.count + 3)
+        gallery = add("gallery", .text, in: hall, common)
         _ = add("Lounge", .voice, in: hall, common)
         let moderators = history.users.prefix(Self.moderatorCount).map(\.id)
         history.conversations += [notices, staff].map {

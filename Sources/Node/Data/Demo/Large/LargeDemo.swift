@@ -46,6 +46,8 @@ package struct LargeDemo {
     var identifiers = ImportedIdentifiers()
     var history: GeneratedHistory
     var plugins: DemoPlugins?
+    /// The main guild's channel for files.
+    var gallery: ChannelID?
 
     init(scale: Int, halfYears: Int, seed: UInt64, passwordHash: String, now: Timestamp) {
         self.scale = scale
@@ -73,6 +75,11 @@ package struct LargeDemo {
     private var age: Int64 { now.seconds - founded.seconds }
 
     func id(of login: Login) -> UserID { history.users[login.rank].id }
+
+    /// One of `count` evenly spaced moments in the server's life.
+    func moment(_ number: Int, of count: Int) -> Timestamp {
+        founded.adding(seconds: age * Int64(number + 1) / Int64(count + 1))
+    }
 
     /// A random day between `start` and now.
     mutating func someDay(after start: Timestamp) -> ClosedRange<Timestamp> {

@@ -14,12 +14,17 @@ final class PluginStorage {
         $0.bytes.count + PluginLimits.keyBytes
     }
 
+    private static let uncommitted = QueuedBytes.Total(0)
+
     let run: PluginRun
-    var buffer = WriteBuffer()
+    var buffer = WriteBuffer() {
+        didSet { if held.count != buffer.heldBytes { held.count = buffer.heldBytes } }
+    }
     /// Whether a later run has replaced this one.
     var isFenced = false
     /// Joins and timers that were read and wait for their handlers.
     var dueWork: [PluginWork] = []
+    private let held = QueuedBytes(total: PluginStorage.uncommitted)
     private let store: PluginStore
     private let committer: PluginCommitter
     private var namespace = UInt64.random(in: 0 ... .max)
@@ -104,8 +109,8 @@ final class PluginStorage {
     func set(_ key: ValueKey, to value: StoredValue) async throws {
         let former = try await self.value(of: key)
         guard value != former else { return }
-        try buffer.count(bytes: max(key.size(with: value), PluginLimits.keyBytes))
         try await reserve(PluginUsage(bytes: key.size(with: value) - key.size(with: former), timers: 0))
+        try await makeRoom(for: max(key.size(with: value), PluginLimits.keyBytes))
         buffer.draft.values[key] = value
         let cacheKey = CacheKey(namespace: namespace, key: key)
         if Self.cache.find(cacheKey) != nil { Self.cache.insert(value, for: cacheKey) }
@@ -113,10 +118,19 @@ final class PluginStorage {
 
     func set(_ key: TimerKey, to timer: PluginTimer?) async throws {
         let bytes = timer?.data.bytes.count ?? 0
-        try buffer.count(bytes: bytes + PluginLimits.keyBytes)
         if timer != nil { try await reserve(PluginUsage(bytes: bytes, timers: 1)) }
+        try await makeRoom(for: bytes + PluginLimits.keyBytes)
         buffer.draft.timers[key] = .some(timer)
         dueWork.removeAll { $0.completion.timers.keys.contains(key) }
+    }
+
+    /// While the node's buffers are full, a handler waits for its own changes to be committed (I8).
+    private func makeRoom(for bytes: Int) async throws {
+        if !held.hasRoom(for: bytes) {
+            buffer.acceptIfChanged()
+            try await commit()
+        }
+        try buffer.count(bytes: bytes)
     }
 
     private func reserve(_ growth: PluginUsage) async throws {

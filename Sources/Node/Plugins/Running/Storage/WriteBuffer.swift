@@ -12,22 +12,25 @@ struct WriteBuffer {
     private var completion = PluginChanges()
     private var committing = PluginChanges()
     private var handlerBytes = 0
-    private var bytesSinceCommit = 0
+    private var bytes = (draft: 0, accepted: 0, committing: 0)
 
     var isCommitted: Bool { accepted.isEmpty && committing.isEmpty }
     /// Whether the next handler has to wait for a commit.
-    var isFull: Bool { bytesSinceCommit > PluginLimits.writtenBytes / 4 && !isCommitted }
+    var isFull: Bool { bytes.accepted + bytes.committing > PluginLimits.writtenBytes / 4 && !isCommitted }
+    /// An upper bound of the values and timers that it holds.
+    var heldBytes: Int { bytes.draft + bytes.accepted + bytes.committing }
 
     subscript(key: ValueKey) -> StoredValue? { draft.values[key] ?? accepted.values[key] ?? committing.values[key] }
 
     mutating func begin(completion: PluginChanges) { (self.completion, handlerBytes) = (completion, 0) }
 
-    mutating func count(bytes: Int) throws(CallFailure) {
-        guard handlerBytes + bytes <= PluginLimits.writtenBytes else {
+    /// Counts a change that is about to enter the draft.
+    mutating func count(bytes more: Int) throws(CallFailure) {
+        guard handlerBytes + more <= PluginLimits.writtenBytes else {
             throw CallFailure("a handler may store at most \(PluginLimits.writtenBytes >> 20) MiB")
         }
-        handlerBytes += bytes
-        bytesSinceCommit += bytes
+        handlerBytes += more
+        bytes.draft += more
     }
 
     /// From the next commit on, the handler's work will not run again.
@@ -35,12 +38,13 @@ struct WriteBuffer {
         configured = completion.configured ?? configured
         accepted.merge(completion)
         accepted.merge(draft)
+        bytes.accepted += bytes.draft
         discard()
     }
 
     mutating func acceptIfChanged() { if !draft.isEmpty { accept() } }
 
-    mutating func discard() { (draft, completion) = (PluginChanges(), PluginChanges()) }
+    mutating func discard() { (draft, completion, bytes.draft) = (PluginChanges(), PluginChanges(), 0) }
 
     mutating func log(_ text: String, isError: Bool) {
         // Twice the length, so that a secret at the cut is still recognised.
@@ -53,8 +57,9 @@ struct WriteBuffer {
     /// What to commit now. It includes the changes of a commit that has failed.
     mutating func beginCommit() -> PluginChanges {
         committing.merge(exchange(&accepted, with: PluginChanges()))
+        bytes.committing += exchange(&bytes.accepted, with: 0)
         return committing
     }
 
-    mutating func finishCommit() { (committing, bytesSinceCommit) = (PluginChanges(), 0) }
+    mutating func finishCommit() { (committing, bytes.committing) = (PluginChanges(), 0) }
 }

@@ -1,4 +1,5 @@
 import FluxCommands
+import FluxCore
 
 /// Limits how many copies of one picture are made, because anybody can ask for any size.
 struct ConversionBudget {

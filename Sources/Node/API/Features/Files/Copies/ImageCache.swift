@@ -1,3 +1,4 @@
+import FluxCore
 import FluxFiles
 import FluxSecurity
 import Foundation

@@ -113,13 +113,28 @@ public struct ImageStore: Sendable {
 
     /// Keeps one image, without what its camera wrote, and returns its hash.
     public func keep(_ bytes: [UInt8], field: String) async throws -> String {
-        let (bytes, header) = try Self.check(bytes, atMost: Self.limit, field: field)
+        let (hash, object) = try Self.prepare(bytes, field: field)
+        try await beginUpload(of: hash, bytes: object.content.size, at: object.key)
+        try await storage.put(object.content, at: object.key, contentType: object.contentType)
+        return hash
+    }
+
+    /// Checks and cleans an image, and does not store it yet.
+    package static func prepare(_ bytes: [UInt8], field: String) throws -> (hash: String, object: NewObject) {
+        let (bytes, header) = try check(bytes, atMost: limit, field: field)
         let hash = ImageHash(of: bytes, header: header)
         guard let key = hash.key else { throw APIError.internalFailure }
-        try await beginUpload(of: hash.text, bytes: bytes.count, at: key)
-        try await storage.put(
-            UploadedContent(ByteBuffer(bytes: bytes)), at: key, contentType: header.format.contentType)
-        return hash.text
+        let content = UploadedContent(ByteBuffer(bytes: bytes))
+        return (hash.text, NewObject(content, at: key, contentType: header.format.contentType, name: hash.text))
+    }
+
+    /// Keeps prepared images with one statement. They count against no quota.
+    package func keep(_ objects: [NewObject]) async throws {
+        let refused = try await files?.beginUploads(ofPictures: objects.map { (name: $0.name, key: "\($0.key)") }) ?? []
+        for object in objects where refused.contains(object.name) {
+            try await beginUpload(of: object.name, bytes: object.content.size, at: object.key)
+        }
+        try await storage.put(objects)
     }
 
     /// Removes the picture of a refused request, unless something else shows it. One that cannot be reached now goes later.

@@ -32,5 +32,5 @@ package struct GenerationCache<Key: Hashable & Sendable, Value: Sendable>: Senda
         old[key] = nil
     }
 
-    var count: Int { young.count + old.count }
+    package var count: Int { young.count + old.count }
 }

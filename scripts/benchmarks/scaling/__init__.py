@@ -1,0 +1,1 @@
+"""What more nodes cost, when each node has the same load."""
