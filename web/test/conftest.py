@@ -16,6 +16,7 @@ from support.nodes import Cluster, Node, start  # noqa: E402
 from support.people import CHROMIUM, TIMEOUT, Person  # noqa: E402
 
 expect.set_options(timeout=TIMEOUT)
+Cluster.migrated = os.environ.get("FLUX")
 number = itertools.count(1)
 BARE = Path(__file__).parents[1] / ".cache/bare.js"
 
@@ -34,7 +35,8 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 @pytest.fixture(scope="session")
 def server() -> Iterator[Cluster]:
     """One node, or as many as FLUX_TEST_NODES says, for tests that kill none. They write more in a minute than people do."""
-    yield from start(int(os.environ.get("FLUX_TEST_NODES", "1")), ["--set", "rate_limits.enabled=off"])
+    database = ["--database-url", url] if (url := os.environ.get("FLUX_TEST_DATABASE_URL")) else []
+    yield from start(int(os.environ.get("FLUX_TEST_NODES", "1")), ["--set", "rate_limits.enabled=off", *database])
 
 
 @pytest.fixture(scope="session")

@@ -81,6 +81,34 @@ def test_an_author_who_was_renamed_meanwhile_gets_the_new_name(server, people):
     expect(log.get_by_role("button", name="Zelda").first).to_be_visible()
 
 
+def test_an_author_gets_the_colour_of_a_restored_role(server, people):
+    """The role has so many holders that the tab gets GUILD_MEMBERS_REFRESH in place of their updates."""
+    ada = people("ada", server.nodes[0])
+    guild, address = join_crowd(server, ada)
+    owner, *crowd = map(json.loads, (server.home / "people.jsonl").read_text().splitlines()[:41])
+    frames = []
+    ada.page.on("websocket", lambda socket: socket.on("framereceived", lambda frame: frames.append(frame)))
+
+    def call(person, method, path, body):
+        with closing(HTTPConnection("127.0.0.1", server.nodes[0].client)) as line:
+            return ask(line, person["access_token"], path, body, method)
+
+    role = call(owner, "POST", f"/guilds/{guild}/roles", {"name": "Fans", "color": 0x1B8A4B})["id"]
+    for one in crowd:
+        call(owner, "PATCH", f"/guilds/{guild}/members/{one['user_id']}", {"roles": [role]})
+    # Offline and last by name, so that no row of the member list brings the role.
+    call(crowd[0], "PATCH", f"/guilds/{guild}/members/@me", {"nick": "Zzora"})
+    call(crowd[0], "POST", f"/channels/{address.split('/')[-1]}/messages", {"content": "good evening"})
+    call(owner, "DELETE", f"/guilds/{guild}/roles/{role}", {})
+    name = ada.go(address).get_by_role("log").get_by_role("button", name="Zzora").last
+    expect(name).to_be_visible()
+    plain = name.evaluate("(name) => getComputedStyle(name).color")
+
+    call(owner, "POST", f"/guilds/{guild}/deleted/{role}/restore", {})
+    expect(name).not_to_have_css("color", plain)
+    assert "GUILD_MEMBERS_REFRESH" in "".join(frames) and "GUILD_MEMBER_UPDATE" not in "".join(frames)
+
+
 def test_a_conversation_shows_the_presence_of_somebody_who_is_no_friend(server, people):
     ada, ben = people("ada", server.nodes[0]), people("ben", server.nodes[-1])
     for person in ada, ben:

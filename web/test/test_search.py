@@ -7,6 +7,8 @@ from mocks.discord_export import author, channel, message, snowflake, write
 from playwright.sync_api import expect
 from support import scenes
 from support.chat import say
+from support.database import sql
+from support.nodes import wait_for
 from support.people import PASSWORD
 from support.themes import check_still_themes
 
@@ -155,6 +157,32 @@ def test_hits_of_all_places_lead_there(scene):
         expect(hits).to_have_count(3)
     ada.call("DELETE", f"/guilds/{guild}", {"password": PASSWORD})
     expect(hits).to_have_count(2)
+
+
+def test_a_search_goes_on_where_its_budget_ended(server, scene):
+    ada, _, place = scene()
+    channel = ada.call("POST", f"/guilds/{place['guild']}/channels", {"name": "old"})["id"]
+    # One message an hour, of which only the oldest has the phrase.
+    sql(server, f"""INSERT INTO messages (channel_id, id, seq, epoch, author_id, flags, kind, tts, mention_everyone, content)
+        SELECT {channel}, {channel} - (24001 - n) * {3_600_000 << 22}, n, 1, {ada.call("GET", "/users/@me")["id"]}, 0, 0, false, false,
+            CASE n WHEN 1 THEN 'green tea' ELSE 'tea green' END FROM generate_series(1, 24000) n""")
+    wait_for("the index", lambda: ada.call("GET", f"/channels/{channel}/messages/search?limit=1").get("doing_deep_historical_index") is False, 300, interval=1)
+    panel, _, hits, search = open_panel(ada.page)
+    search('"green tea"')
+    expect(panel.get_by_role("status")).to_have_text("No results so far")
+    expect(panel).to_contain_text("Only messages since")
+    older, previous = (panel.get_by_role("button", name=name) for name in ("Search older messages", "Previous"))
+    older.click()
+    expect(hits).to_have_count(1)
+    # The budget may end again just behind the oldest message.
+    if older.count():
+        older.click()
+        expect(panel.get_by_role("status")).to_have_text("No more results")
+        expect(older).to_have_count(0)
+        previous.click()
+        expect(hits).to_have_count(1)
+    previous.click()
+    expect(panel.get_by_role("status")).to_have_text("No results so far")
 
 
 def test_a_search_is_retried_and_ends_with_its_login(scene):

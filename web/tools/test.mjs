@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import esbuild from "esbuild";
 
-const tests = ["src", "test"]
+const tests = ["src", "manual", "test"]
   .flatMap((folder) => readdirSync(folder, { recursive: true }).map((path) => `./${folder}/${path}`))
   .filter((path) => path.endsWith(".test.ts"))
   .map((path) => `import "${path.replaceAll("\\", "/")}";\n`);

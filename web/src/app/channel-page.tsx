@@ -103,6 +103,7 @@ export function ChannelPage({ guild, channel: id, message, members }: ChannelPag
         <Slot name="search" props={{ channel: id, guild: channel.guild_id }}>
           <span className="find" />
         </Slot>
+        <Slot name="header-end" props={{}} />
       </header>
       <Banners />
       <Slot name="room" props={{ channel }} />

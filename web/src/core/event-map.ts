@@ -77,6 +77,7 @@ export interface GatewayEvents {
     chunk_count: number;
     member_count?: number;
   }>;
+  GUILD_MEMBERS_REFRESH: OfGuild<{ member_count: number }>;
   GUILD_ROLE_CREATE: OfGuild<{ role: Role }>;
   GUILD_ROLE_DELETE: OfGuild<{ role_id: Id }>;
   GUILD_ROLE_UPDATE: OfGuild<{ role: Role }>;

@@ -112,7 +112,10 @@ export class SideEffects {
     USER_SETTINGS_UPDATE: (d) => {
       if ("read_receipts" in d) for (const channel of this.#receipts.keys()) void this.loadReceipts(channel);
     },
-    GUILD_MEMBERS_CHUNK: ({ not_found = [] }) => this.confirmUsers(not_found),
+    // Those whom a refresh finds gone were removed, perhaps by the hundred. A deleted account has events of its own.
+    GUILD_MEMBERS_CHUNK: ({ not_found = [] }) =>
+      this.confirmUsers(not_found.filter((id) => !this.#missing.refreshing.includes(id))),
+    GUILD_MEMBERS_REFRESH: ({ guild_id }) => this.#missing.refresh(guild_id),
     PRESENCE_UPDATE: ({ guild_id, user, status }) => {
       // Somebody who comes online in a large guild may not be known yet.
       if (guild_id && status !== "offline" && !this.#store.members(guild_id).peek(user.id))

@@ -3,6 +3,7 @@ import { uiStrings } from "strings/ui";
 import { matcher } from "../core/i18n/fold";
 import { Boundary } from "./boundary";
 import { IconButton } from "./button";
+import { HelpButton, type HelpPath } from "./help";
 import { Icon, type IconName } from "./icon";
 import { Link } from "./link";
 import { useMediaQuery, wideScreen } from "./media";
@@ -35,13 +36,16 @@ interface SettingsLayoutProps {
   open: string | undefined;
   /** The path of a page, or of the list. */
   pathOf(page?: string): string;
+  /** The manual's page for a page. */
+  helpOf(page: string): HelpPath;
   /** Where the cross and Escape lead. */
   home: string;
   footer?: ReactNode;
 }
 
 /** A list of pages beside the open one. A phone shows one or the other. */
-export function SettingsLayout({ title, head, search, groups, open, pathOf, home, footer }: SettingsLayoutProps) {
+export function SettingsLayout(props: SettingsLayoutProps) {
+  const { title, head, search, groups, open, pathOf, helpOf, home, footer } = props;
   const t = useStrings(uiStrings);
   const all = groups.flatMap(({ pages }) => pages);
   const page = all.find(({ id }) => id === open) ?? all[0];
@@ -128,6 +132,7 @@ export function SettingsLayout({ title, head, search, groups, open, pathOf, home
               <header>
                 <IconButton className="only-phone" icon="back" label={t.back} onClick={() => goBack(pathOf())} />
                 <h1>{page.heading ?? page.label}</h1>
+                <HelpButton to={helpOf(page.id)} />
               </header>
               <Boundary of={page.id}>{page.view()}</Boundary>
             </>

@@ -25,7 +25,7 @@ const hashed = "/assets/";
 const publicFiles =
   /^\/(avatars|banners|splashes|icons|emojis|stickers|guilds|guild-events|embed|role-icons|app-icons|channel-icons)\//;
 const servers =
-  /^\/(api|gateway|attachments|downloads|soundboard-sounds|metrics|livez|readyz|public|manifest\.webmanifest|licences\.txt|robots\.txt|sitemap\.xml)(\/|$)/;
+  /^\/(api|gateway|attachments|downloads|help|soundboard-sounds|metrics|livez|readyz|public|manifest\.webmanifest|licences\.txt|robots\.txt|sitemap\.xml)(\/|$)/;
 
 self.addEventListener("install", (event) => event.waitUntil(install()));
 self.addEventListener("activate", (event) => event.waitUntil(activate()));

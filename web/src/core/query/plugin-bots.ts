@@ -7,6 +7,7 @@ const pluginQuery = declareQuery("/users/{}/plugin", {
   eventsIf: {
     GUILD_MEMBER_ADD: ({ user }, [bot]) => user.id === bot,
     GUILD_MEMBER_REMOVE: ({ user }, [bot]) => user.id === bot,
+    GUILD_MEMBERS_REFRESH: ({ guild_id }, [bot]) => !!client.store.members(guild_id).peek(bot),
   },
 });
 

@@ -110,6 +110,9 @@ const reducers: { [Name in keyof GatewayEvents]?: (store: MemoryStore, d: Gatewa
     }
     if (d.presences) putMemberPresences(store, d.members, d.presences);
   },
+  GUILD_MEMBERS_REFRESH(store, { guild_id, member_count }) {
+    store.guilds.update(guild_id, (guild) => ({ ...guild, member_count }));
+  },
   MEMBER_LIST_UPDATE(store, { guild_id, member_count, members = [], presences = [] }) {
     putMemberPresences(store, members, presences);
     // Rows may be a second old. Events keep a small guild's members, and one's own, more recent than that.

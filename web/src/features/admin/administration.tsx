@@ -13,6 +13,7 @@ import { AddressesPage } from "./addresses-page";
 import { BulkPage } from "./bulk-page";
 import { FilesPage } from "./files-page";
 import { GuildPage, GuildsPage } from "./guild-pages";
+import { helpOf } from "./help";
 import { MessagesPage } from "./messages-page";
 import { OnlinePage } from "./online-page";
 import { OverviewPage } from "./overview-page";
@@ -44,6 +45,7 @@ export function Administration({ address, home }: { address: string; home: strin
       open={page}
       home={home}
       pathOf={(one) => (one ? `/admin/${one}` : "/admin")}
+      helpOf={helpOf}
       groups={[
         {
           pages: [

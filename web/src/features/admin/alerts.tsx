@@ -4,9 +4,11 @@ import { formatRelative, now } from "../../core/i18n/times";
 import { Cell } from "../../core/reactive";
 import { serverStatus } from "../../core/server-status";
 import { IconButton } from "../../ui/button";
+import { HelpLink } from "../../ui/help";
 import { Link } from "../../ui/link";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
+import { alertHelp } from "./help";
 
 const none: readonly Alert[] = [];
 
@@ -67,6 +69,7 @@ function AlertRow({ alert }: { alert: Alert }) {
       </p>
       <p lang="en">{alert.text.charAt(0).toUpperCase() + alert.text.slice(1)}</p>
       <p lang="en">{remedy}</p>
+      <HelpLink to={alertHelp(alert.title)} />
     </li>
   );
 }

@@ -118,10 +118,13 @@ function CleanUp({ initialUser }: { initialUser: string }) {
 
 function Remove({ label, subject, path }: { label: string; subject: string; path: `/admin/files?${string}` }) {
   const t = useStrings(adminStrings);
-  // One request removes a hundred files.
-  const remove = async (before = Number.POSITIVE_INFINITY): Promise<void> => {
-    const { remaining } = await client.api.delete(path);
-    if (remaining > 0 && remaining < before) await remove(remaining);
+  // One request removes a hundred files. Others come of age meanwhile, so one walk may leave some.
+  const remove = async (step = path, removed = 0): Promise<void> => {
+    const done = await client.api.delete(step);
+    if (done.cursor) return remove(`${path}&cursor=${done.cursor}`, removed + done.removed);
+    if (!done.remaining) return;
+    if (removed + done.removed === 0) throw new RangeError(t.filesRemain);
+    return remove();
   };
   return (
     <ConfirmButton

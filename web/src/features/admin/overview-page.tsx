@@ -5,6 +5,7 @@ import { formatRelative, now } from "../../core/i18n/times";
 import { client } from "../../core/start";
 import { Button } from "../../ui/button";
 import { TextField } from "../../ui/field";
+import { HelpLink } from "../../ui/help";
 import { useStrings } from "../../ui/strings";
 import { formatBytes } from "../files/size";
 import { AlertList } from "./alerts";
@@ -57,9 +58,15 @@ export function OverviewPage() {
       <Query path="/admin/status">
         {({ version, last_backup_at: backup, unreached_media_port: port }) => (
           <ul className="options">
-            {port && <Row title={t.mediaPort} facts={[formatAge(port.at), t.mediaPortHint(port.addresses)]} />}
+            {port && (
+              <Row title={t.mediaPort} facts={[formatAge(port.at), t.mediaPortHint(port.addresses)]}>
+                <HelpLink to="/help/troubleshooting.html#calls-do-not-work" />
+              </Row>
+            )}
             <Row title={t.version} facts={[version]} />
-            <Row title={t.lastBackup} facts={backup ? [formatAge(backup), formatTimestamp(backup)] : [t.noBackup]} />
+            <Row title={t.lastBackup} facts={backup ? [formatAge(backup), formatTimestamp(backup)] : [t.noBackup]}>
+              <HelpLink to="/help/operating/continuous-backup.html" />
+            </Row>
           </ul>
         )}
       </Query>

@@ -8,6 +8,7 @@ import { formatDuration } from "../../core/i18n/times";
 import { serverColors } from "../../core/server-colors";
 import { client } from "../../core/start";
 import { RadioGroup, Select, SwitchRow } from "../../ui/field";
+import { HelpLink } from "../../ui/help";
 import { standardColors } from "../../ui/palette";
 import { PaletteField } from "../../ui/palette-field";
 import { useStrings } from "../../ui/strings";
@@ -59,6 +60,7 @@ export function SettingsPage() {
               { value: "closed", label: t.nobody },
             ]}
           />
+          <HelpLink to="/help/operating/administration.html#registration" />
           <RadioGroup
             label={t.guildCreation}
             value={find(settings, guildCreation).value}
@@ -68,12 +70,14 @@ export function SettingsPage() {
               { value: "restricted", label: t.allowedAccounts },
             ]}
           />
+          <HelpLink to="/help/operating/administration.html#who-may-create-communities" />
           <SwitchRow
             label={t.publicPages}
             hint={t.publicPagesHint}
             checked={find(settings, publicPages).value === "on"}
             onChange={(isOn) => mutate(() => save(publicPages, isOn ? "on" : "off"))}
           />
+          <HelpLink to="/help/using/moderators.html#public-pages" />
           <RestorePeriod setting={find(settings, restorePeriod)} />
           <DefaultColors value={find(settings, colors).value} />
           <LogLevel />
@@ -157,6 +161,7 @@ function Homes({ settings }: { settings: readonly Setting[] }) {
         checked={read(homes.enabled) === "on"}
         onChange={(isOn) => mutate(() => save(homes.enabled, isOn ? "on" : "off"))}
       />
+      <HelpLink to="/help/operating/accounts.html#home-servers" />
       <List>
         {lists.map(({ key, title, empty }) => (
           <Row key={key} title={title} facts={[read(key).replace(/, */g, ", ") || empty]}>

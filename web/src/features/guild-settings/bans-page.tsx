@@ -20,7 +20,7 @@ import { BanById } from "./ban-by-id";
 import { Pager, pageSize, usePagedSearch } from "./paged-search";
 
 const bansQuery = declareQuery("/guilds/{}/bans/search", {
-  events: ["GUILD_BAN_ADD", "GUILD_BAN_REMOVE"],
+  events: ["GUILD_BAN_ADD", "GUILD_BAN_REMOVE", "GUILD_MEMBERS_REFRESH"],
   writes: ["/guilds/{}/bans", "/guilds/{}/bulk-ban"],
   isThrottled: true,
   staleAfter: 0,

@@ -11,6 +11,7 @@ import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { useWatch } from "../message-card/use-watch";
 import { useContributions } from "../slots/slots";
+import { helpOf } from "./help";
 import { pagesOf } from "./pages";
 
 interface GuildSettingsProps {
@@ -68,6 +69,7 @@ export function GuildSettings({ guild: id, page, item, home }: GuildSettingsProp
       open={page}
       home={home}
       pathOf={(one) => routePath({ at: "guild-settings", guild: id, ...(one ? { page: one } : {}) })}
+      helpOf={helpOf}
       groups={groups}
     />
   );

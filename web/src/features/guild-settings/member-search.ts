@@ -21,7 +21,7 @@ export type FoundMember = Member & { invite: string | null; hasLeft: boolean };
 export type MemberSearch = ReturnType<typeof useMemberSearch>;
 
 const membersQuery = declareQuery("/guilds/{}/members-search", {
-  events: ["GUILD_MEMBER_ADD", "GUILD_MEMBER_UPDATE", "GUILD_MEMBER_REMOVE", "GUILD_BAN_ADD"],
+  events: ["GUILD_MEMBER_ADD", "GUILD_MEMBER_UPDATE", "GUILD_MEMBER_REMOVE", "GUILD_MEMBERS_REFRESH", "GUILD_BAN_ADD"],
   isThrottled: true,
   staleAfter: 0,
 });

@@ -134,7 +134,8 @@ function localPage(id: Id, channelId: Id | undefined, query: string): MemberPage
 function GroupHeader({ guild, id, count }: { guild: Id; id: string; count: number }) {
   const t = useStrings(memberStrings);
   const role = useValue(() => client.store.roles(guild).get(id)?.name, [guild, id]);
-  const name = id === "online" ? t.here : id === "offline" ? t.offline : (role ?? "");
+  // A deleted role keeps its group until the server has sorted the list again.
+  const name = id === "offline" ? t.offline : (role ?? t.here);
   return <h2 dir="auto">{t.group({ name, count })}</h2>;
 }
 

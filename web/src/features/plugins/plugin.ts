@@ -20,6 +20,7 @@ const changes = {
   // Roles and channels decide who may manage a plugin. Moving one role sends an event for each role that it passes.
   events: [
     "GUILD_INTEGRATIONS_UPDATE",
+    "GUILD_MEMBERS_REFRESH",
     "GUILD_ROLE_CREATE",
     "GUILD_ROLE_UPDATE",
     "GUILD_ROLE_DELETE",

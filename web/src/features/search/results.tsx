@@ -4,6 +4,8 @@ import { wait } from "../../core/api/rate-limit";
 import type { SearchResults } from "../../core/api/routes.generated";
 import { subscribe } from "../../core/event-bus";
 import { errorMessage } from "../../core/i18n/error-messages";
+import { formatLongDate } from "../../core/i18n/times";
+import { timeOf } from "../../core/model/ids";
 import type { Id } from "../../core/model/types";
 import { channelQuery } from "../../core/query/common";
 import { Button } from "../../ui/button";
@@ -26,21 +28,34 @@ interface State {
   isBuilding?: boolean;
 }
 
-/** Asks for one page, and again while the index is being built. Nothing is cached: a search that is repeated wants news. */
-function useFound(text: string, { guild, channel, place }: Scope, order: Order, offset: number) {
+/**
+ * Asks for one page, and again while the index is being built. Nothing is cached: a search that is repeated wants news.
+ * A search that is continued `from` a place goes on until it has a hit.
+ */
+function useFound(text: string, { guild, channel, place }: Scope, order: Order, offset: number, from: Id | undefined) {
   const [state, setState] = useState<State>({});
   // Names are looked up once for all pages.
   const understood = useRef<Promise<Reading> | null>(null);
   useEffect(() => {
     const [stop, scope] = [new AbortController(), { guild, channel, place }];
+    let bound = from;
+    let shown: Id[] = [];
     const ask = async () => {
       while (!stop.signal.aborted) {
         understood.current ??= read(text, (filter, name) => named(filter, name, scope));
         const reading = await understood.current;
-        const found = await search(scope, `${reading.parameters}&${orders[order]}&offset=${offset}`, stop.signal);
+        const query = new URLSearchParams(`${reading.parameters}&${orders[order]}&offset=${offset}`);
+        if (bound) query.set(order === "oldest" ? "min_id" : "max_id", bound);
+        const found = await search(scope, `${query}`, stop.signal);
         if ("messages" in found) {
+          if (bound && found.total_results === 0 && found.continue_from) {
+            bound = found.continue_from;
+            setState({});
+            continue;
+          }
           // Each hit would fetch its archived thread otherwise.
           for (const thread of found.threads) channelQuery(thread.id).set(thread);
+          shown = found.messages.flat().map(({ id }) => id);
           return setState({ answer: { reading, found } });
         }
         // Authors are found through the index too.
@@ -50,13 +65,17 @@ function useFound(text: string, { guild, channel, place }: Scope, order: Order, 
       }
     };
     ask().catch((error: unknown) => stop.signal.aborted || setState({ error }));
-    // A hidden tab does not hear that a hit was deleted.
-    const unsubscribe = subscribe({ WATCH_RESUMED: () => ask().catch(() => {}) });
+    const askAgain = () => ask().catch(() => {});
+    const unsubscribe = subscribe({
+      MESSAGE_DELETE: ({ id }) => shown.includes(id) && askAgain(),
+      // A hidden tab does not hear that a hit was deleted.
+      WATCH_RESUMED: askAgain,
+    });
     return () => {
       unsubscribe();
       stop.abort();
     };
-  }, [text, guild, channel, place, order, offset]);
+  }, [text, guild, channel, place, order, offset, from]);
   return state;
 }
 
@@ -64,6 +83,10 @@ function useFound(text: string, { guild, channel, place }: Scope, order: Order, 
 export interface HitPosition {
   order: Order;
   offset: number;
+  /** Where the search was continued each time that its budget had ended it. */
+  continued?: Id[];
+  /** Whether it has found nothing before the last of these places. */
+  isFirst?: boolean;
   message?: Id;
 }
 
@@ -78,8 +101,10 @@ interface ResultsProps {
 /** The hits of one search, page by page. Another text or scope needs another key. */
 export function Results({ text, scope, start, onOpen, onSearch }: ResultsProps) {
   const t = useStrings(searchStrings);
-  const [{ order, offset, message: opened }, setPage] = useState<HitPosition>(start ?? { order: "newest", offset: 0 });
-  const { answer, error, isBuilding } = useFound(text, scope, order, offset);
+  const [page, setPage] = useState<HitPosition>(start ?? { order: "newest", offset: 0 });
+  const { order, offset, continued = [], isFirst = false, message: opened } = page;
+  const isContinued = continued.length > 0;
+  const { answer, error, isBuilding } = useFound(text, scope, order, offset, continued.at(-1));
   const status = useRef<HTMLOutputElement>(null);
   if (error) {
     return (
@@ -96,13 +121,23 @@ export function Results({ text, scope, start, onOpen, onSearch }: ResultsProps) 
   const found = answer?.found;
   const total = found?.total_results ?? 0;
   const isCutShort = found?.exact_total === false;
-  const reach = isCutShort ? lastHit : Math.min(total, lastHit);
-  const turn = (by: number) => {
-    setPage({ order, offset: offset + by });
+  const rest = found?.continue_from;
+  const isWhole = found?.exact_total && !isContinued;
+  const reach = isCutShort && !rest ? lastHit : Math.min(total, lastHit);
+  const show = (position: HitPosition) => {
+    setPage(position);
     status.current?.focus();
   };
-  const counted = total ? t.found(total) : t.none;
-  const summary = isCutShort ? t.foundAtLeast(total > pageSize ? total - (total % pageSize) : total) : counted;
+  const turn = (by: number) =>
+    show(
+      offset + by < 0
+        ? { order, offset: 0, continued: continued.slice(0, -1) }
+        : { order, offset: offset + by, continued, isFirst },
+    );
+  const atLeast = t.foundAtLeast(total > pageSize ? total - (total % pageSize) : total);
+  const counted = isCutShort || isContinued ? atLeast : t.found(total);
+  const none = isContinued && !isFirst ? t.noMore : t.none;
+  const summary = total ? counted : rest ? t.noneYet : none;
   const waiting = isBuilding ? t.building : t.searching;
   return (
     <>
@@ -111,7 +146,7 @@ export function Results({ text, scope, start, onOpen, onSearch }: ResultsProps) 
         <output ref={status} tabIndex={-1}>
           {found ? summary : waiting}
         </output>
-        {(total > 1 || order !== "newest") && (
+        {(total > 1 || rest || order !== "newest") && (
           <select
             aria-label={t.order}
             value={order}
@@ -126,15 +161,8 @@ export function Results({ text, scope, start, onOpen, onSearch }: ResultsProps) 
         )}
       </div>
       {answer && <Notes text={text} {...answer} onSearch={onSearch} />}
-      {found && total <= 1 && order === "newest" && found.terms.filter((one) => !one.excluded).length > 1 && (
-        <button
-          type="button"
-          className="search-offer"
-          onClick={() => {
-            setPage({ order: "best", offset: 0 });
-            status.current?.focus();
-          }}
-        >
+      {isWhole && total <= 1 && order === "newest" && found.terms.filter((one) => !one.excluded).length > 1 && (
+        <button type="button" className="search-offer" onClick={() => show({ order: "best", offset: 0 })}>
           {t.someWords}
         </button>
       )}
@@ -145,17 +173,38 @@ export function Results({ text, scope, start, onOpen, onSearch }: ResultsProps) 
             message={message}
             scope={scope}
             isReturnedTo={message.id === opened}
-            onOpen={(at) => onOpen({ order, offset, message: message.id }, at)}
+            onOpen={(at) => onOpen({ order, offset, continued, isFirst, message: message.id }, at)}
           />
         ))}
       </ol>
-      {(reach > pageSize || offset > 0) && (
+      {rest && (
+        <>
+          <p className="search-note">
+            {(order === "oldest" ? t.searchedUntil : t.searchedSince)(formatLongDate(timeOf(rest)))}
+          </p>
+          <button
+            type="button"
+            className="search-offer"
+            onClick={() =>
+              show({
+                order,
+                offset: 0,
+                continued: [...continued.filter((id) => id !== rest), rest],
+                isFirst: (isFirst || !isContinued) && total === 0,
+              })
+            }
+          >
+            {order === "oldest" ? t.searchNewer : t.searchOlder}
+          </button>
+        </>
+      )}
+      {(reach > pageSize || offset > 0 || isContinued) && (
         <div className="search-line">
-          <Button kind="plain" disabled={offset === 0} onClick={() => turn(-pageSize)}>
+          <Button kind="plain" disabled={offset === 0 && !isContinued} onClick={() => turn(-pageSize)}>
             {t.previous}
           </Button>
           {offset / pageSize + 1}
-          {!isCutShort && ` / ${Math.ceil(reach / pageSize)}`}
+          {isWhole && ` / ${Math.ceil(reach / pageSize)}`}
           <Button kind="plain" disabled={offset + pageSize >= reach} onClick={() => turn(pageSize)}>
             {t.next}
           </Button>

@@ -12,6 +12,7 @@ import { logOut } from "../log-out/log-out";
 import { useContributions } from "../slots/slots";
 import { AccountPage } from "./account-page";
 import { DeletedGuildsPage } from "./deleted-guilds-page";
+import { helpOf } from "./help";
 import { LoginsPage } from "./logins-page";
 import { AppearancePage, LanguagePage, NotificationsPage, PrivacyPage } from "./preference-pages";
 import { ProfilePage } from "./profile-page";
@@ -40,6 +41,7 @@ export function Settings({ page, home, keys, apps, bots }: SettingsProps) {
       open={page}
       home={home}
       pathOf={(id) => routePath({ at: "settings", ...(id ? { page: id } : {}) })}
+      helpOf={helpOf}
       groups={[
         {
           title: t.you,

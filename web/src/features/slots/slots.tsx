@@ -39,6 +39,8 @@ export interface Slots {
   header: InChannel;
   /** At the end of those buttons. */
   search: InChannel;
+  /** After the search. */
+  "header-end": object;
   /** Between a channel's header and its messages. */
   room: { channel: Channel };
   /** Above the messages, or beside them with `callLayout`. `message` is the one in the page's address. */

@@ -3,6 +3,7 @@ import { uiStrings } from "strings/ui";
 import { client } from "../../core/start";
 import { Banner } from "../../ui/banner";
 import { IconButton } from "../../ui/button";
+import { HelpLink } from "../../ui/help";
 import { useStrings } from "../../ui/strings";
 import { useValue } from "../../ui/value";
 import { droppedCall } from "./dropped-call";
@@ -27,6 +28,7 @@ export function DroppedNotice() {
       action={t.rejoin}
       onAction={() => rejoin(call)}
     >
+      {isUnreachable && <HelpLink to="/help/troubleshooting.html#calls-do-not-work" />}
       <IconButton icon="close" label={close} onClick={() => droppedCall.set(undefined)} />
     </Banner>
   );

@@ -2,6 +2,7 @@ import { useEffect } from "react";
 import { talkKeyStrings } from "strings/talkKey";
 import { declareCustomQuery } from "../../core/query/query";
 import { SwitchRow } from "../../ui/field";
+import { HelpLink } from "../../ui/help";
 import { Icon } from "../../ui/icon";
 import { useQuery } from "../../ui/query";
 import { useStrings } from "../../ui/strings";
@@ -39,6 +40,7 @@ export function TalkKeySettings() {
         checked={talkKeyApp}
         onChange={(isOn) => updateVoiceSettings({ talkKeyApp: isOn })}
       />
+      <HelpLink to="/help/using/talk-key.html" />
       {talkKeyApp && (
         <p>
           <output>{isConnected ? whenConnected : t.notConnected(location.origin)}</output>
