@@ -253,6 +253,8 @@ distributed actor GuildActor: KeyedActor {
     }
 
     private func plan(_ command: GuildCommand) async throws -> GuildPlan {
+        // Its sender has seen the version rise. Otherwise a review would end here without suspending anything.
+        if case .suspension = command.operation { services.database.version.learn(.seven) }
         if command.operation == .undo(.step) { return try await planUndoStep(command) }
         return try await Lookups.resolve(on: self, logger: services.logger) { try plan(command, $0) }
     }
