@@ -29,7 +29,7 @@ import Testing
             case 0: state.insert(new.member, new.user)
             case 1: state.replace(new.member)
             case 2: state.replaceUser(new.user)
-            default: state.removeMember(new.user.id)
+            default: state.removeMembers([new.user.id])
             }
             check()
         }
@@ -43,7 +43,7 @@ import Testing
         }
         for (step, id) in ids.sorted().enumerated() {
             if step.isMultiple(of: 200) { check() }
-            state.removeMember(id)
+            state.removeMembers([id])
         }
         #expect(state.search("Deleted", limit: 10).isEmpty && state.search("P", limit: 10) == [GuildWorld.plain])
     }

@@ -199,8 +199,9 @@ extension GuildState {
         var threadLeavers: [ChannelID: [UserID]] = [:]
         for userID in userIDs {
             for subject in GuildSubject.all { events += subject.memberRemoval(userID, &self) }
-            guard let user = members[userID]?.user else { continue }
-            removeMember(userID)
+        }
+        for user in removeMembers(userIDs) {
+            let userID = user.id
             for id in threads.joined[userID, default: []] { threadLeavers[id, default: []].append(userID) }
             events.append(
                 GuildEvent(

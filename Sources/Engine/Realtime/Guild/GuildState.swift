@@ -306,18 +306,27 @@ extension GuildState {
         memberOrder?.changed.insert(userID)
     }
 
-    mutating func removeMember(_ userID: UserID) {
-        guard let entry = members.removeValue(forKey: userID) else { return }
-        absentTimeOuts[userID] = entry.member.timedOutUntil
-        timeouts[userID] = nil
-        botIDs.remove(userID)
-        guestIDs.remove(userID)
-        memberIDs.removeSorted(userID)
-        names?.replace(entry, with: nil)
-        index(roles: [], was: entry.member.roles, of: userID)
-        setPresence(.offline(userID))
-        blocks.set([], of: userID)
-        blocks.memberLeft(userID)
+    /// Each sorted list is moved once, however many leave.
+    /// - Returns: those who were members.
+    @discardableResult
+    mutating func removeMembers(_ userIDs: [UserID]) -> [User] {
+        var (users, holders): ([User], [RoleID: [UserID]]) = ([], [:])
+        for userID in userIDs {
+            guard let entry = members.removeValue(forKey: userID) else { continue }
+            users.append(entry.user)
+            for id in entry.member.roles { holders[id, default: []].append(userID) }
+            absentTimeOuts[userID] = entry.member.timedOutUntil
+            timeouts[userID] = nil
+            botIDs.remove(userID)
+            guestIDs.remove(userID)
+            names?.replace(entry, with: nil)
+            setPresence(.offline(userID))
+            blocks.set([], of: userID)
+            blocks.memberLeft(userID)
+        }
+        memberIDs.removeSorted(userIDs)
+        for (id, leavers) in holders { roleHolders[id]?.removeSorted(leavers) }
+        return users
     }
 
     /// The member object with its user, encoded; nil for those who are none.
@@ -360,7 +369,7 @@ extension GuildState {
 
     private mutating func index(roles new: [RoleID], was old: [RoleID]?, of userID: UserID) {
         guard new != old else { return }
-        for id in old ?? [] where !new.contains(id) { roleHolders[id]?.removeSorted(userID) }
+        for id in old ?? [] where !new.contains(id) { roleHolders[id]?.removeSorted([userID]) }
         for id in new { roleHolders[id, default: []].insertSorted(userID) }
     }
 
@@ -404,8 +413,13 @@ extension [UserID] {
         if self[place] != id { insert(id, at: place) }
     }
 
-    fileprivate mutating func removeSorted(_ id: UserID) {
-        let place = place(for: id)
-        if place < count, self[place] == id { remove(at: place) }
+    fileprivate mutating func removeSorted(_ ids: [UserID]) {
+        let places = ids.compactMap { id in
+            let place = place(for: id)
+            return place < count && self[place] == id ? place : nil
+        }
+        guard let first = places.min(), let last = places.max() else { return }
+        let gone = Set(ids)
+        replaceSubrange(first...last, with: self[first...last].filter { !gone.contains($0) })
     }
 }
