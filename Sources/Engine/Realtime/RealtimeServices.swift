@@ -119,7 +119,9 @@ public final class RealtimeServices: Sendable {
             try await readStates.count(lists: lists)
         }
         storedReadStates = BatchLoader { requests throws(StoreError) in try await readStates.find(requests) }
-        storedMarks = BatchLoader { requests throws(StoreError) in try await readStates.marks(requests) }
+        storedMarks = BatchLoader(gathers: true, atMost: .milliseconds(10)) { requests throws(StoreError) in
+            try await readStates.marks(requests)
+        }
         badgeSources = BatchLoader(gathers: true) { ids throws(StoreError) in try await readStates.sources(of: ids) }
         let cache = mentionCache
         mentionLists = BatchLoader { keys throws(StoreError) in try await cache.load(keys, from: database) }
