@@ -24,7 +24,9 @@ struct UndoScope: Sendable {
     static func load(_ selection: UndoSelection, of guildID: GuildID, from database: Database) async throws(StoreError)
         -> UndoScope?
     {
-        try await AuditLog(database).entries(selection, of: guildID).map(UndoScope.init)
+        try await withTaskExecutorPreference(globalConcurrentExecutor) { () async throws(StoreError) in
+            try await AuditLog(database).entries(selection, of: guildID).map(UndoScope.init)
+        }
     }
 }
 
