@@ -150,7 +150,7 @@ import Testing
         let queue = PreviewQueue()
         for author in Array(repeating: 1, count: 40) + [2] as [UInt64] { queue.add(request(by: author)) }
         let first = queue.take()
-        #expect(first.requests.map(\.author.rawValue) == [1, 1, 1, 1, 2] && first.waiting == 28 && first.dropped == 8)
+        #expect(first.requests.map(\.author.rawValue) == [1, 2, 1, 1, 1] && first.waiting == 28 && first.dropped == 8)
         queue.finish(first.requests[0])
         #expect(queue.take().requests.count == 1)
         for author in 10..<1_010 as Range<UInt64> { queue.add(request(by: author)) }

@@ -176,18 +176,3 @@ import Testing
         #expect(!secure.isOurs("http://10.0.0.5", host: "10.0.0.5"))
     }
 }
-
-@Suite struct GenerationCacheTests {
-    @Test func keepsWhatIsAskedForWithinItsBound() {
-        var cache = GenerationCache<Int, Int>(generationLimit: 10)
-        for key in 0..<1000 {
-            cache.insert(key, for: key)
-            #expect(cache.find(0) == 0)
-            #expect(cache.find(key) == key)
-            #expect(cache.count <= 20)
-        }
-        #expect(cache.find(500) == nil)
-        cache.remove(0)
-        #expect(cache.find(0) == nil)
-    }
-}

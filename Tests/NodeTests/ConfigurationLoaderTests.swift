@@ -1,3 +1,4 @@
+import FluxCommands
 import Foundation
 import Testing
 
@@ -97,7 +98,7 @@ struct ConfigurationLoaderTests {
         #expect(configuration.limits.replayMemory == .percent(25))
         #expect(configuration.limits.messageLength == 4_000)
         #expect(configuration.rateLimits.enabled == false)
-        #expect(configuration.rateLimits[.search] == Allowance(3, perSeconds: 7))
+        #expect(configuration.rateLimits[.search] == RateWindow.Rule(tokens: 3, seconds: 7))
         #expect(configuration.logging.format == .json)
         #expect(
             try load(nil, ["FLUX_TRUSTED_PROXIES": "10.0.0.0/8, 192.168.1.1"]).configuration.trustedProxies.count == 2)

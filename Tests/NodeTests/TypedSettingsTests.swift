@@ -1,3 +1,4 @@
+import FluxCommands
 import Foundation
 import Logging
 import Testing
@@ -63,7 +64,7 @@ struct TypedSettingsTests {
         #expect(read.logging.level == .info)
         #expect(read.logging.format == .json)
         #expect(!read.rateLimits.enabled)
-        #expect(read.rateLimits[.search] == Allowance(3, perSeconds: 60))
+        #expect(read.rateLimits[.search] == RateWindow.Rule(tokens: 3, seconds: 60))
         #expect(try self.read("logging: {level: WARN}").logging.level == .warning)
         for time in ["90", "1M", "1h30", "h", "1 hour and a half", "-5s", "99999999999999d"] {
             #expect(TimeText.parse(time) == nil)

@@ -1,4 +1,5 @@
 import FluxAPI
+import FluxCommands
 import FluxOutgoing
 import NIOCore
 
@@ -271,23 +272,23 @@ extension NodeConfiguration {
         /// Off for load tests.
         public var enabled = true
         /// All calls of one credential together.
-        public var global = Allowance(RateLimitConfiguration.defaultGlobal)
+        public var global = RateLimitConfiguration.defaultGlobal
         /// Payloads of one gateway connection.
-        public var gateway = Allowance(120, perSeconds: 60)
+        public var gateway = RateWindow.Rule(tokens: 120, seconds: 60)
         /// Presence updates of one gateway connection.
-        public var presence = Allowance(5, perSeconds: 20)
+        public var presence = RateWindow.Rule(tokens: 5, seconds: 20)
 
-        private var buckets = RateLimitConfiguration.defaultRules.mapValues { Allowance($0) }
+        private var buckets = RateLimitConfiguration.defaultRules
 
         /// The allowance of an API bucket.
-        public subscript(bucket: RateLimitBucket) -> Allowance {
+        public subscript(bucket: RateLimitBucket) -> RateWindow.Rule {
             get { buckets[bucket] ?? global }
             set { buckets[bucket] = newValue }
         }
 
         /// The same in the API's terms.
         public var forAPI: RateLimitConfiguration {
-            RateLimitConfiguration(isOn: enabled, global: global.rule, rules: buckets.mapValues(\.rule))
+            RateLimitConfiguration(isOn: enabled, global: global, rules: buckets)
         }
     }
 }

@@ -56,7 +56,7 @@ import Testing
     }
 
     @Test func ownersTakeTurnsAndTooMuchIsRefused() async throws {
-        let queue = FairQueue<String>(.init(running: 1, runningPerOwner: 1, waitingPerOwner: 3, wait: .seconds(3_600)))
+        let queue = FairQueue<String>(running: 1, runningPerOwner: 1, waitingPerOwner: 3, wait: .seconds(3_600))
         let served = NIOLockedValueBox("")
         let waiting = try await queue.run(for: "first") {
             var tasks: [Task<Void, any Error>] = []

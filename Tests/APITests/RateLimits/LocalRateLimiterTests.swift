@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 import NIOConcurrencyHelpers
 import Testing
@@ -5,7 +6,7 @@ import Testing
 @testable import FluxAPI
 
 @Suite struct LocalRateLimiterTests {
-    private let rule = RateLimitConfiguration.Rule(tokens: 1, seconds: 1)
+    private let rule = RateWindow.Rule(tokens: 1, seconds: 1)
 
     @Test func callersAndPlacesAreCountedApart() async {
         let limiter = LocalRateLimiter(milliseconds: { 0 })

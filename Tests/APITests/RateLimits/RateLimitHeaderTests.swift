@@ -36,7 +36,7 @@ import Testing
     }
 
     @Test func anEmptyBucketAnswers429WithEverythingThatLibrariesNeed() async throws {
-        let rules: [RateLimitBucket: RateLimitConfiguration.Rule] = [.typing: .init(tokens: 2, seconds: 60)]
+        let rules: [RateLimitBucket: RateWindow.Rule] = [.typing: .init(tokens: 2, seconds: 60)]
         try await TestNode.run(limits: RateLimitConfiguration(rules: rules)) { node in
             for _ in 0..<2 { #expect(try await node.client.send("POST", "/api/v10/channels/5/typing").status == 204) }
             let answer = try await node.client.send("POST", "/api/v10/channels/5/typing")
@@ -72,7 +72,7 @@ import Testing
     }
 
     @Test func limitsByAddressSpareThisMachineAndFollowTrustedProxies() async throws {
-        let rules: [RateLimitBucket: RateLimitConfiguration.Rule] = [.login: .init(tokens: 1, seconds: 60)]
+        let rules: [RateLimitBucket: RateWindow.Rule] = [.login: .init(tokens: 1, seconds: 60)]
         try await TestNode.run(
             limits: RateLimitConfiguration(rules: rules), trustedProxies: try #require(TrustedProxies(["127.0.0.1"])),
             routes: [Route(.post, "/auth/test", "Test", access: .anyone, limit: .login) { _ in .noContent }],

@@ -17,44 +17,16 @@ public struct PreviewRequest: Sendable, Equatable {
     }
 }
 
-/// Decides which request is next: the oldest of an author who is below their limit. So one author's slow links leave room for others.
-struct PreviewSchedule {
-    static let waitingLimit = (all: 1_024, author: 32)
-    static let runningLimit = (all: 16, author: 4)
-
-    private(set) var waiting: [PreviewRequest] = []
-    /// The author of each running request.
-    private var running: [UserID] = []
-
-    /// - Returns: false, without effect, at a limit.
-    mutating func add(_ request: PreviewRequest) -> Bool {
-        guard waiting.count < Self.waitingLimit.all,
-            waiting.count(where: { $0.author == request.author }) < Self.waitingLimit.author
-        else { return false }
-        waiting.append(request)
-        return true
-    }
-
-    /// The request counts as running until `finish`.
-    mutating func next() -> PreviewRequest? {
-        guard running.count < Self.runningLimit.all else { return nil }
-        let index = waiting.firstIndex { request in running.count { $0 == request.author } < Self.runningLimit.author }
-        guard let index else { return nil }
-        running.append(waiting[index].author)
-        return waiting.remove(at: index)
-    }
-
-    mutating func finish(_ request: PreviewRequest) {
-        if let index = running.firstIndex(of: request.author) { running.remove(at: index) }
-    }
-}
-
-/// The messages of this node's channels that wait for previews. Beyond the limits of `PreviewSchedule` a message is counted, and
-/// keeps its plain links.
+/// The messages of this node's channels that wait for previews. Their authors take turns. Beyond the limits a message is counted,
+/// and keeps its plain links.
 ///
 /// Only a channel's owner adds a message, so a cluster fetches its links once.
 public final class PreviewQueue: Sendable {
-    private let state = NIOLockedValueBox((schedule: PreviewSchedule(), dropped: 0))
+    private let state = NIOLockedValueBox(
+        (
+            schedule: FairSchedule<UserID, PreviewRequest>(running: (16, perOwner: 4), waiting: (1_024, perOwner: 32)),
+            dropped: 0
+        ))
     private let signal = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
 
     public init() {}
@@ -63,7 +35,7 @@ public final class PreviewQueue: Sendable {
     public var changes: AsyncStream<Void> { signal.stream }
 
     package func add(_ request: PreviewRequest) {
-        state.withLockedValue { if !$0.schedule.add(request) { $0.dropped += 1 } }
+        state.withLockedValue { if !$0.schedule.add(request, for: request.author) { $0.dropped += 1 } }
         signal.continuation.yield()
     }
 
@@ -73,12 +45,12 @@ public final class PreviewQueue: Sendable {
             var requests: [PreviewRequest] = []
             while let request = state.schedule.next() { requests.append(request) }
             defer { state.dropped = 0 }
-            return (requests, state.schedule.waiting.count, state.dropped)
+            return (requests, state.schedule.waitingCount, state.dropped)
         }
     }
 
     public func finish(_ request: PreviewRequest) {
-        state.withLockedValue { $0.schedule.finish(request) }
+        state.withLockedValue { $0.schedule.finish(for: request.author) }
         signal.continuation.yield()
     }
 }

@@ -1,7 +1,7 @@
 /// One caller's use of one limit in a fixed window, which opens with the first use (protocol 3.6). A value without a clock.
 public struct RateWindow: Sendable, Equatable {
-    /// How many uses a window allows, and how long it lasts.
-    public struct Rule: Sendable, Equatable {
+    /// How many uses a window allows, and how long it lasts. The configuration writes it as `50/10`, in seconds.
+    public struct Rule: Sendable, Equatable, CustomStringConvertible {
         public var tokens: Int
         public var milliseconds: UInt64
 
@@ -9,6 +9,8 @@ public struct RateWindow: Sendable, Equatable {
             self.tokens = tokens
             milliseconds = UInt64(seconds) * 1000
         }
+
+        public var description: String { "\(tokens)/\(milliseconds / 1000)" }
     }
 
     /// The decision on one use.
@@ -20,6 +22,8 @@ public struct RateWindow: Sendable, Equatable {
         public var remaining: Int
         /// Milliseconds until the window ends, at least 1.
         public var resetAfterMilliseconds: UInt64
+        /// The same in seconds.
+        public var resetAfter: Double { Double(resetAfterMilliseconds) / 1_000 }
 
         public init(isAllowed: Bool, limit: Int, remaining: Int, resetAfterMilliseconds: UInt64) {
             self.isAllowed = isAllowed

@@ -17,14 +17,12 @@ struct ChannelLocation: Equatable {
 
 /// The node's copy of the map from channels to their guilds. Bounded; since the map never changes, nothing in it goes stale.
 final class ChannelLocationCache: Sendable {
-    static let capacity = 1_000_000
-
-    private let locations = NIOLockedValueBox<[ChannelID: ChannelLocation]>([:])
+    private let locations = NIOLockedValueBox(GenerationCache<ChannelID, ChannelLocation>(generationLimit: 500_000))
     private let store: Channels
 
     init(database: Database) { store = Channels(database) }
 
-    func known(_ channel: ChannelID) -> ChannelLocation? { locations.withLockedValue { $0[channel] } }
+    func known(_ channel: ChannelID) -> ChannelLocation? { locations.withLockedValue { $0.find(channel) } }
 
     /// Looks the channel up where it is not known yet.
     /// - Throws: `.unknownChannel`; `.notCommitted` if Postgres cannot be asked.
@@ -39,9 +37,6 @@ final class ChannelLocationCache: Sendable {
     }
 
     func learn(_ channel: ChannelID, _ location: ChannelLocation) {
-        locations.withLockedValue { locations in
-            if locations.count >= Self.capacity { locations.removeAll(keepingCapacity: true) }
-            locations[channel] = location
-        }
+        locations.withLockedValue { $0.insert(location, for: channel) }
     }
 }

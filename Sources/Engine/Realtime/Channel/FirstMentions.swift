@@ -3,24 +3,20 @@ import FluxCore
 /// Whom a channel's recently edited messages mentioned when they were sent. Unread mentions are counted by that (protocol 9.2), so
 /// it says whose count a deletion lowers. An edited `Message` has only its present mentions.
 struct FirstMentions {
-    /// Beyond this many, all are forgotten.
-    private static let limit = 1_024
-
-    private var edited: [MessageID: Mentioned] = [:]
+    private var edited = GenerationCache<MessageID, Mentioned>(generationLimit: 1_024)
 
     mutating func note(_ former: Message, editedTo message: Message) {
-        guard former.editedAt == nil, edited[former.id] == nil,
+        guard former.editedAt == nil, edited.find(former.id) == nil,
             message.editedAt != nil || Mentioned(message) != Mentioned(former)
         else { return }
-        if edited.count >= Self.limit { edited = [:] }
-        edited[former.id] = Mentioned(former)
+        edited.insert(Mentioned(former), for: former.id)
     }
 
     /// Whom these messages mentioned, together; nil if that is not known of one of them.
-    func union(of messages: [Message]) -> Mentioned? {
+    mutating func union(of messages: [Message]) -> Mentioned? {
         var (users, roles, everyone) = (Set<UserID>(), Set<RoleID>(), false)
         for message in messages {
-            guard let first = edited[message.id] ?? (message.editedAt == nil ? Mentioned(message) : nil) else {
+            guard let first = edited.find(message.id) ?? (message.editedAt == nil ? Mentioned(message) : nil) else {
                 return nil
             }
             users.formUnion(first.users)

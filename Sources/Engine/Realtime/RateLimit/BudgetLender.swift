@@ -1,4 +1,5 @@
 import FluxCluster
+import FluxCommands
 
 /// The budgets of one person, lent to the nodes in portions. A value without a clock.
 ///

@@ -21,11 +21,6 @@ struct ChannelRateLimits {
     /// Takes one use; nil where nothing is limited.
     mutating func take(_ bucket: ChannelBucket, by userID: UserID, at now: UInt64) -> RateWindow.Decision? {
         guard let rule = rules()[bucket] else { return nil }
-        let key = Key(bucket: bucket, userID: userID)
-        guard windows.hasRoom(for: key, at: now, droppingWhere: { $0.isOver(at: now) }) else {
-            var window = RateWindow()
-            return window.take(rule, at: now)
-        }
-        return windows.entries[key, default: RateWindow()].take(rule, at: now)
+        return windows.take(rule, for: Key(bucket: bucket, userID: userID), at: now)
     }
 }

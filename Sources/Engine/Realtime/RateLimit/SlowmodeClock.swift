@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 
 /// A channel's slow mode: how long ago each member wrote last. Bounded: entries that mean nothing any more are dropped; beyond

@@ -1,14 +1,12 @@
 import FluxCore
 import FluxStore
 import NIOConcurrencyHelpers
-import OrderedCollections
 import Synchronization
 
 /// The node's copy of people's public faces, for messages of those who are not in the conversation (any more).
 ///
 /// Bounded; an entry is asked for again after a minute, in case the node has missed the announcement of a change.
 final class UserCache: Sendable {
-    static let capacity = 100_000
     static let lifetime: Duration = .seconds(60)
 
     private struct Entry {
@@ -18,7 +16,7 @@ final class UserCache: Sendable {
         var encoded: [UInt8]?
     }
 
-    private let entries = NIOLockedValueBox<OrderedDictionary<UserID, Entry>>([:])
+    private let entries = NIOLockedValueBox(GenerationCache<UserID, Entry>(generationLimit: 50_000))
     private let changes = Atomic<UInt64>(0)
     private let store: Users
     private let lookups: BatchLoader<UserID, User>
@@ -35,7 +33,7 @@ final class UserCache: Sendable {
     /// A face that is at hand and not older than a minute.
     func cached(_ id: UserID) -> User? {
         entries.withLockedValue { entries in
-            guard let entry = entries[id], .now - entry.readAt < Self.lifetime else { return nil }
+            guard let entry = entries.find(id), .now - entry.readAt < Self.lifetime else { return nil }
             return entry.user
         }
     }
@@ -48,11 +46,11 @@ final class UserCache: Sendable {
         let oldest = ContinuousClock.now - Self.lifetime
         entries.withLockedValue { entries in
             for id in ids {
-                guard let index = entries.index(forKey: id) else { continue }
-                let entry = entries.values[index]
-                guard entry.readAt > oldest else { continue }
+                guard let entry = entries.find(id), entry.readAt > oldest else { continue }
                 let encoded = found.add(entry.user, encoded: entry.encoded)
-                if entry.encoded == nil { entries.values[index].encoded = encoded }
+                if entry.encoded == nil {
+                    entries.insert(Entry(user: entry.user, readAt: entry.readAt, encoded: encoded), for: id)
+                }
             }
         }
         return found
@@ -66,7 +64,11 @@ final class UserCache: Sendable {
         let oldest = start - Self.lifetime
         entries.withLockedValue { entries in
             for id in ids {
-                if let entry = entries[id], entry.readAt > oldest { found[id] = entry.user } else { missing.insert(id) }
+                if let entry = entries.find(id), entry.readAt > oldest {
+                    found[id] = entry.user
+                } else {
+                    missing.insert(id)
+                }
             }
         }
         guard !missing.isEmpty else { return found }
@@ -93,13 +95,13 @@ final class UserCache: Sendable {
     }
 
     func forgetAll() {
-        entries.withLockedValue { $0.removeAll() }
+        entries.withLockedValue { $0.removeAll { _ in true } }
         changes.wrappingAdd(1, ordering: .relaxed)
     }
 
     /// An import may have given them pictures.
     func forgetPlaceholders() {
-        entries.withLockedValue { $0.removeAll { $0.value.user.isPlaceholder } }
+        entries.withLockedValue { $0.removeAll(where: \.user.isPlaceholder) }
         changes.wrappingAdd(1, ordering: .relaxed)
     }
 
@@ -107,14 +109,13 @@ final class UserCache: Sendable {
     func remember(_ users: some Sequence<User>, asOf moment: ContinuousClock.Instant = .now) {
         entries.withLockedValue { entries in
             for user in users {
-                // A read that began before a deletion may end after it.
-                if entries[user.id]?.user.isDeleted == true, !user.isDeleted { continue }
-                if let known = entries[user.id], known.readAt > moment { continue }
-                let former = entries.updateValue(Entry(user: user, readAt: moment), forKey: user.id)
-                if let former, former.user != user { changes.wrappingAdd(1, ordering: .relaxed) }
+                if let known = entries.find(user.id) {
+                    // A read that began before a deletion may end after it.
+                    if known.readAt > moment || known.user.isDeleted && !user.isDeleted { continue }
+                    if known.user != user { changes.wrappingAdd(1, ordering: .relaxed) }
+                }
+                entries.insert(Entry(user: user, readAt: moment), for: user.id)
             }
-            // The oldest quarter goes at once, so that a full directory does not shift its entries for every new one.
-            if entries.count > Self.capacity { entries.removeFirst(Self.capacity / 4) }
         }
     }
 }

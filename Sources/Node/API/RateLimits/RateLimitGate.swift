@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxCore
 import FluxSecurity
 import Foundation
@@ -20,7 +21,7 @@ public struct RateLimitGate: Sendable {
     /// What the limits say about a call: the decision of its bucket, or the refusal of the limit over all routes.
     struct Admission: Sendable {
         let bucket: RateLimitBucket?
-        let decision: RateLimitDecision?
+        let decision: RateWindow.Decision?
 
         /// A call that nothing limits.
         static let unlimited = Admission(bucket: nil, decision: nil)

@@ -19,38 +19,18 @@ public struct RateLimitKey: Hashable, Sendable {
     }
 }
 
-/// The rate limit decision for one call, in the terms of the answer's headers.
-public struct RateLimitDecision: Hashable, Sendable {
-    /// Whether the call goes on.
-    public var isAllowed: Bool
-    /// Calls in one window.
-    public var limit: Int
-    /// Calls left in this window.
-    public var remaining: Int
-    /// Seconds until the window is new.
-    public var resetAfter: Double
-
-    /// The decision of a window of the engine's.
-    package init(_ decision: RateWindow.Decision) {
-        isAllowed = decision.isAllowed
-        limit = decision.limit
-        remaining = decision.remaining
-        resetAfter = Double(decision.resetAfterMilliseconds) / 1_000
-    }
-}
-
 /// Counts calls. Where the counts are kept (in this process, in the channel's actor, with the user's actor) is the
 /// limiter's business.
 public protocol RateLimiter: Sendable {
     /// Counts one call and says whether it may go on. `completion` runs once: at once, or later on any thread.
     func take(
-        _ key: RateLimitKey, rule: RateLimitConfiguration.Rule,
-        then completion: @escaping @Sendable (RateLimitDecision) -> Void)
+        _ key: RateLimitKey, rule: RateWindow.Rule,
+        then completion: @escaping @Sendable (RateWindow.Decision) -> Void)
 }
 
 extension RateLimiter {
     /// Counts one call and says whether it may go on.
-    public func take(_ key: RateLimitKey, rule: RateLimitConfiguration.Rule) async -> RateLimitDecision {
+    public func take(_ key: RateLimitKey, rule: RateWindow.Rule) async -> RateWindow.Decision {
         await withCheckedContinuation { continuation in take(key, rule: rule) { continuation.resume(returning: $0) } }
     }
 }

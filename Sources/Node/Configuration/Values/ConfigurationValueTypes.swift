@@ -1,3 +1,4 @@
+import FluxCommands
 import FluxOutgoing
 import FluxSecurity
 
@@ -57,10 +58,10 @@ extension ConfigurationValueType<Endpoint> {
     ).objecting(Endpoint.objection)
 }
 
-extension ConfigurationValueType<Allowance> {
+extension ConfigurationValueType<RateWindow.Rule> {
     /// `tokens/seconds`.
     static let allowance = Self(
-        allowed: "tokens/seconds, such as 50/10", scalar: { Allowance($0) },
+        allowed: "tokens/seconds, such as 50/10", scalar: { RateWindow.Rule($0) },
         text: \.description)
 }
 

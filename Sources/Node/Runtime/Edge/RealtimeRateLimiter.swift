@@ -11,18 +11,17 @@ struct RealtimeRateLimiter: RateLimiter {
     let local = LocalRateLimiter()
 
     func take(
-        _ key: RateLimitKey, rule: RateLimitConfiguration.Rule,
-        then completion: @escaping @Sendable (RateLimitDecision) -> Void
+        _ key: RateLimitKey, rule: RateWindow.Rule,
+        then completion: @escaping @Sendable (RateWindow.Decision) -> Void
     ) {
         guard case .user(let userID) = key.subject else { return local.take(key, rule: rule, then: completion) }
         if let bucket = key.bucket?.channelBucket {
             realtime.takeBudget(bucket, of: userID, in: ChannelID(key.major)) { decision in
                 guard let decision else { return local.take(key, rule: rule, then: completion) }
-                completion(RateLimitDecision(decision))
+                completion(decision)
             }
         } else if let bucket = UserBucket(key.bucket) {
-            let window = RateWindow.Rule(tokens: rule.tokens, seconds: rule.seconds)
-            realtime.takeBudget(bucket, of: userID, in: key.major, rule: window) { completion(RateLimitDecision($0)) }
+            realtime.takeBudget(bucket, of: userID, in: key.major, rule: rule, then: completion)
         } else {
             local.take(key, rule: rule, then: completion)
         }
@@ -72,7 +71,7 @@ extension NodeConfiguration.RateLimits {
         var rules: [ChannelBucket: RateWindow.Rule] = [:]
         for bucket in RateLimitBucket.allCases {
             guard let channelBucket = bucket.channelBucket else { continue }
-            rules[channelBucket] = self[bucket].window
+            rules[channelBucket] = self[bucket]
         }
         return rules
     }

@@ -30,10 +30,10 @@ final class SharedSettings: AdministeredSettings {
             chat.messageLength = configuration.limits.messageLength
             chat.restoreSeconds = configuration.restorePeriod.components.seconds
             chat.channelLimits = configuration.rateLimits.forChannels
-            chat.presenceChanges = configuration.rateLimits.presence.window
+            chat.presenceChanges = configuration.rateLimits.presence
             self.chat = chat
             rateLimits = configuration.rateLimits.forAPI
-            gatewayPayloads = configuration.rateLimits.gateway.window
+            gatewayPayloads = configuration.rateLimits.gateway
             uploads = MultipartLimits(fileBytes: configuration.limits.attachmentBytes)
             registration = configuration.authentication.registration.map { .init(rawValue: $0.rawValue) ?? .closed }
             homes = configuration.signIn.homes

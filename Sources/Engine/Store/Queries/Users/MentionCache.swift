@@ -20,24 +20,20 @@ package final class MentionCache: Sendable {
         let version: Version?
     }
 
-    /// Beyond this many rows the cache is emptied. Each list counts as ten more.
-    private static let capacity = 1_000_000
-
-    private struct State {
-        var entries: [Snowflake: (version: Version, list: MentionList)] = [:]
-        var size = 0
-    }
-
-    private let state = NIOLockedValueBox(State())
+    /// Bounded in rows. Each list counts as ten more.
+    private let entries = NIOLockedValueBox(
+        GenerationCache<Snowflake, (version: Version, list: MentionList)>(generationLimit: 500_000) {
+            $0.list.messages.count + 10
+        })
 
     package init() {}
 
     /// The cached lists by target, and the keys of the others.
     package func find(_ keys: [Key]) -> (lists: [Snowflake: MentionList], missing: [Key]) {
-        state.withLockedValue { state in
+        entries.withLockedValue { entries in
             var (lists, missing) = ([Snowflake: MentionList](), [Key]())
             for key in keys {
-                if let entry = state.entries[key.target], key.version.map(entry.version.covers) == true {
+                if let entry = entries.find(key.target), key.version.map(entry.version.covers) == true {
                     lists[key.target] = entry.list
                 } else {
                     missing.append(key)
@@ -50,11 +46,9 @@ package final class MentionCache: Sendable {
     /// The list must have been read after the owner named the key's version.
     package func insert(_ list: MentionList, for key: Key) {
         guard let version = key.version else { return }
-        state.withLockedValue { state in
-            guard state.entries[key.target]?.version.covers(version) != true else { return }
-            if state.size > Self.capacity { state = State() }
-            let former = state.entries.updateValue((version, list), forKey: key.target)
-            state.size += list.messages.count - (former?.list.messages.count ?? -10)
+        entries.withLockedValue { entries in
+            guard entries.find(key.target)?.version.covers(version) != true else { return }
+            entries.insert((version, list), for: key.target)
         }
     }
 

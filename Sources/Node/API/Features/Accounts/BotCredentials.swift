@@ -11,14 +11,9 @@ public final class BotCredentials: Sendable {
     /// How long an answer of the store is used.
     public static let lifetimeSeconds: Int64 = 2
 
-    private struct Entry: Sendable {
-        /// Nil where the bot has no token, or does not exist.
-        var hash: [UInt8]?
-        var readAt: Timestamp
-    }
-
     private struct State: Sendable {
-        var entries = GenerationCache<UserID, Entry>(generationLimit: 4096)
+        /// The hash is nil where the bot has no token, or does not exist.
+        var hashes = GenerationCache<UserID, [UInt8]?>(generationLimit: 4096)
         /// Counts the calls of `forget`. A read that one of them overtakes may have the former token, so it is not cached.
         var version = 0
     }
@@ -40,28 +35,26 @@ public final class BotCredentials: Sendable {
 
     /// Whether the token is valid by an answer of the store that is still in use.
     func remembers(_ token: BotToken) -> Bool {
-        guard let entry = state.withLockedValue({ $0.entries.find(token.botID) }), let hash = entry.hash else {
-            return false
-        }
-        return now().isWithin(seconds: Self.lifetimeSeconds, after: entry.readAt)
-            && ConstantTime.equal(hash, token.hash)
+        guard case let hash?? = state.withLockedValue({ $0.hashes.find(token.botID, at: now()) }) else { return false }
+        return ConstantTime.equal(hash, token.hash)
     }
 
     /// Forgets what is known of a bot, because its token has just changed.
     public func forget(_ botID: UserID) {
         state.withLockedValue { state in
-            state.entries.remove(botID)
+            state.hashes.remove(botID)
             state.version += 1
         }
     }
 
     private func hash(of botID: UserID) async throws -> [UInt8]? {
         let moment = now()
-        let (entry, version) = state.withLockedValue { ($0.entries.find(botID), $0.version) }
-        if let entry, moment.isWithin(seconds: Self.lifetimeSeconds, after: entry.readAt) { return entry.hash }
+        let (known, version) = state.withLockedValue { ($0.hashes.find(botID, at: moment), $0.version) }
+        if let known { return known }
         let hash = try await applications.token(of: botID)?.hash
         state.withLockedValue { state in
-            if state.version == version { state.entries.insert(Entry(hash: hash, readAt: moment), for: botID) }
+            guard state.version == version else { return }
+            state.hashes.insert(hash, for: botID, lifetime: .seconds(Self.lifetimeSeconds), from: moment)
         }
         return hash
     }

@@ -9,10 +9,10 @@ import NIOConcurrencyHelpers
 /// It holds the sealed ids of the user and the login, and costs each node one query in five minutes. `EndedLogins` covers that time.
 final class FileCookies: Sendable {
     private static let purpose = "file cookie"
-    private static let lifetimeSeconds: Int64 = 300
+    private static let lifetime = Duration.seconds(300)
 
     private let system: AccountSystem
-    private let checked = NIOLockedValueBox(GenerationCache<LoginID, Timestamp>(generationLimit: 4_096))
+    private let checked = NIOLockedValueBox(GenerationCache<LoginID, Void>(generationLimit: 4_096))
 
     init(_ system: AccountSystem) { self.system = system }
 
@@ -30,10 +30,9 @@ final class FileCookies: Sendable {
         let ids = String(decoding: opened, as: UTF8.self).split(separator: " ").compactMap { Snowflake(String($0)) }
         guard ids.count == 2 else { return nil }
         let (userID, loginID, now) = (ids[0], ids[1], system.now())
-        let last = checked.withLockedValue { $0.find(loginID) }
-        if last.map({ now.isWithin(seconds: Self.lifetimeSeconds, after: $0) }) != true {
+        if checked.withLockedValue({ $0.find(loginID, at: now) }) == nil {
             guard try await Logins(system.database).isAnyCurrent([loginID], of: userID) else { return nil }
-            checked.withLockedValue { $0.insert(now, for: loginID) }
+            checked.withLockedValue { $0.insert((), for: loginID, lifetime: Self.lifetime, from: now) }
         }
         try await system.ended.waitUntilCurrent()
         return system.ended.contains(loginID) ? nil : userID

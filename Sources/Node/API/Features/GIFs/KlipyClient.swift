@@ -20,8 +20,7 @@ public struct KlipyClient: Sendable {
 
     private struct State {
         var requests = 0
-        var pages = GenerationCache<GIFPage.Query, (page: GIFPage, expiry: ContinuousClock.Instant)>(
-            generationLimit: 100)
+        var pages = GenerationCache<GIFPage.Query, GIFPage>(generationLimit: 100)
     }
 
     private let origin: String
@@ -41,7 +40,7 @@ public struct KlipyClient: Sendable {
 
     /// Throws 502 if the provider fails.
     func search(_ query: GIFPage.Query) async throws(APIError) -> GIFPage {
-        if let cached = state.withLockedValue({ $0.pages.find(query) }), cached.expiry > .now { return cached.page }
+        if let cached = state.withLockedValue({ $0.pages.find(query) }) { return cached }
         let hasRoom = state.withLockedValue { state in
             state.requests += 1
             return state.requests <= Self.requestLimit
@@ -49,7 +48,7 @@ public struct KlipyClient: Sendable {
         defer { state.withLockedValue { $0.requests -= 1 } }
         guard hasRoom else { throw .serviceUnavailable }
         let page = try await fetch(query)
-        state.withLockedValue { $0.pages.insert((page, .now + Self.cacheTime), for: query) }
+        state.withLockedValue { $0.pages.insert(page, for: query, lifetime: Self.cacheTime) }
         return page
     }
 

@@ -12,8 +12,7 @@ struct ServerQueue: Sendable {
     /// - Parameter wait: a round whose turn has not come by then is skipped.
     init(wait: Duration) {
         func queue(running: Int) -> FairQueue<String> {
-            FairQueue(
-                .init(running: running, runningPerOwner: 1, waiting: Remotes.dueLimit, waitingPerOwner: 16, wait: wait))
+            FairQueue(running: running, runningPerOwner: 1, waiting: Remotes.dueLimit, waitingPerOwner: 16, wait: wait)
         }
         (slowRounds, quickRounds) = (queue(running: 32), queue(running: 96))
     }

@@ -10,8 +10,7 @@ struct TokenRequests: Sendable {
     /// By address. A server needs more requests the more people it has, so it takes turns instead of having a rate limit.
     /// Requests with the flag cost more, and have the second queue.
     private let queues = (0..<2).map { _ in
-        FairQueue<[UInt8]>(
-            .init(running: 4, runningPerOwner: 1, waiting: 256, waitingPerOwner: 16, wait: .seconds(5)))
+        FairQueue<[UInt8]>(running: 4, runningPerOwner: 1, waiting: 256, waitingPerOwner: 16, wait: .seconds(5))
     }
 
     /// - Parameter respond: gets the tokens' hashes, and whether the body's field `flag` is true.

@@ -30,7 +30,7 @@ final class LinkFetcher: Sendable {
     /// Pages are parsed one at a time, and not on Swift's shared threads.
     private let parser = NIOThreadPool(numberOfThreads: 1)
     /// Few of the long downloads run at once, because each holds its bytes until they are parsed.
-    private let longDownloads = FairQueue<String>(.init(running: 8, runningPerOwner: 2, wait: LinkFetcher.timeLimit))
+    private let longDownloads = FairQueue<String>(running: 8, runningPerOwner: 2, wait: LinkFetcher.timeLimit)
 
     init(outgoing: OutgoingHTTP, userAgent: String, services: Services) {
         self.outgoing = outgoing

@@ -11,10 +11,9 @@ actor PreviewCache {
 
     private let fetcher: LinkFetcher
     private let logger: Logger
-    private var cache = GenerationCache<String, (preview: LinkPreview?, until: ContinuousClock.Instant)>(
-        generationLimit: 1_024)
+    private var cache = GenerationCache<String, LinkPreview?>(generationLimit: 1_024)
     /// Bounded by the callers: `PreviewQueue` limits the messages that run, and a message its links.
-    private var fetches: [String: Task<LinkPreview?, Never>] = [:]
+    private let fetches = SharedLoads<String, LinkPreview?>()
 
     init(_ fetcher: LinkFetcher, logger: Logger) {
         self.fetcher = fetcher
@@ -24,24 +23,21 @@ actor PreviewCache {
     /// Nil if the link gets none. Cancelling ends the fetch for all who wait: only the node's stop does that.
     func preview(of link: WebAddress) async -> LinkPreview? {
         let key = link.url
-        if let known = cache.find(key), known.until > .now {
+        if let known = cache.find(key) {
             count("cached")
-            return known.preview
+            return known
         }
-        if let running = fetches[key] {
-            count("cached")
-            return await running.value
+        if fetches.running[key] != nil { count("cached") }
+        let running = fetches.task(for: key, on: self) { [self] in
+            let preview = await fetch(link)
+            cache.insert(preview, for: key, lifetime: preview == nil ? Self.failureLifetime : Self.lifetime)
+            return preview
         }
-        let running = Task { await fetch(link) }
-        fetches[key] = running
-        let preview = await withTaskCancellationHandler {
+        return await withTaskCancellationHandler {
             await running.value
         } onCancel: {
             running.cancel()
         }
-        fetches[key] = nil
-        cache.insert((preview, .now + (preview == nil ? Self.failureLifetime : Self.lifetime)), for: key)
-        return preview
     }
 
     private func fetch(_ link: WebAddress) async -> LinkPreview? {

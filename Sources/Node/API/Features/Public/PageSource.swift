@@ -16,7 +16,7 @@ actor PageSource {
     private let loader: PageLoader
     /// By client address, so that a crawler delays other visitors little.
     private let queue = FairQueue<[UInt8]>(
-        .init(running: 1, runningPerOwner: 1, waiting: 512, waitingPerOwner: 64, wait: .seconds(10)))
+        running: 1, runningPerOwner: 1, waiting: 512, waitingPerOwner: 64, wait: .seconds(10))
     private var cache = PageCache()
     private var snapshot: String?
     /// The reading that has not begun yet, and the channels that its requests ask about.

@@ -32,7 +32,7 @@ public actor WebPushClient {
     private var limits = PushLimits()
     private var knownKey: P256PrivateKey?
     /// By push service.
-    private var authorizations = GenerationCache<String, (text: String, renewal: Timestamp)>(generationLimit: 128)
+    private var authorizations = GenerationCache<String, String>(generationLimit: 128)
 
     /// - Parameter contact: a mailto: or https: URL, where a push service finds the operator.
     public init(_ database: Database, http: OutgoingHTTP, contact: String, logger: Logger) {
@@ -140,10 +140,10 @@ public actor WebPushClient {
     /// One token serves for hours, so that a push service can remember that it has checked it.
     private func authorization(for audience: String) async throws -> String {
         let (key, now) = (try await key(), Timestamp.now())
-        if let known = authorizations.find(audience), now < known.renewal { return known.text }
+        if let known = authorizations.find(audience) { return known }
         let text = try WebPush.authorization(
             by: key, audience: audience, contact: contact, until: now.adding(seconds: 12 * 3_600))
-        authorizations.insert((text, now.adding(seconds: 6 * 3_600)), for: audience)
+        authorizations.insert(text, for: audience, lifetime: .seconds(6 * 3_600))
         return text
     }
 }

@@ -27,8 +27,8 @@ actor WebhookAvatars {
     private let outgoing: OutgoingHTTP
     private let services: Services
     private let webhooks: Webhooks
-    private var cache = GenerationCache<Key, (hash: String?, until: ContinuousClock.Instant)>(generationLimit: 2_048)
-    private var downloads: [Key: Task<[UInt8]?, Never>] = [:]
+    private var cache = GenerationCache<Key, String?>(generationLimit: 2_048)
+    private let downloads = SharedLoads<Key, [UInt8]?>()
 
     init(outgoing: OutgoingHTTP, services: Services, webhooks: Webhooks) {
         self.outgoing = outgoing
@@ -62,13 +62,11 @@ actor WebhookAvatars {
     }
 
     private func copy(_ key: Key) async -> Copy {
-        if let known = cache.find(key), known.until > .now { return .known(known.hash) }
-        if let running = downloads[key] { return await running.value.map(Copy.downloaded) ?? .known(nil) }
-        guard downloads.count < Self.downloadsAtOnce else { return .known(nil) }
-        let running = Task { try? await download(key.address) }
-        downloads[key] = running
-        let bytes = await running.value
-        downloads[key] = nil
+        if let known = cache.find(key) { return .known(known) }
+        guard downloads.running[key] != nil || downloads.running.count < Self.downloadsAtOnce else {
+            return .known(nil)
+        }
+        let bytes = await downloads.task(for: key, on: self) { try? await self.download(key.address) }.value
         if bytes == nil { remember(nil, for: key) }
         return bytes.map(Copy.downloaded) ?? .known(nil)
     }
@@ -78,9 +76,7 @@ actor WebhookAvatars {
         if (try? await webhooks.keepPicture(hash, in: key.channel)) != nil { remember(hash, for: key) }
     }
 
-    private func remember(_ hash: String?, for key: Key) {
-        cache.insert((hash, .now + Self.lifetime), for: key)
-    }
+    private func remember(_ hash: String?, for key: Key) { cache.insert(hash, for: key, lifetime: Self.lifetime) }
 
     private func download(_ url: String) async throws -> [UInt8]? {
         guard let address = WebAddress(url) else { return nil }

@@ -17,7 +17,7 @@ final class PluginFetcher {
     private let userAgent: String
     private var cache = GenerationCache<CacheKey, FetchResponse>(
         generationLimit: PluginLimits.fetchCacheBytes / 2, cost: \.size)
-    private var loading: [CacheKey: Task<Outcome, Never>] = [:]
+    private let loads = SharedLoads<CacheKey, Outcome>()
     private var pace = FetchPace()
     private var running = 0
 
@@ -44,13 +44,13 @@ final class PluginFetcher {
         }
         let key = CacheKey(url: address.url, isPartial: fetch.isPartial)
         if let cached = cache.find(key), cached.isFresh(at: .now) { return .success(cached) }
-        if let outcome = await loading[key]?.value, (try? outcome.get())?.isPrivate != true {
-            return outcome.map(\.withoutCookies)
+        guard let outcome = await loads.running[key]?.value else {
+            return await loads.task(for: key, on: PluginActor.shared) {
+                await self.load(key, fetch, at: address, budget)
+            }.value
         }
-        let task = Task { await load(key, fetch, at: address, budget) }
-        loading[key] = task
-        defer { if loading[key] == task { loading[key] = nil } }
-        return await task.value
+        guard (try? outcome.get())?.isPrivate == true else { return outcome.map(\.withoutCookies) }
+        return await load(key, fetch, at: address, budget)
     }
 
     private func load(_ key: CacheKey, _ fetch: PluginFetch, at address: WebAddress, _ budget: FetchBudget) async

@@ -20,11 +20,11 @@ public struct ImageProxyFeature: Feature {
     private let resizer: ImageResizer
     private let outgoing: OutgoingHTTP
     /// By host, so that a slow one holds up only its own pictures.
-    private let downloads = FairQueue<String>(.init(running: 16, runningPerOwner: 4))
+    private let downloads = FairQueue<String>(running: 16, runningPerOwner: 4)
     /// By client address first, because one member can name many hosts.
-    private let clients = FairQueue<[UInt8]>(.init(running: 32, runningPerOwner: 8))
-    /// When an address was found to name no picture of this server, because finding that out asks every node.
-    private let foreign = NIOLockedValueBox(GenerationCache<Int, ContinuousClock.Instant>(generationLimit: 4_096))
+    private let clients = FairQueue<[UInt8]>(running: 32, runningPerOwner: 8)
+    /// The addresses that name no picture of this server, because finding that out asks every node.
+    private let foreign = NIOLockedValueBox(GenerationCache<Int, Void>(generationLimit: 4_096))
 
     /// - Parameter signer: nil if the proxy is off.
     public init(services: Services, signer: ProxySigner?, resizer: ImageResizer, outgoing: OutgoingHTTP) {
@@ -70,9 +70,9 @@ public struct ImageProxyFeature: Feature {
     /// Nil also if the storage cannot tell, because a cached outside picture needs none.
     private func ownPicture(at address: WebAddress) async -> OwnFile? {
         let key = address.url.hashValue
-        if let since = foreign.withLockedValue({ $0.find(key) }), .now - since < .seconds(60) { return nil }
+        if foreign.withLockedValue({ $0.find(key) }) != nil { return nil }
         if let own = try? await OwnFile.picture(at: address, services) { return own }
-        foreign.withLockedValue { $0.insert(.now, for: key) }
+        foreign.withLockedValue { $0.insert((), for: key, lifetime: .seconds(60)) }
         return nil
     }
 

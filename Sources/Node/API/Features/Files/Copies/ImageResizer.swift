@@ -39,7 +39,7 @@ public final class ImageResizer: Sendable {
         self.converter = converter
         self.logger = logger
         let count = min(4, max(1, System.coreCount / 2))
-        queue = FairQueue(.init(running: count, runningPerOwner: count))
+        queue = FairQueue(running: count, runningPerOwner: count)
         threads = NIOThreadPool(numberOfThreads: count)
         threads.start()
     }
